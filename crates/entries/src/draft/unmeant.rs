@@ -1,6 +1,8 @@
 //! Recognises files in a folder that nobody intends to publish: hidden files, leftovers of
 //! programs, and secrets.
 
+use memchr::memmem;
+
 /// Names that systems and programs give to what they leave in folders, in small letters.
 const LEFT_BEHIND: &[&str] = &[
     "thumbs.db",
@@ -74,10 +76,9 @@ pub fn is_secret_name(name: &str) -> bool {
 /// Says whether the beginning of a file holds a private key or an access token.
 #[must_use]
 pub fn holds_secret(bytes: &[u8]) -> bool {
-    let find =
-        |wanted: &[u8], bytes: &[u8]| bytes.windows(wanted.len()).position(|part| part == wanted);
+    let has = |wanted: &[u8]| memmem::find(bytes, wanted).is_some();
     let is_token = |beginning: &&[u8]| {
-        find(beginning, bytes).is_some_and(|place| {
+        memmem::find_iter(bytes, beginning).any(|place| {
             let behind = bytes[place + beginning.len()..].iter();
             behind
                 .take_while(|byte| byte.is_ascii_alphanumeric() || **byte == b'_' || **byte == b'-')
@@ -85,10 +86,8 @@ pub fn holds_secret(bytes: &[u8]) -> bool {
                 >= TOKEN_LETTERS
         })
     };
-    let is_own_key = bytes.starts_with(b"# kreisnetz ") && find(b"Keep it secret", bytes).is_some();
-    is_own_key
-        || find(b"PRIVATE KEY-----", bytes).is_some()
-        || SECRET_BEGINNINGS.iter().any(is_token)
+    let is_own_key = bytes.starts_with(b"# kreisnetz ") && has(b"Keep it secret");
+    is_own_key || has(b"PRIVATE KEY-----") || SECRET_BEGINNINGS.iter().any(is_token)
 }
 
 #[cfg(test)]
