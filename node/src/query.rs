@@ -20,6 +20,7 @@ mod export;
 mod filters;
 mod finding;
 mod health;
+mod hit_reason;
 mod home_view;
 mod inbox;
 mod index;

@@ -60,7 +60,7 @@ pub use answer::publisher::{
     HeadNote, IdentityNote, KeyNote, KeyPurpose, KeysInForce, PublisherData,
 };
 pub use answer::reach::ReachData;
-pub use answer::search::{FacetValue, SearchData, SearchHit};
+pub use answer::search::{FacetValue, HitReason, SearchData, SearchHit, Substitute, quoted_words};
 pub use answer::show::{
     Adopter, ContactNote, Difference, EvaluationNote, JudgementNote, Link, MatchNote, MeasureNote,
     RefNote, ReplyNote, SaidBy, SameNote, ShowData, Signed, SimilarCounty, SimilarParts,

@@ -14,9 +14,11 @@ pub struct Document {
     pub slug: String,
     /// Name people type, such as `uelzen/kuubu`; it decides the order of equal hits.
     pub reference: String,
-    /// What its publisher is called, and its official key: found in whole words only, behind all
-    /// that speaks of them.
-    pub publisher_names: String,
+    /// Names of its publisher, Land, topics, licence and the like. They are found as whole words
+    /// only, and weigh less than any text.
+    pub labels: String,
+    /// What it belongs to, and what can belong to it.
+    pub family: Family,
     /// Kind of the entry; it also counts as the facet `kind`, whatever `facets` says of that name.
     pub kind: String,
     /// Texts by language.
@@ -29,10 +31,22 @@ pub struct Document {
     pub updated: i64,
     /// The last second of its use, in seconds since 1970; behind it, it is stale.
     pub expires: Option<i64>,
-    /// Counties that use it, confirmed; more of them lift a hit a little.
+    /// Counties that use it, confirmed; more of them lift a hit.
     pub adopters_confirmed: u64,
     /// Whether somebody independent evaluated it; that lifts a hit a little, whatever the result.
     pub is_evaluated: bool,
+}
+
+/// Links between documents. The caller chooses the numbers, and must choose them so that no
+/// publisher can take another's.
+#[derive(Clone, Debug, Default, Eq, PartialEq)]
+pub struct Family {
+    /// The numbers by which other documents refer to this one.
+    pub anchors: Vec<u64>,
+    /// The first of these anchors that exists is shown in the place of this document.
+    pub part_of: Vec<u64>,
+    /// The first of these anchors that exists is found together with this document.
+    pub report_on: Vec<u64>,
 }
 
 /// The texts of an entry in one language.

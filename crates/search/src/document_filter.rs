@@ -1,111 +1,91 @@
-//! Decides which documents of a segment may be found: live ones of admitted publishers. Also tells
+//! Decides which documents may be found: live ones of admitted publishers. Also tells
 //! which of them are stale.
 
 use std::collections::BTreeSet;
 
-use tantivy::columnar::{BytesColumn, Column};
-use tantivy::{DocId, SegmentReader};
+use tantivy::SegmentReader;
 
 use crate::document::PublisherKey;
 use crate::query::Query;
 use crate::schema::column;
+use crate::snapshot::Snapshot;
 
-/// The gate of one segment for one query.
-pub(crate) struct DocumentFilter<'a> {
-    segment: &'a SegmentReader,
-    publishers: Option<BytesColumn>,
-    /// By number of the publisher in this segment; `None` admits everybody.
-    admitted: Option<Vec<bool>>,
-    stale: Vec<bool>,
-    stale_before: Option<i64>,
-    updated: Column<i64>,
-    expires: Column<i64>,
-    now: Option<i64>,
+/// What follows from the age of a document.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum Age {
+    Shown,
+    /// It is stale, and the query hides what is stale.
+    Hidden,
 }
 
-impl<'a> DocumentFilter<'a> {
-    pub(crate) fn open(segment: &'a SegmentReader, query: &Query) -> tantivy::Result<Self> {
-        let publishers = segment.fast_fields().bytes(column::PUBLISHER)?;
-        let admitted = query
-            .allowed_publishers
-            .as_ref()
-            .map(|allowed| members(publishers.as_ref(), allowed))
-            .transpose()?;
-        let stale = members(publishers.as_ref(), &query.stale_publishers)?;
+/// Returns for each document whether it is live and its publisher admitted.
+pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
+    let mut admitted = Vec::with_capacity(snapshot.len());
+    for (_, segment) in snapshot.segments() {
+        let mut live = match &query.allowed_publishers {
+            Some(allowed) => published_by(segment, allowed)?,
+            None => vec![true; segment.max_doc() as usize],
+        };
+        if let Some(alive) = segment.alive_bitset() {
+            (0..)
+                .zip(&mut live)
+                .for_each(|(document, live)| *live &= alive.is_alive(document));
+        }
+        admitted.append(&mut live);
+    }
+    Ok(admitted)
+}
+
+/// Returns the age of each document that matches and has changed since the time that the query
+/// names. A document is stale if it is too old, has expired, or its publisher's catalog has.
+pub(crate) fn ages(
+    snapshot: &Snapshot,
+    query: &Query,
+    matches: impl Fn(usize) -> bool,
+) -> tantivy::Result<Vec<Option<Age>>> {
+    let mut ages = vec![None; snapshot.len()];
+    for (first, segment) in snapshot.segments() {
+        let in_expired_catalog = published_by(segment, &query.stale_publishers)?;
         let updated = segment.fast_fields().i64(column::UPDATED)?;
         let expires = segment.fast_fields().i64(column::EXPIRES)?;
-        Ok(Self {
-            segment,
-            publishers,
-            admitted,
-            stale,
-            stale_before: query.stale_before,
-            updated,
-            expires,
-            now: query.now,
-        })
+        for document in (0..segment.max_doc()).filter(|at| matches(first + *at as usize)) {
+            let updated = updated.first(document);
+            if updated < query.updated_since {
+                continue;
+            }
+            let is_hidden = query.hide_stale
+                && (updated < query.stale_before
+                    || in_expired_catalog[document as usize]
+                    || expires
+                        .first(document)
+                        .is_some_and(|last| Some(last) < query.now));
+            ages[first + document as usize] =
+                Some(if is_hidden { Age::Hidden } else { Age::Shown });
+        }
     }
-
-    pub(crate) fn segment(&self) -> &'a SegmentReader {
-        self.segment
-    }
-
-    /// Returns whether a document is live and its publisher admitted.
-    pub(crate) fn admits(&self, document: DocId) -> bool {
-        self.is_live(document)
-            && self
-                .admitted
-                .as_ref()
-                .is_none_or(|admitted| self.is_in(admitted, document))
-    }
-
-    pub(crate) fn is_live(&self, document: DocId) -> bool {
-        !self.segment.is_deleted(document)
-    }
-
-    /// Returns whether a document is older than the query accepts, has outlived itself, or its
-    /// publisher's catalog has expired.
-    pub(crate) fn is_stale(&self, document: DocId) -> bool {
-        self.stale_before
-            .is_some_and(|limit| self.updated(document) < limit)
-            || self
-                .now
-                .zip(self.expires.first(document))
-                .is_some_and(|(now, expires)| expires < now)
-            || self.is_in(&self.stale, document)
-    }
-
-    /// Returns when a document was last changed.
-    pub(crate) fn updated(&self, document: DocId) -> i64 {
-        self.updated.first(document).unwrap_or_default()
-    }
-
-    fn is_in(&self, set: &[bool], document: DocId) -> bool {
-        let number = self
-            .publishers
-            .as_ref()
-            .and_then(|publishers| publishers.ords().first(document));
-        number
-            .and_then(|number| set.get(usize::try_from(number).ok()?))
-            .copied()
-            .unwrap_or(false)
-    }
+    Ok(ages)
 }
 
-/// Says of each publisher of a segment whether it is in the set, by one walk over the segment's
-/// publishers.
-fn members(
-    publishers: Option<&BytesColumn>,
+/// Returns for each document of a segment whether its publisher is in a set.
+fn published_by(
+    segment: &SegmentReader,
     set: &BTreeSet<PublisherKey>,
 ) -> tantivy::Result<Vec<bool>> {
+    let documents = segment.max_doc();
+    let publishers = segment.fast_fields().bytes(column::PUBLISHER)?;
     let Some(publishers) = publishers.filter(|_| !set.is_empty()) else {
-        return Ok(Vec::new());
+        return Ok(vec![false; documents as usize]);
     };
-    let mut members = Vec::with_capacity(publishers.num_terms());
+    let mut in_set = Vec::with_capacity(publishers.num_terms());
     let mut stream = publishers.dictionary().stream()?;
     while stream.advance() {
-        let is_member = PublisherKey::try_from(stream.key()).is_ok_and(|key| set.contains(&key));
-        members.push(is_member);
+        in_set.push(PublisherKey::try_from(stream.key()).is_ok_and(|key| set.contains(&key)));
     }
-    Ok(members)
+    if !in_set.contains(&false) {
+        return Ok(vec![true; documents as usize]);
+    }
+    let is_in_set = |document| in_set.get(publishers.ords().first(document)? as usize);
+    Ok((0..documents)
+        .map(|document| is_in_set(document) == Some(&true))
+        .collect())
 }

@@ -5,8 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use tantivy::TantivyDocument;
 
 use crate::analysis::{self, Language, Word};
-use crate::document::{Document, LocalText};
+use crate::document::{Document, Family, LocalText};
 use crate::limits::{FACET_VALUE_BYTES_MAX, SNIPPET_SOURCE_BYTES_MAX};
+use crate::names;
 use crate::schema::{self, ClassMask, FACET_SEPARATOR, Fields};
 
 /// Name of the facet that every document has.
@@ -25,8 +26,25 @@ pub(crate) fn stored(document: &Document, fields: &Fields) -> TantivyDocument {
     }
     stored.add_u64(fields.adopters, document.adopters_confirmed);
     stored.add_bool(fields.evaluated, document.is_evaluated);
-    let names = analysis::words(&document.publisher_names, Language::German);
-    stored.add_text(fields.publisher_names, stems(&names));
+    let labels = analysis::words(&document.labels, Language::German);
+    stored.add_text(fields.labels, stems(&labels));
+    for name in names::of_document(document) {
+        stored.add_text(fields.name, name);
+    }
+    let Family {
+        anchors,
+        part_of,
+        report_on,
+    } = &document.family;
+    for (field, values) in [
+        (fields.anchor, anchors),
+        (fields.part_of, part_of),
+        (fields.report_on, report_on),
+    ] {
+        values
+            .iter()
+            .for_each(|value| stored.add_u64(field, *value));
+    }
     for facet in facets(document) {
         stored.add_text(fields.facet, facet);
     }

@@ -1,366 +1,369 @@
-//! Interprets the text of a query: first as word forms and compounds, and only for a word without
-//! hits by its parts or a correction.
+//! Finds the ways to read a word of a query.
+//!
+//! Its forms, compounds and synonyms always count. A word that no entry has is corrected or split.
+//! Words of similar meaning are added if no entry is about the word, or if the query finds too
+//! little without them.
 
 use std::sync::Arc;
 
-use tantivy::query::{EnableScoring, Query as EngineQuery};
-use tantivy::{DocSet, TERMINATED};
-
-use crate::analysis::{self, Form, Language, Typed, Word};
-use crate::document_filter::DocumentFilter;
-use crate::limits::{QUERY_BYTES_MAX, QUERY_WORDS_MAX};
+use crate::analysis::compound::{self, Lexicon};
+use crate::analysis::fold::fold;
+use crate::analysis::{Form, Language, Typed, Word, stem, typos, words};
+use crate::limits::{COMPOUND_PARTS_MAX, SIMILAR_WORDS_MAX};
 use crate::meaning::{Expansion, Meaning};
-use crate::query::SearchError;
+use crate::query::Relation;
+use crate::query_word::{Certainty, QueryWord, Reading};
+use crate::scores::{Scope, joined};
 use crate::snapshot::Snapshot;
 use crate::synonyms::Synonyms;
+use crate::thesaurus;
 
-/// Words of a query from which on not every one of them must be in a hit, if no entry has them all.
-const WORDS_FOR_LENIENCE: usize = 3;
-
-/// Interprets queries over one snapshot, for one set of admitted publishers.
+/// Interprets words over one snapshot, for one set of admitted publishers.
 ///
 /// It never looks at filters: what a word means must not depend on them, or a filter could add
 /// hits.
 pub(crate) struct Interpreter<'a> {
-    snapshot: &'a Snapshot,
-    gates: &'a [DocumentFilter<'a>],
-    synonyms: &'a Synonyms,
+    pub(crate) snapshot: &'a Snapshot,
+    /// For each document, whether it is live and its publisher admitted.
+    pub(crate) admitted: &'a [bool],
+    pub(crate) synonyms: &'a Synonyms,
 }
 
-/// What a text asks for.
-pub(crate) enum Asked {
-    /// Blank text.
-    Everything,
-    /// Text without a word that means something.
-    Nothing,
-    Words(Meaning, Wording),
-}
-
-/// The words of a query, as people are told of them.
-#[derive(Default)]
-pub(crate) struct Wording {
-    /// Those that are searched, as typed or as the list of synonyms has them.
-    pub(crate) words: Vec<String>,
-    /// What took the place of typed words that no entry has, folded.
-    pub(crate) guesses: Vec<String>,
-    /// Typed words that no entry has in any form.
-    pub(crate) unknown: Vec<String>,
-}
-
-/// What was typed without a blank, as it was understood.
-struct Understood {
-    meaning: Meaning,
-    words: Vec<String>,
-    guesses: Vec<String>,
-    is_found: bool,
-}
-
-impl<'a> Interpreter<'a> {
-    pub(crate) fn new(
-        snapshot: &'a Snapshot,
-        gates: &'a [DocumentFilter<'a>],
-        synonyms: &'a Synonyms,
-    ) -> Self {
-        Self {
-            snapshot,
-            gates,
-            synonyms,
-        }
-    }
-
-    pub(crate) fn asked(&self, text: &str) -> Result<Asked, SearchError> {
-        if text.len() > QUERY_BYTES_MAX {
-            return Err(SearchError::TooLong { bytes: text.len() });
-        }
-        if text.trim().is_empty() {
-            return Ok(Asked::Everything);
-        }
-        let typed = analysis::typed(text);
-        let words = typed.iter().map(|typed| typed.parts.len()).sum();
-        if words > QUERY_WORDS_MAX {
-            return Err(SearchError::TooManyWords { words });
-        }
-        if typed.is_empty() {
-            return Ok(Asked::Nothing);
-        }
-        let (mut meanings, mut wording) = (Vec::new(), Wording::default());
-        for typed in typed {
-            let understood = self.typed(&typed)?;
-            meanings.push(understood.meaning);
-            if understood.is_found {
-                wording.words.extend(understood.words);
-                wording.guesses.extend(understood.guesses);
-            } else {
-                wording.unknown.push(typed.whole);
+impl Interpreter<'_> {
+    pub(crate) fn word(&self, typed: &Typed) -> tantivy::Result<QueryWord> {
+        let mut word = QueryWord {
+            typed: typed.clone(),
+            is_general: typed
+                .parts
+                .iter()
+                .all(|part| words::is_general(&part.german)),
+            is_widened: false,
+            readings: Vec::new(),
+            scores: vec![0.0; self.snapshot.len()],
+            found_by: vec![0; self.snapshot.len()],
+        };
+        let literal = Reading {
+            meaning: self.literal(typed)?,
+            relation: None,
+            words: vec![typed.whole.clone()],
+            certainty: Certainty::Literal,
+        };
+        self.add(&mut word, literal)?;
+        if let Some(form) = typed.as_one_word() {
+            for reading in self.synonyms(&form.german)? {
+                self.add(&mut word, reading)?;
+            }
+            if word.readings.is_empty() {
+                self.correct(&mut word, form)?;
             }
         }
-        let meaning = if meanings.len() == 1 {
-            meanings.remove(0)
-        } else {
-            self.together(meanings)?
-        };
-        Ok(Asked::Words(meaning, wording))
+        let mut is_subject = word.is_general;
+        for reading in &word.readings {
+            is_subject = is_subject || self.is_subject(&reading.meaning)?;
+        }
+        if !is_subject {
+            self.widen(&mut word)?;
+        }
+        Ok(word)
     }
 
-    /// All words, or two thirds of three and more if no entry has them all.
-    fn together(&self, meanings: Vec<Meaning>) -> tantivy::Result<Meaning> {
-        let all = Meaning::All(meanings);
-        match &all {
-            Meaning::All(meanings)
-                if meanings.len() >= WORDS_FOR_LENIENCE && !self.exists(&all)? =>
-            {
-                Ok(Meaning::Most(
-                    (2 * meanings.len()).div_ceil(3),
-                    meanings.clone(),
-                ))
-            }
-            _ => Ok(all),
+    /// Adds words of similar meaning, and the parts of a compound that no entry has.
+    pub(crate) fn widen(&self, word: &mut QueryWord) -> tantivy::Result<()> {
+        if std::mem::replace(&mut word.is_widened, true) {
+            return Ok(());
         }
-    }
-
-    fn typed(&self, typed: &Typed) -> tantivy::Result<Understood> {
-        let (direct, parts) = match (typed.parts.as_slice(), &typed.joined) {
-            ([only], None) => return self.word(only),
-            ([only], Some(joined)) => (
-                vec![self.direct(joined)?, self.direct(only)?],
-                typed.parts.as_slice(),
-            ),
-            (parts, joined) => {
-                let together = Meaning::All(
-                    parts
-                        .iter()
-                        .map(|part| self.direct(part))
-                        .collect::<tantivy::Result<_>>()?,
-                );
-                let joined = joined
-                    .as_ref()
-                    .map(|joined| self.direct(joined))
-                    .transpose()?;
-                (std::iter::once(together).chain(joined).collect(), parts)
-            }
-        };
-        let mut words = if self.exists(&Meaning::Any(direct.clone()))? {
-            vec![typed.whole.clone()]
-        } else {
-            Vec::new()
-        };
-        let others = typed
-            .joined
-            .as_ref()
-            .map(|joined| self.synonyms(joined))
-            .transpose()?
-            .unwrap_or_default();
-        words.extend(others.iter().map(|(_, word)| word.clone()));
-        if !words.is_empty() {
-            let meanings = direct
-                .into_iter()
-                .chain(others.into_iter().map(|(meaning, _)| meaning))
-                .collect();
-            return Ok(Understood {
-                meaning: Meaning::Any(meanings),
-                words,
-                guesses: Vec::new(),
-                is_found: true,
-            });
-        }
-        let parts = parts
+        let is_unknown = word.readings.is_empty();
+        let mut parts: Vec<Word> = word
+            .typed
+            .parts
             .iter()
-            .map(|part| self.word(part))
-            .collect::<tantivy::Result<Vec<_>>>()?;
-        let all =
-            |of: fn(&Understood) -> &Vec<String>| parts.iter().flat_map(of).cloned().collect();
-        let (words, guesses) = (all(|part| &part.words), all(|part| &part.guesses));
-        let meaning = Meaning::All(parts.into_iter().map(|part| part.meaning).collect());
-        Ok(Understood {
-            is_found: self.exists(&meaning)?,
-            meaning,
-            words,
-            guesses,
-        })
-    }
-
-    fn word(&self, form: &Form) -> tantivy::Result<Understood> {
-        let direct = self.with_synonyms(form)?;
-        if direct.is_found {
-            return Ok(direct);
-        }
-        for (meaning, guesses) in [self.in_parts(form)?, self.corrected(form)?]
-            .into_iter()
-            .flatten()
-        {
-            if self.exists(&meaning)? {
-                return Ok(Understood {
-                    meaning,
-                    words: Vec::new(),
-                    guesses,
-                    is_found: true,
-                });
+            .map(|part| part.german.clone())
+            .collect();
+        let mut is_listed = false;
+        if let Some(whole) = word.typed.as_one_word().map(|form| form.german.clone()) {
+            for reading in self.official(&whole)? {
+                self.add(word, reading)?;
+            }
+            let similar = thesaurus::similar_words(&whole);
+            is_listed = !similar.is_empty();
+            self.add_similar(word, &whole, &similar)?;
+            if is_unknown && parts.len() == 1 {
+                parts = self.split(&whole);
             }
         }
-        Ok(direct)
+        if is_unknown && (2..=COMPOUND_PARTS_MAX).contains(&parts.len()) {
+            self.add_parts(word, &parts, is_listed)?;
+        }
+        Ok(())
     }
 
-    /// The word, and what else it is called.
-    fn with_synonyms(&self, form: &Form) -> tantivy::Result<Understood> {
-        let direct = self.direct(form)?;
-        let mut words = if self.exists(&direct)? {
-            vec![form.typed.clone()]
-        } else {
-            Vec::new()
+    /// Adds a reading if it finds something.
+    fn add(&self, word: &mut QueryWord, reading: Reading) -> tantivy::Result<()> {
+        let Ok(number) = u8::try_from(word.readings.len()) else {
+            return Ok(());
         };
-        let mut meanings = vec![direct];
-        for (meaning, word) in self.synonyms(form)? {
-            meanings.push(meaning);
-            words.push(word);
+        let certainty = reading.certainty;
+        let scope = match (certainty, reading.relation) {
+            (Certainty::Vague, Some(Relation::Part)) => Scope::Heading,
+            (Certainty::Vague, _) => Scope::Subject,
+            _ => Scope::Everywhere,
+        };
+        let mut is_found = false;
+        self.snapshot
+            .for_each_match(&reading.meaning, scope, &mut |document, score| {
+                if !self.admitted[document] {
+                    return;
+                }
+                is_found = true;
+                let earlier = word.readings.get(usize::from(word.found_by[document]));
+                if word.scores[document] == 0.0
+                    || earlier.is_some_and(|earlier| earlier.certainty < certainty)
+                {
+                    word.found_by[document] = number;
+                }
+                word.scores[document] = joined(word.scores[document], score * certainty.factor());
+            })?;
+        if is_found {
+            word.readings.push(reading);
         }
-        let meaning = if meanings.len() == 1 {
-            meanings.remove(0)
-        } else {
-            Meaning::Any(meanings)
-        };
-        Ok(Understood {
-            meaning,
-            is_found: !words.is_empty(),
-            words,
-            guesses: Vec::new(),
+        Ok(())
+    }
+
+    /// *E-Akte* is *E* with *Akte*, or *eAkte*.
+    fn literal(&self, typed: &Typed) -> tantivy::Result<Meaning> {
+        let parts = typed.parts.iter().map(|part| self.in_both_languages(part));
+        let mut any = parts.collect::<tantivy::Result<Vec<_>>>()?;
+        if any.len() > 1 {
+            any = vec![Meaning::All(any)];
+        }
+        if let Some(joined) = &typed.joined {
+            any.push(self.in_both_languages(joined)?);
+        }
+        Ok(Meaning::Any(any))
+    }
+
+    fn in_both_languages(&self, form: &Form) -> tantivy::Result<Meaning> {
+        let mut expansion = self.german(&form.german)?;
+        if self
+            .snapshot
+            .frequency(Language::English, &form.english.stem)?
+            > 0
+        {
+            if expansion.compounds.is_none()
+                && self
+                    .snapshot
+                    .frequency(Language::German, &form.german.stem)?
+                    == 0
+            {
+                expansion.stems.clear();
+            }
+            expansion
+                .stems
+                .push((Language::English, form.english.stem.clone()));
+        }
+        Ok(Meaning::Word(expansion))
+    }
+
+    /// The word, its compounds, and labels that contain it.
+    fn german(&self, word: &Word) -> tantivy::Result<Expansion> {
+        let compounds = self.snapshot.compounds_of(word)?;
+        Ok(Expansion {
+            label: Some(word.stem.clone()),
+            compounds: (!compounds.is_empty()).then(|| Arc::new(compounds)),
+            ..alone(word, Language::German)
         })
     }
 
-    /// Other words for a word that some entry has: what nobody writes is not told of as searched.
-    fn synonyms(&self, form: &Form) -> tantivy::Result<Vec<(Meaning, String)>> {
-        let mut found = Vec::new();
-        for other in self.synonyms.of(&form.german.stem) {
-            let compounds = if other.is_alone {
-                Expansion::default()
+    fn synonyms(&self, word: &Word) -> tantivy::Result<Vec<Reading>> {
+        let mut readings = Vec::new();
+        for other in self.synonyms.of(&word.stem) {
+            let Form { typed, german, .. } = &other.form;
+            let expansion = if other.is_alone {
+                alone(german, Language::German)
             } else {
-                self.compounds(&other.form.german)?
+                self.german(german)?
             };
-            let meaning = self.in_both_languages(&other.form, compounds)?;
-            if self.exists(&meaning)? {
-                found.push((meaning, other.form.typed.clone()));
+            readings.push(reading(
+                expansion,
+                typed,
+                Relation::Synonym,
+                Certainty::Close,
+            ));
+        }
+        Ok(readings)
+    }
+
+    fn official(&self, word: &Word) -> tantivy::Result<Vec<Reading>> {
+        let mut readings = Vec::new();
+        for written in thesaurus::official_words(word) {
+            let other = stem::word(fold(written, Language::German), Language::German);
+            if other.stem != word.stem {
+                readings.push(reading(
+                    self.german(&other)?,
+                    written,
+                    Relation::Related,
+                    Certainty::Likely,
+                ));
+            }
+        }
+        Ok(readings)
+    }
+
+    fn add_similar(
+        &self,
+        word: &mut QueryWord,
+        whole: &Word,
+        similar: &[&str],
+    ) -> tantivy::Result<()> {
+        let candidates = similar
+            .iter()
+            .take(SIMILAR_WORDS_MAX)
+            .map(|other| (*other).to_owned());
+        let candidates = candidates.chain(stem::infinitive(&whole.surface));
+        for other in stem::words(candidates.collect(), Language::German) {
+            let mut searched = word
+                .readings
+                .iter()
+                .flat_map(|reading| reading.meaning.expansions())
+                .flat_map(|expansion| &expansion.stems);
+            if !searched.any(|(_, stem)| *stem == other.stem) && words::is_specific(&other) {
+                let expansion = alone(&other, Language::German);
+                self.add(
+                    word,
+                    reading(
+                        expansion,
+                        &other.surface,
+                        Relation::Related,
+                        Certainty::Vague,
+                    ),
+                )?;
+            }
+        }
+        Ok(())
+    }
+
+    /// A word that a dictionary lists is only taken for a long one that sounds the same: *Flug* does
+    /// not mean *Flur*.
+    fn correct(&self, word: &mut QueryWord, form: &Form) -> tantivy::Result<()> {
+        let is_listed = !thesaurus::official_words(&form.german).is_empty()
+            || !thesaurus::similar_words(&form.german).is_empty();
+        for (typed, language) in [
+            (&form.german, Language::German),
+            (&form.english, Language::English),
+        ] {
+            for other in self.snapshot.corrections_of(typed, language)? {
+                if is_listed
+                    && (typed.surface.len() < 8
+                        || !typos::sound_alike(&typed.surface, &other.surface))
+                {
+                    continue;
+                }
+                let expansion = match language {
+                    Language::German => self.german(&other)?,
+                    Language::English => alone(&other, language),
+                };
+                self.add(
+                    word,
+                    reading(
+                        expansion,
+                        &other.surface,
+                        Relation::Correction,
+                        Certainty::Close,
+                    ),
+                )?;
+            }
+            if !word.readings.is_empty() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Splits a compound into words of the index, or else into any German words.
+    fn split(&self, word: &Word) -> Vec<Word> {
+        let parts = compound::parts(&word.surface, self.snapshot).or_else(|| {
+            let listed = thesaurus::words_in(&word.surface);
+            let is_word = |part: &str| {
+                // An inflected form of the whole word is not a part of it.
+                part.len() + 2 < word.surface.len()
+                    && (listed.contains(part) || self.snapshot.knows(part))
+            };
+            compound::parts(&word.surface, &is_word)
+        });
+        stem::words(parts.unwrap_or_default(), Language::German)
+    }
+
+    /// Reads *Seniorenbus* as *Senioren* and *Bus* in one entry, and less surely as either of them.
+    /// A compound that `is_listed` in the thesaurus has a meaning of its own, which one part misses.
+    fn add_parts(
+        &self,
+        word: &mut QueryWord,
+        parts: &[Word],
+        is_listed: bool,
+    ) -> tantivy::Result<()> {
+        let mut meanings = Vec::new();
+        for part in parts {
+            let others = self.synonyms(part)?.into_iter().chain(self.official(part)?);
+            let mut any = vec![Meaning::Word(self.german(part)?)];
+            any.extend(others.map(|other| other.meaning));
+            meanings.push((part, Meaning::Any(any)));
+        }
+        let together = |parts: &[(&Word, Meaning)], certainty| Reading {
+            meaning: Meaning::All(parts.iter().map(|(_, meaning)| meaning.clone()).collect()),
+            relation: Some(Relation::Part),
+            words: parts.iter().map(|(part, _)| part.surface.clone()).collect(),
+            certainty,
+        };
+        self.add(word, together(&meanings, Certainty::Close))?;
+        meanings.retain(|(part, _)| words::is_specific(part));
+        let specific = together(&meanings, Certainty::Likely);
+        let is_subject = self.is_subject(&specific.meaning)?;
+        if meanings.len() < parts.len() {
+            self.add(word, specific)?;
+        }
+        if meanings.len() > 1 && !is_subject && !is_listed {
+            for part in meanings.chunks(1) {
+                self.add(word, together(part, Certainty::Vague))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns words of the index that begin like a word and that some entry is about.
+    pub(crate) fn look_alikes(&self, word: &Word) -> tantivy::Result<Vec<String>> {
+        let mut found = Vec::new();
+        for other in self.snapshot.beginning_alike(word)? {
+            if self.is_subject(&Meaning::Word(alone(&other, Language::German)))? {
+                found.push(other.surface);
             }
         }
         Ok(found)
     }
 
-    /// The word as typed, its compounds, and publishers that are called so.
-    fn direct(&self, form: &Form) -> tantivy::Result<Meaning> {
-        self.in_both_languages(
-            form,
-            Expansion {
-                publisher: Some(form.german.stem.clone()),
-                ..self.compounds(&form.german)?
-            },
-        )
+    /// Returns whether some entry is about a meaning, and does not merely mention it.
+    fn is_subject(&self, meaning: &Meaning) -> tantivy::Result<bool> {
+        let mut exists = false;
+        self.snapshot
+            .for_each_match(meaning, Scope::Subject, &mut |document, _| {
+                exists |= self.admitted[document]
+            })?;
+        Ok(exists)
     }
+}
 
-    /// Adds the stem of a word in each language that has it.
-    fn in_both_languages(&self, form: &Form, expansion: Expansion) -> tantivy::Result<Meaning> {
-        let mut expansion = Expansion {
-            german: Some(form.german.stem.clone()),
-            ..expansion
-        };
-        let english = Meaning::Word(Expansion {
-            english: Some(form.english.stem.clone()),
-            ..Expansion::default()
-        });
-        if self.exists(&english)? {
-            let german = Meaning::Word(expansion.clone());
-            expansion.english = Some(form.english.stem.clone());
-            expansion.german = expansion
-                .german
-                .filter(|_| self.exists(&german).unwrap_or(true));
-        }
-        Ok(Meaning::Word(expansion))
+/// The forms of a word, without its compounds.
+fn alone(word: &Word, language: Language) -> Expansion {
+    Expansion {
+        stems: vec![(language, word.stem.clone())],
+        ..Expansion::default()
     }
+}
 
-    /// *Seniorenbus*, of which nobody speaks, as *Senioren* and *Bus* in one entry.
-    fn in_parts(&self, form: &Form) -> tantivy::Result<Option<(Meaning, Vec<String>)>> {
-        let Some(parts) = self.snapshot.parts_of(&form.german) else {
-            return Ok(None);
-        };
-        let meanings = parts
-            .iter()
-            .map(|part| self.german(part))
-            .collect::<tantivy::Result<Vec<_>>>()?;
-        Ok(Some((
-            Meaning::All(meanings),
-            parts.into_iter().map(|part| part.surface).collect(),
-        )))
-    }
-
-    fn corrected(&self, form: &Form) -> tantivy::Result<Option<(Meaning, Vec<String>)>> {
-        let mut meanings = Vec::new();
-        for word in self
-            .snapshot
-            .corrections_of(&form.german, Language::German)?
-        {
-            meanings.push((self.german(&word)?, word.surface));
-        }
-        for word in self
-            .snapshot
-            .corrections_of(&form.english, Language::English)?
-        {
-            meanings.push((
-                Meaning::Word(Expansion {
-                    english: Some(word.stem),
-                    ..Expansion::default()
-                }),
-                word.surface,
-            ));
-        }
-        let (mut found, mut words) = (Vec::new(), Vec::new());
-        for (meaning, word) in meanings {
-            if !found.contains(&meaning) && self.exists(&meaning)? {
-                found.push(meaning);
-                words.push(word);
-            }
-        }
-        Ok(if found.is_empty() {
-            None
-        } else {
-            Some((Meaning::Any(found), words))
-        })
-    }
-
-    fn german(&self, word: &Word) -> tantivy::Result<Meaning> {
-        Ok(Meaning::Word(Expansion {
-            german: Some(word.stem.clone()),
-            ..self.compounds(word)?
-        }))
-    }
-
-    /// Compounds are never taken for rarer than the word itself, or they would come before it.
-    fn compounds(&self, word: &Word) -> tantivy::Result<Expansion> {
-        let compounds = self.snapshot.compounds_of(word)?;
-        if compounds.is_empty() {
-            return Ok(Expansion::default());
-        }
-        let compound_documents = compounds
-            .live_documents
-            .max(self.snapshot.documents_with_german(&word.stem)?);
-        Ok(Expansion {
-            compounds: Some(Arc::new(compounds)),
-            compound_documents,
-            ..Expansion::default()
-        })
-    }
-
-    /// Returns whether a live document of an admitted publisher is meant.
-    fn exists(&self, meaning: &Meaning) -> tantivy::Result<bool> {
-        let query = meaning.presence(&self.snapshot.fields);
-        let weight = query.weight(EnableScoring::disabled_from_searcher(
-            &self.snapshot.searcher,
-        ))?;
-        for gate in self.gates {
-            let mut documents = weight.scorer(gate.segment(), 1.0)?;
-            while documents.doc() != TERMINATED {
-                if gate.admits(documents.doc()) {
-                    return Ok(true);
-                }
-                documents.advance();
-            }
-        }
-        Ok(false)
+fn reading(expansion: Expansion, word: &str, relation: Relation, certainty: Certainty) -> Reading {
+    Reading {
+        meaning: Meaning::Word(expansion),
+        relation: Some(relation),
+        words: vec![word.to_owned()],
+        certainty,
     }
 }

@@ -8,8 +8,9 @@
 //!
 //! The crate depends on tantivy and on no other crate of this workspace.
 //!
-//! Begin with the example. `interpret.rs` turns the text of a query into its meaning, `searcher.rs`
-//! runs it, and `analysis/` knows the words.
+//! Begin with the example. `search.rs` runs a query: `interpret.rs` finds the ways to read each
+//! word, `matching.rs` combines the words, and `ranking.rs` orders the hits. `analysis/` knows German
+//! and English.
 //!
 //! ```
 //! use kreisnetz_search::{Document, Index, LocalText, Query};
@@ -27,32 +28,39 @@
 
 mod analysis;
 mod compound_cache;
-mod compound_query;
 mod compounds;
 mod document;
 mod document_filter;
 mod entry;
+mod facets;
+mod families;
 mod index;
 mod interpret;
 pub mod limits;
+mod matching;
 mod meaning;
+mod names;
 mod query;
-
+mod query_word;
 mod ranking;
 mod schema;
+mod scores;
+mod search;
 mod searcher;
 mod segment_words;
 mod snapshot;
 mod snippet;
 mod spelling;
 mod synonyms;
+mod thesaurus;
 mod vocabulary;
 mod writer;
 
-pub use document::{Document, LocalText, PublisherKey};
+pub use document::{Document, Family, LocalText, PublisherKey};
 pub use index::{Index, OpenError};
-pub use query::{Answer, Hit, Query, SearchError, Snippet, Sort};
+pub use query::{Answer, Hit, Query, Relation, SearchError, Snippet, Sort, Substitute};
 pub use searcher::Searcher;
-pub use spelling::as_written;
+pub use spelling::{as_part, as_written};
 pub use synonyms::{SYNONYMS_BYTES_MAX, Synonyms, SynonymsError};
+pub use thesaurus::THESAURUS_NOTICE;
 pub use writer::{WriteError, Writer};

@@ -31,6 +31,15 @@ pub const TYPING_ERROR_LETTERS_MIN: usize = 5;
 /// Corrections of one misspelt word that are searched at most.
 pub const CORRECTIONS_MAX: usize = 8;
 
+/// Words of the thesaurus that are tried for one word of a query at most.
+pub const SIMILAR_WORDS_MAX: usize = 32;
+
+/// Parts into which a word of a query is split at most.
+pub const COMPOUND_PARTS_MAX: usize = 4;
+
+/// Other words that are suggested at most where nothing is found.
+pub const SUGGESTIONS_MAX: usize = 5;
+
 /// Letters of the shortest word that is looked for inside compounds.
 pub const COMPOUND_BASE_LETTERS_MIN: usize = 3;
 

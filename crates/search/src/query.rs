@@ -11,7 +11,7 @@ use crate::limits::{FILTER_VALUES_MAX, OFFSET_MAX, QUERY_BYTES_MAX, QUERY_WORDS_
 /// Order of the hits; ties are broken by relevance and then by reference.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Sort {
-    /// Best match first, lifted a little by confirmed adopters, an independent evaluation and
+    /// Best match first, lifted by confirmed adopters, an independent evaluation and
     /// freshness; these decide where there are no words.
     #[default]
     Relevance,
@@ -48,6 +48,8 @@ pub struct Query {
     pub stale_publishers: BTreeSet<PublisherKey>,
     /// Leaves out what is stale and counts it in [`Answer::hidden_stale`].
     pub hide_stale: bool,
+    /// Shows a solution in the place of the documents that are part of it; see [`crate::Family`].
+    pub fold: bool,
     /// The time of asking, for the lift of fresh hits; without it there is none.
     pub now: Option<i64>,
     /// Language of the snippets where the entry has it, else German, else its first.
@@ -65,6 +67,8 @@ pub struct Answer {
     pub guesses: Vec<String>,
     /// Typed words that are in no entry in any form, whatever the filters.
     pub unknown: Vec<String>,
+    /// If the text matches nothing: words that do, some of them folded.
+    pub suggestions: Vec<String>,
     /// Documents that match, those on other pages too, hidden ones not.
     pub total: u64,
     /// Documents that match but are stale and were left out.
@@ -91,6 +95,38 @@ pub struct Hit {
     pub score: f64,
     /// Passage that shows why it was found.
     pub snippet: Snippet,
+    /// Words that it has in the place of typed ones.
+    pub substitutes: Vec<Substitute>,
+    /// Typed words that it does not have.
+    pub missing: Vec<String>,
+    /// Publisher and slug of the document that has the words, if that is one that belongs to the hit.
+    pub found_in: Option<(PublisherKey, String)>,
+    /// Number of matching documents that this hit stands for besides itself.
+    pub folded: u64,
+}
+
+/// Words that were found in the place of a typed one.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Substitute {
+    /// The word of the query.
+    pub typed: String,
+    /// The words that stand for it, some of them folded; see [`crate::as_written`].
+    pub found: Vec<String>,
+    /// Why they stand for it.
+    pub relation: Relation,
+}
+
+/// Why a word stands for another.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Relation {
+    /// The list of synonyms says so.
+    Synonym,
+    /// The typed word seems to be misspelt.
+    Correction,
+    /// It is a part of the typed compound.
+    Part,
+    /// Its meaning is similar.
+    Related,
 }
 
 /// A passage of plain text and where the words of the query stand in it.

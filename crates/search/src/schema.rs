@@ -10,7 +10,7 @@ use crate::document::PublisherKey;
 
 /// Raised with every change of the fields, of the analysis or of what goes into them: what an older
 /// version wrote is rebuilt, not read.
-pub(crate) const INDEX_VERSION: u32 = 5;
+pub(crate) const INDEX_VERSION: u32 = 6;
 
 /// Stands between the name of a facet and its value.
 pub(crate) const FACET_SEPARATOR: char = '\u{1f}';
@@ -28,7 +28,7 @@ pub(crate) struct TextClass {
     /// Words such a text has as a rule: BM25 compares with this and not with the average of the
     /// moment, so that an index that was rebuilt, or still carries deleted documents, gives the
     /// same scores.
-    pub(crate) usual_words: u64,
+    pub(crate) usual_words: f32,
 }
 
 impl TextClass {
@@ -106,9 +106,14 @@ pub(crate) struct Fields {
     pub(crate) expires: Field,
     pub(crate) adopters: Field,
     pub(crate) evaluated: Field,
-    /// Stems of what the publisher is called. They are in no vocabulary: *Wald* is not to find
+    /// Stems of the labels of a document. They are in no vocabulary: *Wald* is not to find
     /// whatever the county Waldeck publishes.
-    pub(crate) publisher_names: Field,
+    pub(crate) labels: Field,
+    /// Publisher with slug or title, as one term.
+    pub(crate) name: Field,
+    pub(crate) anchor: Field,
+    pub(crate) part_of: Field,
+    pub(crate) report_on: Field,
     /// `language newline text`, one value per passage: the source of snippets.
     pub(crate) passage: Field,
     /// Folded words as written: compounds and corrections are looked up in its dictionary. A German
@@ -147,6 +152,9 @@ pub(crate) mod column {
     pub(crate) const EXPIRES: &str = "expires";
     pub(crate) const ADOPTERS: &str = "adopters";
     pub(crate) const EVALUATED: &str = "evaluated";
+    pub(crate) const ANCHOR: &str = "anchor";
+    pub(crate) const PART_OF: &str = "part_of";
+    pub(crate) const REPORT_ON: &str = "report_on";
 }
 
 pub(crate) fn key(publisher: &PublisherKey, slug: &str) -> String {
@@ -167,17 +175,17 @@ pub(crate) fn facet(name: &str, value: &str) -> String {
 /// Returns the schema of [`INDEX_VERSION`] and the handles into it.
 pub(crate) fn schema() -> (Schema, Fields) {
     let mut builder = Schema::builder();
-    let mut class = |name: &str, weight: f32, usual_words: u64| TextClass {
+    let mut class = |name: &str, weight: f32, usual_words: f32| TextClass {
         german: builder.add_text_field(&format!("{name}_de"), text(IndexRecordOption::WithFreqs)),
         english: builder.add_text_field(&format!("{name}_en"), text(IndexRecordOption::WithFreqs)),
         weight,
         usual_words,
     };
     let classes = [
-        class("title", 5.0, 4),
-        class("other", 3.0, 12),
-        class("summary", 2.0, 12),
-        class("description", 1.0, 80),
+        class("title", 5.0, 4.0),
+        class("other", 3.0, 12.0),
+        class("summary", 2.0, 12.0),
+        class("description", 1.0, 80.0),
     ];
     let fields = Fields {
         key: builder.add_text_field("key", STRING),
@@ -193,7 +201,11 @@ pub(crate) fn schema() -> (Schema, Fields) {
         expires: builder.add_i64_field(column::EXPIRES, FAST),
         adopters: builder.add_u64_field(column::ADOPTERS, FAST),
         evaluated: builder.add_bool_field(column::EVALUATED, FAST),
-        publisher_names: builder.add_text_field("publisher_names", text(IndexRecordOption::Basic)),
+        name: builder.add_text_field("name", STRING),
+        anchor: builder.add_u64_field(column::ANCHOR, FAST),
+        part_of: builder.add_u64_field(column::PART_OF, FAST),
+        report_on: builder.add_u64_field(column::REPORT_ON, FAST),
+        labels: builder.add_text_field("labels", text(IndexRecordOption::Basic)),
         passage: builder.add_text_field("passage", STORED),
         vocabulary_german: builder.add_text_field("vocabulary_de", counted()),
         vocabulary_english: builder.add_text_field("vocabulary_en", text(IndexRecordOption::Basic)),

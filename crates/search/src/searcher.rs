@@ -1,24 +1,16 @@
 //! Answers queries from the last commit.
 
-use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError, RwLock};
 
-use tantivy::query::{EnableScoring, Query as EngineQuery, Weight};
 use tantivy::schema::{IndexRecordOption, Value};
 use tantivy::{DocAddress, DocSet, IndexReader, ReloadPolicy, TERMINATED, TantivyDocument, Term};
 
 use crate::document::PublisherKey;
-use crate::document_filter::DocumentFilter;
-use crate::interpret::{Asked, Interpreter, Wording};
-use crate::limits::{
-    FACET_VALUES_MAX, FILTER_VALUES_MAX, HITS_MAX, OFFSET_MAX, STORED_BLOCKS_CACHED,
-};
-use crate::meaning::{self, MatchingWords, Meaning};
-use crate::query::{Answer, Hit, Query, SearchError};
-use crate::ranking::{Ranked, Tally};
-use crate::schema::{FACET_SEPARATOR, Fields, column};
+use crate::limits::{FILTER_VALUES_MAX, OFFSET_MAX, STORED_BLOCKS_CACHED};
+use crate::query::{Answer, Query, SearchError};
+use crate::schema::{Fields, column};
+use crate::search;
 use crate::snapshot::Snapshot;
-use crate::snippet;
 use crate::synonyms::Synonyms;
 
 /// Searches the last commit; clones share one state and cost nothing.
@@ -91,45 +83,7 @@ impl Searcher {
     /// See [`SearchError`]; all but the last are the asker's.
     pub fn search(&self, query: &Query) -> Result<Answer, SearchError> {
         check(query)?;
-        let snapshot = self.snapshot();
-        let gates = snapshot
-            .searcher
-            .segment_readers()
-            .iter()
-            .map(|segment| DocumentFilter::open(segment, query))
-            .collect::<tantivy::Result<Vec<_>>>()?;
-        match Interpreter::new(&snapshot, &gates, &self.synonyms).asked(&query.text)? {
-            Asked::Nothing => Ok(Answer::default()),
-            Asked::Everything => Search {
-                snapshot: &snapshot,
-                gates: &gates,
-                query,
-                meaning: None,
-            }
-            .answer(),
-            Asked::Words(
-                meaning,
-                Wording {
-                    words,
-                    guesses,
-                    unknown,
-                },
-            ) => {
-                let answer = Search {
-                    snapshot: &snapshot,
-                    gates: &gates,
-                    query,
-                    meaning: Some(meaning),
-                }
-                .answer()?;
-                Ok(Answer {
-                    words,
-                    guesses,
-                    unknown,
-                    ..answer
-                })
-            }
-        }
+        search::answer(&self.snapshot(), &self.synonyms, query)
     }
 
     /// Returns publisher and slug of entries with a link, at most `limit`, in no order; `admits`
@@ -208,155 +162,4 @@ fn check(query: &Query) -> Result<(), SearchError> {
         });
     }
     Ok(())
-}
-
-/// One query over one snapshot, its words understood.
-struct Search<'a> {
-    snapshot: &'a Snapshot,
-    gates: &'a [DocumentFilter<'a>],
-    query: &'a Query,
-    meaning: Option<Meaning>,
-}
-
-impl Search<'_> {
-    fn answer(&self) -> Result<Answer, SearchError> {
-        let limit = self.query.limit.min(HITS_MAX);
-        let keep = if limit == 0 {
-            0
-        } else {
-            limit + self.query.offset
-        };
-        let mut tally = self.tally(None, keep)?;
-        let page = tally.page(self.query.offset, limit)?;
-        let wanted = self.wanted();
-        let hits = page
-            .iter()
-            .map(|ranked| self.hit(ranked, &wanted))
-            .collect::<tantivy::Result<Vec<_>>>()?;
-        let (total, hidden_stale) = (tally.total, tally.hidden_stale);
-        Ok(Answer {
-            terms: self.terms(),
-            total,
-            hidden_stale,
-            facets: self.facets(tally)?,
-            hits,
-            ..Answer::default()
-        })
-    }
-
-    /// Walks over what matches, with all filters but that of one facet.
-    fn tally(&self, without: Option<&str>, keep: usize) -> tantivy::Result<Tally> {
-        let weight = self.weight(without)?;
-        let mut tally = Tally::default();
-        for (segment, gate) in (0..).zip(self.gates) {
-            tally.add(weight.as_ref(), gate, segment, self.query, keep)?;
-        }
-        Ok(tally)
-    }
-
-    fn weight(&self, without: Option<&str>) -> tantivy::Result<Box<dyn Weight>> {
-        let Snapshot {
-            searcher, fields, ..
-        } = self.snapshot;
-        let filters = self.query.filters.iter().filter(|(name, values)| {
-            without.is_none_or(|facet| facet != String::as_str(name)) && !values.is_empty()
-        });
-        let conditions: Vec<Vec<Term>> = filters
-            .map(|(name, values)| {
-                values
-                    .iter()
-                    .map(|value| fields.facet_term(name, value))
-                    .collect()
-            })
-            .collect();
-        let text = self
-            .meaning
-            .as_ref()
-            .map(|meaning| meaning.query(fields, searcher.num_docs()));
-        meaning::conditioned(text, conditions).weight(
-            EnableScoring::enabled_from_statistics_provider(self.snapshot, searcher),
-        )
-    }
-
-    /// A filtered facet is counted as if it were not filtered: its other values stay in sight, with
-    /// what they would lead to.
-    fn facets(&self, tally: Tally) -> tantivy::Result<BTreeMap<String, Vec<(String, u64)>>> {
-        let mut facets = by_name(tally.facets);
-        for (name, _) in self
-            .query
-            .filters
-            .iter()
-            .filter(|(_, values)| !values.is_empty())
-        {
-            let values = by_name(self.tally(Some(name), 0)?.facets).remove(name);
-            facets.remove(name);
-            facets.extend(values.map(|values| (name.clone(), values)));
-        }
-        Ok(facets)
-    }
-
-    fn wanted(&self) -> MatchingWords {
-        let mut wanted = MatchingWords::default();
-        self.meaning
-            .iter()
-            .for_each(|meaning| meaning.collect_wanted(&mut wanted));
-        wanted
-    }
-
-    fn terms(&self) -> Vec<String> {
-        let mut terms = Vec::new();
-        self.meaning
-            .iter()
-            .for_each(|meaning| meaning.collect_terms(&mut terms));
-        terms
-    }
-
-    fn hit(&self, ranked: &Ranked, wanted: &MatchingWords) -> tantivy::Result<Hit> {
-        let stored = self.stored(ranked.address)?;
-        let fields = &self.snapshot.fields;
-        let text = |field| {
-            stored
-                .get_first(field)
-                .and_then(|value| value.as_str())
-                .unwrap_or_default()
-                .to_owned()
-        };
-        let publisher = stored
-            .get_first(fields.publisher)
-            .and_then(|value| value.as_bytes())
-            .unwrap_or_default();
-        let passages: Vec<&str> = stored
-            .get_all(fields.passage)
-            .filter_map(|value| value.as_str())
-            .collect();
-        Ok(Hit {
-            publisher: PublisherKey::try_from(publisher).unwrap_or_default(),
-            slug: text(fields.slug),
-            reference: text(fields.reference),
-            score: ranked.score,
-            snippet: snippet::of(&passages, wanted, self.query.lang.as_deref()),
-        })
-    }
-
-    fn stored(&self, address: DocAddress) -> tantivy::Result<TantivyDocument> {
-        self.snapshot.searcher.doc(address)
-    }
-}
-
-/// Groups counts by facet, most frequent values first.
-fn by_name(counts: BTreeMap<String, u64>) -> BTreeMap<String, Vec<(String, u64)>> {
-    let mut facets: BTreeMap<String, Vec<(String, u64)>> = BTreeMap::new();
-    for (facet, count) in counts {
-        if let Some((name, value)) = facet.split_once(FACET_SEPARATOR) {
-            facets
-                .entry(name.to_owned())
-                .or_default()
-                .push((value.to_owned(), count));
-        }
-    }
-    for values in facets.values_mut() {
-        values.sort_by(|(left, more), (right, less)| less.cmp(more).then_with(|| left.cmp(right)));
-        values.truncate(FACET_VALUES_MAX);
-    }
-    facets
 }

@@ -4,20 +4,21 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock};
 
 use tantivy::index::SegmentId;
-use tantivy::query::Bm25StatisticsProvider;
-use tantivy::schema::{Field, IndexRecordOption};
-use tantivy::{DocSet, SegmentReader, TERMINATED, Term};
+use tantivy::schema::IndexRecordOption;
+use tantivy::{DocAddress, DocId, DocSet, SegmentReader, TERMINATED, TantivyDocument, Term};
 
 use crate::analysis::ending_filter::Endings;
-use crate::analysis::words;
+use crate::analysis::{Language, words};
 use crate::compound_cache::CompoundCache;
+use crate::facets::FacetTable;
+use crate::families::{self, Member};
 use crate::schema::Fields;
 use crate::segment_words::SegmentWords;
 
 /// The words of segments by segment: a segment never changes, so its words are read once.
 pub(crate) type WordsBySegment = BTreeMap<SegmentId, Arc<SegmentWords>>;
 
-/// The index as of one commit.
+/// The index as of one commit. Its documents are numbered across all segments.
 pub(crate) struct Snapshot {
     pub(crate) searcher: tantivy::Searcher,
     pub(crate) fields: Arc<Fields>,
@@ -25,6 +26,8 @@ pub(crate) struct Snapshot {
     /// How the words of all segments and the listed parts of compounds end.
     endings: OnceLock<Endings>,
     earlier_words: WordsBySegment,
+    members: OnceLock<Vec<Member>>,
+    facet_table: OnceLock<FacetTable>,
     pub(crate) compound_cache: Mutex<CompoundCache>,
 }
 
@@ -41,6 +44,8 @@ impl Snapshot {
             fields,
             words: OnceLock::new(),
             endings: OnceLock::new(),
+            members: OnceLock::new(),
+            facet_table: OnceLock::new(),
             earlier_words,
             compound_cache: Mutex::default(),
         }
@@ -86,7 +91,8 @@ impl Snapshot {
         Ok(false)
     }
 
-    fn documents_with(&self, term: &Term) -> tantivy::Result<u64> {
+    /// Returns how many live documents have a term.
+    pub(crate) fn documents_with(&self, term: &Term) -> tantivy::Result<u64> {
         self.searcher
             .segment_readers()
             .iter()
@@ -94,11 +100,66 @@ impl Snapshot {
             .sum()
     }
 
-    /// Returns how many live documents have a German stem in the class of text that has it most: as
-    /// rare as it is when it is scored.
-    pub(crate) fn documents_with_german(&self, stem: &str) -> tantivy::Result<u64> {
-        self.fields.classes.first().map_or(Ok(0), |class| {
-            self.doc_freq(&Term::from_field_text(class.german, stem))
+    /// Returns how many live documents have a stem, in the class of text that has it most: a common
+    /// word that happens to be rare in summaries gains nothing there.
+    pub(crate) fn frequency(&self, language: Language, stem: &str) -> tantivy::Result<u64> {
+        self.fields.classes.iter().try_fold(0, |most: u64, class| {
+            Ok(most.max(self.documents_with(&Term::from_field_text(class.field(language), stem))?))
+        })
+    }
+
+    /// Returns the number of documents, deleted ones included.
+    pub(crate) fn len(&self) -> usize {
+        self.segments()
+            .map(|(_, segment)| segment.max_doc() as usize)
+            .sum()
+    }
+
+    /// Returns the segments, each with the number of its first document.
+    pub(crate) fn segments(&self) -> impl Iterator<Item = (usize, &SegmentReader)> {
+        self.searcher
+            .segment_readers()
+            .iter()
+            .scan(0, |next, segment| {
+                let first = *next;
+                *next += segment.max_doc() as usize;
+                Some((first, segment))
+            })
+    }
+
+    /// Calls back with each document that has a term, deleted ones too.
+    pub(crate) fn for_each_with(
+        &self,
+        term: &Term,
+        mut found: impl FnMut(usize),
+    ) -> tantivy::Result<()> {
+        self.segments().try_for_each(|(first, segment)| {
+            for_each_posting(segment, term, |document, _| {
+                found(first + document as usize)
+            })
+        })
+    }
+
+    pub(crate) fn stored(&self, document: usize) -> tantivy::Result<TantivyDocument> {
+        let starts = (0..).zip(self.segments().map(|(first, _)| first));
+        let (segment, first) = starts
+            .take_while(|(_, first)| *first <= document)
+            .last()
+            .unwrap_or_default();
+        self.searcher
+            .doc(DocAddress::new(segment, (document - first) as u32))
+    }
+
+    pub(crate) fn members(&self) -> tantivy::Result<&[Member]> {
+        cached(&self.members, || {
+            families::members(self.segments().collect::<Vec<_>>().as_slice())
+        })
+        .map(Vec::as_slice)
+    }
+
+    pub(crate) fn facet_table(&self) -> tantivy::Result<&FacetTable> {
+        cached(&self.facet_table, || {
+            FacetTable::read(self.searcher.segment_readers())
         })
     }
 
@@ -107,40 +168,30 @@ impl Snapshot {
     }
 }
 
-/// Counts live documents only and takes usual lengths for averages, so that scores are a function
-/// of the documents and not of the history of the index. A word is as rare as in the class of text
-/// that has it most: a common word that happens to be rare in summaries gains nothing there.
-impl Bm25StatisticsProvider for Snapshot {
-    fn total_num_tokens(&self, field: Field) -> tantivy::Result<u64> {
-        let class = self
-            .fields
-            .classes
-            .iter()
-            .find(|class| class.german == field || class.english == field);
-        Ok(class.map_or(1, |class| class.usual_words) * self.searcher.num_docs())
+fn cached<T>(cell: &OnceLock<T>, read: impl FnOnce() -> tantivy::Result<T>) -> tantivy::Result<&T> {
+    match cell.get() {
+        Some(value) => Ok(value),
+        None => read().map(|value| cell.get_or_init(|| value)),
     }
+}
 
-    fn total_num_docs(&self) -> tantivy::Result<u64> {
-        Ok(self.searcher.num_docs())
-    }
-
-    fn doc_freq(&self, term: &Term) -> tantivy::Result<u64> {
-        let in_class = |field| {
-            self.documents_with(&Term::from_field_text(
-                field,
-                term.value().as_str().unwrap_or_default(),
-            ))
-        };
-        let classes = self.fields.classes.iter();
-        if classes.clone().any(|class| class.german == term.field()) {
-            return classes
-                .map(|class| in_class(class.german))
-                .try_fold(0, |most, count| Ok(most.max(count?)));
+/// Calls back with each document of a segment that has a term, and with how often it has it.
+pub(crate) fn for_each_posting(
+    segment: &SegmentReader,
+    term: &Term,
+    mut found: impl FnMut(DocId, u32),
+) -> tantivy::Result<()> {
+    let index = segment.inverted_index(term.field())?;
+    let Some(mut block) = index.read_block_postings(term, IndexRecordOption::WithFreqs)? else {
+        return Ok(());
+    };
+    while !block.docs().is_empty() {
+        for (place, document) in block.docs().iter().enumerate() {
+            found(*document, block.freq(place));
         }
-        classes
-            .map(|class| in_class(class.english))
-            .try_fold(0, |most, count| Ok(most.max(count?)))
+        block.advance();
     }
+    Ok(())
 }
 
 /// Counts the live documents of a segment with a term, up to a limit.

@@ -12,14 +12,37 @@ pub fn as_written<'a>(word: &str, text: &'a str) -> Option<&'a str> {
             .any(|language| {
                 let written = fold::fold(written, language);
                 written == word
-                    || stem::word(written, language).stem
-                        == stem::word(word.to_owned(), language).stem
+                    || (written.get(..2) == word.get(..2)
+                        && stem::word(written, language).stem
+                            == stem::word(word.to_owned(), language).stem)
             })
     };
     groups::split(text)
         .flat_map(|group| group.parts)
         .map(|part| &text[part])
         .find(|written| is_same(written))
+}
+
+/// Returns a folded part of a compound as a noun in the compound's spelling: *borse* of
+/// *Ehrenamtsbörse* as *Börse*.
+#[must_use]
+pub fn as_part(part: &str, compound: &str) -> String {
+    let folded = |text| fold::fold(text, Language::German);
+    let mut rests = compound.char_indices().map(|(at, _)| &compound[at..]);
+    let written = rests
+        .find(|rest| folded(*rest).starts_with(part))
+        .and_then(|rest| {
+            (part.len()..=rest.len())
+                .filter_map(|end| rest.get(..end))
+                .find(|text| folded(*text) == part)
+        });
+    let mut letters = written.unwrap_or(part).chars();
+    letters
+        .next()
+        .into_iter()
+        .flat_map(char::to_uppercase)
+        .chain(letters)
+        .collect()
 }
 
 #[cfg(test)]

@@ -1,10 +1,11 @@
 //! Looks up words of the index, to split compounds and to suggest corrections.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use tantivy::Term;
 
-use crate::analysis::compound::{self, Lexicon};
+use crate::analysis::compound::{BEGINNING_LETTERS, Lexicon};
 use crate::analysis::hashes::{Hashes, beginning, hash};
 use crate::analysis::{Language, Word, stem, typos, words};
 use crate::limits::{CORRECTIONS_MAX, TYPING_ERROR_LETTERS_MIN};
@@ -12,10 +13,28 @@ use crate::segment_words::{SegmentWords, UNLISTED_PART_LETTERS_MIN};
 use crate::snapshot::Snapshot;
 
 impl Snapshot {
-    /// Returns the words that an unknown German compound consists of.
-    pub(crate) fn parts_of(&self, word: &Word) -> Option<Vec<Word>> {
-        let parts = compound::parts(&word.surface, self)?;
-        Some(stem::words(parts, Language::German))
+    /// Returns the German words of the index that share the longest beginning with a word, of at
+    /// least [`BEGINNING_LETTERS`].
+    pub(crate) fn beginning_alike(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
+        let typed = word.surface.as_str();
+        let mut alike = BTreeSet::new();
+        for words in self.words()?.values() {
+            for other in words.beginning_like(typed, Language::German) {
+                let shared = other
+                    .bytes()
+                    .zip(typed.bytes())
+                    .take_while(|(a, b)| a == b)
+                    .count();
+                if shared >= BEGINNING_LETTERS {
+                    alike.insert((Reverse(shared), other.len(), other));
+                }
+            }
+        }
+        let best = alike
+            .into_iter()
+            .take(CORRECTIONS_MAX)
+            .map(|(.., other)| other.to_owned());
+        Ok(distinct_stems(best.collect(), Language::German))
     }
 
     /// Returns the words of the index, and in German the listed ones, that are one typing error
@@ -26,7 +45,7 @@ impl Snapshot {
         language: Language,
     ) -> tantivy::Result<Vec<Word>> {
         let typed = word.surface.as_str();
-        if typed.chars().count() < TYPING_ERROR_LETTERS_MIN
+        if typed.chars().count() < TYPING_ERROR_LETTERS_MIN - 1
             || typed.bytes().any(|byte| byte.is_ascii_digit())
         {
             return Ok(Vec::new());
@@ -48,7 +67,7 @@ impl Snapshot {
                     .map(str::to_owned),
             );
         }
-        Ok(stem::words(
+        Ok(distinct_stems(
             close.into_iter().take(CORRECTIONS_MAX).collect(),
             language,
         ))
@@ -92,9 +111,23 @@ impl Lexicon for Snapshot {
     }
 }
 
-/// Whether two words are one error apart as written, or, when long enough, without their endings.
+fn distinct_stems(surfaces: Vec<String>, language: Language) -> Vec<Word> {
+    let mut seen = BTreeSet::new();
+    let mut words = stem::words(surfaces, language);
+    words.retain(|word| seen.insert(word.stem.clone()));
+    words
+}
+
+/// Whether two words sound alike or are one error apart: as written or, when long enough, without
+/// their endings.
 fn is_close(word: &str, typed: &str) -> bool {
-    if word.as_bytes().first() != typed.as_bytes().first() {
+    if word.as_bytes().first() != typed.as_bytes().first() || word.len().abs_diff(typed.len()) > 4 {
+        return false;
+    }
+    if word != typed && typos::sound_alike(word, typed) {
+        return true;
+    }
+    if typed.len() < TYPING_ERROR_LETTERS_MIN {
         return false;
     }
     let (word_base, typed_base) = (

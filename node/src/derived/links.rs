@@ -32,6 +32,11 @@ pub(crate) fn claiming((publisher, slug): &Subject) -> String {
     format!("same {publisher}/{slug}")
 }
 
+/// Returns the link of entries that a programme funds.
+pub(crate) fn funded_by((publisher, slug): &Subject) -> String {
+    format!("funding {publisher}/{slug}")
+}
+
 /// Returns the link of assets that call the same what lies at an address.
 pub(crate) fn claiming_source(url: &str) -> Option<String> {
     address(url).map(|address| format!("same {address}"))

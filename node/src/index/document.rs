@@ -1,5 +1,7 @@
 //! Turns an entry into the document that the search index stores.
 
+mod family;
+mod labels;
 mod programme;
 
 pub(crate) use programme::last_day;
@@ -8,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::facets::MIN_ADOPTERS;
 use kreisnetz_catalog::Leaf;
-use kreisnetz_entries::county::{County, CountyType};
+use kreisnetz_entries::county::CountyType;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::schema::licence;
@@ -16,7 +18,7 @@ use kreisnetz_identity::{Class, Timestamp};
 use kreisnetz_search::{Document, LocalText};
 
 use crate::derived::evidence::EVALUATED;
-use crate::derived::{KnownPublisher, links};
+use crate::derived::{KnownPublisher, Subject, links};
 
 /// Numbers of confirmed adopters that a search can ask for at least.
 pub const MIN_ADOPTERS_MAX: u64 = 100;
@@ -55,7 +57,7 @@ pub(crate) struct Adopters {
     pub independent: Option<bool>,
 }
 
-/// Returns the document of an entry that keeps the rules.
+/// Returns the document of an entry that keeps the rules; `programmes` are those that fund it.
 #[must_use]
 pub(crate) fn document(
     publisher: &KnownPublisher,
@@ -63,6 +65,7 @@ pub(crate) fn document(
     entry: &Entry,
     updated: Timestamp,
     adopters: &Adopters,
+    programmes: &[Entry],
 ) -> Document {
     let mut facets = facets(publisher, entry);
     let reached = (1..=adopters.confirmed.min(MIN_ADOPTERS_MAX)).map(|number| number.to_string());
@@ -92,14 +95,17 @@ pub(crate) fn document(
         publisher: *publisher.log.publisher().as_bytes(),
         slug: leaf.slug().to_string(),
         reference: format!("{}/{}", publisher.slug(), leaf.slug()),
-        publisher_names: names(publisher),
+        labels: labels::of(publisher, entry, programmes),
+        family: family::of(publisher.log.publisher(), entry),
         kind: leaf.kind().to_owned(),
         texts: texts(entry),
         facets,
         links: entry
             .asset()
-            .map(|asset| links::of(&asset))
-            .unwrap_or_default(),
+            .iter()
+            .flat_map(links::of)
+            .chain(funding(entry).iter().map(links::funded_by))
+            .collect(),
         expires: programme::expires(entry),
         updated: i64::try_from(updated.as_seconds()).unwrap_or(i64::MAX),
         adopters_confirmed: adopters.confirmed,
@@ -107,20 +113,16 @@ pub(crate) fn document(
     }
 }
 
-/// What people call a publisher: a county with its designation, as in *Landkreis Uelzen*.
-fn names(publisher: &KnownPublisher) -> String {
-    let designation = publisher
-        .county()
-        .filter(|_| publisher.log.class() == Class::County)
-        .map(County::designation);
-    let ags = publisher.log.ags().map(|ags| ags.to_string());
-    format!(
-        "{} {} {} {}",
-        designation.unwrap_or_default(),
-        publisher.name(),
-        publisher.slug(),
-        ags.unwrap_or_default()
-    )
+/// Returns the programmes that fund an entry, or in which a county takes part.
+pub(crate) fn funding(entry: &Entry) -> Vec<Subject> {
+    let mut programmes: Vec<_> = entry.funding().collect();
+    if let Some(county) = entry.county() {
+        programmes.extend(county.programmes().map(|(programme, _)| programme));
+    }
+    programmes
+        .iter()
+        .map(|named| (named.publisher(), named.slug().clone()))
+        .collect()
 }
 
 fn facets(publisher: &KnownPublisher, entry: &Entry) -> BTreeMap<String, Vec<String>> {

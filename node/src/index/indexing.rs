@@ -4,7 +4,7 @@
 //! rebuilt if the log does not reach back that far. The module `indexer` decides when this happens.
 
 use std::any::Any;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::ErrorKind;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
@@ -18,9 +18,10 @@ use kreisnetz_identity::PublisherId;
 use kreisnetz_search::{Index, OpenError, Searcher, Synonyms, WriteError, Writer};
 use kreisnetz_store::{Changes, Reader};
 
-use super::document::{Adopters, document};
+use super::document::{Adopters, document, funding};
 use crate::derived::evidence::evidence;
 use crate::derived::follow::conforming;
+use crate::derived::links::funded_by;
 use crate::derived::recalls::recalled;
 use crate::derived::{AdoptionClass, Derived, KnownPublisher, MembershipView, Subject};
 use crate::home::failpoint::Failpoint;
@@ -30,6 +31,9 @@ use crate::index::folder::clear;
 
 /// Changes read from the store at once.
 const CHANGES_AT_ONCE: usize = 256;
+
+/// Entries that are indexed again at most when the programme that funds them changes.
+const FUNDED_MAX: usize = 4_096;
 
 /// The reasons why the index cannot follow the store any more.
 #[derive(Debug, thiserror::Error)]
@@ -98,6 +102,8 @@ pub(crate) struct Indexing {
     uncommitted: u64,
     /// Whether something is to be committed.
     is_dirty: bool,
+    /// The entries indexed since the last commit, by the programmes that fund them.
+    funded: BTreeMap<Subject, BTreeSet<Subject>>,
 }
 
 /// What is to be looked at whole, and the number of the last change before that began.
@@ -192,6 +198,7 @@ impl Indexing {
             rebuilding: None,
             uncommitted: 0,
             is_dirty: false,
+            funded: BTreeMap::new(),
         })
     }
 
@@ -350,6 +357,7 @@ impl Indexing {
             self.writer.remove(publisher.as_bytes(), slug.as_str());
             return Ok(());
         };
+        let programmes = self.programmes(subject, &entry, round)?;
         let adopters = adopters(subject, round);
         let document = document(
             known,
@@ -357,8 +365,65 @@ impl Indexing {
             &entry,
             known.updated(leaf.rev(), Some(&entry)),
             &adopters,
+            &programmes,
         );
-        Ok(self.writer.replace(&document)?)
+        self.writer.replace(&document)?;
+        if entry.kind() == Some(Kind::Programme) {
+            self.index_funded(subject, round)?;
+        }
+        Ok(())
+    }
+
+    /// Returns the programmes that fund an entry, as far as they are held.
+    fn programmes(
+        &mut self,
+        subject: &Subject,
+        entry: &Entry,
+        round: &Round<'_>,
+    ) -> Result<Vec<Entry>, Failure> {
+        let mut programmes = Vec::new();
+        for programme in funding(entry) {
+            if let Some(known) = round.derived.publisher(&programme.0) {
+                programmes
+                    .extend(conforming(known, &programme, round.reader)?.map(|(_, entry)| entry));
+            }
+            self.funded
+                .entry(programme)
+                .or_default()
+                .insert(subject.clone());
+        }
+        Ok(programmes)
+    }
+
+    /// Indexes again what a programme funds: entries are found by its name, and may have arrived
+    /// before it.
+    fn index_funded(
+        &mut self,
+        programme: &Subject,
+        round: &Round<'_>,
+    ) -> Result<(), IndexingError> {
+        let committed = self
+            .index
+            .searcher()
+            .linked(&funded_by(programme), FUNDED_MAX, |_| true)
+            .map_err(|error| IndexingError::Index(error.to_string()))?;
+        let mut funded = self.funded.remove(programme).unwrap_or_default();
+        funded.extend(
+            committed
+                .into_iter()
+                .filter_map(|(key, slug)| Some((PublisherId::from_bytes(key), slug.parse().ok()?))),
+        );
+        for subject in funded {
+            // Programmes that fund each other would be indexed without end.
+            let leaf = round
+                .reader
+                .leaf(&subject.0, &subject.1)
+                .map_err(read_failure)?;
+            if leaf.is_some_and(|leaf| leaf.kind() != Kind::Programme.name()) {
+                self.index_subject(&subject, round)?;
+            }
+        }
+        Ok(())
     }
 
     /// Makes everything looked at durable and visible to searches; says whether there was anything.
@@ -367,6 +432,7 @@ impl Indexing {
             let (writer, seen) = (&mut self.writer, self.seen);
             Failpoint::IndexCommit.during(|| writer.commit(seen))?;
             self.uncommitted = 0;
+            self.funded.clear();
         }
         Ok(std::mem::take(&mut self.is_dirty))
     }
@@ -392,6 +458,7 @@ pub(crate) fn index_in_memory(
         rebuilding: None,
         uncommitted: 0,
         is_dirty: false,
+        funded: BTreeMap::new(),
     };
     let round = Round {
         reader,

@@ -43,6 +43,8 @@ impl QueryView {
                 .map(|(id, _)| *id.as_bytes())
                 .collect(),
             hide_stale: self.settings.hide_stale && !request.all,
+            // Without words the answer is a list, and a list is complete.
+            fold: !request.q.trim().is_empty(),
             now: i64::try_from(self.now.as_seconds()).ok(),
             lang: request.lang.clone(),
         };
@@ -67,6 +69,7 @@ impl QueryView {
             terms: found.terms,
             words,
             not_found: found.unknown,
+            suggestions: self.suggestions(&found.suggestions, &query)?,
             filters: filters.given,
             total: found.total,
             hidden_stale: found.hidden_stale,
@@ -136,12 +139,14 @@ impl QueryView {
                     self.stated(&entry.subject()),
                     self.published_elsewhere(&entry)?,
                 );
+                let why = self.hit_reason(hit, &entry, request.lang.as_deref())?;
                 let entry = self.item(&entry, request.lang.as_deref());
                 items.push(SearchHit {
                     entry,
                     rank,
                     score: hit.score,
                     snippet: snippet(hit),
+                    why,
                     stated,
                     same_list,
                 });

@@ -5,6 +5,7 @@
 mod catalogue;
 mod costs;
 mod counting;
+mod demo;
 mod entries;
 mod frozen;
 mod judging;
@@ -16,6 +17,7 @@ mod proofs;
 mod publiccode;
 mod reading;
 mod same;
+mod searching;
 mod standing;
 mod staying;
 mod world;

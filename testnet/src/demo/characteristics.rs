@@ -102,6 +102,12 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
         for draft in content::of(&format!("{FOLDER}/{county}")).map_err(Failure::from)? {
             draft.copy_to(&drafts).map_err(Failure::from)?;
         }
+        if county != AUTHORS[0] {
+            // The pilots name the programme that funded them.
+            story
+                .node(county)?
+                .ask_until(&["show", "uelzen/slr-modellregion"], ANSWER, |_| Ok(()))?;
+        }
         story
             .node(county)?
             .json(&["publish", "--yes", "--no-input"], ANSWER)?;

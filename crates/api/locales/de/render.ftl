@@ -89,6 +89,14 @@ search-found-words =
     }, { $ms } ms (gesucht: { $words })
 search-hidden = { $found }. { $count } veraltete: --all
 search-not-found = In keinem Eintrag: { $words }
+search-substitute =
+    { $relation ->
+        [part] { $found } aus „{ $typed }“
+        [related] { $found }, verwandt mit „{ $typed }“
+       *[other] { $found } statt „{ $typed }“
+    }
+search-missing = ohne { $words }
+search-found-in = gefunden über „{ $title }“
 search-same =
     auch veröffentlicht von { $publisher }{ $more ->
         [0] {""}

@@ -95,6 +95,14 @@ search-found-words =
     }, { $ms } ms (searched: { $words })
 search-hidden = { $found }. { $count } outdated hidden: --all
 search-not-found = In no entry: { $words }
+search-substitute =
+    { $relation ->
+        [part] { $found } from "{ $typed }"
+        [related] { $found }, related to "{ $typed }"
+       *[other] { $found } for "{ $typed }"
+    }
+search-missing = without { $words }
+search-found-in = found through "{ $title }"
 search-same =
     also published by { $publisher }{ $more ->
         [0] {""}

@@ -24,11 +24,8 @@ impl Capitals {
 
     /// Returns whether a word, as it was written, carries a meaning by its capitals.
     pub(crate) fn give_meaning(self, word: &str) -> bool {
-        let is_abbreviation = || {
-            word.chars().count() > 1
-                && word.chars().all(char::is_uppercase)
-                && !OPERATORS.contains(&word)
-        };
+        let is_abbreviation =
+            || word.chars().skip(1).any(char::is_uppercase) && !OPERATORS.contains(&word);
         NOUNS.contains(&word) || (self.are_telling && is_abbreviation())
     }
 }

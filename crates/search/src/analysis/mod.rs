@@ -62,6 +62,15 @@ pub(crate) struct Typed {
     pub(crate) joined: Option<Form>,
 }
 
+impl Typed {
+    /// Returns all of it as one word; `None` for parts that make no word, such as *Tempo-30*.
+    pub(crate) fn as_one_word(&self) -> Option<&Form> {
+        self.joined
+            .as_ref()
+            .or(self.parts.first().filter(|_| self.parts.len() == 1))
+    }
+}
+
 /// Returns the words of a text in their order, without stop words; a hyphenated word gives its
 /// parts and the whole.
 pub(crate) fn words(text: &str, language: Language) -> Vec<Word> {

@@ -72,6 +72,14 @@ pub(crate) fn word(surface: String, language: Language) -> Word {
         })
 }
 
+/// Guesses the infinitive of a folded German verb, which Snowball does not: *gesperrt* and *sperrt*
+/// become *sperren*.
+pub(crate) fn infinitive(surface: &str) -> Option<String> {
+    let base = surface.strip_suffix("et").or(surface.strip_suffix('t'))?;
+    let base = base.strip_prefix("ge").unwrap_or(base);
+    (base.len() >= 4).then(|| format!("{base}en"))
+}
+
 /// Strips the ending of a folded German word that only inflects it: *wohnungen* becomes *wohnung*,
 /// not *wohn*.
 pub(crate) fn without_inflection(surface: &str) -> &str {
@@ -130,6 +138,7 @@ fn corrected(plain: &str, stem: String, language: Language) -> String {
 fn regular(plain: &str, stem: String) -> String {
     let is_loan_plural = stem == plain
         && stem.len() >= 5
+        && !(stem.len() > 6 && stem.ends_with("los"))
         && ["as", "os", "ys"]
             .iter()
             .any(|ending| stem.ends_with(ending));

@@ -29,6 +29,26 @@ pub(crate) fn is_one_error_apart(left: &str, right: &str) -> bool {
     }
 }
 
+/// Returns whether two folded words differ only in what one cannot hear: doubled letters, *h*,
+/// *d* or *t*, *i* or *y*, *c* or *k*, *f*, *ph* or *v*.
+pub(crate) fn sound_alike(left: &str, right: &str) -> bool {
+    sounds(left).eq(sounds(right))
+}
+
+fn sounds(word: &str) -> impl Iterator<Item = char> {
+    let mut last = None;
+    let sounds = word.char_indices().filter_map(|(at, letter)| match letter {
+        'p' if word[at..].starts_with("ph") => Some('f'),
+        'h' => None,
+        'd' => Some('t'),
+        'y' => Some('i'),
+        'c' => Some('k'),
+        'v' => Some('f'),
+        other => Some(other),
+    });
+    sounds.filter(move |sound| last.replace(*sound) != Some(*sound))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

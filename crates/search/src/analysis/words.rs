@@ -3,15 +3,22 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use super::Language;
 use super::ending_filter::Endings;
 use super::fold::fold;
 use super::hashes::{Hashes, beginning, hash};
+use super::{Language, Word, stem};
 
 static STOP_GERMAN: LazyLock<BTreeSet<String>> =
     LazyLock::new(|| read(include_str!("../../words/stop_de.txt"), Language::German));
 static STOP_ENGLISH: LazyLock<BTreeSet<String>> =
     LazyLock::new(|| read(include_str!("../../words/stop_en.txt"), Language::English));
+static FILLER: LazyLock<BTreeSet<String>> =
+    LazyLock::new(|| read(include_str!("../../words/filler.txt"), Language::German));
+static GENERAL_STEMS: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
+    let words = read(include_str!("../../words/general.txt"), Language::German);
+    let words = stem::words(words.into_iter().collect(), Language::German);
+    words.into_iter().map(|word| word.stem).collect()
+});
 static PARTS: LazyLock<BTreeSet<String>> =
     LazyLock::new(|| read(include_str!("../../words/parts_de.txt"), Language::German));
 static PART_HASHES: LazyLock<Hashes> =
@@ -28,6 +35,21 @@ pub(crate) fn is_stop(word: &str, language: Language) -> bool {
         Language::German => STOP_GERMAN.contains(word),
         Language::English => STOP_ENGLISH.contains(word),
     }
+}
+
+/// Returns whether a word, as it was typed, only serves to ask. *Sucht* is not *sucht*.
+pub(crate) fn is_filler(typed: &str) -> bool {
+    typed != "Sucht" && FILLER.contains(&fold(typed, Language::German))
+}
+
+/// Returns whether a word fits most entries. *Helfer* only shares its stem with such a word.
+pub(crate) fn is_general(word: &Word) -> bool {
+    GENERAL_STEMS.contains(&word.stem) && !word.surface.starts_with("helfer")
+}
+
+/// Returns whether a word says something about the subject of an entry.
+pub(crate) fn is_specific(word: &Word) -> bool {
+    !is_general(word) && !FILLER.contains(&word.surface) && !STOP_GERMAN.contains(&word.surface)
 }
 
 /// Returns whether a folded word is a listed part of German compounds; its hash is given too, for

@@ -354,7 +354,7 @@ fn titled(county: &str, slug: &str, title: &str) -> Document {
         publisher: corpus::publisher(county),
         slug: slug.into(),
         reference: format!("{county}/{slug}"),
-        publisher_names: format!("Landkreis {county} 08336"),
+        labels: format!("Landkreis {county} 08336"),
         texts: vec![LocalText {
             lang: "de".into(),
             title: title.into(),
@@ -423,8 +423,8 @@ fn an_abbreviation_in_capitals_is_no_word_without_meaning() {
     );
     assert_eq!(
         found("WIE FAHRE ICH MIT DEM RUFBUS"),
-        "",
-        "`FAHRE` is in no entry"
+        "bus",
+        "of the two words with a meaning, it has one"
     );
     assert_eq!(
         found("WO IST DER RUFBUS"),

@@ -136,7 +136,11 @@ const JUDGED: &[Judged] = &[
     ("nonsense", "xyzzy", &[]),
     ("nonsense", "blorptangel", &[]),
     ("nonsense", "asdfghjkl", &[]),
-    ("nonsense", "Bus Quxolibrax", &[]),
+    (
+        "half of the words",
+        "Bus Quxolibrax",
+        &["buergerbus", "rufbus"],
+    ),
     ("nonsense", "\"\" ()", &[]),
 ];
 

@@ -35,6 +35,7 @@ fn found() -> Answer<SearchData> {
         ),
     ];
     let hit = |(rank, entry)| SearchHit {
+        why: kreisnetz_api::HitReason::default(),
         entry,
         rank,
         score: 1.0,
@@ -43,6 +44,7 @@ fn found() -> Answer<SearchData> {
         same_list: Vec::new(),
     };
     answer(SearchData {
+        suggestions: Vec::new(),
         query: "ehrenamtlich".into(),
         terms: vec!["ehrenamt".into()],
         words: vec!["ehrenamtlich".into()],

@@ -36,6 +36,7 @@ fn kuubu() -> SearchHit {
         year_cents_range: year,
     };
     SearchHit {
+        why: kreisnetz_api::HitReason::default(),
         entry,
         rank: 1,
         score: 1.0,

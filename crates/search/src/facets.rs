@@ -1,0 +1,97 @@
+//! Counts the values of facets among the hits.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use tantivy::SegmentReader;
+
+use crate::families::Member;
+use crate::limits::FACET_VALUES_MAX;
+use crate::schema::{FACET_SEPARATOR, column};
+
+/// Facet names with their values and counts, the most frequent value first.
+pub(crate) type FacetCounts = BTreeMap<String, Vec<(String, u64)>>;
+
+/// The facet values of all documents of a snapshot, numbered across its segments.
+///
+/// They are unpacked once, at four bytes a value: every query counts them for all of its hits.
+pub(crate) struct FacetTable {
+    /// `name U+001F value` to its number.
+    numbers: BTreeMap<String, u32>,
+    /// Where the values of each document begin, and where the last ones end.
+    starts: Vec<u32>,
+    values: Vec<u32>,
+}
+
+impl FacetTable {
+    pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Self> {
+        let (mut numbers, mut starts, mut values) = (BTreeMap::new(), vec![0], Vec::new());
+        for segment in segments {
+            let Some(column) = segment.fast_fields().str(column::FACET)? else {
+                starts.extend((0..segment.max_doc()).map(|_| values.len() as u32));
+                continue;
+            };
+            let mut by_ordinal = Vec::new();
+            let mut names = column.dictionary().stream()?;
+            while names.advance() {
+                let next = numbers.len() as u32;
+                by_ordinal.push(
+                    *numbers
+                        .entry(String::from_utf8_lossy(names.key()).into_owned())
+                        .or_insert(next),
+                );
+            }
+            for document in 0..segment.max_doc() {
+                values.extend(
+                    column
+                        .term_ords(document)
+                        .filter_map(|ordinal| by_ordinal.get(ordinal as usize)),
+                );
+                starts.push(values.len() as u32);
+            }
+        }
+        values.shrink_to_fit();
+        Ok(Self {
+            numbers,
+            starts,
+            values,
+        })
+    }
+
+    /// Counts the hits that each value would leave as a filter. A document that is `folded` into a
+    /// solution reappears where the filter removes that solution.
+    pub(crate) fn count(&self, shown: &[usize], folded: &[Member]) -> FacetCounts {
+        let mut counts = vec![0; self.numbers.len()];
+        for document in shown {
+            for value in self.of(*document) {
+                counts[*value as usize] += 1;
+            }
+        }
+        for member in folded {
+            for value in self.of(member.document) {
+                counts[*value as usize] += u64::from(!self.of(member.solution).contains(value));
+            }
+        }
+        let mut facets = FacetCounts::new();
+        for (facet, number) in &self.numbers {
+            let count = counts[*number as usize];
+            if count > 0
+                && let Some((name, value)) = facet.split_once(FACET_SEPARATOR)
+            {
+                facets
+                    .entry(name.to_owned())
+                    .or_default()
+                    .push((value.to_owned(), count));
+            }
+        }
+        for values in facets.values_mut() {
+            values.sort_by_key(|(_, count)| Reverse(*count));
+            values.truncate(FACET_VALUES_MAX);
+        }
+        facets
+    }
+
+    fn of(&self, document: usize) -> &[u32] {
+        &self.values[self.starts[document] as usize..self.starts[document + 1] as usize]
+    }
+}

@@ -1,0 +1,235 @@
+//! Decides which documents answer the text of a query: those with all of its words, or, if there
+//! is none, those with at least half of the words that carry meaning.
+
+use tantivy::Term;
+
+use crate::analysis::{self, Typed, words};
+use crate::families::Member;
+use crate::interpret::Interpreter;
+use crate::limits::{QUERY_BYTES_MAX, QUERY_WORDS_MAX};
+use crate::query::SearchError;
+use crate::query_word::{Certainty, QueryWord};
+use crate::{names, thesaurus};
+
+/// Factor on the score of a word that fits most entries.
+const GENERAL_FACTOR: f32 = 0.4;
+
+/// Factor on the score of verbs and adjectives in a sentence.
+const NON_NOUN_FACTOR: f32 = 0.7;
+
+/// Factor on the score that a solution takes over from a document that belongs to it.
+const INHERITED: f32 = 0.9;
+
+/// How well a document answers a query. The tier decides first.
+#[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
+pub(crate) struct Match {
+    pub(crate) tier: Tier,
+    pub(crate) score: f32,
+    /// The document that has the words: this one, or one that belongs to it.
+    pub(crate) source: u32,
+}
+
+/// Classes of matches, the worst first.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub(crate) enum Tier {
+    /// A word is missing, or another stands for it.
+    Approximate,
+    /// It has all words as they were typed.
+    Literal,
+    /// The query is its publisher and its name.
+    Named,
+}
+
+/// The words of a query and what they find.
+pub(crate) struct Matches {
+    pub(crate) words: Vec<QueryWord>,
+    pub(crate) by_document: Vec<Option<Match>>,
+}
+
+impl Matches {
+    /// Blank text matches every document, and text without a meaningful word none.
+    pub(crate) fn of(text: &str, interpreter: &Interpreter<'_>) -> Result<Self, SearchError> {
+        if text.len() > QUERY_BYTES_MAX {
+            return Err(SearchError::TooLong { bytes: text.len() });
+        }
+        let typed = meaningful(text)?;
+        let words = typed.iter().map(|typed| interpreter.word(typed));
+        let mut matches = Self {
+            words: words.collect::<tantivy::Result<_>>()?,
+            by_document: vec![None; interpreter.admitted.len()],
+        };
+        if text.trim().is_empty() {
+            for document in (0..interpreter.admitted.len()).filter(|at| interpreter.admitted[*at]) {
+                matches.set(document, Tier::Literal, 1.0);
+            }
+        } else if !typed.is_empty() {
+            let is_sentence = text.split_whitespace().count() >= typed.len() + 2;
+            matches.find(is_sentence, interpreter)?;
+            matches.find_named(text, interpreter)?;
+        }
+        Ok(matches)
+    }
+
+    /// Lets each admitted solution match nearly as well as its best member.
+    pub(crate) fn inherit(&mut self, members: &[Member], admitted: &[bool]) {
+        for member in members.iter().filter(|member| admitted[member.solution]) {
+            let Some(found) = self.by_document[member.document] else {
+                continue;
+            };
+            let mut inherited = Match {
+                tier: found.tier.min(Tier::Literal),
+                score: found.score * INHERITED,
+                ..found
+            };
+            let own = &mut self.by_document[member.solution];
+            if let Some(own) = own
+                .filter(|own| own.tier == Tier::Literal && own.source as usize == member.solution)
+            {
+                inherited.source = own.source;
+            }
+            if *own < Some(inherited) {
+                *own = Some(inherited);
+            }
+        }
+    }
+
+    fn find(&mut self, is_sentence: bool, interpreter: &Interpreter<'_>) -> tantivy::Result<()> {
+        // General words count in full where the query has little else.
+        let is_useless = |word: &QueryWord| word.readings.is_empty() && !is_sentence;
+        let general = self.words.iter().filter(|word| word.is_general).count();
+        if 2 * general > self.words.len()
+            && self
+                .words
+                .iter()
+                .all(|word| word.is_general || is_useless(word))
+        {
+            self.words
+                .iter_mut()
+                .for_each(|word| word.is_general = false);
+        }
+        if !self.find_complete(is_sentence) {
+            for word in self.words.iter_mut().filter(|word| !word.is_general) {
+                interpreter.widen(word)?;
+            }
+            self.find_partial(is_sentence);
+        }
+        Ok(())
+    }
+
+    /// Finds the documents with all words, and returns whether one of them has them for sure.
+    /// Keywords were chosen one by one, so even the general ones among them are required.
+    fn find_complete(&mut self, is_sentence: bool) -> bool {
+        let mut is_sure = false;
+        for document in 0..self.by_document.len() {
+            let mut required = self
+                .words
+                .iter()
+                .filter(|word| !(is_sentence && word.is_general));
+            let least = required.try_fold(Certainty::Literal, |least, word| {
+                Some(least.min(word.reading(document)?.certainty))
+            });
+            let Some(least) = least else { continue };
+            is_sure |= least >= Certainty::Close;
+            let tier = if least == Certainty::Literal {
+                Tier::Literal
+            } else {
+                Tier::Approximate
+            };
+            let scores = self.words.iter().map(|word| {
+                word.scores[document] * if word.is_general { GENERAL_FACTOR } else { 1.0 }
+            });
+            self.set(document, tier, scores.sum());
+        }
+        is_sure
+    }
+
+    /// Finds the documents with half of the specific words. In a sentence the nouns say what it is
+    /// about: half of them are enough, and if no entry has any of them, half is too little.
+    fn find_partial(&mut self, is_sentence: bool) {
+        let is_noun = |word: &QueryWord| {
+            is_sentence && !word.is_general && word.typed.whole.starts_with(char::is_uppercase)
+        };
+        let nouns: Vec<bool> = self.words.iter().map(is_noun).collect();
+        let noun_count = nouns.iter().filter(|is_noun| **is_noun).count();
+        let word_count = self.words.iter().filter(|word| !word.is_general).count();
+        let may_be_name = |word: &QueryWord| {
+            word.typed
+                .parts
+                .iter()
+                .any(|part| thesaurus::similar_words(&part.german).is_empty())
+        };
+        let mut known = self
+            .words
+            .iter()
+            .filter(|word| !word.is_general && !word.readings.is_empty());
+        let lacks_nouns = noun_count > 0 && !known.any(|word| is_noun(word) || may_be_name(word));
+        let halves_needed = word_count + usize::from(lacks_nouns);
+        for document in 0..self.by_document.len() {
+            let (mut halves, mut noun_halves, mut score) = (0, 0, 0.0);
+            for (word, is_noun) in self.words.iter().zip(&nouns) {
+                let Some(reading) = word.reading(document) else {
+                    continue;
+                };
+                if word.is_general {
+                    score += GENERAL_FACTOR * word.scores[document];
+                    continue;
+                }
+                let is_vague = reading.certainty == Certainty::Vague;
+                halves += if is_vague { 1 } else { 2 };
+                noun_halves += if *is_noun && !is_vague { 2 } else { 0 };
+                score += word.scores[document]
+                    * if *is_noun || noun_count == 0 {
+                        1.0
+                    } else {
+                        NON_NOUN_FACTOR
+                    };
+            }
+            if halves >= halves_needed || (1..=noun_halves).contains(&noun_count) {
+                let share = halves as f32 / (2 * word_count) as f32;
+                self.set(document, Tier::Approximate, score * share.sqrt());
+            }
+        }
+    }
+
+    fn find_named(&mut self, text: &str, interpreter: &Interpreter<'_>) -> tantivy::Result<()> {
+        let snapshot = interpreter.snapshot;
+        for name in names::of_query(text) {
+            let mut is_found = false;
+            snapshot.for_each_with(
+                &Term::from_field_text(snapshot.fields.name, &name),
+                |document| {
+                    if interpreter.admitted[document] {
+                        is_found = true;
+                        let score = self.by_document[document].map_or(1.0, |found| found.score);
+                        self.set(document, Tier::Named, score);
+                    }
+                },
+            )?;
+            if is_found {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    fn set(&mut self, document: usize, tier: Tier, score: f32) {
+        self.by_document[document] = Some(Match {
+            tier,
+            score,
+            source: document as u32,
+        });
+    }
+}
+
+/// Returns the words of a text without those that only ask. A single word always counts.
+fn meaningful(text: &str) -> Result<Vec<Typed>, SearchError> {
+    let mut typed = analysis::typed(text);
+    if text.split_whitespace().nth(1).is_some() {
+        typed.retain(|typed| !words::is_filler(&typed.whole));
+    }
+    let words = typed.iter().map(|typed| typed.parts.len()).sum();
+    if words > QUERY_WORDS_MAX {
+        return Err(SearchError::TooManyWords { words });
+    }
+    Ok(typed)
+}

@@ -1,0 +1,37 @@
+//! The terms under which a document is found by whoever types its publisher and its name.
+
+use crate::analysis::fold::fold;
+use crate::analysis::{Language, words};
+use crate::document::Document;
+
+/// Words that may or may not stand before the name of a county.
+const DESIGNATIONS: [&str; 4] = ["kreis", "landkreis", "lk", "stadt"];
+
+/// Returns the terms for a document's reference and for its titles.
+pub(crate) fn of_document(document: &Document) -> Vec<String> {
+    let publisher = document.reference.split('/').next().unwrap_or_default();
+    let titles = document.texts.iter().filter(|text| !text.title.is_empty());
+    let titles = titles.map(|text| term('t', &format!("{publisher} {}", text.title)));
+    titles.chain([term('r', &document.reference)]).collect()
+}
+
+/// Returns the terms to look up for a query. A reference is unique, so it comes first.
+pub(crate) fn of_query(text: &str) -> [String; 2] {
+    [term('r', text), term('t', text)]
+}
+
+/// The order of the words does not matter, nor does their repetition.
+fn term(class: char, text: &str) -> String {
+    let folded = fold(text, Language::German);
+    let mut words: Vec<&str> = folded
+        .split(|sign: char| !sign.is_alphanumeric())
+        .filter(|word| {
+            !word.is_empty()
+                && !DESIGNATIONS.contains(word)
+                && !words::is_stop(word, Language::German)
+        })
+        .collect();
+    words.sort_unstable();
+    words.dedup();
+    format!("{class} {}", words.join(" "))
+}

@@ -1,0 +1,165 @@
+//! Scores the documents that contain a word, by BM25.
+//!
+//! A word of a query can stand for dozens of terms. Their postings are read one after the other
+//! into an array with a cell for each document, which is faster than merging them.
+
+use tantivy::Term;
+use tantivy::query::Bm25Weight;
+
+use crate::analysis::Language;
+use crate::compounds::Compounds;
+use crate::meaning::{Expansion, Meaning};
+use crate::schema::{CLASSES, ClassMask, TextClass};
+use crate::snapshot::{Snapshot, for_each_posting};
+
+/// A match inside a compound counts this much of a match of the word itself, which BM25 lifts up to
+/// 1.7-fold in a short text.
+const COMPOUND_FACTOR: f32 = 0.9;
+
+/// What a further match of the same word adds to the best one.
+const TIE_BREAKER: f32 = 0.2;
+
+/// Weight of a match in a label: less than that of any class of text.
+const LABEL_WEIGHT: f32 = 0.5;
+
+/// Where a word is looked for.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum Scope {
+    /// Title and keywords.
+    Heading,
+    /// Title, keywords and summary: what an entry is about.
+    Subject,
+    /// Also the description and the labels.
+    Everywhere,
+}
+
+/// Returns the score of two matches of one word.
+pub(crate) fn joined(one: f32, other: f32) -> f32 {
+    one.max(other) + TIE_BREAKER * one.min(other)
+}
+
+impl Snapshot {
+    /// Calls back with each match of a meaning: the number of a document, and a positive score.
+    /// A document can come several times, and deleted ones come too.
+    pub(crate) fn for_each_match(
+        &self,
+        meaning: &Meaning,
+        scope: Scope,
+        found: &mut dyn FnMut(usize, f32),
+    ) -> tantivy::Result<()> {
+        match meaning {
+            Meaning::Word(expansion) => self.word_matches(expansion, scope, found),
+            Meaning::Any(meanings) => meanings
+                .iter()
+                .try_for_each(|meaning| self.for_each_match(meaning, scope, found)),
+            Meaning::All(meanings) => {
+                let mut sums = vec![0.0; self.len()];
+                for meaning in meanings {
+                    let mut scores = vec![0.0; self.len()];
+                    self.for_each_match(meaning, scope, &mut |document, score| {
+                        scores[document] = joined(scores[document], score);
+                    })?;
+                    for (sum, score) in sums.iter_mut().zip(scores) {
+                        *sum += if score > 0.0 {
+                            score
+                        } else {
+                            f32::NEG_INFINITY
+                        };
+                    }
+                }
+                let matches = sums.into_iter().enumerate().filter(|(_, sum)| *sum > 0.0);
+                matches.for_each(|(document, sum)| found(document, sum));
+                Ok(())
+            }
+        }
+    }
+
+    fn word_matches(
+        &self,
+        word: &Expansion,
+        scope: Scope,
+        found: &mut dyn FnMut(usize, f32),
+    ) -> tantivy::Result<()> {
+        let classes = match scope {
+            Scope::Heading => &self.fields.classes[..2],
+            Scope::Subject => &self.fields.classes[..CLASSES - 1],
+            Scope::Everywhere => &self.fields.classes,
+        };
+        // Compounds and labels are never taken for rarer than the word itself, or they would come
+        // before it.
+        let mut frequency = 0;
+        for (language, stem) in &word.stems {
+            frequency = frequency.max(self.stem_matches(*language, stem, classes, found)?);
+        }
+        if let Some(compounds) = &word.compounds {
+            frequency = frequency.max(compounds.live_documents);
+            self.compound_matches(compounds, frequency, classes, found);
+        }
+        if let (Some(label), Scope::Everywhere) = (&word.label, scope) {
+            let term = Term::from_field_text(self.fields.labels, label);
+            let score = LABEL_WEIGHT * self.rarity(frequency.max(self.documents_with(&term)?));
+            self.for_each_with(&term, |document| found(document, score))?;
+        }
+        Ok(())
+    }
+
+    /// Returns the frequency of the stem.
+    fn stem_matches(
+        &self,
+        language: Language,
+        stem: &str,
+        classes: &[TextClass],
+        found: &mut dyn FnMut(usize, f32),
+    ) -> tantivy::Result<u64> {
+        let frequency = self.frequency(language, stem)?;
+        if frequency == 0 {
+            return Ok(0);
+        }
+        let documents = self.searcher.num_docs();
+        for class in classes {
+            let term = Term::from_field_text(class.field(language), stem);
+            let bm25 =
+                Bm25Weight::for_one_term_without_explain(frequency, documents, class.usual_words);
+            for (first, segment) in self.segments() {
+                let lengths = segment.get_fieldnorms_reader(term.field())?;
+                for_each_posting(segment, &term, |document, times| {
+                    let score = bm25.score(lengths.fieldnorm_id(document), times);
+                    found(first + document as usize, class.weight * score);
+                })?;
+            }
+        }
+        Ok(frequency)
+    }
+
+    /// Scores all compounds as one word: each alone would be rarer than the word itself.
+    fn compound_matches(
+        &self,
+        compounds: &Compounds,
+        frequency: u64,
+        classes: &[TextClass],
+        found: &mut dyn FnMut(usize, f32),
+    ) {
+        let factor = COMPOUND_FACTOR * self.rarity(frequency);
+        let scores: [f32; ClassMask::COUNT] = std::array::from_fn(|place| {
+            let present = classes
+                .iter()
+                .enumerate()
+                .filter(|(class, _)| ClassMask::at(place).has(*class));
+            factor * present.map(|(_, class)| class.weight).fold(0.0, joined)
+        });
+        for (first, segment) in self.segments() {
+            for (document, mask) in compounds.in_segment(segment.segment_id()) {
+                if scores[mask.place()] > 0.0 {
+                    found(first + *document as usize, scores[mask.place()]);
+                }
+            }
+        }
+    }
+
+    /// The inverse document frequency of BM25 (Robertson and Zaragoza 2009, with 1 added as Lucene
+    /// does).
+    fn rarity(&self, frequency: u64) -> f32 {
+        let without = self.searcher.num_docs().saturating_sub(frequency);
+        ((without as f32 + 0.5) / (frequency as f32 + 0.5)).ln_1p()
+    }
+}

@@ -1,0 +1,108 @@
+//! Words of similar meaning: OpenThesaurus, and this project's list of what offices call everyday
+//! things.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
+
+use memchr::{memchr, memmem, memrchr};
+
+use crate::analysis::fold::fold;
+use crate::analysis::{Language, Word, stem};
+
+/// Source and licence of the thesaurus that is part of the program.
+pub const THESAURUS_NOTICE: &str = concat!(
+    include_str!("../thesaurus/README.md"),
+    "\n",
+    include_str!("../thesaurus/LICENSE")
+);
+
+/// One group of folded words a line, each word between semicolons. It is scanned where it lies,
+/// which takes some 50 µs and no memory.
+static GROUPS: &str = include_str!("../thesaurus/groups.txt");
+
+/// Endings of inflected words, each with the ending of the form that a dictionary lists.
+const INFLECTIONS: [(&str, &str); 9] = [
+    ("", ""),
+    ("n", ""),
+    ("e", ""),
+    ("s", ""),
+    ("en", ""),
+    ("er", ""),
+    ("es", ""),
+    ("ern", ""),
+    ("t", "en"),
+];
+
+/// The words of offices, by the stem of an everyday word.
+static OFFICIAL: LazyLock<BTreeMap<String, Vec<&str>>> = LazyLock::new(|| {
+    let mut official: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    let lines = include_str!("../words/related.txt").lines();
+    for (everyday, written) in lines.filter_map(|line| line.split_once(" > ")) {
+        let folded = everyday
+            .split(", ")
+            .map(|word| fold(word, Language::German));
+        for word in stem::words(folded.collect(), Language::German) {
+            let known = official.entry(word.stem).or_default();
+            for written in written.split(", ") {
+                if !known.contains(&written) {
+                    known.push(written);
+                }
+            }
+        }
+    }
+    official
+});
+
+/// Returns what offices write for a word, the closest first.
+pub(crate) fn official_words(word: &Word) -> &'static [&'static str] {
+    OFFICIAL.get(&word.stem).map_or(&[], Vec::as_slice)
+}
+
+/// Returns the folded words that share a group with a word. Small groups come first, because
+/// their words are closer to each other.
+pub(crate) fn similar_words(word: &Word) -> Vec<&'static str> {
+    let listed = INFLECTIONS.iter().filter_map(|(ending, listed)| {
+        let base = word.surface.strip_suffix(ending)?;
+        let needle = format!(";{base}{listed};");
+        let groups: Vec<_> = memmem::find_iter(GROUPS.as_bytes(), &needle)
+            .map(line_at)
+            .collect();
+        (!groups.is_empty()).then_some(groups)
+    });
+    let mut groups: Vec<_> = listed.take(1).flatten().collect();
+    groups.sort_by_key(|group| group.len());
+    let mut seen = BTreeSet::from([""]);
+    let words = groups.into_iter().flat_map(|group| group.split(';'));
+    words.filter(|word| seen.insert(word)).collect()
+}
+
+/// Returns the words of at least four letters that occur in a folded text.
+pub(crate) fn words_in(text: &str) -> BTreeSet<&'static str> {
+    let mut words = BTreeSet::new();
+    for beginning in (0..text.len()).filter_map(|at| text.get(at..at + 4)) {
+        let needle = format!(";{beginning}");
+        let places = memmem::find_iter(GROUPS.as_bytes(), &needle);
+        let found = places.filter_map(|at| GROUPS[at + 1..].split(';').next());
+        words.extend(found.filter(|word| text.contains(word)));
+    }
+    words
+}
+
+fn line_at(at: usize) -> &'static str {
+    let (before, after) = GROUPS.as_bytes().split_at(at);
+    let start = memrchr(b'\n', before).map_or(0, |newline| newline + 1);
+    &GROUPS[start..at + memchr(b'\n', after).unwrap_or(after.len())]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_thesaurus_is_spelled_as_the_index_is() {
+        for (typed, similar) in [("Fördermitteln", "Unterstützung"), ("Bußgeld", "Geldbuße")] {
+            let word = stem::word(fold(typed, Language::German), Language::German);
+            assert!(similar_words(&word).contains(&fold(similar, Language::German).as_str()));
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! Says which entries belong to one solution, so that a search shows them as one hit.
+//!
+//! An entry is folded only by a statement of its own publisher: nobody can hide another's entry.
+
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::{Entry, EntryRef};
+use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_search::Family;
+
+/// The role in which an entry is referred to.
+#[derive(Clone, Copy)]
+enum Role {
+    Entry,
+    /// A service belongs to the software that it runs on, but not to a template that it uses.
+    Software,
+    /// A training holds this anchor for its material.
+    Material,
+}
+
+pub(super) fn of(publisher: PublisherId, entry: &Entry) -> Family {
+    let own = |role| anchor(role, publisher, entry.slug());
+    let anchors = |role, named: Vec<EntryRef>| {
+        named
+            .into_iter()
+            .map(move |named| anchor(role, named.publisher(), named.slug()))
+    };
+    let mut family = Family::default();
+    if let Some(adoption) = entry.adoption() {
+        family
+            .part_of
+            .extend(anchors(Role::Entry, vec![adoption.about().clone()]));
+        return family;
+    }
+    family.anchors.push(own(Role::Entry));
+    if let Some(asset) = entry.asset() {
+        if asset.asset_type() == Some("software") {
+            family.anchors.push(own(Role::Software));
+        } else {
+            family
+                .part_of
+                .extend(anchors(Role::Software, asset.based_on()));
+            family.part_of.push(own(Role::Material));
+        }
+    } else if let Some(service) = entry.service() {
+        family
+            .part_of
+            .extend(anchors(Role::Software, service.uses()));
+    } else if let Some(pilot) = entry.pilot() {
+        family.report_on.extend(anchors(Role::Entry, pilot.about()));
+    } else if let Some(evaluation) = entry.evaluation() {
+        family
+            .report_on
+            .extend(anchors(Role::Entry, evaluation.about()));
+    } else if let Some(body) = entry.body() {
+        let material = body
+            .items("material")
+            .iter()
+            .filter_map(|item| EntryRef::of(item.as_map()?));
+        let material = material.filter(|material| material.publisher() == publisher);
+        family
+            .anchors
+            .extend(anchors(Role::Material, material.collect()));
+    }
+    family
+}
+
+fn anchor(role: Role, publisher: PublisherId, slug: &Slug) -> u64 {
+    let digest = Digest::of(
+        &[
+            &[role as u8][..],
+            publisher.as_bytes(),
+            slug.as_str().as_bytes(),
+        ]
+        .concat(),
+    );
+    u64::from_be_bytes(std::array::from_fn(|at| digest.as_bytes()[at]))
+}

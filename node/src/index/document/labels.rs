@@ -1,0 +1,86 @@
+//! The names by which people search for an entry although its texts do not contain them.
+
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::schema::licence::{self, Family};
+use kreisnetz_entries::vocabulary::{ASSET_TYPE, AUDIENCE, TOPIC};
+use kreisnetz_identity::Class;
+
+use crate::derived::KnownPublisher;
+
+/// Returns the names of an entry's publisher, Land, kind, topics, audience, licence and programmes.
+pub(super) fn of(publisher: &KnownPublisher, entry: &Entry, programmes: &[Entry]) -> String {
+    let (name, slug) = (publisher.name(), publisher.slug());
+    let ags = publisher.log.ags().map(|ags| ags.to_string());
+    let mut labels = vec![&*name, &slug];
+    labels.extend(ags.as_deref());
+    if let Some(county) = publisher.county() {
+        labels.extend([county.land(), land_abbreviation(county.land_code())]);
+        labels.extend((publisher.log.class() == Class::County).then(|| county.designation()));
+    }
+    labels.extend(
+        entry
+            .kind()
+            .iter()
+            .flat_map(|kind| [kind.label("de"), kind.label("en")]),
+    );
+
+    let mut terms: Vec<_> = entry.topics().map(|topic| TOPIC.term(topic)).collect();
+    if let Some(service) = entry.service() {
+        terms.extend(
+            service
+                .audience()
+                .into_iter()
+                .map(|audience| AUDIENCE.term(audience)),
+        );
+    }
+    if let Some(asset) = entry.asset() {
+        terms.extend(asset.asset_type().map(|value| ASSET_TYPE.term(value)));
+        labels.extend(
+            asset
+                .licence()
+                .into_iter()
+                .flat_map(|licence| [licence, licence_names(licence)]),
+        );
+    }
+    labels.extend(
+        terms
+            .into_iter()
+            .flatten()
+            .flat_map(|term| [term.de, term.en]),
+    );
+
+    for programme in programmes {
+        labels.push(programme.slug().as_str());
+        labels.extend(
+            programme
+                .title()
+                .into_iter()
+                .flat_map(|title| title.iter())
+                .map(|(_, title)| title),
+        );
+    }
+    labels.join("\n")
+}
+
+fn land_abbreviation(code: &str) -> &str {
+    match code {
+        "BW" => "BW BaWü",
+        "MV" => "MV MeckPomm",
+        "NI" => "Nds",
+        "NW" => "NRW",
+        "RP" => "RLP",
+        "ST" => "LSA",
+        other => other,
+    }
+}
+
+fn licence_names(expression: &str) -> &'static str {
+    match licence::family(expression) {
+        Family::NotOpen => "Lizenz proprietär",
+        _ if expression.starts_with("CC") => "offene freie Lizenz Open-Source Creative Commons",
+        Family::OpenData => "offene freie Lizenz Open-Data",
+        Family::Permissive | Family::Copyleft | Family::PublicDomain => {
+            "offene freie Lizenz Open-Source quelloffen OSS FOSS"
+        }
+    }
+}

@@ -1,0 +1,233 @@
+//! Searches as the staff of a county type them.
+//!
+//! The queries in `queries/` were written, with their right answers, by somebody who knew only the
+//! titles and summaries. The search was tuned with the `seen` half. Do not tune it with the other.
+
+use kreisnetz_api::SearchRequest;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_search::{Document, Index, LocalText, Query};
+
+use super::demo;
+use super::entries::adoption;
+use super::world::{LUECHOW, UELZEN, references, search};
+
+/// Returns the share of queries with a right entry among the first three, and the nonsense that
+/// finds something. `sets` are the queries to the demo and to the judged titles.
+#[expect(clippy::print_stdout, reason = "the figures are read with --nocapture")]
+fn judge(sets: [&str; 2]) -> (f64, Vec<&str>) {
+    let world = demo::world();
+    let catalogs = world.catalogs(demo::DAYS);
+    let in_demo = |text: &str| {
+        references(&search(&catalogs, text))
+            .into_iter()
+            .take(3)
+            .map(str::to_owned)
+            .collect::<Vec<_>>()
+    };
+    let titles = titles().searcher();
+    let in_titles = |text: &str| {
+        let query = Query {
+            text: text.to_owned(),
+            limit: 3,
+            ..Query::default()
+        };
+        titles
+            .search(&query)
+            .unwrap()
+            .hits
+            .into_iter()
+            .map(|hit| hit.slug)
+            .collect()
+    };
+    let (mut right, mut asked, mut nonsense) = (0, 0, Vec::new());
+    for (set, find) in sets
+        .into_iter()
+        .zip([&in_demo as &dyn Fn(&str) -> Vec<String>, &in_titles])
+    {
+        for [_, text, wanted] in rows(set) {
+            let found = find(text);
+            let is_right = wanted
+                .split(' ')
+                .any(|wanted| found.iter().any(|found| found == wanted));
+            asked += u32::from(!wanted.is_empty());
+            right += u32::from(is_right);
+            if !(is_right || wanted.is_empty() && found.is_empty()) {
+                println!("{text}: {found:?}");
+                nonsense.extend(wanted.is_empty().then_some(text));
+            }
+        }
+    }
+    println!(
+        "{right} of {asked} right, {} of the nonsense found",
+        nonsense.len()
+    );
+    (f64::from(right) / f64::from(asked), nonsense)
+}
+
+fn rows(table: &str) -> impl Iterator<Item = [&str; 3]> {
+    table
+        .lines()
+        .filter(|line| !line.starts_with('#'))
+        .map(|line| {
+            let mut cells = line.split('\t');
+            [(); 3].map(|()| cells.next().unwrap_or_default())
+        })
+}
+
+fn titles() -> Index {
+    let index = Index::in_memory().unwrap();
+    let mut writer = index.writer().unwrap();
+    for row in rows(include_str!(
+        "../../../../crates/search/tests/data/titles.tsv"
+    )) {
+        let [slug, title, summary] = row.map(str::to_owned);
+        let text = LocalText {
+            lang: "de".to_owned(),
+            title,
+            summary,
+            ..LocalText::default()
+        };
+        writer
+            .replace(&Document {
+                reference: format!("uelzen/{slug}"),
+                slug,
+                texts: vec![text],
+                ..Document::default()
+            })
+            .unwrap();
+    }
+    writer.commit(1).unwrap();
+    index
+}
+
+#[test]
+fn nine_of_ten_seen_queries_find_a_right_entry_and_nonsense_finds_nothing() {
+    let (share, nonsense) = judge([
+        include_str!("queries/demo-seen.tsv"),
+        include_str!("queries/titles-seen.tsv"),
+    ]);
+    assert!(share >= 0.9 && nonsense.is_empty(), "{share}, {nonsense:?}");
+}
+
+#[test]
+fn nine_of_ten_unseen_queries_find_a_right_entry_and_nonsense_finds_nothing() {
+    let (share, nonsense) = judge([
+        include_str!("queries/demo-unseen.tsv"),
+        include_str!("queries/titles-unseen.tsv"),
+    ]);
+    assert!(share >= 0.9 && nonsense.is_empty(), "{share}, {nonsense:?}");
+}
+
+#[test]
+fn the_most_used_solution_comes_first_unless_county_and_name_are_typed() {
+    let mut world = demo::world();
+    world.publish(
+        LUECHOW,
+        vec![adoption("kuubu", &world.pin(UELZEN, "kuubu"), "operation")],
+    );
+    let catalogs = world.catalogs(demo::DAYS);
+    for (words, first) in [
+        ("ehrenamtliche", "uelzen/kuubu"),
+        ("Ehrenamtsbörse", "uelzen/kuubu"),
+        ("was kostet kuubu?", "uelzen/kuubu"),
+        (
+            "wir brauchen etwas, damit Vereine Helfer finden",
+            "uelzen/kuubu",
+        ),
+        ("Landkreis Uelzen kuubu", "uelzen/kuubu"),
+        ("kuubu Vorpommern-Greifswald", "vorpommern-greifswald/kuubu"),
+        ("uelzen/kuubu-portal", "uelzen/kuubu-portal"),
+        ("Coesfeld LandRäume", "coesfeld/landraeume"),
+    ] {
+        assert_eq!(references(&search(&catalogs, words))[0], first, "{words}");
+    }
+}
+
+#[test]
+fn a_solution_stands_for_its_adoptions_services_and_material_until_a_filter_asks_for_them() {
+    let world = demo::world();
+    let catalogs = world.catalogs(demo::DAYS);
+    let found = search(&catalogs, "LandRäume");
+    let of_it: Vec<_> = references(&found)
+        .into_iter()
+        .filter(|name| name.contains("landraeume"))
+        .collect();
+    assert_eq!(of_it, ["coesfeld/landraeume-software"]);
+    assert_eq!(found.data.items[0].why.folded, 4);
+    for facet in ["kind", "publisher", "topic", "type"] {
+        for value in &found.data.facets[facet] {
+            let request = SearchRequest {
+                q: "LandRäume".to_owned(),
+                facet: vec![format!("{facet}={}", value.value)],
+                ..SearchRequest::default()
+            };
+            assert_eq!(
+                catalogs.search(&request).unwrap().data.total,
+                value.count,
+                "{value:?}"
+            );
+        }
+    }
+    assert!(
+        found.data.facets["kind"]
+            .iter()
+            .any(|kind| kind.value == "adoption")
+    );
+}
+
+#[test]
+fn licence_land_topic_and_programme_are_found_by_their_names() {
+    let world = demo::world();
+    let catalogs = world.catalogs(demo::DAYS);
+    for (words, wanted) in [
+        ("Open Source Software", "uelzen/kuubu"),
+        ("EUPL", "uelzen/kuubu"),
+        ("NRW", "coesfeld/huhu-plattform"),
+        (
+            "Bayern Gesundheit",
+            "neustadt-a-d-waldnaab/kooperationsvereinbarung-pflege",
+        ),
+        // Whichever of the two catalogs is indexed first.
+        (
+            "Modellregionen Erprobung",
+            "vorpommern-greifswald/kuubu-erprobung",
+        ),
+        (
+            "Modellregionen Erprobung",
+            "bernkastel-wittlich/planbar-fahrbar-erprobung",
+        ),
+    ] {
+        let found = search(&catalogs, words).data.items;
+        let hit = found
+            .iter()
+            .find(|hit| hit.entry.reference == wanted)
+            .expect(words);
+        assert_eq!(hit.why.text(Language::German), "", "{words}");
+    }
+}
+
+#[test]
+fn a_hit_says_which_words_it_lacks_or_replaces_and_no_hit_suggests_words() {
+    let world = demo::world();
+    let catalogs = world.catalogs(demo::DAYS);
+    for (words, why) in [
+        ("Wasser Quxolibrax", "ohne „Quxolibrax“"),
+        ("Ehrenamtsbörse", "„Ehrenamt“ aus „Ehrenamtsbörse“"),
+        ("Depression", "„seelische“, verwandt mit „Depression“"),
+        ("Niederschlag", "„Regen“, verwandt mit „Niederschlag“"),
+        ("kubu", "„kuubu“ statt „kubu“"),
+    ] {
+        assert_eq!(
+            search(&catalogs, words).data.items[0]
+                .why
+                .text(Language::German),
+            why
+        );
+    }
+    let nothing = search(&catalogs, "Wasser Sprechxyzzy Quxolibrax").data;
+    assert_eq!(nothing.total, 0);
+    assert_eq!(
+        nothing.suggestions,
+        ["Wasser".into(), "Sprechstunde".into()]
+    );
+}
