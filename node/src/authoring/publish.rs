@@ -26,6 +26,8 @@ const LOOK_EVERY: Duration = Duration::from_millis(100);
 const CONFIRMED_WITHIN: Duration = Duration::from_secs(20);
 /// How long a publication waits for others at most.
 const WAIT_MAX: Duration = Duration::from_secs(60);
+/// Changes for which the commands that take them back are spelled out, at most.
+const UNDO_MAX: usize = 50;
 
 impl<N: Announce> Authoring<N> {
     /// Plans or publishes drafts. Where nothing changes, no head is signed.
@@ -280,7 +282,7 @@ fn undo(changes: &[Change]) -> Option<String> {
             Operation::Withdraw | Operation::Change => return None,
         });
     }
-    if commands.is_empty() {
+    if commands.is_empty() || commands.len() > UNDO_MAX {
         None
     } else {
         Some(commands.join(" && "))

@@ -32,6 +32,8 @@ use socket::KeptSocket;
 pub const LEFT_OUT_HEADER: HeaderName = HeaderName::from_static("kreisnetz-left-out");
 /// Bytes of a request's body at most.
 pub const BODY_BYTES_MAX: usize = 1024 * 1024;
+/// Bytes of a request to publish at most: it holds all drafts of a catalog that may be full.
+const DRAFTS_BYTES_MAX: usize = 2 * kreisnetz_catalog::CATALOG_BYTES_MAX as usize;
 
 /// Connections to each socket at the same time at most.
 const CONNECTIONS_MAX: usize = 128;

@@ -19,7 +19,7 @@ use serde::de::DeserializeOwned;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use super::request::{expected, idempotency_key, parameters, read, reference, wants_lines};
-use super::{BODY_BYTES_MAX, LEFT_OUT_HEADER, Shared, bundle, files};
+use super::{BODY_BYTES_MAX, DRAFTS_BYTES_MAX, LEFT_OUT_HEADER, Shared, bundle, files};
 use crate::http::reply::{self, Reply};
 use crate::http::{holding, question};
 use crate::query::{self, Answered, Question, SignedBytes, Visitor};
@@ -35,7 +35,10 @@ pub(super) fn reading<S: Service>(shared: Arc<Shared<S>>, places: Places) -> Rou
 /// Returns all routes.
 pub(super) fn all<S: Service>(shared: Arc<Shared<S>>, places: Places) -> Router {
     let writing = Router::new()
-        .route("/v1/publish", post(publish::<S>))
+        .route(
+            "/v1/publish",
+            post(publish::<S>).layer(DefaultBodyLimit::max(DRAFTS_BYTES_MAX)),
+        )
         .route("/v1/withdraw", post(withdraw::<S>))
         .route("/v1/adopt", post(adopt::<S>))
         .route("/v1/vouch", post(vouch::<S>))
