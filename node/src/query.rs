@@ -29,6 +29,7 @@ mod json;
 mod judging;
 mod matching;
 mod measures;
+mod mirrors;
 pub(crate) mod page;
 mod peers;
 mod proof;

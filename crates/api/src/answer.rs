@@ -18,6 +18,7 @@ pub(super) mod fetch;
 pub(super) mod inbox;
 pub(super) mod init;
 pub(super) mod key;
+pub(super) mod mirror;
 pub(super) mod network;
 pub(super) mod peers;
 pub(super) mod proof;

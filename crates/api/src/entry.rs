@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Foreign, Moment};
+use super::{Day, Foreign, Moment};
 
 /// A publisher: an identity with a catalog.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
@@ -123,6 +123,10 @@ pub struct Entry {
     /// Whether its publisher recalled it: nobody is to go on using it.
     #[serde(default)]
     pub recalled: bool,
+    /// Where it came from if its publisher only mirrors it, so that its maker did not sign it;
+    /// otherwise `null`.
+    #[serde(default)]
+    pub mirror: Option<Mirror>,
     /// Time of the last signed change.
     pub updated: Moment,
     /// Licence as an SPDX expression.
@@ -135,6 +139,21 @@ pub struct Entry {
     pub evaluations: u64,
     /// The files of an asset; `null` for other kinds.
     pub files: Option<FileCounts>,
+}
+
+/// The origin of an entry that was copied from a public directory.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Mirror {
+    /// Name or address of the directory, as the publisher gives it.
+    pub source: Foreign,
+    /// Address of the maker's repository.
+    pub repository: Foreign,
+    /// The day on which the entry was compared with the directory.
+    pub as_of: Option<Day>,
+    /// Whether the directory no longer lists the software. Searches then leave the entry out.
+    pub delisted: bool,
+    /// Reference of a member's own entry for the same repository, which searches find instead.
+    pub superseded_by: Option<String>,
 }
 
 /// One file of an asset.

@@ -48,6 +48,7 @@ pub use answer::fetch::{FetchData, FetchProgress};
 pub use answer::inbox::{InboxData, InboxItem, InboxKind};
 pub use answer::init::{InitData, InitFile, InitNetwork};
 pub use answer::key::{KeyClaim, KeyData, KeyEventData, KeyHead, KeyStep, SigningKey, SigningNote};
+pub use answer::mirror::{MirrorImportData, MirrorItem, MirrorOutcome, MirrorsData};
 pub use answer::network::{FounderNote, NetworkFileData};
 pub use answer::peers::{PeerItem, PeerPath, PeerState, PeerTransport, PeersData, Unreached};
 pub use answer::proof::{
@@ -74,7 +75,7 @@ pub use answer::status::{
 pub use answer::version::VersionData;
 pub use answer::{Answer, Document, Source, Warning};
 pub use entry::{
-    Admission, AdoptionCounts, Entry, File, FileCounts, Freshness, Publisher, PublisherKind,
+    Admission, AdoptionCounts, Entry, File, FileCounts, Freshness, Mirror, Publisher, PublisherKind,
 };
 pub use event::{Event, Unit};
 pub use foreign::Foreign;
@@ -84,8 +85,8 @@ pub use query::{Query, path_of_entry};
 pub use request::{
     AdoptRequest, AdoptersRequest, AdoptionsRequest, CatalogueRequest, CompareRequest, DialRequest,
     DraftImportRequest, DraftNewRequest, DraftText, EventsRequest, ExportRequest, FetchRequest,
-    ImportRequest, InboxRequest, LintRequest, PeersRequest, PendingRequest, PubliccodeRequest,
-    PublishRequest, PublisherRequest, ReadRequest, SearchRequest, ShowRequest, StatusRequest,
-    TrustRequest, VouchRequest, VouchesRequest, WithdrawRequest,
+    ImportRequest, InboxRequest, LintRequest, MirrorsRequest, PeersRequest, PendingRequest,
+    PubliccodeRequest, PublishRequest, PublisherRequest, ReadRequest, SearchRequest, ShowRequest,
+    StatusRequest, TrustRequest, VouchRequest, VouchesRequest, WithdrawRequest,
 };
 pub use time::{Day, Moment, NotATime};

@@ -391,6 +391,11 @@ pub struct LintRequest {
     pub paths: Vec<PathBuf>,
 }
 
+/// `GET /v1/mirrors`.
+#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct MirrorsRequest {}
+
 /// `draft import`.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct DraftImportRequest {

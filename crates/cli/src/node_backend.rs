@@ -150,7 +150,7 @@ fn with_custody<T: Document>(answer: Answer<T>, home: &Path, keys: Vec<PathBuf>)
     }
 }
 
-fn place(loaded: &Loaded) -> Result<DraftsFolder<'_>, Failure> {
+pub(crate) fn place(loaded: &Loaded) -> Result<DraftsFolder<'_>, Failure> {
     Ok(DraftsFolder {
         loaded,
         clock: Clock::of_environment()?,

@@ -27,6 +27,7 @@ pub mod key;
 pub mod key_event;
 mod labels;
 mod layout;
+pub mod mirror;
 pub mod monitoring;
 mod narrowing;
 pub mod network;

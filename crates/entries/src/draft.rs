@@ -400,6 +400,10 @@ fn transition(schema: &Schema, root: &TreeMap, previous: &Entry) -> Option<Fault
             [("before", previous.kind_name().to_owned())],
         ));
     }
+    // A mirror follows its source, whichever way that goes.
+    if schema::mirror::is_mirrored(root) && previous.mirror().is_some() {
+        return None;
+    }
     let life = schema.life?;
     let before = previous.state()?;
     let now = root

@@ -19,8 +19,8 @@ pub use judgement::{EvaluationView, FeedbackView, Metric, PilotView};
 use kreisnetz_canonical::DecodeError;
 use kreisnetz_identity::Digest;
 pub use views::{
-    AdoptionView, AssetView, Contact, Cost, CountyView, FileView, Link, ManifestSummary, NodeView,
-    OnePeer, ServiceView,
+    AdoptionView, AssetView, Contact, Cost, CountyView, FileView, Link, ManifestSummary,
+    MirrorView, NodeView, OnePeer, ServiceView,
 };
 pub use vouch::VouchView;
 
@@ -226,6 +226,12 @@ impl Entry {
     /// Returns the links.
     pub fn links(&self) -> impl Iterator<Item = Link<'_>> {
         self.root.items("links").iter().filter_map(Link::of)
+    }
+
+    /// Returns where the entry came from, if its publisher only mirrors it.
+    #[must_use]
+    pub fn mirror(&self) -> Option<MirrorView<'_>> {
+        self.body()?.map(schema::mirror::KEY).map(MirrorView)
     }
 
     /// Returns the contact.

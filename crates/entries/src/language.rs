@@ -20,6 +20,12 @@ pub const LANGUAGES: &[&str] = &[
     "pl",
 ];
 
+/// Further languages of Europe, which only mirrored entries may use.
+pub const MIRRORED_LANGUAGES: &[&str] = &[
+    "bg", "ca", "el", "es", "et", "eu", "fi", "ga", "gl", "hr", "hu", "is", "it", "lb", "lt", "lv",
+    "mt", "nb", "nn", "no", "pt", "rm", "ro", "sk", "sl", "sv", "uk",
+];
+
 /// A text in the languages its author gave it in.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct LangMap<'a>(&'a TreeMap);

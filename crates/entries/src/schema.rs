@@ -17,6 +17,7 @@ mod feedback;
 mod field;
 pub mod licence;
 mod measured;
+pub mod mirror;
 pub(crate) mod node;
 mod participation;
 mod pilot;

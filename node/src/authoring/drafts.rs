@@ -7,6 +7,7 @@ mod images;
 pub mod import;
 mod lint;
 mod list;
+pub mod mirror;
 mod new_draft;
 mod offline_context;
 #[cfg(test)]

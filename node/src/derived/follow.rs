@@ -12,7 +12,9 @@ use kreisnetz_entries::schema::Known;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_store::Reader;
 
-use super::{Adoption, Contradictions, Derived, Given, Judgement, KnownPublisher, Subject};
+use super::{
+    Adoption, Contradictions, Derived, Given, Judgement, KnownPublisher, Repository, Subject,
+};
 use crate::home::store::read_failure;
 
 /// Heads of one publisher whose times are kept.
@@ -47,9 +49,11 @@ pub(crate) fn derive(reader: &Reader) -> Result<Derived, Failure> {
     let publishers: Vec<PublisherId> = derived.publishers.keys().copied().collect();
     for publisher in publishers {
         for leaf in reader.leaves(&publisher).map_err(read_failure)? {
+            let subject = (publisher, leaf.slug().clone());
             if says_something(leaf.kind()) {
-                follow_ledger(&(publisher, leaf.slug().clone()), &mut derived, reader)?;
+                follow_ledger(&subject, &mut derived, reader)?;
             }
+            follow_repository(&subject, Some(leaf.kind()), &mut derived, reader)?;
         }
     }
     Ok(derived)
@@ -123,12 +127,45 @@ pub(crate) fn follow_ledger(
     Ok(changed)
 }
 
+/// Notes the repository that an entry names. Returns the mirrors whose place it may have taken
+/// until now.
+///
+/// The rules of its kind are checked only once it meets a mirror, which few assets do.
+pub(crate) fn follow_repository(
+    subject: &Subject,
+    kind: Option<&str>,
+    derived: &mut Derived,
+    reader: &Reader,
+) -> Result<Vec<Subject>, Failure> {
+    let released = derived.mirrors_of(subject).collect();
+    let found = if kind.is_none_or(|kind| kind == Kind::Asset.name()) {
+        live(subject, reader)?
+    } else {
+        None
+    };
+    let (mirrored, original) = match found {
+        Some((_, entry)) if entry.mirror().is_some() => (Repository::of(&entry), None),
+        Some((_, entry)) => (None, Repository::of(&entry)),
+        None => (None, None),
+    };
+    derived.mirrors.set(subject, mirrored);
+    derived.originals.set(subject, original);
+    Ok(released)
+}
+
 /// Returns an entry that is live and keeps the rules of its kind.
 pub(crate) fn conforming(
     known: &KnownPublisher,
     subject: &Subject,
     reader: &Reader,
 ) -> Result<Option<(Leaf, Entry)>, Failure> {
+    let writer = known.writer();
+    Ok(live(subject, reader)?.filter(|(_, entry)| {
+        entry.conformance_given(Known::default().with_author(&writer)) == Conformance::Conforming
+    }))
+}
+
+fn live(subject: &Subject, reader: &Reader) -> Result<Option<(Leaf, Entry)>, Failure> {
     let Some(leaf) = reader.leaf(&subject.0, &subject.1).map_err(read_failure)? else {
         return Ok(None);
     };
@@ -138,10 +175,5 @@ pub(crate) fn conforming(
     let Some(bytes) = reader.entry(&digest).map_err(read_failure)? else {
         return Ok(None);
     };
-    let writer = known.writer();
-    let entry = Entry::parse(&bytes).ok();
-    let entry = entry.filter(|entry| {
-        entry.conformance_given(Known::default().with_author(&writer)) == Conformance::Conforming
-    });
-    Ok(entry.map(|entry| (leaf, entry)))
+    Ok(Entry::parse(&bytes).ok().map(|entry| (leaf, entry)))
 }

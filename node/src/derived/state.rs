@@ -9,7 +9,7 @@ use kreisnetz_identity::{Ags, Class, PublisherId, Timestamp, Verified};
 
 use super::{
     Adoption, AdoptionClass, Client, Judgement, Judgements, KnownPublisher, Ledger, MembershipView,
-    Subject, Vouches,
+    Repositories, Subject, Vouches,
 };
 
 /// Everything that is derived from the store. A change replaces the whole value, so a reader keeps
@@ -24,6 +24,10 @@ pub struct Derived {
     pub judgements: Judgements,
     /// All live vouches.
     pub vouches: Vouches,
+    /// All live mirrored assets.
+    pub mirrors: Repositories,
+    /// All other live assets that name a repository, faulty ones included.
+    pub originals: Repositories,
     /// Former keys that county entries declare, five digits each, by whose entry says so.
     pub predecessors: BTreeMap<PublisherId, BTreeSet<Ags>>,
 }
@@ -57,6 +61,12 @@ impl Derived {
         others
             .filter_map(|(_, known)| Some(known.head.as_ref()?.issued))
             .max()
+    }
+
+    /// Returns the mirrors whose place an entry may take.
+    pub(crate) fn mirrors_of(&self, original: &Subject) -> impl Iterator<Item = Subject> {
+        let repository = self.originals.of(original).into_iter();
+        repository.flat_map(|repository| self.mirrors.naming(repository))
     }
 
     /// Returns all former keys that are declared.

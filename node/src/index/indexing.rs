@@ -22,6 +22,7 @@ use super::document::{Adopters, document, funding};
 use crate::derived::evidence::evidence;
 use crate::derived::follow::conforming;
 use crate::derived::links::funded_by;
+use crate::derived::mirrors::is_retired;
 use crate::derived::recalls::recalled;
 use crate::derived::{AdoptionClass, Derived, KnownPublisher, MembershipView, Subject};
 use crate::home::failpoint::Failpoint;
@@ -297,9 +298,12 @@ impl Indexing {
         Ok(true)
     }
 
-    /// Puts the documents of all entries that somebody adopted or judged into the index again: the
-    /// day or the members changed.
+    /// Puts the documents of all entries that somebody adopted, judged or mirrors into the index
+    /// again: the day or the members changed.
     pub(crate) fn recount(&mut self, round: &Round<'_>) -> Result<(), IndexingError> {
+        for mirror in round.derived.mirrors.subjects() {
+            self.index_subject(&mirror, round)?;
+        }
         let judged = round.derived.judgements.subjects();
         for subject in round
             .derived
@@ -320,6 +324,9 @@ impl Indexing {
         round: &Round<'_>,
     ) -> Result<(), IndexingError> {
         self.index_subject(subject, round)?;
+        for mirror in round.derived.mirrors_of(subject) {
+            self.index_subject(&mirror, round)?;
+        }
         let judged = round
             .derived
             .judgements
@@ -483,7 +490,16 @@ fn held(
     round: &Round<'_>,
 ) -> Result<Option<(Leaf, Entry)>, Failure> {
     match conforming(known, subject, round.reader)? {
-        Some(found) => Ok(Some(found)),
+        Some((leaf, entry)) => {
+            let is_retired = is_retired(
+                &entry,
+                round.reader,
+                round.derived,
+                round.membership,
+                round.today,
+            )?;
+            Ok((!is_retired).then_some((leaf, entry)))
+        }
         None => recalled(round.reader, round.derived, round.membership.own, subject),
     }
 }

@@ -190,7 +190,9 @@ impl QueryView {
                 continue;
             }
             match self.going_out(known, leaf.slug())? {
-                Some(found) if is_of(&found.entry, programme) => {
+                Some(found)
+                    if is_of(&found.entry, programme) && !self.is_retired(&found.entry)? =>
+                {
                     chosen.entries.push(self.going(found.entry)?)
                 }
                 _ => {}

@@ -70,7 +70,12 @@ impl QueryView {
                 .filter(|(other, _)| *other != place)
                 .map(|(_, other)| &other.entry)
                 .collect();
-            columns.push(self.cells(one, &item, &others)?);
+            let mut cells = self.cells(one, &item, &others)?;
+            if found.iter().any(|found| found.entry.mirror().is_some()) {
+                let source = one.entry.mirror().and_then(|mirror| mirror.source());
+                cells.insert(0, ("mirrored_from", text(source)));
+            }
+            columns.push(cells);
             items.push(item);
         }
         let (rows, equal) = rows(&columns, request.only_diff);
@@ -112,6 +117,9 @@ impl QueryView {
             let Some(held) = self.live_of(&subject)? else {
                 continue;
             };
+            if held.entry.mirror().is_some() {
+                continue;
+            }
             counts[place] += 1;
             topics.extend(held.entry.topics().map(str::to_owned));
             let counted = self

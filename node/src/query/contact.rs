@@ -17,6 +17,10 @@ impl QueryView {
         if let Some(note) = note(found, lang) {
             return Ok(Some(note));
         }
+        // Whoever mirrors software cannot answer questions about it.
+        if found.entry.mirror().is_some() {
+            return Ok(None);
+        }
         let Ok(profile) = Kind::County.name().parse() else {
             return Ok(None);
         };

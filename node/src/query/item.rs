@@ -50,6 +50,7 @@ impl QueryView {
             state: entry.state().map(str::to_owned),
             freshness: self.freshness(found, updated),
             recalled: found.is_recalled(),
+            mirror: self.mirror(entry),
             updated: moment_of(updated),
             licence: entry
                 .asset()

@@ -90,6 +90,13 @@ impl QueryView {
         };
         let text = export(&found.entry, &context).map_err(|error| {
             let detail = match error {
+                NoPubliccode::Mirrored => {
+                    let repository = found.entry.asset().and_then(|asset| asset.repository());
+                    return Failure::new(ErrorCode::Usage)
+                        .detail("publiccode_mirrored")
+                        .with("ref", found.reference())
+                        .with("repository", repository.unwrap_or_default());
+                }
                 NoPubliccode::NoSoftware => "publiccode_software",
                 NoPubliccode::NoRepository => "publiccode_repository",
                 NoPubliccode::NoContractor => "publiccode_contractor",

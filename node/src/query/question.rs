@@ -3,8 +3,8 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     AdoptersRequest, AdoptionsRequest, Answer, CompareRequest, Document, InboxRequest,
-    PeersRequest, PendingRequest, PublisherRequest, Query, SearchRequest, ShowRequest,
-    StatusRequest, TrustRequest, VouchesRequest,
+    MirrorsRequest, PeersRequest, PendingRequest, PublisherRequest, Query, SearchRequest,
+    ShowRequest, StatusRequest, TrustRequest, VouchesRequest,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -66,6 +66,7 @@ pub fn each(visitor: &mut impl Visitor) {
     visitor.visit::<AdoptionsRequest>();
     visitor.visit::<InboxRequest>();
     visitor.visit::<PublisherRequest>();
+    visitor.visit::<MirrorsRequest>();
     visitor.visit::<PeersRequest>();
     visitor.visit::<VouchesRequest>();
     visitor.visit::<PendingRequest>();

@@ -85,6 +85,9 @@ impl QueryView {
                 .collect();
             answer = answer.warn("succeeded", Some(names.join(", ")));
         }
+        answer
+            .warnings
+            .extend(super::mirrors::warnings(&answer.data.entry));
         if found.is_recalled() {
             answer = answer.warn("recalled", Some(found.reference()));
         }

@@ -210,6 +210,10 @@ impl QueryView {
             let Some(entry) = self.going_out(known, leaf.slug())?.map(|found| found.entry) else {
                 continue;
             };
+            // Directories that read this list would get their own files back under another name.
+            if entry.mirror().is_some() {
+                continue;
+            }
             let asset = entry
                 .asset()
                 .filter(|asset| asset.asset_type() == Some(SOFTWARE));

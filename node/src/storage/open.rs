@@ -200,7 +200,8 @@ fn open_index(folder: &Path, round: &Round<'_>, lag_max: u64) -> Result<Indexing
 /// Returns what the index has to look at, whatever it has seen.
 fn backlog(round: &Round<'_>) -> Result<Backlog, Failure> {
     let backlog = Backlog::default();
-    let mut touched = Vec::new();
+    // The log of changes does not tell which mirrors lost their originals.
+    let mut touched: Vec<_> = round.derived.mirrors.subjects().collect();
     for (publisher, _) in round
         .derived
         .publishers

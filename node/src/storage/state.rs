@@ -16,7 +16,7 @@ use tokio::sync::{oneshot, watch};
 
 use super::admission::Admitting;
 use super::open_files::OpenFiles;
-use crate::derived::follow::{follow_ledger, is_derived_from};
+use crate::derived::follow::{follow_ledger, follow_repository, is_derived_from};
 use crate::derived::{Derived, KnownPublisher, MembershipView, Subject};
 use crate::home::disk_space::Room;
 use crate::home::store;
@@ -126,8 +126,8 @@ impl Storage {
         self.derived.send_replace(Arc::new(derived));
     }
 
-    /// Returns entries of others whose adopters changed, and the publisher's unchanged ones where
-    /// it says something else of itself.
+    /// Returns entries of others whose adopters or originals changed, and the publisher's unchanged
+    /// ones where it says something else of itself.
     fn follow(
         &self,
         publisher: PublisherId,
@@ -145,6 +145,12 @@ impl Storage {
             if is_derived_from(&subject, kind.as_deref(), derived) {
                 touched.extend(follow_ledger(&subject, derived, self.store.reader())?);
             }
+            touched.extend(follow_repository(
+                &subject,
+                kind.as_deref(),
+                derived,
+                self.store.reader(),
+            )?);
             changed.insert(subject.1);
         }
         if rural_type(derived) != before {

@@ -140,6 +140,10 @@ help-command-draft =
       draft new ART NAME   eine Vorlage: service, asset, pilot …
       draft lint [PFAD…]   jeder Fehler jedes Entwurfs, mit Datei und Zeile
       draft import DATEI   eine publiccode.yml (oder - für Standardeingabe)
+      draft import ORDNER --source QUELLE
+                           spiegelt alle publiccode.yml eines Ordners oder
+                           Archivs (tar, tar.gz, zip), etwa aus openCode;
+                           mit derselben QUELLE wird der Stand aktualisiert
 
 help-command-search =
     kreisnetz suche WORT…: findet Einträge, mit deutschen und englischen Wortformen

@@ -138,6 +138,10 @@ help-command-draft =
       draft new KIND SLUG  a template of a kind: service, asset, pilot …
       draft lint [PATH…]   every fault of every draft, with file and line
       draft import FILE    a publiccode.yml (or - for standard input)
+      draft import FOLDER --source NAME
+                           mirrors all publiccode.yml files of a folder or an
+                           archive (tar, tar.gz, zip) from a public directory
+                           such as openCode; the same NAME renews the mirror
 
 help-command-search =
     kreisnetz search WORD…: finds entries, by German and English word forms

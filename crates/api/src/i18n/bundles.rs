@@ -23,7 +23,7 @@ macro_rules! locale {
 }
 
 /// Name, English and German text of each file.
-pub(super) const FILES: &[(&str, &str, &str)] = locale!("admission" "backup" "bundle" "cli" "doctor" "drill" "errors" "failures" "health" "help" "hints" "network" "problems" "recovery" "render");
+pub(super) const FILES: &[(&str, &str, &str)] = locale!("admission" "backup" "bundle" "cli" "doctor" "drill" "errors" "failures" "health" "help" "hints" "mirror" "network" "problems" "recovery" "render");
 
 static ENGLISH: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::English));
 static GERMAN: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::German));

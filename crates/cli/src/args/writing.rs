@@ -53,6 +53,8 @@ pub(crate) enum DraftAction {
     Import {
         #[arg(value_name = "FILE")]
         file: PathBuf,
+        #[arg(long, value_name = "NAME")]
+        source: Option<String>,
     },
 }
 

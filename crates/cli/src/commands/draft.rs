@@ -1,19 +1,26 @@
 //! `draft`: creates, checks, imports and lists drafts. The command line reads them itself, so the
 //! node needs no access to them.
 
+use std::path::{Path, PathBuf};
+
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
     Answer, DraftData, DraftImportRequest, DraftListData, DraftNewRequest, DraftState, DraftText,
-    LintRequest, Operation, ProblemLevel, PublishData, PublishRequest, Source, terminal,
+    LintRequest, MirrorsData, MirrorsRequest, Operation, ProblemLevel, PublishData, PublishRequest,
+    Source, terminal,
 };
 use kreisnetz_node::authoring::drafts::import::images_of;
+use kreisnetz_node::authoring::drafts::mirror::{self, MirrorImport};
 use kreisnetz_node::authoring::skipped_drafts;
 use kreisnetz_node::config::Loaded;
+use kreisnetz_node::service::Reading;
 
 use crate::args::{DraftAction, DraftArgs, Global};
 use crate::backend::Backend;
 use crate::commands::published_drafts::read_drafts;
+use crate::connect::open;
+use crate::node_backend::place;
 use crate::process::Process;
 use crate::prompts::confirm;
 use crate::render::screen::Screen;
@@ -30,6 +37,7 @@ pub(crate) enum DraftInput {
     New { kind: String, slug: String },
     Lint(LintRequest),
     Import(DraftImportRequest),
+    Mirror { path: PathBuf, source: String },
 }
 
 /// Reads the file to import and asks what comes along with it, while standard input is at hand.
@@ -44,7 +52,16 @@ pub(crate) fn read_input<B: Backend>(
         None | Some(DraftAction::List) => DraftInput::List,
         Some(DraftAction::New { kind, slug }) => DraftInput::New { kind, slug },
         Some(DraftAction::Lint { paths }) => DraftInput::Lint(LintRequest { paths }),
-        Some(DraftAction::Import { file }) => {
+        Some(DraftAction::Import {
+            file,
+            source: Some(source),
+        }) => DraftInput::Mirror { path: file, source },
+        Some(DraftAction::Import { file, source: None }) => {
+            if mirror::is_collection(&file) {
+                return Err(Failure::new(ErrorCode::MissingInput)
+                    .detail("mirror_source")
+                    .with("file", file.display()));
+            }
             let bytes = process.read(&file, IMPORT_BYTES_MAX)?;
             let name = file.display().to_string();
             let request = DraftImportRequest {
@@ -95,6 +112,7 @@ pub(crate) fn run<B: Backend>(
                 .output
                 .answer(&answer, fields, || text_of(&answer, screen, dry_run))?;
         }
+        DraftInput::Mirror { path, source } => import_mirror(session, &path, &source)?,
         DraftInput::Lint(request) => {
             let answer = session.backend.draft_lint(session.loaded, &request)?;
             session
@@ -108,6 +126,29 @@ pub(crate) fn run<B: Backend>(
         }
     }
     Ok(0)
+}
+
+fn import_mirror(
+    session: &mut Session<'_, impl Backend>,
+    path: &Path,
+    source: &str,
+) -> Result<(), Failure> {
+    let asked = runtime()?.block_on(async { open(session).await?.ask(MirrorsRequest {}).await });
+    let published = match asked {
+        Err(failure) if failure.slug() == ErrorCode::NotInitialised => MirrorsData::default(),
+        asked => asked?.data,
+    };
+    let request = MirrorImport {
+        path,
+        source,
+        published: &published,
+        dry_run: session.global.dry_run,
+    };
+    let answer = mirror::import(&place(session.loaded)?, &request)?;
+    let screen = session.screen;
+    session.output.answer(&answer, &session.global.fields, || {
+        render::mirror::report(&answer.data, screen)
+    })
 }
 
 /// A rehearsal must not be taken for the deed.

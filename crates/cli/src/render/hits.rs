@@ -8,7 +8,7 @@ use super::labels;
 use super::sheet::{Cell, Sheet};
 
 /// Columns of CSV, by the names of JSON.
-const COLUMNS: [&str; 24] = [
+const COLUMNS: [&str; 25] = [
     "ref",
     "kind",
     "title",
@@ -33,6 +33,7 @@ const COLUMNS: [&str; 24] = [
     "effort_days_max",
     "effort_days_counties",
     "same",
+    "mirrored_from",
 ];
 
 /// Returns hits as CSV (RFC 4180) in the words of JSON, several values of a cell apart by
@@ -70,6 +71,7 @@ pub fn csv(hits: &[SearchHit]) -> String {
             );
         }
         cells.push(same(hit));
+        cells.push(foreign(entry.mirror.as_ref().map(|mirror| &mirror.source)).to_owned());
         text.push_str(
             &cells
                 .iter()
@@ -110,6 +112,7 @@ pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
         "sheet-days-max",
         "sheet-days-counties",
         "show-same",
+        "mirror-column",
     ];
     Sheet {
         headings: headings.map(|key| language.say(key)).into(),
@@ -162,6 +165,7 @@ fn row(hit: &SearchHit, language: Language) -> Vec<Cell> {
         }));
     }
     cells.push(Cell::text(same(hit)));
+    cells.push(Cell::text(super::mirror::mark(entry, language)));
     cells
 }
 

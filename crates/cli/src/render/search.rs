@@ -6,7 +6,7 @@ use kreisnetz_api::{Answer, Foreign, Freshness, SearchData, SearchHit, terminal}
 use super::layout::{hanging, next, said};
 use super::screen::{Layout, Screen};
 use super::table::{Cell, Column, Table};
-use super::{effort, labels, narrowing, same};
+use super::{effort, labels, mirror, narrowing, same};
 
 /// Others that the command for entries side by side names at most.
 const SIDE_BY_SIDE_MAX: usize = 3;
@@ -84,13 +84,18 @@ fn table(data: &SearchData, screen: &Screen) -> String {
         Column::text(screen, "column-title").beyond_terminal(),
         Column::text(screen, "column-effort").aloud(),
         Column::text(screen, "show-same").aloud(),
+        Column::text(screen, "mirror-column").aloud(),
     ];
     let mut table = Table::new(screen, columns);
     for (index, hit) in data.items.iter().enumerate() {
         table.row_over(
             row(index + 1, hit, screen),
             hit.entry.title.as_untrusted(),
-            &[costs(hit, screen), same::publishers(&hit.same_list, screen)],
+            &[
+                mirror::mark(&hit.entry, screen.language),
+                costs(hit, screen),
+                same::publishers(&hit.same_list, screen),
+            ],
         );
     }
     table.text()
@@ -117,10 +122,15 @@ fn row(number: usize, hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
             ago(language, entry.updated, screen.now),
             entry.updated.to_string(),
         ),
-        Cell::of(standing, labels::admission_value(entry.publisher.admission)),
+        match entry.mirror {
+            // The membership of its publisher says nothing about it.
+            Some(_) => Cell::of(standing, "mirrored"),
+            None => Cell::of(standing, labels::admission_value(entry.publisher.admission)),
+        },
         Cell::same(entry.title.as_untrusted()),
         Cell::same(costs(hit, screen)),
         Cell::same(same::publishers(&hit.same_list, screen)),
+        Cell::same(mirror::mark(entry, language)),
     ]
 }
 

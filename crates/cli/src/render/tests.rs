@@ -65,6 +65,7 @@ fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &st
         state: None,
         freshness: Freshness::Current,
         recalled: false,
+        mirror: None,
         updated: moment(updated),
         licence: Some("EUPL-1.2".into()),
         topics: vec!["community".into()],

@@ -30,6 +30,7 @@ mod keys;
 mod kinds;
 mod line;
 mod listeners;
+mod mirrors;
 mod own_machine;
 mod paper;
 mod play;

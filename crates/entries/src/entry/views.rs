@@ -58,6 +58,25 @@ impl<'a> Contact<'a> {
     }
 }
 
+/// Where a mirrored asset came from.
+#[derive(Clone, Copy, Debug)]
+pub struct MirrorView<'a>(pub(super) &'a TreeMap);
+
+impl<'a> MirrorView<'a> {
+    getters! {
+        /// Returns the name or address of the public directory.
+        source: text;
+        /// Returns the day on which the entry was compared with that directory.
+        as_of: date;
+    }
+
+    /// Says whether the directory no longer lists the software.
+    #[must_use]
+    pub fn is_delisted(&self) -> bool {
+        self.0.get("delisted").and_then(Tree::as_bool) == Some(true)
+    }
+}
+
 /// Where more is to be found; never fetched.
 #[derive(Clone, Copy, Debug)]
 pub struct Link<'a>(&'a TreeMap);

@@ -2,7 +2,7 @@
 
 use super::check::Check;
 use super::envelope::COSTS_8;
-use super::{EVERYONE, Field, Need, Path, Schema, Shape, slug};
+use super::{EVERYONE, Field, Need, Path, Schema, Shape, mirror, slug};
 use crate::kind::Kind;
 use crate::lifecycle;
 use crate::manifest::{ASSET_BYTES_MAX, FILES_MAX};
@@ -153,6 +153,7 @@ pub(super) const ASSET: Schema = Schema {
             "successor",
         )
         .needed(Need::only_when("state", &["discontinued"])),
+        mirror::FIELD,
     ],
     facets: &[
         "type",

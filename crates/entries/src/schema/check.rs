@@ -9,7 +9,7 @@ use jiff::civil::Date;
 use kreisnetz_identity::Ags;
 
 use super::fault::PathStep;
-use super::{Condition, Fault, Field, Known, Need, Path, Schema, envelope, slug};
+use super::{Condition, Fault, Field, Known, Need, Path, Schema, envelope, mirror, slug};
 use crate::scalar;
 use crate::tree::{Tree, TreeMap};
 use crate::writer::Writer;
@@ -33,6 +33,9 @@ pub(crate) fn check(schema: &Schema, root: &TreeMap, known: Known<'_>) -> Vec<Fa
     check.table(body, schema.body, &[]);
     check.whole(schema);
     (schema.rules)(&mut check);
+    if mirror::is_mirrored(root) {
+        mirror::adjust(body, &mut check.faults);
+    }
     check.faults
 }
 

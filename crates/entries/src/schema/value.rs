@@ -3,7 +3,7 @@
 use super::check::Check;
 use super::fault::PathStep;
 use super::{Field, Path, Shape, licence, slug};
-use crate::language::LANGUAGES;
+use crate::language::{LANGUAGES, MIRRORED_LANGUAGES};
 use crate::lifecycle::Life;
 use crate::person::{self, PersonFound};
 use crate::scalar;
@@ -136,9 +136,14 @@ impl<'a> Check<'a> {
         if self.author().is_some_and(|author| author.ags().is_some()) && map.get("de").is_none() {
             self.here(slug::NO_GERMAN, []);
         }
+        let further = if super::mirror::is_mirrored(self.root()) {
+            MIRRORED_LANGUAGES
+        } else {
+            &[]
+        };
         for (language, value) in map.iter() {
             self.inside(&PathStep::Key(language.to_owned()), |check| match value {
-                _ if !LANGUAGES.contains(&language) => {
+                _ if !LANGUAGES.contains(&language) && !further.contains(&language) => {
                     check.here(slug::UNKNOWN_LANGUAGE, [("allowed", LANGUAGES.join(", "))])
                 }
                 Tree::Text(value) => {

@@ -138,7 +138,7 @@ fn dataset(
     if let Some(title) = entry.title() {
         graph.all_words(&iri, dct::TITLE, title);
     }
-    if let Some(words) = entry.description().or(entry.summary()) {
+    if let Some(words) = entry.description().or(entry.summary()).or(entry.title()) {
         graph.all_words(&iri, dct::DESCRIPTION, words);
     }
     graph.link(&iri, dct::PUBLISHER, &names::agent(catalogue));
@@ -147,8 +147,9 @@ fn dataset(
         dct::IDENTIFIER,
         &names::identifier(&catalogue.id, entry.slug().as_str()),
     );
-    if let Some(contact) = entry.contact().or_else(|| catalogue.county?.contact()) {
-        point(graph, &iri, &contact);
+    match entry.mirror() {
+        Some(mirror) => provenance(graph, &iri, mirror.source().unwrap_or_default()),
+        None => contact_and_area(graph, catalogue, &iri, entry),
     }
     keywords(graph, &iri, entry);
     let themes: BTreeSet<&str> = entry
@@ -158,21 +159,6 @@ fn dataset(
         .collect();
     for theme in themes {
         graph.link(&iri, dcat::THEME, &authority("data-theme", theme));
-    }
-    for place in agent::places(catalogue) {
-        graph.link(&iri, dct::SPATIAL, &place);
-    }
-    if let Some(ags) = catalogue.ags {
-        let level = if ags.is_municipality() {
-            "municipality"
-        } else {
-            "administrativeDistrict"
-        };
-        graph.link(
-            &iri,
-            dcatde::LEVEL,
-            &format!("http://dcat-ap.de/def/politicalGeocoding/Level/{level}"),
-        );
     }
     graph.day(&iri, dct::ISSUED, entry.issued());
     graph.day(&iri, dct::MODIFIED, entry.modified());
@@ -204,6 +190,38 @@ fn dataset(
         graph.link(&iri, dcat::DISTRIBUTION_OF, &distribution.iri);
         add_distribution(graph, catalogue, entry, distribution);
     }
+}
+
+fn contact_and_area(graph: &mut Graph, catalogue: &Catalogue<'_>, iri: &str, entry: &Entry) {
+    if let Some(contact) = entry.contact().or_else(|| catalogue.county?.contact()) {
+        point(graph, iri, &contact);
+    }
+    for place in agent::places(catalogue) {
+        graph.link(iri, dct::SPATIAL, &place);
+    }
+    if let Some(ags) = catalogue.ags {
+        let level = if ags.is_municipality() {
+            "municipality"
+        } else {
+            "administrativeDistrict"
+        };
+        graph.link(
+            iri,
+            dcatde::LEVEL,
+            &format!("http://dcat-ap.de/def/politicalGeocoding/Level/{level}"),
+        );
+    }
+}
+
+/// Says that the publisher only mirrors an entry.
+fn provenance(graph: &mut Graph, iri: &str, source: &str) {
+    let statement = format!("{iri}#provenance");
+    graph.link(iri, dct::PROVENANCE, &statement);
+    graph.a(&statement, dct::PROVENANCE_STATEMENT);
+    let german = format!("Gespiegelt aus {source}; nicht vom Hersteller signiert.");
+    graph.words(&statement, rdfs::LABEL, &german, "de");
+    let english = format!("Mirrored from {source}; not signed by its maker.");
+    graph.words(&statement, rdfs::LABEL, &english, "en");
 }
 
 fn keywords(graph: &mut Graph, iri: &str, entry: &Entry) {
@@ -263,6 +281,7 @@ fn add_distribution(
             entry
                 .asset()
                 .and_then(|asset| asset.copyright())
+                .or_else(|| entry.mirror().and(entry.asset()?.repository()))
                 .unwrap_or(catalogue.name),
         );
     }
@@ -272,11 +291,9 @@ fn add_distribution(
         graph.a(&rights, dct::RIGHTS_STATEMENT);
         graph.text(&rights, rdfs::LABEL, &format!("SPDX: {spdx}"));
     }
-    graph.link(
-        iri,
-        adms::STATUS,
-        &authority("distribution-status", state_of(entry)),
-    );
+    if let Some(state) = state_of(entry) {
+        graph.link(iri, adms::STATUS, &authority("distribution-status", state));
+    }
     if let Some((size, sha256)) = &distribution.file {
         graph.typed(
             iri,
@@ -294,12 +311,13 @@ fn add_distribution(
 }
 
 /// Returns the code of the EU's tables of states, of datasets and of distributions.
-fn state_of(entry: &Entry) -> &'static str {
-    match entry.state() {
+fn state_of(entry: &Entry) -> Option<&'static str> {
+    Some(match entry.state() {
+        None if entry.mirror().is_some() => return None,
         Some("idea" | "development" | "piloted" | "draft" | "interim") => "DEVELOP",
         Some("discontinued" | "expired" | "superseded") => "DEPRECATED",
         _ => "COMPLETED",
-    }
+    })
 }
 
 fn status(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry) {
@@ -309,7 +327,7 @@ fn status(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry) {
     let iri = names::of(catalogue, entry.slug().as_str());
     graph.a(&iri, adms::ASSET);
     // ADMS has a list of its own, which the German shapes call out of date.
-    let state = state_of(entry);
+    let Some(state) = state_of(entry) else { return };
     let status = authority("dataset-status", state);
     graph.link(&iri, adms::STATUS, &status);
     graph.concept(&status, state, "en");

@@ -40,6 +40,7 @@ vocabulary! {
         MODIFIED = "modified", ISSUED = "issued", IDENTIFIER = "identifier", SPATIAL = "spatial", TYPE = "type", FORMAT = "format",
         RIGHTS = "rights", RIGHTS_STATEMENT = "RightsStatement", LINGUISTIC_SYSTEM = "LinguisticSystem", LOCATION = "Location",
         LICENSE_DOCUMENT = "LicenseDocument", MEDIA_TYPE_OR_EXTENT = "MediaTypeOrExtent",
+        PROVENANCE = "provenance", PROVENANCE_STATEMENT = "ProvenanceStatement",
     }
     foaf = "http://xmlns.com/foaf/0.1/" {
         AGENT = "Agent", NAME = "name", HOMEPAGE = "homepage", PRIMARY_TOPIC = "primaryTopic", DOCUMENT = "Document",

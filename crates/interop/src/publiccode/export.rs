@@ -43,6 +43,9 @@ pub enum NoPubliccode {
     /// It is no asset of the type software.
     #[error("only software has a publiccode.yml")]
     NoSoftware,
+    /// It is mirrored: a file written from it would name its publisher as the maker.
+    #[error("it is mirrored; the maker's file lies in its repository")]
+    Mirrored,
     /// It names no repository; the standard demands one.
     #[error("it names no repository")]
     NoRepository,
@@ -63,6 +66,9 @@ pub enum NoPubliccode {
 ///
 /// [`NoPubliccode`] where a mandatory key of the standard would stay empty.
 pub fn export(entry: &Entry, around: &Around<'_>) -> Result<String, NoPubliccode> {
+    if entry.mirror().is_some() {
+        return Err(NoPubliccode::Mirrored);
+    }
     let file = file(entry, around)?;
     // The types hold nothing that YAML could not.
     serde_saphyr::to_string(&file).map_err(|_| NoPubliccode::NoSoftware)

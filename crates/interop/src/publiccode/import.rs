@@ -4,7 +4,7 @@ use kreisnetz_entries::Slug;
 use kreisnetz_identity::Digest;
 
 use super::document::Node;
-use super::draft::File;
+use super::draft::{Draft, File};
 use super::finding::{Finding, Level, slug};
 use super::mapping::audience::Organisation;
 use super::mapping::identity::Kinship;
@@ -69,8 +69,12 @@ pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Import
         persons: &persons,
         findings: Default::default(),
     };
-    let mapped = mapping::map(&mut reader, &root, origin, context);
-    let replica = redact::replica(&root, source, &persons);
+    let mut mapped = mapping::map(&mut reader, &root, origin, context);
+    let replica = if origin.is_mirrored() {
+        Replica::Withheld
+    } else {
+        redact::replica(&root, source, &persons)
+    };
     let copied = match &replica {
         Replica::Verbatim => None,
         Replica::Redacted(_) => Some(slug::COPY_REDACTED),
@@ -81,13 +85,17 @@ pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Import
             .findings
             .push(Mark::START, Level::Warning, "", slug, &[]);
     }
+    let findings = reader.findings.sorted();
+    if origin.is_mirrored() {
+        drop_guesses(&mut mapped.draft, &findings);
+    }
     let source = format!("from {origin}, SHA-256 {}", Digest::of(bytes));
     let (draft, missing) = render::render(&mapped.draft, &source, replica != Replica::Withheld);
     Ok(Imported {
         slug: slug_of(&mapped, origin, context),
         draft,
         missing,
-        findings: reader.findings.sorted(),
+        findings,
         verbatim: bytes.to_vec(),
         used_by_count: mapped.used_by,
         replica,
@@ -102,6 +110,18 @@ pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Import
         kinship: mapped.kinship,
         origin: origin.clone(),
     })
+}
+
+/// Removes the values that a person would have to confirm.
+fn drop_guesses(draft: &mut Draft, findings: &[Finding]) {
+    for finding in findings {
+        match finding.slug {
+            slug::LICENCE_CONFIRM => draft.licence = None,
+            slug::MAINTENANCE_UNKNOWN => draft.maintenance = None,
+            slug::STATE_UNKNOWN => draft.state = None,
+            _ => {}
+        }
+    }
 }
 
 fn beside(file: &File) -> Beside {

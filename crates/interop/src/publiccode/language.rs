@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use kreisnetz_entries::language::MIRRORED_LANGUAGES;
+
 /// Codes in the order in which a draft shows them.
 const CODES: &[&str] = &[
     "de",
@@ -40,7 +42,18 @@ impl Language {
     pub(crate) const GERMAN: Self = Self(0);
 
     pub(crate) fn code(self) -> &'static str {
-        CODES[self.0]
+        CODES
+            .get(self.0)
+            .unwrap_or_else(|| &MIRRORED_LANGUAGES[self.0 - CODES.len()])
+    }
+
+    /// Reads the tag of a language that only mirrored entries may use.
+    pub(crate) fn mirrored(tag: &str) -> Option<Self> {
+        let primary = tag.trim().split(['-', '_']).next()?;
+        let place = MIRRORED_LANGUAGES
+            .iter()
+            .position(|code| code.eq_ignore_ascii_case(primary))?;
+        Some(Self(CODES.len() + place))
     }
 }
 

@@ -14,6 +14,7 @@ pub struct Origin {
     place: Option<String>,
     beside: BTreeSet<String>,
     refused: BTreeSet<String>,
+    is_mirrored: bool,
 }
 
 /// A file that the publiccode.yml names and that lies beside it: to be copied into the folder of
@@ -81,6 +82,18 @@ impl Origin {
     pub fn without_files(mut self, paths: impl IntoIterator<Item = String>) -> Self {
         self.refused.extend(paths);
         self
+    }
+
+    /// Says that the file describes somebody else's software and nobody will finish the draft. It
+    /// then has no guessed values and no files, and any language of Europe will do.
+    #[must_use]
+    pub const fn mirrored(mut self) -> Self {
+        self.is_mirrored = true;
+        self
+    }
+
+    pub(crate) const fn is_mirrored(&self) -> bool {
+        self.is_mirrored
     }
 
     /// Returns the name of the file.

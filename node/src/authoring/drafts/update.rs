@@ -55,6 +55,15 @@ pub(super) fn update(
     before: &Imported,
     now: &Imported,
 ) -> Result<Updated, Failure> {
+    merge(shown, &without_gaps(draft, now), &before.draft, &now.draft)
+}
+
+/// Applies to a draft what changed between two generated ones, except in keys that a person edited.
+///
+/// # Errors
+///
+/// `draft_invalid` for a draft that is no TOML.
+pub(super) fn merge(shown: &str, draft: &str, before: &str, now: &str) -> Result<Updated, Failure> {
     let parse = |text: &str| {
         let wrong = |error: toml_edit::TomlError| {
             Failure::new(ErrorCode::DraftInvalid)
@@ -64,12 +73,8 @@ pub(super) fn update(
         };
         text.parse::<DocumentMut>().map_err(wrong)
     };
-    let (mut own, old, new) = (
-        parse(&without_gaps(draft, now))?,
-        values(&before.draft)?,
-        parse(&now.draft)?,
-    );
-    let (said, says) = (values(draft)?, values(&now.draft)?);
+    let (mut own, old, new) = (parse(draft)?, values(before)?, parse(now)?);
+    let (said, says) = (values(draft)?, values(now)?);
     let (mut ours, mut theirs) = (Map::new(), Map::new());
     for key in old
         .keys()
@@ -91,7 +96,7 @@ pub(super) fn update(
     }
     let text = own.to_string();
     let (first, rest) = text.split_once('\n').unwrap_or(("", &text));
-    let header = now.draft.lines().next().unwrap_or_default();
+    let header = now.lines().next().unwrap_or_default();
     let text = if first.starts_with("# from ") {
         format!("{header}\n{rest}")
     } else {

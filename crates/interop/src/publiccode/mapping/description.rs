@@ -7,7 +7,7 @@ use super::super::draft::Draft;
 use super::super::finding::{Level, slug};
 use super::super::language::{self, Language, Tag, Words};
 use super::super::origin::Origin;
-use super::super::reader::{Bound, Entry, Reader};
+use super::super::reader::{Bound, Entry, Reader, is_placeholder};
 use super::identity::TITLE;
 use super::{absent, files, keyword, links};
 
@@ -38,7 +38,15 @@ const KEYS: &[&str] = &[
 pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>, origin: &Origin) {
     let sections = reader.section(entry);
     let mut features = BTreeMap::new();
-    for (language, section) in chosen(reader, &sections) {
+    let mut languages = chosen(reader, &sections);
+    if origin.is_mirrored() && !languages.values().any(describes) {
+        let mut described = sections.iter().filter(|section| describes(section));
+        languages.extend(
+            described
+                .find_map(|section| Some((Language::mirrored(section.name)?, section.clone()))),
+        );
+    }
+    for (language, section) in languages {
         let list = read_language(reader, draft, &section, language, origin);
         if !list.is_empty() {
             features.insert(language, list);
@@ -60,6 +68,14 @@ pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>
             slug::FEATURES_MISSING,
         );
     }
+}
+
+/// Says whether a section has a description, and is not the empty form that editors leave.
+fn describes(section: &Entry<'_>) -> bool {
+    ["shortDescription", "longDescription"]
+        .iter()
+        .filter_map(|key| section.node.child(key)?.text())
+        .any(|text| !text.trim().is_empty() && !is_placeholder(text))
 }
 
 /// One section a language: the exact tag before a regional one, then the first.
@@ -124,11 +140,7 @@ fn read_language(
     origin: &Origin,
 ) -> Vec<String> {
     let mut features = Vec::new();
-    if let Some(text) = section
-        .node
-        .text()
-        .filter(|text| super::super::reader::is_placeholder(text))
-    {
+    if let Some(text) = section.node.text().filter(|text| is_placeholder(text)) {
         reader.warn_value(section, slug::PLACEHOLDER, text);
         return features;
     }

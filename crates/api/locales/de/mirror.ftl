@@ -1,0 +1,64 @@
+## Mirrored entries
+
+mirror-mark = gespiegelt aus { $source }, nicht vom Hersteller signiert
+mirror-column = Herkunft
+compare-mirrored_from = Gespiegelt aus
+warning-mirrored = Dieser Eintrag ist aus { $where } gespiegelt. Der Hersteller hat ihn nicht signiert.
+warning-mirror_delisted = Diese Software wird bei { $where } nicht mehr geführt.
+warning-mirror_superseded = Ein Mitglied veröffentlicht diese Software inzwischen selbst: kreisnetz show { $where }
+error-usage-publiccode_mirrored = { $ref } ist nur gespiegelt und hat keine eigene publiccode.yml
+hint-usage-publiccode_mirrored = die Datei des Herstellers finden Sie unter { $repository }
+
+## The report of an import
+
+mirror-new = Neu:
+mirror-more = und { $count } mehr (vollständige Liste mit --json)
+mirror-changed = Geändert:
+mirror-kept = Ihre eigenen Angaben bleiben erhalten; nicht übernommen wurde:
+mirror-delisted = Nicht mehr geführt; entfällt nach dem Veröffentlichen in der Suche:
+mirror-superseded = Von einem Mitglied selbst veröffentlicht; die Suche zeigt dessen Eintrag:
+mirror-left-out = Ohne diese Angaben übernommen:
+mirror-refused = Abgelehnt:
+mirror-totals = { $files ->
+        [one] 1 Datei
+       *[other] { $files } Dateien
+    } aus { $source }: { $new } neu, { $changed } geändert, { $unchanged } unverändert, { $refused } abgelehnt{ $delisted ->
+        [0] {""}
+       *[other] ; { $delisted } nicht mehr geführt
+    }
+
+## Refusals
+
+problem-mirror_unreadable = { $reason ->
+        [too_large] die Datei ist größer als { $detail } KiB
+        [not_utf8] die Datei ist kein Text in UTF-8
+        [too_deep] die Datei ist tiefer als { $detail } Ebenen verschachtelt
+        [alias] YAML-Anker und -Aliasse sind nicht zulässig
+        [several_documents] die Datei enthält mehrere YAML-Dokumente
+        [not_mapping] die Datei ist leer oder keine publiccode.yml
+       *[not_yaml] kein gültiges YAML ({ $detail })
+    }
+problem-mirror_incomplete = { $lacking ->
+        [name] der Name der Software fehlt (name)
+        [url] die Webadresse des Quelltexts fehlt (url)
+       *[description] eine Beschreibung in einer europäischen Sprache fehlt (shortDescription)
+    }
+problem-mirror_duplicate = beschreibt dieselbe Software wie die bereits übernommene Datei { $other }
+problem-mirror_other_source = wird bereits als { $slug } aus { $source } gespiegelt
+error-missing_input-mirror_source = Ordner und Archive werden gespiegelt; dafür fehlt die Angabe der Quelle
+hint-missing_input-mirror_source =
+    nennen Sie die Quelle, zum Beispiel: kreisnetz draft import { $file } --source openCode
+    für eigene Software geben Sie den Pfad der publiccode.yml an
+error-usage-mirror_source = --source erwartet einen Namen oder eine Adresse mit 1 bis { $limit } Zeichen
+error-import_invalid-collection_format = { $file } ist weder ein Ordner noch ein Archiv im Format tar, tar.gz oder zip
+hint-import_invalid-collection_format = legen Sie alle Dateien der Quelle in einen Ordner und geben Sie diesen an
+error-import_invalid-collection_empty = { $file } enthält keine verwendbare publiccode.yml; es wurde nichts geändert
+hint-import_invalid-collection_empty = gelesen werden Dateien mit der Endung .yml oder .yaml, aber keine Verknüpfungen und keine versteckten Dateien
+error-import_invalid-collection_damaged = Das Archiv { $file } lässt sich nicht vollständig lesen ({ $why }); es wurde nichts geändert
+hint-import_invalid-collection_damaged = laden Sie es erneut herunter, oder entpacken Sie es und geben Sie den Ordner an
+error-import_invalid-mirror_record = Die Datei { $file } mit dem Stand der letzten Übernahme ist in Zeile { $line } beschädigt
+hint-import_invalid-mirror_record = stellen Sie die Datei aus einer Sicherung wieder her; wenn Sie sie löschen, überschreibt die nächste Übernahme Ihre Änderungen an gespiegelten Entwürfen
+error-too_large-collection = { $file } ist zum Spiegeln zu groß oder hat ein zu langes Inhaltsverzeichnis; es wurde nichts geändert
+hint-too_large-collection =
+    zulässig sind { $files } YAML-Dateien mit zusammen { $yaml } MiB, bei Archiven { $packed } MiB gepackt und { $unpacked } MiB entpackt
+    kopieren Sie nur die publiccode.yml-Dateien in einen Ordner und geben Sie diesen an

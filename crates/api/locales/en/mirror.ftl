@@ -1,0 +1,64 @@
+## Mirrored entries
+
+mirror-mark = mirrored from { $source }, not signed by its maker
+mirror-column = Origin
+compare-mirrored_from = Mirrored from
+warning-mirrored = This entry is mirrored from { $where }. Its maker did not sign it.
+warning-mirror_delisted = { $where } no longer lists this software.
+warning-mirror_superseded = A member now publishes this software in its own name: kreisnetz show { $where }
+error-usage-publiccode_mirrored = { $ref } is only mirrored and has no publiccode.yml of its own
+hint-usage-publiccode_mirrored = the maker's file is at { $repository }
+
+## The report of an import
+
+mirror-new = New:
+mirror-more = and { $count } more (--json lists all)
+mirror-changed = Changed:
+mirror-kept = Your own edits were kept; these changes were not applied:
+mirror-delisted = No longer listed; searches leave these out once you publish:
+mirror-superseded = Published by a member in its own name; searches find that entry instead:
+mirror-left-out = Imported without these fields:
+mirror-refused = Refused:
+mirror-totals = { $files ->
+        [one] 1 file
+       *[other] { $files } files
+    } from { $source }: { $new } new, { $changed } changed, { $unchanged } unchanged, { $refused } refused{ $delisted ->
+        [0] {""}
+       *[other] ; { $delisted } no longer listed
+    }
+
+## Refusals
+
+problem-mirror_unreadable = { $reason ->
+        [too_large] the file is larger than { $detail } KiB
+        [not_utf8] the file is not text in UTF-8
+        [too_deep] the file is nested more than { $detail } levels deep
+        [alias] YAML anchors and aliases are not accepted
+        [several_documents] the file holds more than one YAML document
+        [not_mapping] the file is empty or not a publiccode.yml
+       *[not_yaml] not valid YAML ({ $detail })
+    }
+problem-mirror_incomplete = { $lacking ->
+        [name] the name of the software is missing (name)
+        [url] the web address of the repository is missing (url)
+       *[description] a description in a European language is missing (shortDescription)
+    }
+problem-mirror_duplicate = describes the same repository as { $other }, which was used instead
+problem-mirror_other_source = already mirrored from { $source } as { $slug }
+error-missing_input-mirror_source = a folder or an archive is mirrored, and each entry has to say where it came from
+hint-missing_input-mirror_source =
+    name the source, for example: kreisnetz draft import { $file } --source openCode
+    for software of your own, give the path of its publiccode.yml
+error-usage-mirror_source = --source takes a name or an address of 1 to { $limit } characters
+error-import_invalid-collection_format = { $file } is neither a folder nor a tar, tar.gz or zip archive
+hint-import_invalid-collection_format = put all files of the source into one folder and import that
+error-import_invalid-collection_empty = { $file } holds no usable publiccode.yml; nothing was changed
+hint-import_invalid-collection_empty = files ending in .yml or .yaml are read; links and hidden files are not
+error-import_invalid-collection_damaged = the archive { $file } cannot be read completely ({ $why }); nothing was changed
+hint-import_invalid-collection_damaged = download it again, or unpack it and import the folder
+error-import_invalid-mirror_record = { $file }, the record of the last import, is damaged in line { $line }
+hint-import_invalid-mirror_record = restore it from a backup, or delete it; the next import then overwrites your edits to mirrored drafts
+error-too_large-collection = { $file } is too large to be mirrored, or its list of files is; nothing was changed
+hint-too_large-collection =
+    the limits are { $files } YAML files with { $yaml } MiB in all, and for an archive { $packed } MiB packed and { $unpacked } MiB unpacked
+    copy only the publiccode.yml files into a folder and import that

@@ -1,0 +1,317 @@
+//! Mirroring a directory of publiccode.yml files, between real nodes.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde_json::{Value, json};
+
+use crate::town::{Node, Ran, Town, wait_for};
+
+const MIRROR: &str = "uelzen/rufbus";
+
+/// The maker's own draft; it writes the repository differently.
+const ORIGINAL: &str = r#"
+kind = "asset"
+title = "Rufbus"
+summary = "Fahrten auf Abruf buchen und planen."
+description = """
+Fahrgäste buchen ihre Fahrt am Telefon oder im Netz, und die Leitstelle legt die Wünsche zu Touren
+zusammen. Die Fahrer sehen den nächsten Halt auf einem Tablet im Fahrzeug."""
+topics = ["mobility"]
+type = "software"
+state = "development"
+licence = "EUPL-1.2"
+repository = "https://code.example/heide/rufbus.git"
+operating_models = ["self-hosted"]
+privacy = "personal"
+maintenance = { type = "internal" }
+software = { platforms = ["web"], type = "standalone/web", languages = ["de"], localisation_ready = false }
+"#;
+
+/// A folder of files to mirror.
+struct Directory(PathBuf);
+
+impl Directory {
+    fn with(town: &Town, names: &[&str]) -> Self {
+        let directory = Self(town.folder().join("directory"));
+        fs::create_dir(&directory.0).unwrap();
+        for name in names {
+            directory.put(name, "");
+        }
+        directory
+    }
+
+    fn file(&self, name: &str) -> PathBuf {
+        self.0.join(format!("{name}.yml"))
+    }
+
+    /// Writes the least that is mirrored, in Italian, and some more lines.
+    fn put(&self, name: &str, more: &str) {
+        let text = format!(
+            "name: {name}\nurl: https://code.example/heide/{name}\ndescription:\n  it:\n    shortDescription: Prenotazioni\n{more}\n"
+        );
+        fs::write(self.file(name), text).unwrap();
+    }
+
+    fn report(&self, node: &Node, more: &[&str]) -> String {
+        node.run(
+            &[
+                &["draft", "import", self.0.to_str().unwrap(), "--source"],
+                more,
+            ]
+            .concat(),
+        )
+        .ok()
+        .out
+    }
+
+    fn import(&self, node: &Node) -> Value {
+        serde_json::from_str::<Value>(&self.report(node, &["openCode", "--json"])).unwrap()["data"]
+            .take()
+    }
+}
+
+fn outcomes(report: &Value) -> Value {
+    let items = report["items"].as_array().unwrap().iter();
+    items
+        .map(|item| (item["slug"].as_str().unwrap(), item["outcome"].clone()))
+        .collect()
+}
+
+fn draft(node: &Node, slug: &str) -> String {
+    fs::read_to_string(node.home.join(format!("drafts/{slug}.toml"))).unwrap()
+}
+
+fn wait_finds(node: &Node, words: &str, expected: &[&str]) {
+    wait_for(&format!("{expected:?} at {}", node.slug), || {
+        node.finds(words) == expected
+    });
+}
+
+fn wait_assets(node: &Node, count: usize) {
+    wait_for("all mirrored entries", || {
+        node.run(&["search", "--kind", "asset", "--json"])
+            .ok()
+            .json()["data"]["total"]
+            == count
+    });
+}
+
+#[test]
+fn a_mirror_is_marked_gives_way_to_the_maker_and_comes_back() {
+    let mut town = Town::of(3);
+    let directory = Directory::with(&town, &["Rufbus", "Kitaplatz"]);
+    let [uelzen, maker, reader] = &mut town.nodes[..] else {
+        panic!("three nodes")
+    };
+    directory.import(uelzen);
+    uelzen.publish();
+    wait_finds(reader, "Rufbus", &[MIRROR]);
+    let shown = reader.run(&["show", MIRROR, "--json"]).ok().json();
+    assert_eq!(shown["data"]["mirror"]["source"], "openCode");
+    assert_eq!(shown["data"]["contact"], Value::Null);
+    for (command, mark) in [
+        (&["show", MIRROR][..], "maker did not sign"),
+        (&["search", "Rufbus"], "mirrored"),
+        (&["export", "csv", "Rufbus"], "openCode"),
+        (&["compare", MIRROR, "uelzen/kitaplatz"], "openCode"),
+        (
+            &["export", "dcat", "--publisher", "uelzen"],
+            "Mirrored from openCode",
+        ),
+        (
+            &["export", "publiccode", MIRROR],
+            "code.example/heide/Rufbus",
+        ),
+    ] {
+        let ran = reader.run(command);
+        assert!(
+            ran.out.contains(mark) || ran.err.contains(mark),
+            "{command:?}: {ran:?}"
+        );
+    }
+
+    let mut search = reader.command(&["search", "Rufbus"]);
+    let aloud = Ran::from(search.env("ACCESSIBLE", "1").output().unwrap());
+    assert!(aloud.out.contains("mirrored from openCode"), "{aloud:?}");
+
+    let original = format!("{}/bus", maker.slug);
+    maker.draft("bus", ORIGINAL);
+    maker.publish();
+    wait_finds(reader, "Rufbus", &[&original]);
+    wait_finds(uelzen, "Rufbus", &[&original]);
+    assert!(
+        directory
+            .report(uelzen, &["openCode"])
+            .contains(&format!("rufbus: {original}"))
+    );
+    assert!(
+        !reader
+            .run(&["export", "dcat", "--publisher", "uelzen"])
+            .ok()
+            .out
+            .contains("heide/Rufbus")
+    );
+    reader.kill();
+    reader.start();
+    reader.wait_ready();
+    assert!(reader.run(&["show", MIRROR]).ok().err.contains(&original));
+
+    reader.run(&["trust", maker.slug, "--block", "--yes"]).ok();
+    wait_finds(reader, "Rufbus", &[MIRROR]);
+    maker
+        .run(&["withdraw", "bus", "--reason", "mistake", "--yes"])
+        .ok();
+    wait_finds(uelzen, "Rufbus", &[MIRROR]);
+}
+
+#[test]
+fn a_renewal_follows_the_source_and_keeps_what_a_person_wrote() {
+    let town = Town::of(2);
+    let (uelzen, reader) = (&town.nodes[0], &town.nodes[1]);
+    let directory = Directory::with(&town, &["Kitaplatz", "Abfall", "Bauhof"]);
+    directory.put(
+        "Rufbus",
+        "softwareVersion: '1'\ndevelopmentStatus: obsolete",
+    );
+    directory.import(uelzen);
+    uelzen.publish();
+    wait_assets(reader, 4);
+
+    uelzen.draft(
+        "rufbus",
+        &(draft(uelzen, "rufbus") + "keywords = [\"Sammeltaxi\"]\n"),
+    );
+    directory.put("Rufbus", "softwareVersion: '2'\ndevelopmentStatus: stable");
+    directory.put("Wahlhelfer", "");
+    directory.put("Abfall", "broken: [");
+    fs::rename(directory.file("Abfall"), directory.file("moved")).unwrap();
+    fs::write(directory.file("Bauhof"), "").unwrap();
+    fs::remove_file(directory.file("Kitaplatz")).unwrap();
+    let plan = directory.report(uelzen, &["OPENCODE", "--dry-run"]);
+    assert!(
+        plan.contains("1 new, 1 changed, 0 unchanged, 2 refused; 1 no longer"),
+        "{plan}"
+    );
+    assert_eq!(
+        outcomes(&directory.import(uelzen)),
+        json!({
+            "abfall": "unchanged", "bauhof": "unchanged", "kitaplatz": "delisted",
+            "rufbus": "changed", "wahlhelfer": "new",
+        })
+    );
+    uelzen.publish();
+    wait_finds(reader, "Sammeltaxi", &[MIRROR]);
+    wait_finds(reader, "Kitaplatz", &[]);
+    assert_eq!(
+        reader.run(&["show", MIRROR, "--json"]).json()["data"]["version"],
+        "2"
+    );
+
+    directory.put("Kitaplatz", "");
+    fs::remove_file(uelzen.home.join("drafts/wahlhelfer.toml")).unwrap();
+    assert_eq!(outcomes(&directory.import(uelzen))["wahlhelfer"], "new");
+    uelzen.publish();
+    wait_finds(reader, "Kitaplatz", &["uelzen/kitaplatz"]);
+}
+
+#[test]
+fn a_mirror_takes_no_other_slug_no_guess_and_no_person() {
+    let town = Town::founded(1);
+    let uelzen = &town.nodes[0];
+    let directory = Directory::with(&town, &["node", "vouch-03354"]);
+    directory.put("Rufbus", "    longDescription: Scrivere a erika.mustermann@kreis.example\nreleaseDate: 2098-01-01\ndevelopmentStatus: soon");
+    fs::copy(directory.file("node"), directory.file("same")).unwrap();
+    uelzen.draft("rufbus", ORIGINAL);
+    let report = directory.import(uelzen);
+    assert_eq!(
+        outcomes(&report),
+        json!({"node-heide": "new", "rufbus-heide": "new", "software-vouch-03354": "new"})
+    );
+    assert_eq!(report["refused"][0]["slug"], "mirror_duplicate");
+    assert_eq!(report["items"][1]["left_out"][0]["key"], "released");
+    let mirrored = draft(uelzen, "rufbus-heide");
+    for absent in ["mustermann", "2098", "state"] {
+        assert!(!mirrored.contains(absent), "{mirrored}");
+    }
+    assert_eq!(draft(uelzen, "rufbus"), ORIGINAL);
+
+    fs::remove_file(directory.file("Rufbus")).unwrap();
+    assert!(
+        directory
+            .report(uelzen, &["Italia"])
+            .contains("already mirrored from openCode")
+    );
+    assert_eq!(draft(uelzen, "rufbus-heide"), mirrored);
+    directory.import(uelzen);
+    assert!(
+        !uelzen.home.join("drafts/rufbus-heide.toml").exists(),
+        "it was never published"
+    );
+}
+
+#[test]
+fn an_unchanged_mirror_gets_a_new_date_only_after_a_quarter() {
+    let mut town = Town::founded(1);
+    let directory = Directory::with(&town, &["Rufbus"]);
+    let [first, second, third] = [0, 30, 100].map(|days| {
+        town.pass_days(days);
+        directory.import(&town.nodes[0]);
+        draft(&town.nodes[0], "rufbus")
+    });
+    assert_eq!(first, second);
+    assert_ne!(second, third);
+}
+
+/// The drafts are larger than any other request may be. `TEST_MIRRORED` sets their number.
+#[test]
+fn many_files_from_an_archive_are_found_on_another_node() {
+    let count = std::env::var("TEST_MIRRORED").map_or(120, |count| count.parse().unwrap());
+    let town = Town::of(2);
+    let directory = Directory::with(&town, &[]);
+    let long = format!(
+        "    longDescription: {}",
+        "Gestione delle pratiche. ".repeat(380)
+    );
+    for number in 0..count {
+        directory.put(&format!("Programma{number}"), &long);
+    }
+    let archive = Directory(town.folder().join("directory.tgz"));
+    let mut tar = std::process::Command::new("tar");
+    assert!(
+        tar.arg("czf")
+            .arg(&archive.0)
+            .arg("-C")
+            .arg(&directory.0)
+            .arg(".")
+            .status()
+            .unwrap()
+            .success()
+    );
+    archive.import(&town.nodes[0]);
+    town.nodes[0].publish();
+    wait_assets(&town.nodes[1], count);
+}
+
+#[test]
+#[allow(clippy::print_stderr)]
+fn real_files_are_published_without_editing() {
+    let beside = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data");
+    let folder = std::env::var_os("TEST_DATA_DIR")
+        .map_or_else(beside, PathBuf::from)
+        .join("publiccode");
+    if !folder.is_dir() {
+        eprintln!("skipped: no folder with real publiccode.yml files; name it in TEST_DATA_DIR");
+        return;
+    }
+    let town = Town::of(2);
+    let report = Directory(folder).import(&town.nodes[0]);
+    let refused = report["refused"].as_array().unwrap().iter();
+    let reasons: Vec<_> = refused.map(|problem| &problem["slug"]).collect();
+    assert_eq!(
+        reasons,
+        ["mirror_unreadable", "mirror_unreadable", "mirror_duplicate"]
+    );
+    town.nodes[0].publish();
+    wait_assets(&town.nodes[1], 26);
+}

@@ -1,0 +1,48 @@
+//! Reads and writes the field `mirror` of a draft.
+
+use jiff::civil::Date;
+use kreisnetz_entries::schema::mirror::KEY;
+use toml_edit::{DocumentMut, InlineTable, Item};
+
+/// Where a draft came from, and when.
+#[derive(Clone)]
+pub(super) struct Stamp {
+    pub(super) source: String,
+    pub(super) as_of: Date,
+    pub(super) delisted: bool,
+}
+
+impl Stamp {
+    pub(super) fn of(draft: &DocumentMut) -> Option<Self> {
+        let field = draft.get(KEY)?;
+        let as_of = field.get("as_of").and_then(Item::as_datetime);
+        Some(Self {
+            source: field.get("source")?.as_str()?.to_owned(),
+            as_of: as_of
+                .and_then(|day| day.to_string().parse().ok())
+                .unwrap_or(Date::ZERO),
+            delisted: field.get("delisted").and_then(Item::as_bool) == Some(true),
+        })
+    }
+
+    pub(super) fn has_source_of(&self, other: &Self) -> bool {
+        self.source.to_lowercase() == other.source.to_lowercase()
+    }
+
+    /// Returns the text of a draft with this stamp.
+    pub(super) fn on(&self, mut draft: DocumentMut) -> String {
+        let mut field = InlineTable::new();
+        field.insert("source", self.source.as_str().into());
+        let as_of = toml_edit::Date {
+            year: self.as_of.year().unsigned_abs(),
+            month: self.as_of.month().unsigned_abs(),
+            day: self.as_of.day().unsigned_abs(),
+        };
+        field.insert("as_of", as_of.into());
+        if self.delisted {
+            field.insert("delisted", true.into());
+        }
+        draft[KEY] = toml_edit::value(field);
+        draft.to_string()
+    }
+}
