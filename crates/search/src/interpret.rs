@@ -6,7 +6,7 @@
 
 use std::sync::Arc;
 
-use crate::analysis::compound::{self, Lexicon};
+use crate::analysis::compound::{self, BEGINNING_LETTERS, Lexicon};
 use crate::analysis::fold::fold;
 use crate::analysis::{Form, Language, Typed, Word, stem, typos, words};
 use crate::limits::{COMPOUND_PARTS_MAX, SIMILAR_WORDS_MAX};
@@ -47,6 +47,7 @@ impl Interpreter<'_> {
             relation: None,
             words: vec![typed.whole.clone()],
             certainty: Certainty::Literal,
+            scope: Scope::Everywhere,
         };
         self.add(&mut word, literal)?;
         if let Some(form) = typed.as_one_word() {
@@ -67,31 +68,62 @@ impl Interpreter<'_> {
         Ok(word)
     }
 
-    /// Adds words of similar meaning, and the parts of a compound that no entry has.
+    /// Adds words of similar meaning, and the parts of a compound.
     pub(crate) fn widen(&self, word: &mut QueryWord) -> tantivy::Result<()> {
         if std::mem::replace(&mut word.is_widened, true) {
             return Ok(());
         }
-        let is_unknown = word.readings.is_empty();
+
         let mut parts: Vec<Word> = word
             .typed
             .parts
             .iter()
             .map(|part| part.german.clone())
             .collect();
+        let is_known = !word.readings.is_empty();
         let mut is_listed = false;
         if let Some(whole) = word.typed.as_one_word().map(|form| form.german.clone()) {
             for reading in self.official(&whole)? {
                 self.add(word, reading)?;
             }
+            if word.typed.whole.starts_with(char::is_lowercase) {
+                self.add_derivations(word, &whole)?;
+            }
             let similar = thesaurus::similar_words(&whole);
             is_listed = !similar.is_empty();
-            self.add_similar(word, &whole, &similar)?;
-            if is_unknown && parts.len() == 1 {
+            // The thesaurus mixes all senses of a word; our own list has the one that offices mean.
+            if thesaurus::official_words(&whole).is_empty() {
+                self.add_similar(word, &similar)?;
+            }
+            for longer in self.longer_words(&whole)? {
+                let certainty = if is_known {
+                    Certainty::Likely
+                } else {
+                    Certainty::Vague
+                };
+                if !word.searches(&longer) {
+                    self.add(
+                        word,
+                        Reading {
+                            scope: Scope::Subject,
+                            ..reading(
+                                alone(&longer, Language::German),
+                                &longer.surface,
+                                Relation::Related,
+                                certainty,
+                            )
+                        },
+                    )?;
+                }
+            }
+            if parts.len() == 1 {
                 parts = self.split(&whole);
+                if parts.is_empty() && !is_listed && word.readings.is_empty() {
+                    parts = self.split_misspelt(&whole)?;
+                }
             }
         }
-        if is_unknown && (2..=COMPOUND_PARTS_MAX).contains(&parts.len()) {
+        if (2..=COMPOUND_PARTS_MAX).contains(&parts.len()) {
             self.add_parts(word, &parts, is_listed)?;
         }
         Ok(())
@@ -103,14 +135,9 @@ impl Interpreter<'_> {
             return Ok(());
         };
         let certainty = reading.certainty;
-        let scope = match (certainty, reading.relation) {
-            (Certainty::Vague, Some(Relation::Part)) => Scope::Heading,
-            (Certainty::Vague, _) => Scope::Subject,
-            _ => Scope::Everywhere,
-        };
         let mut is_found = false;
         self.snapshot
-            .for_each_match(&reading.meaning, scope, &mut |document, score| {
+            .for_each_match(&reading.meaning, reading.scope, &mut |document, score| {
                 if !self.admitted[document] {
                     return;
                 }
@@ -198,8 +225,13 @@ impl Interpreter<'_> {
         for written in thesaurus::official_words(word) {
             let other = stem::word(fold(written, Language::German), Language::German);
             if other.stem != word.stem {
+                // A topic such as *Umwelt, Wasser und Abfall* is too wide for a word that is only related.
+                let expansion = Expansion {
+                    label: None,
+                    ..self.german(&other)?
+                };
                 readings.push(reading(
-                    self.german(&other)?,
+                    expansion,
                     written,
                     Relation::Related,
                     Certainty::Likely,
@@ -209,34 +241,62 @@ impl Interpreter<'_> {
         Ok(readings)
     }
 
-    fn add_similar(
-        &self,
-        word: &mut QueryWord,
-        whole: &Word,
-        similar: &[&str],
-    ) -> tantivy::Result<()> {
-        let candidates = similar
-            .iter()
-            .take(SIMILAR_WORDS_MAX)
-            .map(|other| (*other).to_owned());
-        let candidates = candidates.chain(stem::infinitive(&whole.surface));
-        for other in stem::words(candidates.collect(), Language::German) {
-            let mut searched = word
-                .readings
-                .iter()
-                .flat_map(|reading| reading.meaning.expansions())
-                .flat_map(|expansion| &expansion.stems);
-            if !searched.any(|(_, stem)| *stem == other.stem) && words::is_specific(&other) {
-                let expansion = alone(&other, Language::German);
+    /// *Stromsparcheck* begins with *Strom*, although nobody knows *Sparcheck*.
+    fn longer_words(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
+        if word.stem.len() < BEGINNING_LETTERS {
+            return Ok(Vec::new());
+        }
+        self.snapshot.beginning_with(&word.stem)
+    }
+
+    fn add_derivations(&self, word: &mut QueryWord, verb: &Word) -> tantivy::Result<()> {
+        for form in stem::derivations(&verb.surface) {
+            if form.stem != verb.stem && !word.searches(&form) && words::is_specific(&form) {
                 self.add(
                     word,
                     reading(
-                        expansion,
-                        &other.surface,
+                        self.german(&form)?,
+                        &form.surface,
                         Relation::Related,
-                        Certainty::Vague,
+                        Certainty::Likely,
                     ),
                 )?;
+                for reading in self.official(&form)? {
+                    self.add(word, reading)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Compounds take long to find, and are looked for only as long as nothing else is found.
+    fn add_similar(&self, word: &mut QueryWord, similar: &[&str]) -> tantivy::Result<()> {
+        let similar = similar
+            .iter()
+            .take(SIMILAR_WORDS_MAX)
+            .map(|other| (*other).to_owned());
+        let mut similar = stem::words(similar.collect(), Language::German);
+        similar.retain(words::is_specific);
+        let vague = |expansion, other: &Word| {
+            reading(
+                expansion,
+                &other.surface,
+                Relation::Related,
+                Certainty::Vague,
+            )
+        };
+        for other in &similar {
+            if !word.searches(other) {
+                self.add(word, vague(alone(other, Language::German), other))?;
+            }
+        }
+        for other in similar
+            .iter()
+            .filter(|other| other.stem.len() > BEGINNING_LETTERS)
+            .take(SIMILAR_WORDS_MAX / 4)
+        {
+            if word.readings.is_empty() {
+                self.add(word, vague(self.german(other)?, other))?;
             }
         }
         Ok(())
@@ -279,22 +339,57 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Splits a compound into words of the index, or else into any German words.
+    /// Splits a compound into words of the index, or into any German words if that takes fewer.
     fn split(&self, word: &Word) -> Vec<Word> {
-        let parts = compound::parts(&word.surface, self.snapshot).or_else(|| {
-            let listed = thesaurus::words_in(&word.surface);
-            let is_word = |part: &str| {
-                // An inflected form of the whole word is not a part of it.
-                part.len() + 2 < word.surface.len()
-                    && (listed.contains(part) || self.snapshot.knows(part))
-            };
-            compound::parts(&word.surface, &is_word)
-        });
-        stem::words(parts.unwrap_or_default(), Language::German)
+        let indexed = compound::parts(&word.surface, self.snapshot);
+        if let Some(parts) = indexed.as_ref().filter(|parts| parts.len() == 2) {
+            return stem::words(parts.clone(), Language::German);
+        }
+        let listed = thesaurus::words_in(&word.surface);
+        let is_word = |part: &str| {
+            // An inflected form of the whole word is not a part of it.
+            part.len() + 2 < word.surface.len()
+                && (listed.contains(part)
+                    || thesaurus::is_everyday(part)
+                    || self.snapshot.knows(part))
+        };
+        let splits = indexed
+            .into_iter()
+            .chain(compound::parts(&word.surface, &is_word));
+        stem::words(
+            splits.min_by_key(Vec::len).unwrap_or_default(),
+            Language::German,
+        )
+    }
+
+    /// Splits a compound of two words, one of which is misspelt.
+    fn split_misspelt(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
+        let german = |part: &str| stem::word(part.to_owned(), Language::German);
+        let cuts = BEGINNING_LETTERS..=word.surface.len().saturating_sub(BEGINNING_LETTERS);
+        for (front, rest) in cuts
+            .rev()
+            .filter_map(|at| word.surface.split_at_checked(at))
+        {
+            for (known, other) in [(front, rest), (rest, front)] {
+                if self.snapshot.knows(known)
+                    && let Some(corrected) = self
+                        .snapshot
+                        .corrections_of(&german(other), Language::German)?
+                        .into_iter()
+                        .next()
+                {
+                    return Ok(vec![german(known), corrected]);
+                }
+            }
+        }
+        Ok(Vec::new())
     }
 
     /// Reads *Seniorenbus* as *Senioren* and *Bus* in one entry, and less surely as either of them.
-    /// A compound that `is_listed` in the thesaurus has a meaning of its own, which one part misses.
+    ///
+    /// If no entry is about the other part, the compound is probably about something else
+    /// (*Winterreifen*). Then only a heading counts, and nothing if the word `is_listed` in the
+    /// thesaurus with a meaning of its own.
     fn add_parts(
         &self,
         word: &mut QueryWord,
@@ -313,17 +408,36 @@ impl Interpreter<'_> {
             relation: Some(Relation::Part),
             words: parts.iter().map(|(part, _)| part.surface.clone()).collect(),
             certainty,
+            scope: Scope::Everywhere,
         };
-        self.add(word, together(&meanings, Certainty::Close))?;
+        let certainty = if word.readings.is_empty() {
+            Certainty::Close
+        } else {
+            Certainty::Likely
+        };
+        self.add(word, together(&meanings, certainty))?;
         meanings.retain(|(part, _)| words::is_specific(part));
-        let specific = together(&meanings, Certainty::Likely);
-        let is_subject = self.is_subject(&specific.meaning)?;
         if meanings.len() < parts.len() {
-            self.add(word, specific)?;
+            self.add(word, together(&meanings, Certainty::Likely))?;
         }
-        if meanings.len() > 1 && !is_subject && !is_listed {
+        if meanings.len() < 2 {
+            return Ok(());
+        }
+        let mut scope = Scope::Subject;
+        for (_, meaning) in &meanings {
+            if !self.is_subject(meaning)? {
+                scope = Scope::Heading;
+            }
+        }
+        if scope == Scope::Subject || !is_listed {
             for part in meanings.chunks(1) {
-                self.add(word, together(part, Certainty::Vague))?;
+                self.add(
+                    word,
+                    Reading {
+                        scope,
+                        ..together(part, Certainty::Vague)
+                    },
+                )?;
             }
         }
         Ok(())
@@ -365,5 +479,10 @@ fn reading(expansion: Expansion, word: &str, relation: Relation, certainty: Cert
         relation: Some(relation),
         words: vec![word.to_owned()],
         certainty,
+        scope: if certainty == Certainty::Vague {
+            Scope::Subject
+        } else {
+            Scope::Everywhere
+        },
     }
 }

@@ -11,6 +11,9 @@ use crate::query::SearchError;
 use crate::query_word::{Certainty, QueryWord};
 use crate::{names, thesaurus};
 
+/// With fewer hits than this, words of similar meaning are searched too.
+const FEW_HITS: usize = 3;
+
 /// Factor on the score of a word that fits most entries.
 const GENERAL_FACTOR: f32 = 0.4;
 
@@ -107,19 +110,25 @@ impl Matches {
                 .iter_mut()
                 .for_each(|word| word.is_general = false);
         }
-        if !self.find_complete(is_sentence) {
-            for word in self.words.iter_mut().filter(|word| !word.is_general) {
-                interpreter.widen(word)?;
-            }
+        let complete = self.find_complete(is_sentence);
+        if complete >= FEW_HITS || (complete > 0 && self.words.len() == 1) {
+            return Ok(());
+        }
+        for word in self.words.iter_mut().filter(|word| !word.is_general) {
+            interpreter.widen(word)?;
+        }
+        if complete == 0 {
             self.find_partial(is_sentence);
+        } else {
+            self.find_complete(is_sentence);
         }
         Ok(())
     }
 
-    /// Finds the documents with all words, and returns whether one of them has them for sure.
+    /// Finds the documents with all words, and returns how many have them for sure.
     /// Keywords were chosen one by one, so even the general ones among them are required.
-    fn find_complete(&mut self, is_sentence: bool) -> bool {
-        let mut is_sure = false;
+    fn find_complete(&mut self, is_sentence: bool) -> usize {
+        let mut sure = 0;
         for document in 0..self.by_document.len() {
             let mut required = self
                 .words
@@ -129,7 +138,7 @@ impl Matches {
                 Some(least.min(word.reading(document)?.certainty))
             });
             let Some(least) = least else { continue };
-            is_sure |= least >= Certainty::Close;
+            sure += usize::from(least >= Certainty::Close);
             let tier = if least == Certainty::Literal {
                 Tier::Literal
             } else {
@@ -140,7 +149,7 @@ impl Matches {
             });
             self.set(document, tier, scores.sum());
         }
-        is_sure
+        sure
     }
 
     /// Finds the documents with half of the specific words. In a sentence the nouns say what it is
@@ -163,7 +172,18 @@ impl Matches {
             .iter()
             .filter(|word| !word.is_general && !word.readings.is_empty());
         let lacks_nouns = noun_count > 0 && !known.any(|word| is_noun(word) || may_be_name(word));
-        let halves_needed = word_count + usize::from(lacks_nouns);
+        let known_count = self
+            .words
+            .iter()
+            .filter(|word| !word.is_general && !word.readings.is_empty())
+            .count();
+        // A long sentence has words that mean nothing to any catalog.
+        let counted = if is_sentence {
+            word_count.min(known_count.max(3))
+        } else {
+            word_count
+        };
+        let halves_needed = counted + usize::from(lacks_nouns);
         for document in 0..self.by_document.len() {
             let (mut halves, mut noun_halves, mut score) = (0, 0, 0.0);
             for (word, is_noun) in self.words.iter().zip(&nouns) {

@@ -1,8 +1,9 @@
 //! One word of a query, with the ways to read it and the documents that these find.
 
-use crate::analysis::Typed;
+use crate::analysis::{Typed, Word};
 use crate::meaning::Meaning;
 use crate::query::Relation;
+use crate::scores::Scope;
 
 /// One way to read a word.
 pub(crate) struct Reading {
@@ -12,6 +13,7 @@ pub(crate) struct Reading {
     /// What is looked for; folded, unless the query or a list has its spelling.
     pub(crate) words: Vec<String>,
     pub(crate) certainty: Certainty,
+    pub(crate) scope: Scope,
 }
 
 /// How sure it is that a reading is what was meant.
@@ -54,6 +56,21 @@ pub(crate) struct QueryWord {
 }
 
 impl QueryWord {
+    /// Returns whether a reading looks for a word already.
+    pub(crate) fn searches(&self, word: &Word) -> bool {
+        let mut searched = self
+            .readings
+            .iter()
+            .flat_map(|reading| reading.meaning.expansions());
+        searched.any(|searched| {
+            searched.stems.iter().any(|(_, stem)| *stem == word.stem)
+                || searched
+                    .compounds
+                    .as_ref()
+                    .is_some_and(|compounds| compounds.contains(&word.surface))
+        })
+    }
+
     /// Returns the surest reading that finds a document.
     pub(crate) fn reading(&self, document: usize) -> Option<&Reading> {
         (self.scores[document] > 0.0).then(|| &self.readings[usize::from(self.found_by[document])])

@@ -52,6 +52,7 @@ impl Snapshot {
             Meaning::Any(meanings) => meanings
                 .iter()
                 .try_for_each(|meaning| self.for_each_match(meaning, scope, found)),
+            Meaning::All(only) if only.len() == 1 => self.for_each_match(&only[0], scope, found),
             Meaning::All(meanings) => {
                 let mut sums = vec![0.0; self.len()];
                 for meaning in meanings {

@@ -62,22 +62,18 @@ impl SegmentWords {
         })
     }
 
-    /// Returns the words with the first letter of another; they stand together.
-    pub(crate) fn beginning_like<'a>(
+    /// Returns the words with a beginning; they stand together.
+    pub(crate) fn beginning_with<'a>(
         &'a self,
-        other: &'a str,
+        beginning: &'a str,
         language: Language,
     ) -> impl Iterator<Item = &'a str> {
         let lines = self.of(language);
-        let first = other.chars().next().map_or(0, char::len_utf8);
-        let start = memmem::find(
-            lines.as_bytes(),
-            format!("\n{}", &other[..first]).as_bytes(),
-        );
+        let start = memmem::find(lines.as_bytes(), format!("\n{beginning}").as_bytes());
         let from_there = start.map_or("", |newline| &lines[newline + 1..]);
         from_there
             .lines()
-            .take_while(move |line| line.starts_with(&other[..first]))
+            .take_while(move |line| line.starts_with(beginning))
     }
 
     pub(crate) fn of(&self, language: Language) -> &str {

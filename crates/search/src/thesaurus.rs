@@ -21,7 +21,7 @@ pub const THESAURUS_NOTICE: &str = concat!(
 static GROUPS: &str = include_str!("../thesaurus/groups.txt");
 
 /// Endings of inflected words, each with the ending of the form that a dictionary lists.
-const INFLECTIONS: [(&str, &str); 9] = [
+const INFLECTIONS: [(&str, &str); 11] = [
     ("", ""),
     ("n", ""),
     ("e", ""),
@@ -31,6 +31,8 @@ const INFLECTIONS: [(&str, &str); 9] = [
     ("es", ""),
     ("ern", ""),
     ("t", "en"),
+    ("le", ""),
+    ("chen", ""),
 ];
 
 /// The words of offices, by the stem of an everyday word.
@@ -55,7 +57,17 @@ static OFFICIAL: LazyLock<BTreeMap<String, Vec<&str>>> = LazyLock::new(|| {
 
 /// Returns what offices write for a word, the closest first.
 pub(crate) fn official_words(word: &Word) -> &'static [&'static str] {
-    OFFICIAL.get(&word.stem).map_or(&[], Vec::as_slice)
+    // Snowball does not take *Firmen* for a form of *Firma*.
+    let found = OFFICIAL
+        .get(&word.stem)
+        .or_else(|| OFFICIAL.get(&format!("{}a", word.stem)));
+    found.map_or(&[], Vec::as_slice)
+}
+
+/// Returns whether a text is the stem of an everyday word. Shorter ones than four letters are
+/// mostly abbreviations, which occur in other words by chance.
+pub(crate) fn is_everyday(text: &str) -> bool {
+    text.len() >= 4 && OFFICIAL.contains_key(text)
 }
 
 /// Returns the folded words that share a group with a word. Small groups come first, because

@@ -19,7 +19,10 @@ impl Snapshot {
         let typed = word.surface.as_str();
         let mut alike = BTreeSet::new();
         for words in self.words()?.values() {
-            for other in words.beginning_like(typed, Language::German) {
+            for other in words.beginning_with(
+                &typed[..typed.floor_char_boundary(BEGINNING_LETTERS)],
+                Language::German,
+            ) {
                 let shared = other
                     .bytes()
                     .zip(typed.bytes())
@@ -35,6 +38,22 @@ impl Snapshot {
             .take(CORRECTIONS_MAX)
             .map(|(.., other)| other.to_owned());
         Ok(distinct_stems(best.collect(), Language::German))
+    }
+
+    /// Returns the shortest German words of the index that begin with a stem, whatever follows it.
+    pub(crate) fn beginning_with(&self, stem: &str) -> tantivy::Result<Vec<Word>> {
+        let mut found = BTreeSet::new();
+        for words in self.words()?.values() {
+            let longer = words
+                .beginning_with(stem, Language::German)
+                .filter(|word| word.len() > stem.len() + 2);
+            found.extend(longer.map(|word| (word.len(), word)));
+        }
+        let shortest = found
+            .into_iter()
+            .take(CORRECTIONS_MAX)
+            .map(|(_, word)| word.to_owned());
+        Ok(distinct_stems(shortest.collect(), Language::German))
     }
 
     /// Returns the words of the index, and in German the listed ones, that are one typing error
@@ -54,7 +73,7 @@ impl Snapshot {
         for words in self.words()?.values() {
             close.extend(
                 words
-                    .beginning_like(typed, language)
+                    .beginning_with(&typed[..typed.ceil_char_boundary(1)], language)
                     .filter(|line| is_close(line, typed))
                     .map(str::to_owned),
             );

@@ -72,12 +72,40 @@ pub(crate) fn word(surface: String, language: Language) -> Word {
         })
 }
 
-/// Guesses the infinitive of a folded German verb, which Snowball does not: *gesperrt* and *sperrt*
-/// become *sperren*.
-pub(crate) fn infinitive(surface: &str) -> Option<String> {
-    let base = surface.strip_suffix("et").or(surface.strip_suffix('t'))?;
-    let base = base.strip_prefix("ge").unwrap_or(base);
-    (base.len() >= 4).then(|| format!("{base}en"))
+/// Guesses forms of a folded German verb that Snowball keeps apart: *gesperrt* has *sperren*,
+/// *angemeldet* has *anmelden*, and *bewassern* has *bewasserung*.
+pub(crate) fn derivations(surface: &str) -> Vec<Word> {
+    let mut forms = Vec::new();
+    let plain = without_inflection(surface);
+    if let Some(base) = plain.strip_suffix("et").or(plain.strip_suffix('t')) {
+        let without_ge = [
+            "", "ab", "an", "auf", "aus", "ein", "mit", "nach", "um", "vor", "zu",
+        ]
+        .iter()
+        .find_map(|prefix| {
+            Some(format!(
+                "{prefix}{}",
+                base.strip_prefix(prefix)?.strip_prefix("ge")?
+            ))
+        });
+        let base = without_ge.as_deref().unwrap_or(base);
+        if base.len() >= 4 {
+            forms.extend([format!("{base}en"), format!("{base}ung")]);
+        }
+    }
+    for (ending, noun) in [
+        ("en", "ung"),
+        ("ern", "erung"),
+        ("eln", "lung"),
+        ("ieren", "ation"),
+    ] {
+        forms.extend(
+            surface
+                .strip_suffix(ending)
+                .map(|base| format!("{base}{noun}")),
+        );
+    }
+    words(forms, Language::German)
 }
 
 /// Strips the ending of a folded German word that only inflects it: *wohnungen* becomes *wohnung*,
