@@ -12,7 +12,6 @@ mod announce;
 mod changes;
 mod draft_context;
 pub mod drafts;
-mod euros;
 mod files;
 mod node_entry;
 mod plan;

@@ -10,6 +10,11 @@ use kreisnetz_entries::vocabulary::{
     PRIVACY, RECOMMENDATION, RURAL_TYPE, STAGE, STATE, SUPPORT_COST, SUPPORT_FORM, TARGET, TOPIC,
     Term, Vocabulary,
 };
+use kreisnetz_entries::{text::slug_of, typed};
+
+use crate::choice;
+use crate::failure::Failure;
+use crate::i18n::{Args, Language};
 
 /// Families of licences, by the names that filters use.
 pub const FAMILIES: [Family; 5] = [
@@ -120,30 +125,85 @@ impl Facet {
         FACETS.iter().find(|facet| facet.name == name)
     }
 
+    /// Returns the facet that a person means: by its name in any case, or by its German heading.
+    pub fn by_label(label: &str) -> Option<&'static Self> {
+        let name = slug_of(label).replace('-', "_");
+        Self::named(match name.as_str() {
+            "anbieter" => "publisher",
+            "art" => "kind",
+            "bausteinart" | "typ" => "type",
+            "betriebsmodell" | "betreibermodell" => "operating_model",
+            "ebene" => "level",
+            "handlungsfeld" | "thema" => "topic",
+            "jahr" => "year",
+            "lizenz" => "licence",
+            "nachweise" => "evidence",
+            "personenbezug" => "privacy",
+            "raumtyp" => "rural_type",
+            "sprache" => "lang",
+            "stufe" => "stage",
+            "zielgruppe" => "audience",
+            "zustand" => "state",
+            name => name,
+        })
+    }
+
     /// Returns the value that a word means: the value itself, or what people read for it in either
     /// language. Nothing where there is no such value; where publishers write the values, any word
     /// is one.
     pub fn value(&self, word: &str) -> Option<String> {
         let word = word.trim();
         match &self.values {
-            Kinds => Kind::ALL
-                .iter()
-                .find(|kind| is_called(**kind, word))
-                .map(|kind| kind.name().to_owned()),
-            Laender => county::all()
-                .iter()
-                .find(|county| lies_in(county, word))
-                .map(|county| county.ags().land().to_owned()),
+            Kinds => Kind::by_label(word).ok().map(|kind| kind.name().to_owned()),
+            Laender => typed::land(word),
             Terms(vocabularies) => {
-                let exact = vocabularies
-                    .iter()
-                    .find_map(|terms| terms.term(word).or_else(|| terms.by_label(word)));
+                let exact = vocabularies.iter().find_map(|terms| terms.by_label(word));
                 exact
                     .or_else(|| by_part(vocabularies, word))
                     .map(|term| term.value.to_owned())
             }
-            Families | Codes(_) => self.values().contains(&word).then(|| word.to_owned()),
+            Families | Codes(_) => self
+                .values()
+                .into_iter()
+                .find(|code| self.is_code(code, word))
+                .map(str::to_owned),
             Open => Some(word.to_owned()),
+        }
+    }
+
+    /// Says whether a word is a code, or the message that is shown for it.
+    fn is_code(&self, code: &str, word: &str) -> bool {
+        let wanted = slug_of(word);
+        let keys = [code.to_owned(), format!("{}-{code}", self.name)];
+        let mut labels = Language::ALL.into_iter().flat_map(|language| {
+            keys.iter()
+                .filter_map(move |key| language.try_text(key, &Args::default()))
+        });
+        wanted == code || labels.any(|label| slug_of(&label) == wanted)
+    }
+
+    /// Puts labels together again that were split at their comma, like *sehr ländlich, gute Lage*.
+    pub fn rejoin(&self, words: &[String]) -> Vec<String> {
+        let mut joined: Vec<String> = Vec::new();
+        for word in words {
+            let is_label = |first: &str| {
+                matches!(self.values, Terms(_)) && self.value(&format!("{first},{word}")).is_some()
+            };
+            match joined.last_mut() {
+                Some(last) if is_label(last) => *last = format!("{last},{word}"),
+                _ => joined.push(word.clone()),
+            }
+        }
+        joined
+    }
+
+    /// Returns why a word is not a value, with the labels to choose from, if the facet has one list
+    /// of labels.
+    pub fn refusal(&self, flag: &str, word: &str) -> Option<Failure> {
+        match self.values {
+            Kinds => choice::kind(flag, word).err(),
+            Terms([vocabulary]) => choice::term(flag, word, vocabulary).err(),
+            _ => None,
         }
     }
 
@@ -186,32 +246,13 @@ impl Facet {
 
 /// Returns the one term whose label has a word in it: *Verkehr* is *Mobilität und Verkehr*.
 fn by_part(vocabularies: &[&Vocabulary], word: &str) -> Option<&'static Term> {
-    let word = word.to_lowercase();
-    let has_it = |label: &str| {
-        label
-            .to_lowercase()
-            .split(|sign: char| !sign.is_alphanumeric())
-            .any(|part| !part.is_empty() && part == word)
-    };
+    let word = slug_of(word);
+    let has_it = |label: &str| slug_of(label).split('-').any(|part| part == word);
     let mut found = vocabularies
         .iter()
         .flat_map(|terms| terms.terms)
         .filter(|term| has_it(term.de) || has_it(term.en));
     found.next().filter(|_| found.next().is_none())
-}
-
-fn is_called(kind: Kind, word: &str) -> bool {
-    kind.name() == word
-        || ["de", "en"]
-            .iter()
-            .any(|language| kind.label(language).to_lowercase() == word.to_lowercase())
-}
-
-/// A Land is named by its digits, its short sign or its name.
-fn lies_in(county: &County, word: &str) -> bool {
-    county.ags().land() == word
-        || county.land_code().eq_ignore_ascii_case(word)
-        || county.land().to_lowercase() == word.to_lowercase()
 }
 
 #[cfg(test)]
@@ -225,6 +266,9 @@ mod tests {
         for (facet, word, meant) in [
             ("kind", "Baustein", "asset"),
             ("kind", "asset", "asset"),
+            ("topic", "Mobilitaet", "mobility"),
+            ("independent", "Nein", "no"),
+            ("evidence", "unabhängig evaluiert", "evaluated"),
             ("topic", "Mobilität und Verkehr", "mobility"),
             ("topic", " Jugend und Familie", "family-youth"),
             ("topic", "Verkehr", "mobility"),
@@ -247,6 +291,26 @@ mod tests {
             ("kind", ""),
         ] {
             assert_eq!(value(facet, word), None, "{facet}={word}");
+        }
+    }
+
+    #[test]
+    fn each_label_means_its_value_even_when_a_flag_splits_it_at_commas() {
+        for facet in FACETS {
+            for value in facet.values() {
+                for label in ["de", "en"]
+                    .iter()
+                    .filter_map(|tag| facet.label(tag, value))
+                {
+                    let split: Vec<String> = label.split(',').map(str::to_owned).collect();
+                    let meant: Vec<_> = facet
+                        .rejoin(&split)
+                        .iter()
+                        .map(|word| facet.value(word))
+                        .collect();
+                    assert_eq!(meant, [Some(value.to_owned())], "{label}");
+                }
+            }
         }
     }
 

@@ -13,6 +13,7 @@
 //! sentence that people read, in German or English.
 
 mod answer;
+pub mod choice;
 mod entry;
 mod event;
 pub mod facets;

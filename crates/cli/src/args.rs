@@ -7,6 +7,7 @@ mod carrying;
 mod keys;
 mod network;
 mod reading;
+mod values;
 mod writing;
 
 pub(super) use carrying::{
@@ -24,18 +25,22 @@ pub(super) use reading::{
     AdoptersArgs, AdoptionsArgs, CompareArgs, InboxAction, InboxArgs, SearchArgs, ShowArgs,
     WatchArgs,
 };
-pub(super) use writing::{AdoptArgs, DraftAction, DraftArgs, PublishArgs, Stage, WithdrawArgs};
+pub(super) use writing::{AdoptArgs, DraftAction, DraftArgs, PublishArgs, WithdrawArgs};
 
 use std::path::PathBuf;
 
+use clap::error::ContextKind;
 use clap::{ArgAction, Args, Parser, Subcommand, ValueEnum};
 use kreisnetz_api::i18n::Language;
+use kreisnetz_entries::text::slug_of;
 use kreisnetz_node::config::Span;
 use kreisnetz_node::keys::SetShape;
 
 use crate::render::monitoring::Monitor;
 
 /// The arguments of one call.
+///
+/// German aliases of commands are in lower case, with `ae`, `oe` and `ue`; see [`Call::read`].
 #[derive(Debug, Parser)]
 #[command(
     name = "kreisnetz",
@@ -48,6 +53,28 @@ pub(super) struct Call {
     pub(super) global: Global,
     #[command(subcommand)]
     pub(super) command: Command,
+}
+
+impl Call {
+    /// Parses the arguments, without the program's name. A command may be written with capitals and
+    /// umlauts: `Veröffentlichen`.
+    pub(super) fn read(words: &[String]) -> Result<Self, clap::Error> {
+        let program = std::iter::once("kreisnetz");
+        Self::try_parse_from(program.chain(words.iter().map(String::as_str))).or_else(|error| {
+            let unknown = error
+                .get(ContextKind::InvalidSubcommand)
+                .map(ToString::to_string);
+            let place = words
+                .iter()
+                .position(|word| Some(word) == unknown.as_ref() && slug_of(word) != *word);
+            let Some(place) = place else {
+                return Err(error);
+            };
+            let mut words = words.to_vec();
+            words[place] = slug_of(&words[place]);
+            Self::read(&words)
+        })
+    }
 }
 
 /// Flags of every command.
@@ -94,41 +121,64 @@ pub(super) enum Color {
 #[derive(Debug, Subcommand)]
 #[command(disable_help_subcommand = true)]
 pub(super) enum Command {
+    #[command(alias = "einrichten")]
     Init(InitArgs),
+    #[command(alias = "starten")]
     Run,
     Status(StatusArgs),
+    #[command(alias = "diagnose")]
     Doctor(DoctorArgs),
+    #[command(aliases = ["veroeffentlichen", "veroeffentliche"])]
     Publish(PublishArgs),
+    #[command(alias = "zurueckziehen")]
     Withdraw(WithdrawArgs),
+    #[command(aliases = ["entwurf", "entwuerfe"])]
     Draft(DraftArgs),
-    #[command(alias = "suche")]
+    #[command(aliases = ["suche", "suchen", "finden"])]
     Search(SearchArgs),
-    #[command(alias = "zeige")]
+    #[command(aliases = ["zeige", "zeigen", "anzeigen"])]
     Show(ShowArgs),
     #[command(alias = "nachnutzen")]
     Adopt(AdoptArgs),
+    #[command(alias = "nachnutzungen")]
     Adoptions(AdoptionsArgs),
+    #[command(alias = "nachnutzer")]
     Adopters(AdoptersArgs),
-    #[command(alias = "vergleiche")]
+    #[command(aliases = ["vergleiche", "vergleichen", "vergleich"])]
     Compare(CompareArgs),
     #[command(alias = "posteingang")]
     Inbox(InboxArgs),
+    #[command(alias = "beobachten")]
     Watch(WatchArgs),
+    #[command(alias = "anbieter")]
     Publisher(PublisherArgs),
+    #[command(alias = "netz")]
     Network(NetworkArgs),
+    #[command(alias = "buergen")]
     Vouch(VouchArgs),
+    #[command(alias = "aufnahme")]
     Pending(PendingArgs),
+    #[command(alias = "vertrauen")]
     Trust(TrustArgs),
+    #[command(alias = "schluessel")]
     Key(KeyArgs),
+    #[command(alias = "nachweis")]
     Proof(ProofArgs),
+    #[command(alias = "pruefen")]
     Verify(VerifyArgs),
+    #[command(alias = "verbindungen")]
     Peers(PeersArgs),
+    #[command(alias = "exportieren")]
     Export(ExportArgs),
+    #[command(alias = "importieren")]
     Import(ImportArgs),
+    #[command(alias = "sicherung")]
     Backup(BackupArgs),
+    #[command(alias = "einstellungen")]
     Config(ConfigArgs),
     Version,
     Completions(CompletionsArgs),
+    #[command(alias = "hilfe")]
     Help(HelpArgs),
 }
 
@@ -221,6 +271,7 @@ impl ConfigArgs {
 #[derive(Debug, Subcommand)]
 #[command(disable_help_subcommand = true)]
 pub(super) enum ConfigAction {
+    #[command(aliases = ["zeige", "zeigen", "anzeigen"])]
     Show {
         #[arg(long)]
         origin: bool,
@@ -229,6 +280,7 @@ pub(super) enum ConfigAction {
         #[arg(value_name = "KEY")]
         key: String,
     },
+    #[command(alias = "setzen")]
     Set {
         #[arg(value_name = "KEY")]
         key: String,
@@ -237,6 +289,7 @@ pub(super) enum ConfigAction {
         #[arg(long)]
         system: bool,
     },
+    #[command(alias = "pruefen")]
     Check,
     Schema,
     Path,

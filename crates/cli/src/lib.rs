@@ -44,7 +44,7 @@ pub use process::{Process, Terminals};
 use std::io::{BufReader, stderr, stdin, stdout};
 use std::process::ExitCode;
 
-use clap::{CommandFactory, Parser};
+use clap::CommandFactory;
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
@@ -92,7 +92,7 @@ pub fn call(backend: &impl Backend, process: &mut Process<'_>) -> u8 {
 }
 
 fn attempt(backend: &impl Backend, process: &mut Process<'_>) -> Result<u8, Failure> {
-    if process.has_word(&["-h", "--help"]) {
+    if process.has_word(&["-h", "--help", "--hilfe"]) {
         let topic = parse_errors::command_of(&process.words);
         return help(process, topic).map(|()| 0);
     }
@@ -103,8 +103,7 @@ fn attempt(backend: &impl Backend, process: &mut Process<'_>) -> Result<u8, Fail
     {
         process.words[0] = "version".to_owned();
     }
-    let words = std::iter::once("kreisnetz").chain(process.words.iter().map(String::as_str));
-    let call = Call::try_parse_from(words)
+    let call = Call::read(&process.words)
         .map_err(|error| parse_errors::failure(&error, &process.words))?;
     let Call { global, command } = call;
     match command {

@@ -12,7 +12,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::fields;
-use crate::parse_errors::commands;
+use crate::parse_errors::command_named;
 
 /// The format of the output.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -213,7 +213,7 @@ fn commands_for(text: &str, home: &str) -> String {
             .split(|letter: char| !letter.is_ascii_lowercase())
             .next()
             .unwrap_or_default();
-        if word != "help" && commands().contains(&word) {
+        if command_named(word).is_some_and(|command| command != "help") {
             addressed.push_str(&format!("--home {home} "));
         }
         rest = command;

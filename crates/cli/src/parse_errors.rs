@@ -1,21 +1,18 @@
 //! Explains wrong arguments in the reader's language. clap has no translations.
 
+use std::error::Error as _;
+use std::sync::LazyLock;
+
 use clap::CommandFactory;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_entries::text::slug_of;
 use kreisnetz_node::config::nearest;
 
 use super::args::Call;
 use super::unbuilt;
 
-/// German names of commands.
-const ALIASES: &[(&str, &str)] = &[
-    ("suche", "search"),
-    ("zeige", "show"),
-    ("nachnutzen", "adopt"),
-    ("vergleiche", "compare"),
-    ("posteingang", "inbox"),
-];
+static GRAMMAR: LazyLock<clap::Command> = LazyLock::new(Call::command);
 
 /// Turns a complaint of the grammar into a failure; `words` are the arguments without the program's
 /// name.
@@ -48,56 +45,34 @@ pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
     }
 }
 
-/// Returns the first word that is a command, under its English name.
+/// Returns the command of a call, under its English name.
 pub(super) fn command_of(words: &[String]) -> Option<&'static str> {
-    let known = commands();
-    words
-        .iter()
-        .take_while(|word| *word != "--")
-        .find_map(|word| {
-            let english = ALIASES
-                .iter()
-                .find(|(alias, _)| alias == word)
-                .map_or(word.as_str(), |(_, english)| english);
-            known.iter().find(|name| **name == english).copied()
-        })
+    let mut words = words.iter().take_while(|word| *word != "--");
+    while let Some(word) = words.next() {
+        if !word.starts_with('-') {
+            return command_named(&slug_of(word));
+        }
+        let takes_value = |flag: &clap::Arg| {
+            flag.get_long() == word.strip_prefix("--") && flag.get_action().takes_values()
+        };
+        if GRAMMAR.get_arguments().any(takes_value) {
+            words.next();
+        }
+    }
+    None
+}
+
+/// Returns the English name of the command that has this name or alias.
+pub(super) fn command_named(name: &str) -> Option<&'static str> {
+    GRAMMAR.find_subcommand(name).map(clap::Command::get_name)
 }
 
 /// Returns the names of all commands of this version.
 pub(super) fn commands() -> Vec<&'static str> {
-    const NAMES: &[&str] = &[
-        "init",
-        "run",
-        "status",
-        "publish",
-        "withdraw",
-        "draft",
-        "search",
-        "show",
-        "adopt",
-        "adoptions",
-        "adopters",
-        "compare",
-        "inbox",
-        "watch",
-        "publisher",
-        "network",
-        "vouch",
-        "pending",
-        "trust",
-        "key",
-        "proof",
-        "verify",
-        "peers",
-        "export",
-        "import",
-        "backup",
-        "config",
-        "version",
-        "completions",
-        "help",
-    ];
-    NAMES.to_vec()
+    GRAMMAR
+        .get_subcommands()
+        .map(clap::Command::get_name)
+        .collect()
 }
 
 fn usage(detail: &str) -> Failure {
@@ -126,17 +101,16 @@ fn unknown_command(name: &str, command: Option<&str>) -> Failure {
     }
     let candidates: Vec<String> = match command {
         Some(command) => actions(command),
-        None => commands()
-            .into_iter()
-            .chain(ALIASES.iter().map(|(alias, _)| *alias))
-            .map(str::to_owned)
-            .collect(),
+        None => names_below(&GRAMMAR),
     };
     let failure =
         Failure::new(ErrorCode::UnknownCommand).with("command", action.as_deref().unwrap_or(name));
     match nearest(name, candidates.into_iter()) {
         Some(nearest) => failure.hint("nearest").with("nearest", nearest),
-        None => failure.hint("none"),
+        None => match command {
+            Some(command) => failure.hint("actions").with("parent", command),
+            None => failure.hint("search"),
+        },
     }
 }
 
@@ -172,6 +146,12 @@ fn with_command(failure: Failure, command: Option<&str>) -> Failure {
 }
 
 fn invalid_value(error: &clap::Error, command: Option<&str>) -> Failure {
+    if let Some(failure) = error
+        .source()
+        .and_then(|source| source.downcast_ref::<Failure>())
+    {
+        return failure.clone();
+    }
     let (flag, value) = (flag(error), text(error, ContextKind::InvalidValue));
     if unbuilt::VALUES
         .iter()
@@ -239,13 +219,18 @@ fn invalid_command(error: &clap::Error, words: &[String]) -> String {
 }
 
 fn actions(command: &str) -> Vec<String> {
-    let grammar = Call::command();
-    let Some(command) = grammar.find_subcommand(command) else {
-        return Vec::new();
-    };
+    GRAMMAR
+        .find_subcommand(command)
+        .map(names_below)
+        .unwrap_or_default()
+}
+
+/// Returns the names and aliases of the subcommands.
+fn names_below(command: &clap::Command) -> Vec<String> {
     command
         .get_subcommands()
-        .map(|action| action.get_name().to_owned())
+        .flat_map(|below| below.get_all_aliases().chain([below.get_name()]))
+        .map(str::to_owned)
         .collect()
 }
 

@@ -776,7 +776,7 @@ fn help_and_complaints_are_in_the_language_of_the_settings_even_where_these_have
             false
         )
         .out
-        .starts_with("kreisnetz suche")
+        .starts_with(&format!("kreisnetz --home {named} suche"))
     );
 }
 

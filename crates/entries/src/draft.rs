@@ -144,7 +144,7 @@ impl Draft {
     /// Returns the kind, where the draft names one of this version.
     #[must_use]
     pub fn kind(&self) -> Option<Kind> {
-        self.source.text("kind")?.parse().ok()
+        Kind::by_label(self.source.text("kind")?).ok()
     }
 
     /// Returns the German title as it stands there, whatever is wrong with the rest.
@@ -219,7 +219,7 @@ impl Draft {
     }
 
     fn judge(&self, context: &dyn Context, strict: bool) -> Judged {
-        let kind = match self.source.text("kind").map(str::parse::<Kind>) {
+        let kind = match self.source.text("kind").map(Kind::by_label) {
             Some(Ok(kind)) => kind,
             other => {
                 return Judged::only(self.source.problem(&kind_fault(

@@ -5,6 +5,7 @@
 use std::fmt;
 use std::str::FromStr;
 
+use crate::text::slug_of;
 use crate::vocabulary::nearest;
 
 /// A kind of entry that this version can write and check.
@@ -121,6 +122,23 @@ impl Kind {
             Self::Vouch => ("Bürgschaft", "vouch"),
         };
         if language == "de" { de } else { en }
+    }
+
+    /// Reads a kind as people type it: its name, or its German or English label in any case.
+    ///
+    /// # Errors
+    ///
+    /// [`KindError`], with the nearest name or label.
+    pub fn by_label(text: &str) -> Result<Self, KindError> {
+        let words = |kind: &Self| [kind.name(), kind.label("de"), kind.label("en")];
+        let wanted = slug_of(text);
+        Self::ALL
+            .iter()
+            .copied()
+            .find(|kind| words(kind).iter().any(|word| slug_of(word) == wanted))
+            .ok_or_else(|| KindError::Unknown {
+                nearest: nearest(text, Self::ALL.iter().flat_map(words)),
+            })
     }
 
     /// Returns the slug that every entry of this kind has, for kinds of which a catalog has one.

@@ -30,6 +30,7 @@ pub mod template;
 pub mod text;
 mod this_node;
 pub mod tree;
+pub mod typed;
 mod version;
 pub mod vocabulary;
 mod vouch;

@@ -3,6 +3,8 @@
 //! Transitions are checked against the previous version when an entry is written. Readers see only
 //! the current version and do not check them.
 
+use crate::vocabulary::{STAGE, STATE, Vocabulary};
+
 /// The life of a kind: which states it has and how one follows another.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Life {
@@ -17,6 +19,11 @@ pub struct Life {
 }
 
 impl Life {
+    /// Returns the labels of the states: stages have their own, all other kinds share a vocabulary.
+    pub(crate) fn labels(&self) -> &'static Vocabulary {
+        if self.key == "stage" { &STAGE } else { &STATE }
+    }
+
     /// Iterates over all states.
     pub fn states(&self) -> impl Iterator<Item = &'static str> + use<> {
         self.forward.iter().chain(self.from_any).copied()

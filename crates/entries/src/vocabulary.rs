@@ -3,6 +3,7 @@
 //! Values are stable and English; labels are for people. A new value needs a new version of the
 //! entry format, so an unknown value breaks a rule.
 
+mod synonyms;
 mod tables;
 pub mod topic;
 
@@ -14,6 +15,9 @@ pub use tables::{
     RURAL_TYPE, SOFTWARE_TYPE, STAGE, STATE, SUPPORT_COST, SUPPORT_FORM, TARGET, TOPIC,
     VOUCH_METHOD, WITHDRAW_REASON,
 };
+
+use crate::text::slug_of;
+use synonyms::SYNONYMS;
 
 /// One value of a vocabulary.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -27,6 +31,11 @@ pub struct Term {
 }
 
 impl Term {
+    /// Iterates over the value and both labels.
+    pub fn words(&self) -> impl Iterator<Item = &'static str> + use<> {
+        [self.value, self.de, self.en].into_iter()
+    }
+
     /// Returns the label in a language: German for `de`, else English.
     #[must_use]
     pub fn label(&self, language: &str) -> &'static str {
@@ -55,23 +64,35 @@ impl Vocabulary {
         self.terms.iter().map(|term| term.value)
     }
 
-    /// Returns the term that a German or English label means, whatever its case.
+    /// Returns the term that a person means: by its value, its German or English label, a synonym,
+    /// or a part between commas that only one label has. Case does not matter, and `ae` is `ä`.
     #[must_use]
     pub fn by_label(&self, label: &str) -> Option<&'static Term> {
-        let wanted = label.trim().to_lowercase();
-        let is_wanted = |label: &str| {
-            label.to_lowercase() == wanted
-                || label.split(", ").any(|part| part.to_lowercase() == wanted)
+        let wanted = slug_of(label);
+        let is_wanted = |word: &str| slug_of(word) == wanted;
+        let by_synonym = || {
+            let (_, value, _) = SYNONYMS.iter().find(|(name, _, words)| {
+                *name == self.name && words.iter().copied().any(is_wanted)
+            })?;
+            self.term(value)
         };
-        self.terms
-            .iter()
-            .find(|term| is_wanted(term.de) || is_wanted(term.en))
+        let by_part = || {
+            let mut found = self
+                .terms
+                .iter()
+                .filter(|term| term.de.split(',').chain(term.en.split(',')).any(is_wanted));
+            found.next().filter(|_| found.next().is_none())
+        };
+        self.term(label)
+            .or_else(|| self.terms.iter().find(|term| term.words().any(is_wanted)))
+            .or_else(by_synonym)
+            .or_else(by_part)
     }
 
-    /// Returns the value that is written most like the text, where one is near enough to be meant.
+    /// Returns the value or label that is most like the text, if one is near enough to be meant.
     #[must_use]
     pub fn nearest(&self, text: &str) -> Option<&'static str> {
-        nearest(text, self.values())
+        nearest(text, self.terms.iter().flat_map(Term::words))
     }
 }
 
@@ -132,7 +153,24 @@ mod tests {
             LEVEL.by_label("Kreis").map(|term| term.value),
             Some("county")
         );
-        assert_eq!(STATE.by_label("Betrieb!"), None);
+        assert_eq!(RURAL_TYPE.by_label("sehr ländlich"), None, "two types are");
+    }
+
+    #[test]
+    fn every_label_and_synonym_means_its_own_term() {
+        for vocabulary in ALL {
+            for term in vocabulary.terms {
+                for word in term.words() {
+                    assert_eq!(vocabulary.by_label(&word.to_uppercase()), Some(term));
+                }
+            }
+        }
+        for (name, value, words) in SYNONYMS {
+            let vocabulary = ALL.iter().find(|known| known.name == *name).unwrap();
+            for word in *words {
+                assert_eq!(vocabulary.by_label(word).unwrap().value, *value);
+            }
+        }
     }
 
     #[test]

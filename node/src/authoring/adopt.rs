@@ -6,7 +6,7 @@
 use std::ops::RangeInclusive;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AdoptData, AdoptRequest, Answer, Problem};
+use kreisnetz_api::{AdoptData, AdoptRequest, Answer, Problem, choice};
 use kreisnetz_catalog::{Content, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
@@ -15,7 +15,7 @@ use kreisnetz_entries::lifecycle::ADOPTION;
 use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::schema::{Fault, Known};
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_entries::vocabulary::STAGE;
+use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE};
 use kreisnetz_identity::PublisherId;
 
 use super::adoption::{Adopted, Wish, compose};
@@ -527,13 +527,12 @@ fn check(entry: &Entry, own: &KnownPublisher, name: &str) -> Result<(), Failure>
     else {
         return Ok(());
     };
-    let flag = |fault: &Fault| match fault.path().to_string().as_str() {
-        "operating_model" => Some("--operating-model"),
-        "ended_reason" => Some("--ended-reason"),
+    let missing = |fault: &Fault| match fault.path().to_string().as_str() {
+        "operating_model" => Some(choice::missing("--operating-model", &OPERATING_MODEL)),
+        "ended_reason" => Some(choice::missing("--ended-reason", &ENDED_REASON)),
         _ => None,
     };
-    if let Some(flag) = faults.iter().find_map(flag) {
-        let failure = Failure::new(ErrorCode::MissingInput).with("flag", flag);
+    if let Some(failure) = faults.iter().find_map(missing) {
         return Err(failure
             .with("ref", name)
             .with("stage", entry.state().unwrap_or_default()));

@@ -3,17 +3,15 @@
 //! The entry is edited as a tree of its signed bytes, so all other fields keep their exact value.
 
 use jiff::civil::Date;
-use kreisnetz_api::AdoptRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{AdoptRequest, choice};
 use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::lifecycle::ADOPTION;
 use kreisnetz_entries::schema::VERSION;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE, Vocabulary};
-use kreisnetz_entries::{Slug, text};
-
-use super::euros::cents;
+use kreisnetz_entries::{Slug, text, typed};
 
 /// Clusters of the title and of the adopter's name that a sentence quotes at most.
 const QUOTED_MAX: usize = 40;
@@ -102,18 +100,20 @@ fn term(
     value: Option<&str>,
     vocabulary: &Vocabulary,
 ) -> Result<Option<String>, Failure> {
-    match value {
-        Some(value) if vocabulary.term(value).is_none() => Err(wrong(
-            flag,
-            value,
-            &vocabulary.values().collect::<Vec<_>>().join(", "),
-        )),
-        value => Ok(value.map(str::to_owned)),
-    }
+    value
+        .map(|value| choice::term(flag, value, vocabulary).map(str::to_owned))
+        .transpose()
 }
 
 fn amount(flag: &str, value: Option<&str>) -> Result<Option<u64>, Failure> {
-    let read = |text: &str| cents(text).ok_or_else(|| wrong(flag, text, "3900, 3900.50"));
+    let read = |text: &str| {
+        typed::cents(text).ok_or_else(|| {
+            Failure::new(ErrorCode::Usage)
+                .detail("amount")
+                .with("flag", flag)
+                .with("value", text)
+        })
+    };
     value.map(read).transpose()
 }
 

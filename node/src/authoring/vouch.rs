@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use jiff::Span;
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, Operation, VouchData, VouchGiven, VouchRequest};
+use kreisnetz_api::{Answer, Operation, VouchData, VouchGiven, VouchRequest, choice};
 use kreisnetz_catalog::Position;
 use kreisnetz_catalog::admission::{Counting, Identity, Register, VOUCHES_A_YEAR};
 use kreisnetz_entries::entry::{Conformance, Entry};
@@ -143,16 +143,7 @@ impl Wish {
         } else {
             request.method.clone()
         };
-        if let Some(unknown) = methods
-            .iter()
-            .find(|method| VOUCH_METHOD.term(method).is_none())
-        {
-            return Err(values(
-                "--method",
-                unknown,
-                &VOUCH_METHOD.values().collect::<Vec<_>>().join(", "),
-            ));
-        }
+
         let months = request
             .months
             .map_or(Ok(VOUCH_MONTHS_MAX), i32::try_from)
@@ -166,8 +157,9 @@ impl Wish {
             )
         };
         let methods = methods
-            .into_iter()
-            .collect::<BTreeSet<_>>()
+            .iter()
+            .map(|method| choice::term("--method", method, &VOUCH_METHOD).map(str::to_owned))
+            .collect::<Result<BTreeSet<_>, _>>()?
             .into_iter()
             .collect();
         Ok(Self {

@@ -1,7 +1,7 @@
 //! `withdraw`: replaces an entry by a tombstone that gives the reason.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, PublishData, WithdrawRequest};
+use kreisnetz_api::{Answer, PublishData, WithdrawRequest, choice};
 use kreisnetz_catalog::{Content, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
@@ -32,16 +32,8 @@ impl<N: Announce> Authoring<N> {
             .filter(|(publisher, _)| *publisher == own)
             .map_or(request.slug.as_str(), |(_, slug)| slug);
         let slug: Slug = slug.parse().map_err(|_| wrong())?;
-        if WITHDRAW_REASON.term(&request.reason).is_none() {
-            let allowed: Vec<_> = WITHDRAW_REASON.values().collect();
-            let failure = Failure::new(ErrorCode::Usage)
-                .detail("values")
-                .with("flag", "--reason")
-                .with("value", &request.reason);
-            return Err(failure.with("allowed", allowed.join(", ")));
-        }
-        let reason = request.reason.clone();
-        let make = move |sources: &PlanSources, next: Position| plan(sources, &slug, &reason, next);
+        let reason = choice::term("--reason", &request.reason, &WITHDRAW_REASON)?;
+        let make = move |sources: &PlanSources, next: Position| plan(sources, &slug, reason, next);
         let (plan, signed) = self
             .carry_out(request.expect, request.dry_run, make)
             .await?;

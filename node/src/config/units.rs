@@ -81,7 +81,7 @@ fn amount(text: &str, units: &[(&str, u64)]) -> Result<u64, UnitError> {
     let number: u64 = number.parse().map_err(|_| UnitError)?;
     let (_, factor) = units
         .iter()
-        .find(|(name, _)| *name == unit)
+        .find(|(name, _)| *name == unit.trim_start())
         .ok_or(UnitError)?;
     number.checked_mul(*factor).ok_or(UnitError)
 }
@@ -208,7 +208,7 @@ mod tests {
         for wrong in [
             "30",
             "s",
-            "5 min",
+            "5 mn",
             "-1s",
             "1y",
             "",

@@ -4,12 +4,11 @@ use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     Admission, AdoptionCost, AdoptionItem, AdoptionsData, AdoptionsRequest, Answer, Day, Foreign,
-    Publisher, PublisherKind,
+    Publisher, PublisherKind, choice,
 };
 use kreisnetz_entries::entry::AdoptionView;
 use kreisnetz_entries::vocabulary::STAGE;
 
-use super::filters::term;
 use super::finding::Found;
 use super::{Answered, Context, QueryView, Question};
 use crate::derived::{Adoption, Effort, Subject};
@@ -30,17 +29,16 @@ impl QueryView {
     ///
     /// `usage` for a stage that there is not, `not_initialised`, `store_damaged`.
     pub fn adoptions(&self, request: &AdoptionsRequest) -> Result<Answer<AdoptionsData>, Failure> {
-        if let Some(stage) = &request.stage {
-            term("--stage", stage, STAGE.values())?;
-        }
+        let stage = request
+            .stage
+            .as_deref()
+            .map(|stage| choice::term("--stage", stage, &STAGE))
+            .transpose()?;
         let own = self.own()?.log.publisher();
         let mut items = Vec::new();
         for (subject, adoption) in self.derived.ledger.by(own) {
             let item = self.adoption_item(subject, adoption)?;
-            let is_asked = request
-                .stage
-                .as_ref()
-                .is_none_or(|stage| *stage == item.stage);
+            let is_asked = stage.is_none_or(|stage| stage == item.stage);
             if is_asked && (item.newer || !request.newer) {
                 items.push(item);
             }

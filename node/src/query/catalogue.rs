@@ -1,6 +1,7 @@
 //! Exports entries as RDF for other catalogues.
 
 use kreisnetz_api::CatalogueRequest;
+use kreisnetz_api::choice;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef};
@@ -89,7 +90,7 @@ impl QueryView {
         let kinds = request
             .kind
             .iter()
-            .map(|kind| kind_of(kind))
+            .map(|kind| choice::kind("--kind", kind))
             .collect::<Result<Vec<Kind>, Failure>>()?;
         let programme = request
             .programme
@@ -344,19 +345,5 @@ fn is_of(entry: &Entry, programme: Option<&Subject>) -> bool {
         entry
             .funding()
             .any(|to| to.publisher() == *publisher && to.slug() == slug)
-    })
-}
-
-fn kind_of(text: &str) -> Result<Kind, Failure> {
-    text.parse().map_err(|_| {
-        not_among(
-            "--kind",
-            text,
-            &Kind::ALL
-                .iter()
-                .map(|kind| kind.name())
-                .collect::<Vec<_>>()
-                .join(", "),
-        )
     })
 }

@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Answer, EventItem, EventKind, EventsData, EventsRequest, Foreign};
+use kreisnetz_api::{Answer, EventItem, EventKind, EventsData, EventsRequest, Foreign, choice};
 use kreisnetz_catalog::Content;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_store::{Changed, Changes};
 
 use super::QueryView;
-use super::filters::term;
+
 use crate::derived::Subject;
 use crate::home::store::read_failure;
 use crate::system::clock::moment_of;
@@ -59,10 +59,12 @@ impl QueryView {
         }
     }
 
-    fn filter<'r>(&self, request: &'r EventsRequest) -> Result<EventFilter<'r>, Failure> {
-        for kind in &request.kind {
-            term("--kind", kind, Kind::ALL.iter().map(|kind| kind.name()))?;
-        }
+    fn filter(&self, request: &EventsRequest) -> Result<EventFilter, Failure> {
+        let kinds = request
+            .kind
+            .iter()
+            .map(|kind| choice::kind("--kind", kind))
+            .collect::<Result<_, _>>()?;
         let publishers = request
             .publisher
             .iter()
@@ -75,17 +77,13 @@ impl QueryView {
             .transpose()?;
         Ok(EventFilter {
             publishers,
-            kinds: &request.kind,
+            kinds,
             reference,
             mine: request.mine,
         })
     }
 
-    fn event(
-        &self,
-        change: &Changed,
-        filter: &EventFilter<'_>,
-    ) -> Result<Option<EventItem>, Failure> {
+    fn event(&self, change: &Changed, filter: &EventFilter) -> Result<Option<EventItem>, Failure> {
         let subject = (change.publisher, change.slug.clone());
         let Some(known) = self.derived.publisher(&change.publisher) else {
             return Ok(None);
@@ -100,7 +98,8 @@ impl QueryView {
         let about = self.about(&subject);
         let is_wanted = (filter.publishers.is_empty()
             || filter.publishers.contains(&change.publisher))
-            && (filter.kinds.is_empty() || filter.kinds.iter().any(|kind| kind == leaf.kind()))
+            && (filter.kinds.is_empty()
+                || filter.kinds.iter().any(|kind| kind.name() == leaf.kind()))
             && filter
                 .reference
                 .as_ref()
@@ -173,9 +172,9 @@ impl QueryView {
 }
 
 /// What is to be told of.
-struct EventFilter<'r> {
+struct EventFilter {
     publishers: BTreeSet<PublisherId>,
-    kinds: &'r [String],
+    kinds: Vec<Kind>,
     reference: Option<Subject>,
     mine: bool,
 }

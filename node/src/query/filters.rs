@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use jiff::Span;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
-use jiff::{Span, ToSpan};
 use kreisnetz_api::SearchRequest;
 use kreisnetz_api::facets::{FACETS, FAMILIES, Facet, MIN_ADOPTERS};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::schema::licence::{self, Family};
-use kreisnetz_entries::vocabulary;
+use kreisnetz_entries::text::slug_of;
+use kreisnetz_entries::{typed, vocabulary};
 use kreisnetz_search::{Query, Sort};
 use serde_json::Value;
 
@@ -81,7 +82,9 @@ impl QueryView {
             else {
                 return Err(not_among("--where", text, "FACET=VALUE"));
             };
-            let name = name.trim().replace('-', "_");
+            let name = Facet::by_label(name)
+                .map_or(name.trim(), |facet| facet.name)
+                .to_owned();
             term("--where", &name, FACETS.iter().map(|facet| facet.name))?;
             let values: Vec<String> = values.split(',').map(str::to_owned).collect();
             let meant = self.meant(&format!("--where {name}"), &name, &values)?;
@@ -103,7 +106,11 @@ impl QueryView {
                 .iter()
                 .map(|name| Ok(self.publisher(name.trim())?.slug()))
                 .collect(),
-            (_, Some(facet)) => typed.iter().map(|word| value(flag, facet, word)).collect(),
+            (_, Some(facet)) => facet
+                .rejoin(typed)
+                .iter()
+                .map(|word| value(flag, facet, word))
+                .collect(),
             (_, None) => Err(Failure::internal(format!("no facet {name}"))),
         }
     }
@@ -178,7 +185,10 @@ impl QueryView {
 /// Returns the value of a facet that a word means.
 fn value(flag: &str, facet: &Facet, word: &str) -> Result<String, Failure> {
     facet.value(word).map_or_else(
-        || term(flag, word, facet.values().into_iter()).map(|()| word.to_owned()),
+        || match facet.refusal(flag, word) {
+            Some(failure) => Err(failure),
+            None => term(flag, word, facet.values().into_iter()).map(|()| word.to_owned()),
+        },
         Ok,
     )
 }
@@ -191,7 +201,10 @@ enum Licence {
 
 impl Licence {
     fn parse(flag: &str, text: &str) -> Result<Self, Failure> {
-        if let Some(family) = FAMILIES.into_iter().find(|family| family.name() == text) {
+        if let Some(family) = FAMILIES
+            .into_iter()
+            .find(|family| family.name() == slug_of(text))
+        {
             return Ok(Self::Family(family));
         }
         licence::canonical(text)
@@ -218,7 +231,7 @@ impl Licence {
 }
 
 /// Fails unless the value is one of those that there are.
-pub(super) fn term<'a>(
+fn term<'a>(
     flag: &str,
     value: &str,
     allowed: impl Iterator<Item = &'a str>,
@@ -272,10 +285,10 @@ pub(super) fn sort(text: Option<&str>) -> Result<Sort, Failure> {
 /// Returns the first second, since 1970, of a time that reaches back from today (`7d`, `3m`, `1y`)
 /// or of a day.
 fn start(text: &str, today: Date) -> Result<i64, Failure> {
-    let wrong = || not_among("--since", text, "30d, 6w, 3m, 1y, 2026-01-31");
-    let day = match text.parse::<Date>() {
-        Ok(day) => day,
-        Err(_) => today
+    let wrong = || not_among("--since", text, "30d, 6w, 3m, 1y, 31.01.2026, 2026-01-31");
+    let day = match typed::date(text).or_else(|| text.parse().ok()) {
+        Some(day) => day,
+        None => today
             .checked_sub(span(text).ok_or_else(wrong)?)
             .map_err(|_| wrong())?,
     };
@@ -284,14 +297,23 @@ fn start(text: &str, today: Date) -> Result<i64, Failure> {
         .map_err(|_| wrong())
 }
 
+/// Reads `3m`, or an age as lists show it: `vor 3 Monaten`, `3 months ago`, `gestern`.
 fn span(text: &str) -> Option<Span> {
-    let (number, unit) = text.split_at_checked(text.len().checked_sub(1)?)?;
+    let text = text.trim().to_lowercase();
+    let text = match text.as_str() {
+        "heute" | "today" => "0d",
+        "gestern" | "yesterday" => "1d",
+        age => age.trim_start_matches("vor ").trim_end_matches(" ago"),
+    };
+    let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit())?);
     let number = i64::from(number.parse::<u16>().ok()?);
-    match unit {
-        "d" => number.days().into(),
-        "w" => number.weeks().into(),
-        "m" => number.months().into(),
-        "y" => number.years().into(),
+    match unit.trim() {
+        "d" | "day" | "days" | "tag" | "tage" | "tagen" => Span::new().try_days(number).ok(),
+        "w" | "week" | "weeks" | "woche" | "wochen" => Span::new().try_weeks(number).ok(),
+        "m" | "month" | "months" | "monat" | "monate" | "monaten" => {
+            Span::new().try_months(number).ok()
+        }
+        "y" | "year" | "years" | "jahr" | "jahre" | "jahren" => Span::new().try_years(number).ok(),
         _ => None,
     }
 }
@@ -310,7 +332,20 @@ mod tests {
         assert_eq!(start("1y", today).unwrap(), day(date(2025, 11, 23)));
         assert_eq!(start("7d", today).unwrap(), day(date(2026, 11, 16)));
         assert_eq!(start("2026-02-01", today).unwrap(), day(date(2026, 2, 1)));
-        for wrong in ["", "y", "1", "1x", "-1d", "9999999y", "ä", "2026-31-01"] {
+        for shown in ["23.08.2026", "vor 3 Monaten", "3 months ago"] {
+            assert_eq!(start(shown, today).unwrap(), day(date(2026, 8, 23)));
+        }
+        for wrong in [
+            "",
+            "60000y",
+            "y",
+            "1",
+            "1x",
+            "-1d",
+            "9999999y",
+            "ä",
+            "2026-31-01",
+        ] {
             assert_eq!(
                 start(wrong, today).unwrap_err().slug(),
                 ErrorCode::Usage,

@@ -23,7 +23,7 @@ macro_rules! locale {
 }
 
 /// Name, English and German text of each file.
-pub(super) const FILES: &[(&str, &str, &str)] = locale!("admission" "backup" "bundle" "cli" "doctor" "drill" "errors" "failures" "health" "help" "hints" "mirror" "network" "problems" "recovery" "render");
+pub(super) const FILES: &[(&str, &str, &str)] = locale!("admission" "backup" "bundle" "cli" "doctor" "drill" "errors" "failures" "health" "help" "hints" "mirror" "network" "problems" "recovery" "render" "typing");
 
 static ENGLISH: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::English));
 static GERMAN: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::German));
@@ -76,14 +76,14 @@ fn bundle(language: Language) -> Bundle {
 }
 
 /// `TERM($stage, of: "stage")` is the word for a value of a vocabulary, or for a `kind`; several
-/// values are apart by commas.
+/// values are separated by commas. `TERM($values, $vocabulary)` takes the name from a variable.
 fn terms<'a>(
     language: Language,
     given: &[FluentValue<'a>],
     named: &FluentArgs<'_>,
 ) -> FluentValue<'a> {
     let (Some(FluentValue::String(values)), Some(FluentValue::String(name))) =
-        (given.first(), named.get("of"))
+        (given.first(), named.get("of").or(given.get(1)))
     else {
         return FluentValue::Error;
     };
@@ -91,7 +91,8 @@ fn terms<'a>(
         .split(", ")
         .map(|value| term(language, name, value).unwrap_or(value))
         .collect();
-    FluentValue::from(words.join(", "))
+    let has_comma = words.iter().any(|word| word.contains(','));
+    FluentValue::from(words.join(if has_comma { "; " } else { ", " }))
 }
 
 fn term(language: Language, name: &str, value: &str) -> Option<&'static str> {

@@ -31,18 +31,22 @@ pub(crate) struct BackupArgs {
 #[derive(Debug, Subcommand)]
 #[command(disable_help_subcommand = true)]
 pub(crate) enum BackupAction {
+    #[command(alias = "liste")]
     List {
         #[arg(value_name = "DIR")]
         dir: Option<PathBuf>,
     },
+    #[command(alias = "anlegen")]
     Create {
         #[arg(value_name = "DIR")]
         dir: Option<PathBuf>,
     },
+    #[command(alias = "pruefen")]
     Verify {
         #[arg(value_name = "FILE")]
         file: PathBuf,
     },
+    #[command(alias = "zurueckspielen")]
     Restore {
         #[arg(
             value_name = "FILE",

@@ -4,6 +4,8 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 
+use super::values::{CLAIM, Choice, REVOCATION, SUCCESSION, number};
+
 #[derive(Args, Debug)]
 pub(crate) struct KeyArgs {
     #[command(subcommand)]
@@ -13,6 +15,7 @@ pub(crate) struct KeyArgs {
 #[derive(Debug, Subcommand)]
 #[command(disable_help_subcommand = true)]
 pub(crate) enum KeyAction {
+    #[command(aliases = ["zeige", "zeigen", "anzeigen"])]
     Show,
     Delegate(DelegateArgs),
     Revoke(RevokeArgs),
@@ -43,11 +46,11 @@ pub(crate) struct RevokeArgs {
     pub(crate) ceremony: CeremonyArgs,
     #[arg(long, value_name = "\"4821 …\"", conflicts_with_all = ["sign", "apply"])]
     pub(crate) key: Option<String>,
-    #[arg(long, value_name = "SEQ", conflicts_with_all = ["sign", "apply"])]
+    #[arg(long, value_name = "SEQ", value_parser = number, conflicts_with_all = ["sign", "apply"])]
     pub(crate) last_good: Option<u64>,
     #[arg(long, conflicts_with_all = ["last_good", "sign", "apply"])]
     pub(crate) nothing_stands: bool,
-    #[arg(long, value_parser = ["stolen", "lost", "retired"], conflicts_with_all = ["sign", "apply"])]
+    #[arg(long, value_parser = Choice(&REVOCATION), conflicts_with_all = ["sign", "apply"])]
     pub(crate) reason: Option<String>,
 }
 
@@ -63,7 +66,7 @@ pub(crate) struct RotateArgs {
     pub(crate) guardian: Vec<String>,
     #[arg(long, conflicts_with_all = ["guardian", "sign", "apply"])]
     pub(crate) no_guardians: bool,
-    #[arg(long, value_name = "SEQ", conflicts_with_all = ["sign", "apply"])]
+    #[arg(long, value_name = "SEQ", value_parser = number, conflicts_with_all = ["sign", "apply"])]
     pub(crate) close: Option<u64>,
 }
 
@@ -71,7 +74,7 @@ pub(crate) struct RotateArgs {
 pub(crate) struct RecoverArgs {
     #[command(flatten)]
     pub(crate) ceremony: CeremonyArgs,
-    #[arg(long, value_parser = ["reserve", "guardians", "both"], conflicts_with_all = ["sign", "apply", "consent", "veto", "complete"])]
+    #[arg(long, value_parser = Choice(&CLAIM), conflicts_with_all = ["sign", "apply", "consent", "veto", "complete"])]
     pub(crate) claim: Option<String>,
     #[arg(
         long,
@@ -94,7 +97,7 @@ pub(crate) struct RecoverArgs {
     pub(crate) veto: bool,
     #[arg(long, conflicts_with_all = ["sign", "apply"])]
     pub(crate) complete: bool,
-    #[arg(long, value_name = "SEQ", requires = "complete")]
+    #[arg(long, value_name = "SEQ", value_parser = number, requires = "complete")]
     pub(crate) close: Option<u64>,
 }
 
@@ -104,7 +107,7 @@ pub(crate) struct SucceedArgs {
     pub(crate) ceremony: CeremonyArgs,
     #[arg(long, value_name = "COUNTY", value_delimiter = ',', conflicts_with_all = ["sign", "apply"])]
     pub(crate) successor: Vec<String>,
-    #[arg(long, value_parser = ["merged", "split", "dissolved"], conflicts_with_all = ["sign", "apply"])]
+    #[arg(long, value_parser = Choice(&SUCCESSION), conflicts_with_all = ["sign", "apply"])]
     pub(crate) reason: Option<String>,
     #[arg(long, value_name = "2027-01-01", conflicts_with_all = ["sign", "apply"])]
     pub(crate) effective: Option<String>,

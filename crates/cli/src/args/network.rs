@@ -4,6 +4,8 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 
+use super::values::number;
+
 #[derive(Args, Debug)]
 pub(crate) struct PublisherArgs {
     #[command(subcommand)]
@@ -13,6 +15,7 @@ pub(crate) struct PublisherArgs {
 #[derive(Debug, Subcommand)]
 #[command(disable_help_subcommand = true)]
 pub(crate) enum PublisherAction {
+    #[command(aliases = ["zeige", "zeigen", "anzeigen"])]
     Show {
         #[arg(value_name = "COUNTY")]
         county: String,
@@ -28,10 +31,12 @@ pub(crate) struct NetworkArgs {
 #[derive(Debug, Subcommand)]
 #[command(disable_help_subcommand = true)]
 pub(crate) enum NetworkAction {
+    #[command(aliases = ["zeige", "zeigen", "anzeigen"])]
     Show {
         #[arg(value_name = "FILE")]
         file: Option<PathBuf>,
     },
+    #[command(aliases = ["neu", "anlegen"])]
     New {
         #[arg(value_name = "NAME")]
         name: String,
@@ -62,7 +67,7 @@ pub(crate) struct VouchArgs {
     pub(crate) method: Vec<String>,
     #[arg(long, value_name = "24", value_parser = clap::value_parser!(u64).range(1..=24))]
     pub(crate) months: Option<u64>,
-    #[arg(long, value_name = "SEQ")]
+    #[arg(long, value_name = "SEQ", value_parser = number)]
     pub(crate) expect: Option<u64>,
     #[arg(long, requires = "county", conflicts_with_all = ["method", "months"])]
     pub(crate) withdraw: bool,
@@ -79,6 +84,7 @@ pub(crate) struct PendingArgs {
 #[derive(Debug, Subcommand)]
 #[command(disable_help_subcommand = true)]
 pub(crate) enum PendingAction {
+    #[command(alias = "liste")]
     List,
     Accept {
         #[arg(value_name = "COUNTY")]
@@ -117,6 +123,7 @@ pub(crate) struct PeersArgs {
 #[derive(Debug, Subcommand)]
 #[command(disable_help_subcommand = true)]
 pub(crate) enum PeersAction {
+    #[command(alias = "liste")]
     List,
     Dial {
         #[arg(value_name = "ADDR")]

@@ -3,8 +3,9 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
+use kreisnetz_entries::vocabulary::STAGE;
 
-use super::Stage;
+use super::values::{Choice, number};
 
 #[derive(Args, Debug)]
 pub(crate) struct SearchArgs {
@@ -22,9 +23,9 @@ pub(crate) struct SearchArgs {
     pub(crate) publisher: Vec<String>,
     #[arg(long)]
     pub(crate) adopted_by: Option<String>,
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = number)]
     pub(crate) min_adopters: Option<u64>,
-    #[arg(long, value_delimiter = ',')]
+    #[arg(long, value_delimiter = ',', ignore_case = true)]
     pub(crate) has: Vec<Has>,
     #[arg(long = "where", value_name = "FACET=VALUE")]
     pub(crate) facet: Vec<String>,
@@ -32,11 +33,11 @@ pub(crate) struct SearchArgs {
     pub(crate) since: Option<String>,
     #[arg(long)]
     pub(crate) all: bool,
-    #[arg(long)]
+    #[arg(long, ignore_case = true)]
     pub(crate) sort: Option<Sort>,
     #[arg(long, value_name = "20", value_parser = clap::value_parser!(u64).range(1..=1000))]
     pub(crate) limit: Option<u64>,
-    #[arg(long, value_name = "0")]
+    #[arg(long, value_name = "0", value_parser = number)]
     pub(crate) offset: Option<u64>,
     #[arg(long)]
     pub(crate) fail_empty: bool,
@@ -44,16 +45,22 @@ pub(crate) struct SearchArgs {
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq, ValueEnum)]
 pub(crate) enum Has {
+    #[value(alias = "dateien")]
     Files,
+    #[value(alias = "kosten")]
     Cost,
     Evaluation,
 }
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq, ValueEnum)]
 pub(crate) enum Sort {
+    #[value(alias = "relevanz")]
     Relevance,
+    #[value(alias = "neueste")]
     Fresh,
+    #[value(alias = "nachnutzer")]
     Adopters,
+    #[value(alias = "ähnlich")]
     Similar,
 }
 
@@ -94,7 +101,9 @@ pub(crate) struct InboxArgs {
 #[derive(Debug, Subcommand)]
 #[command(disable_help_subcommand = true)]
 pub(crate) enum InboxAction {
+    #[command(alias = "liste")]
     List,
+    #[command(alias = "gelesen")]
     Read {
         #[arg(value_name = "ID")]
         id: String,
@@ -112,7 +121,7 @@ pub(crate) struct WatchArgs {
     pub(crate) kind: Vec<String>,
     #[arg(long)]
     pub(crate) mine: bool,
-    #[arg(long, value_name = "SEQ")]
+    #[arg(long, value_name = "SEQ", value_parser = number)]
     pub(crate) since: Option<u64>,
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
     pub(crate) count: Option<u64>,
@@ -122,8 +131,8 @@ pub(crate) struct WatchArgs {
 pub(crate) struct AdoptionsArgs {
     #[arg(long)]
     pub(crate) newer: bool,
-    #[arg(long)]
-    pub(crate) stage: Option<Stage>,
+    #[arg(long, value_parser = Choice(&STAGE))]
+    pub(crate) stage: Option<String>,
 }
 
 #[derive(Args, Debug)]

@@ -2,17 +2,20 @@
 
 use std::path::PathBuf;
 
-use clap::{Args, Subcommand, ValueEnum};
+use clap::{Args, Subcommand};
+use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE};
+
+use super::values::{Choice, number};
 
 #[derive(Args, Debug)]
 pub(crate) struct PublishArgs {
     #[arg(value_name = "SLUG")]
     pub(crate) slugs: Vec<String>,
-    #[arg(long, value_name = "SEQ")]
+    #[arg(long, value_name = "SEQ", value_parser = number)]
     pub(crate) expect: Option<u64>,
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = number)]
     pub(crate) wait: Option<u64>,
-    #[arg(long, value_name = "SEQ")]
+    #[arg(long, value_name = "SEQ", value_parser = number)]
     pub(crate) last_head: Option<u64>,
     /// What a person has agreed to, as
     /// [`PublishRequest::shown`](kreisnetz_api::PublishRequest::shown).
@@ -26,7 +29,7 @@ pub(crate) struct WithdrawArgs {
     pub(crate) slug: String,
     #[arg(long, value_name = "CODE")]
     pub(crate) reason: Option<String>,
-    #[arg(long, value_name = "SEQ")]
+    #[arg(long, value_name = "SEQ", value_parser = number)]
     pub(crate) expect: Option<u64>,
 }
 
@@ -39,13 +42,16 @@ pub(crate) struct DraftArgs {
 #[derive(Debug, Subcommand)]
 #[command(disable_help_subcommand = true)]
 pub(crate) enum DraftAction {
+    #[command(alias = "liste")]
     List,
+    #[command(aliases = ["neu", "anlegen"])]
     New {
         #[arg(value_name = "KIND")]
         kind: String,
         #[arg(value_name = "SLUG")]
         slug: String,
     },
+    #[command(alias = "pruefen")]
     Lint {
         #[arg(value_name = "PATH")]
         paths: Vec<PathBuf>,
@@ -62,11 +68,11 @@ pub(crate) enum DraftAction {
 pub(crate) struct AdoptArgs {
     #[arg(value_name = "REF")]
     pub(crate) reference: String,
-    #[arg(long)]
-    pub(crate) stage: Option<Stage>,
-    #[arg(long, value_name = "M")]
+    #[arg(long, value_parser = Choice(&STAGE))]
+    pub(crate) stage: Option<String>,
+    #[arg(long, value_name = "M", value_parser = Choice(&OPERATING_MODEL))]
     pub(crate) operating_model: Option<String>,
-    #[arg(long, value_name = "CODE")]
+    #[arg(long, value_name = "CODE", value_parser = Choice(&ENDED_REASON))]
     pub(crate) ended_reason: Option<String>,
     #[arg(long, value_name = "T")]
     pub(crate) note: Option<String>,
@@ -74,7 +80,7 @@ pub(crate) struct AdoptArgs {
     pub(crate) cost_once: Option<String>,
     #[arg(long, value_name = "EUR")]
     pub(crate) cost_year: Option<String>,
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = number)]
     pub(crate) effort_days: Option<u64>,
     #[arg(long, value_name = "DIR")]
     pub(crate) to: Option<PathBuf>,
@@ -87,14 +93,4 @@ pub(crate) struct AdoptArgs {
     /// What a person has agreed to, as [`AdoptRequest::shown`](kreisnetz_api::AdoptRequest::shown).
     #[arg(skip)]
     pub(crate) shown: Option<String>,
-}
-
-#[derive(Clone, Copy, Debug, Eq, PartialEq, ValueEnum)]
-pub(crate) enum Stage {
-    Interest,
-    Alignment,
-    Agreed,
-    Rollout,
-    Operation,
-    Ended,
 }

@@ -5,7 +5,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_node::config::Loaded;
 
-use crate::args::{AdoptArgs, Global, word};
+use crate::args::{AdoptArgs, Global};
 use crate::backend::Backend;
 use crate::commands::adopt_files;
 use crate::connect::{node, node_of};
@@ -109,7 +109,7 @@ fn request(
 ) -> AdoptRequest {
     AdoptRequest {
         reference,
-        stage: given.stage.map(word),
+        stage: given.stage.clone(),
         operating_model: given.operating_model.clone(),
         ended_reason: given.ended_reason.clone(),
         note: given.note.clone(),

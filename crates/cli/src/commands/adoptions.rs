@@ -4,7 +4,7 @@ use kreisnetz_api::AdoptionsRequest;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_node::service::Reading;
 
-use crate::args::{AdoptionsArgs, word};
+use crate::args::AdoptionsArgs;
 use crate::backend::Backend;
 use crate::connect::open;
 use crate::render;
@@ -17,7 +17,7 @@ pub(crate) async fn run<B: Backend>(
     session.start("adoptions")?;
     let request = AdoptionsRequest {
         newer: given.newer,
-        stage: given.stage.map(word),
+        stage: given.stage.clone(),
     };
     let answer = open(session).await?.ask(request).await?;
     session.remember(

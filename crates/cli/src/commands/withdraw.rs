@@ -1,8 +1,9 @@
 //! `withdraw`: removes an entry from the own catalog after a person has confirmed it.
 
-use kreisnetz_api::WithdrawRequest;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{WithdrawRequest, choice};
+use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 use kreisnetz_node::config::Loaded;
 
 use crate::args::{Global, WithdrawArgs};
@@ -69,11 +70,10 @@ pub(crate) async fn run<B: Backend>(
 ///
 /// `missing_input` without a reason.
 fn request(given: &WithdrawArgs, dry_run: bool) -> Result<WithdrawRequest, Failure> {
-    let reason = given.reason.clone().ok_or_else(|| {
-        Failure::new(ErrorCode::MissingInput)
-            .with("flag", "--reason")
-            .hint("flag")
-    })?;
+    let reason = given
+        .reason
+        .clone()
+        .ok_or_else(|| choice::missing("--reason", &WITHDRAW_REASON))?;
     Ok(WithdrawRequest {
         slug: given.slug.clone(),
         reason,

@@ -50,3 +50,4 @@ mod software_api;
 mod survival;
 mod terminal;
 mod town;
+mod typing;

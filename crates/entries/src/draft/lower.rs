@@ -1,8 +1,8 @@
 //! Converts the values of a draft into the tree of an entry.
 //!
-//! Only the form changes here: a bare text becomes a language map, euros become cents, and
-//! references are resolved. The schema check judges the result. A value that cannot be converted is
-//! replaced by a placeholder, which the check skips.
+//! Only the form changes here: a bare text becomes a language map, labels become values, euros
+//! become cents, and references are resolved. The schema check judges the result. A value that
+//! cannot be converted is replaced by a placeholder, which the check skips.
 
 use super::context::RefError;
 use super::source::{Given, Source};
@@ -13,7 +13,8 @@ use crate::schema::{
     Fault, Field, GivenBy, Need, Path, PathStep, Schema, Shape, envelope, licence, slug,
 };
 use crate::tree::{Tree, TreeMap};
-use crate::{scalar, text};
+use crate::vocabulary::Vocabulary;
+use crate::{text, typed};
 
 /// Looks a reference up: its place, itself, and the kinds it may lead to.
 pub(super) type Resolve<'r> =
@@ -136,6 +137,22 @@ impl<'r> Lowering<'r> {
             (Shape::Uint { min, max }, Given::Integer(number)) => {
                 self.number(path, *number, *min, *max)
             }
+            (Shape::Uint { .. }, Given::Text(text) | Given::Float(text)) => {
+                match typed::whole(text) {
+                    Some(number) => Became::Tree(Tree::Uint(number)),
+                    None => self.wrong_type(path, shape, given),
+                }
+            }
+            (Shape::Bool, Given::Text(text)) => match typed::yes_or_no(text) {
+                Some(value) => Became::Tree(Tree::Bool(value)),
+                None => self.wrong_type(path, shape, given),
+            },
+            (Shape::Date | Shape::FactDate, Given::Text(text)) => {
+                written(&typed::date(text).map_or_else(|| text.clone(), |date| date.to_string()))
+            }
+            (Shape::Land, Given::Text(text)) => written(typed::land(text).as_ref().unwrap_or(text)),
+            (Shape::Term(vocabulary), Given::Text(text)) => written(value_of(vocabulary, text)),
+            (Shape::State(life), Given::Text(text)) => written(value_of(life.labels(), text)),
             (Shape::Decimal | Shape::Euro, given) => self.amount(path, shape, given),
             (Shape::Bool, Given::Bool(value)) => Became::Tree(Tree::Bool(*value)),
             (Shape::Date | Shape::FactDate, Given::Date(date)) => {
@@ -147,8 +164,10 @@ impl<'r> Lowering<'r> {
             }
             (Shape::Org, Given::Table(keys)) => self.table(path, ORG, keys),
             (Shape::Table(fields), Given::Table(keys)) => self.table(path, fields, keys),
-            (Shape::DateOf(_), Given::Table(keys)) => self.keyed(path, keys, &Shape::FactDate),
-            (Shape::ScoreOf(_), Given::Table(keys)) => self.keyed(path, keys, SCORE),
+            (Shape::DateOf(terms), Given::Table(keys)) => {
+                self.keyed(path, terms, keys, &Shape::FactDate)
+            }
+            (Shape::ScoreOf(terms), Given::Table(keys)) => self.keyed(path, terms, keys, SCORE),
             (Shape::List { of, .. }, Given::List(items)) => self.list(path, of, items),
             (Shape::Digest, Given::Text(text)) if text.trim().is_empty() => Became::Empty,
             (Shape::Digest, Given::Text(text)) => {
@@ -169,9 +188,7 @@ impl<'r> Lowering<'r> {
                         .unwrap_or(path),
                 )
             }
-            (shape, Given::Text(text)) if matches!(type_name(shape), "text" | "date") => {
-                written(text)
-            }
+            (shape, Given::Text(text)) if type_name(shape) == "text" => written(text),
             (shape, given) => self.wrong_type(path, shape, given),
         }
     }
@@ -208,8 +225,12 @@ impl<'r> Lowering<'r> {
             other => return self.wrong_type(path, shape, other),
         };
         let (tree, bad) = match shape {
-            Shape::Euro => (scalar::cents(&digits).map(Tree::Uint), slug::BAD_EURO),
-            _ => (scalar::decimal(&digits).map(Tree::Text), slug::BAD_DECIMAL),
+            // An unquoted `3.500` is three and a half to TOML, and 3500 to a German.
+            Shape::Euro if matches!(given, Given::Float(_)) && typed::whole(&digits).is_some() => {
+                (None, slug::BAD_EURO)
+            }
+            Shape::Euro => (typed::cents(&digits).map(Tree::Uint), slug::BAD_EURO),
+            _ => (typed::decimal(&digits).map(Tree::Text), slug::BAD_DECIMAL),
         };
         match tree {
             Some(tree) => Became::Tree(tree),
@@ -234,9 +255,23 @@ impl<'r> Lowering<'r> {
         some(map)
     }
 
-    fn keyed(&mut self, path: &Path, keys: &[(String, Given)], of: &Shape) -> Became {
+    fn keyed(
+        &mut self,
+        path: &Path,
+        terms: &Vocabulary,
+        keys: &[(String, Given)],
+        of: &Shape,
+    ) -> Became {
         let mut map = TreeMap::default();
-        for (key, given) in keys {
+        for (label, given) in keys {
+            let key = value_of(terms, label);
+            if map.get(key).is_some() {
+                self.fault(
+                    path.key(label),
+                    slug::ID_TWICE,
+                    [("actual", key.to_owned())],
+                );
+            }
             let path = path.key(key);
             let became = self.value(&path, of, given);
             self.keep(&mut map, &path, key, became);
@@ -366,6 +401,11 @@ const ORG: &[Field] = crate::schema::value::ORGANISATION;
 /// Says whether all of a table may be unknown, so that an empty one says as much as none.
 fn needs_nothing(shape: &Shape) -> bool {
     matches!(shape, Shape::Table(fields) if fields.iter().all(|field| field.need == Need::Optional))
+}
+
+/// Returns the value that a label means. Any other text stays, and the check reports it.
+fn value_of<'t>(vocabulary: &Vocabulary, text: &'t str) -> &'t str {
+    vocabulary.by_label(text).map_or(text, |term| term.value)
 }
 
 fn in_german(text: &str) -> Became {

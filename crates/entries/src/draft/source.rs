@@ -1,6 +1,6 @@
 //! Parses the TOML of a draft and remembers the position of every key and value.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use toml::de::{DeTable, DeValue};
 
@@ -84,10 +84,13 @@ impl Source {
         if errors.is_empty() {
             source.keys = source.table(table.get_ref(), &Path::default(), &lines);
         }
-        let problems = errors
+        let mut problems: Vec<Problem> = errors
             .iter()
             .map(|error| source.syntax(error, text, &lines))
             .collect();
+        // The parser may stumble several times over one value.
+        let mut seen = BTreeSet::new();
+        problems.retain(|problem| seen.insert((problem.line, problem.slug, problem.args.clone())));
         (source, problems)
     }
 
@@ -104,6 +107,12 @@ impl Source {
             Fault::new(Path::default(), slug::TOML_QUOTES, [])
         } else if wrong.contains('\\') && error.message().contains("escape") {
             Fault::new(Path::default(), slug::TOML_BACKSLASH, [])
+        } else if let Some(value) = unquoted(wrong, column) {
+            Fault::new(
+                Path::default(),
+                slug::TOML_UNQUOTED,
+                [("actual", value.to_owned())],
+            )
         } else {
             Fault::new(
                 Path::default(),
@@ -208,6 +217,24 @@ impl Source {
             }
         }
     }
+}
+
+/// Returns the value before or at a column if it lacks the quotes that would make it TOML.
+fn unquoted(line: &str, column: usize) -> Option<&str> {
+    let (sign, _) = line
+        .char_indices()
+        .take(column - 1)
+        .filter(|(_, c)| *c == '=')
+        .last()?;
+    let rest = line[sign + 1..].trim_start_matches([' ', '[']);
+    let value = rest
+        .split(", ")
+        .next()?
+        .split(['}', ']', '#'])
+        .next()?
+        .trim();
+    let is_bare = value.starts_with(char::is_alphanumeric) && !value.contains(['"', '=']);
+    (is_bare && DeValue::parse(value).is_err()).then_some(value)
 }
 
 /// Where the lines of a text begin.

@@ -35,6 +35,7 @@ problems! {
     // The draft as a file.
     TOML_SYNTAX = "toml_syntax" ["detail"] "The file is not TOML.";
     TOML_QUOTES = "toml_quotes" [] "The quotes of a word processor.";
+    TOML_UNQUOTED = "toml_unquoted" ["actual"] "A word, German date or amount without quotes.";
     TOML_BACKSLASH = "toml_backslash" [] "A backslash that begins no escape.";
     DRAFT_TOO_LARGE = "draft_too_large" ["limit", "actual"] "The file is larger than a draft may be, in bytes.";
     NOT_UTF8 = "not_utf8" [] "The file is no UTF-8 here.";

@@ -9,7 +9,7 @@ use crate::person::{self, PersonFound};
 use crate::scalar;
 use crate::text::{self, Form, TextError};
 use crate::tree::{Tree, TreeMap};
-use crate::vocabulary::{STATE, Vocabulary};
+use crate::vocabulary::{Term, Vocabulary};
 
 /// The keys of a resolved reference.
 const REF_KEYS: &[&str] = &["publisher", "slug", "seq", "digest", "part"];
@@ -245,13 +245,7 @@ impl<'a> Check<'a> {
     }
 
     fn state(&mut self, value: &str, life: &Life) {
-        // Stages have labels of their own; all other states share a vocabulary.
-        let labels = if life.key == "stage" {
-            &crate::vocabulary::STAGE
-        } else {
-            &STATE
-        };
-        self.term(value, labels, life.states().collect());
+        self.term(value, life.labels(), life.states().collect());
     }
 
     fn term(&mut self, value: &str, labels: &Vocabulary, allowed: Vec<&'static str>) {
@@ -266,7 +260,8 @@ impl<'a> Check<'a> {
         match labelled
             .map(|meant| (meant, slug::UNKNOWN_VALUE_LABEL))
             .or_else(|| {
-                crate::vocabulary::nearest(value, allowed.iter().copied())
+                let terms = allowed.iter().filter_map(|value| labels.term(value));
+                crate::vocabulary::nearest(value, terms.flat_map(Term::words))
                     .map(|meant| (meant, slug::UNKNOWN_VALUE_NEAREST))
             }) {
             Some((meant, slug)) => self.here(slug, [("nearest", meant.to_owned()), actual]),

@@ -14,7 +14,7 @@ use crate::support::{add, county, edit, municipality, partner};
 
 #[test]
 fn one_run_reports_every_problem_with_its_place() {
-    let toml = "kind = \"asset\"\ntitel = \"x\"\nstate = \"Betrieb\"\nlicence = \"EUPL\"\n  effort_days = \"3\"\ntopics = [\"mobility\", \"mobilty\"]\n";
+    let toml = "kind = \"asset\"\ntitel = \"x\"\nstate = \"Betreib\"\nlicence = \"EUPL\"\n  effort_days = \"drei\"\ntopics = [\"mobility\", \"mobilty\"]\n";
     let problems = county("uelzen").try_publish("kuubu", toml).unwrap_err();
     let found: Vec<_> = problems
         .iter()
@@ -29,7 +29,7 @@ fn one_run_reports_every_problem_with_its_place() {
         .collect();
     for expected in [
         (2, 1, "unknown_key_nearest", "titel"),
-        (3, 9, "unknown_value_label", "state"),
+        (3, 9, "unknown_value_nearest", "state"),
         (4, 11, "bad_spdx_nearest", "licence"),
         (5, 17, "wrong_type", "effort_days"),
         (6, 23, "unknown_value_nearest", "topics[1]"),
@@ -40,7 +40,7 @@ fn one_run_reports_every_problem_with_its_place() {
     }
     let label = problems
         .iter()
-        .find(|problem| problem.slug == "unknown_value_label")
+        .find(|problem| problem.slug == "unknown_value_nearest")
         .unwrap();
     assert_eq!(
         (
@@ -48,7 +48,7 @@ fn one_run_reports_every_problem_with_its_place() {
             label.args["actual"].as_str(),
             label.level
         ),
-        ("operation", "Betrieb", Level::Error)
+        ("Betrieb", "Betreib", Level::Error)
     );
     assert!(problems.is_sorted_by_key(|problem| (problem.line, problem.column)));
 }
@@ -58,7 +58,10 @@ fn every_syntax_error_is_reported() {
     let problems =
         Draft::parse("drafts/a.toml", "kind = \ntitle = \"x\nstate = 1 2\n").unwrap_err();
     assert!(
-        problems.len() >= 2 && problems.iter().all(|problem| problem.slug == "toml_syntax"),
+        problems.len() >= 2
+            && problems
+                .iter()
+                .all(|problem| problem.slug.starts_with("toml_")),
         "{problems:?}"
     );
     assert_eq!(

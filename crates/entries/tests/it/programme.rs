@@ -332,7 +332,7 @@ fn support_is_offered_and_looked_for_a_year_ahead_at_most_and_never_behind() {
         author.problems("hospitation-landraeume", &laender("07")),
         []
     );
-    for wrong in ["00", "17", "7", "RP"] {
+    for wrong in ["00", "17", "7", "Pfalz"] {
         author.refuses(
             "hospitation-landraeume",
             &laender(wrong),

@@ -1,9 +1,9 @@
 //! `draft new`: writes the template of a kind, to be filled in.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, DraftData, DraftNewRequest, ProblemLevel, Source};
+use kreisnetz_api::{Answer, DraftData, DraftNewRequest, ProblemLevel, Source, choice};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::kind::{Kind, KindError};
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::template::Template;
 
 use super::{DraftsFolder, lint};
@@ -71,22 +71,11 @@ pub fn create(
 /// A vouch is written by the dialogue that shows the check digits, which this version does not
 /// have.
 fn kind(text: &str) -> Result<Kind, Failure> {
-    if text == Kind::Vouch.name() {
+    let kind = choice::kind("KIND", text)?;
+    if kind == Kind::Vouch {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("not_built")
             .with("what", text));
     }
-    text.parse().map_err(|error| match error {
-        KindError::Unknown { nearest } => {
-            let allowed: Vec<_> = Kind::ALL.iter().map(|kind| kind.name()).collect();
-            let failure = Failure::new(ErrorCode::Usage)
-                .detail("values")
-                .with("flag", "KIND")
-                .with("value", text);
-            let failure = failure.with("allowed", allowed.join(", "));
-            nearest.map_or(failure.clone(), |nearest| {
-                failure.with("nearest", nearest).hint("nearest")
-            })
-        }
-    })
+    Ok(kind)
 }

@@ -360,7 +360,7 @@ fn every_facet_with_a_count_leads_to_as_many_entries_by_where() {
             && all.facets.contains_key("support_form"),
         "{seen}"
     );
-    for wrong in ["kind", "kind=", "art=asset"] {
+    for wrong in ["kind", "kind=", "farbe=asset"] {
         let request = SearchRequest {
             facet: vec![wrong.to_owned()],
             ..Default::default()

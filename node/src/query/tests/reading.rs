@@ -528,7 +528,7 @@ fn own_adoptions_tell_what_they_cost_and_that_a_newer_version_is_there() {
         Some("recalled")
     );
     let stage = AdoptionsRequest {
-        stage: Some("betrieb".to_owned()),
+        stage: Some("fertig".to_owned()),
         ..Default::default()
     };
     assert_eq!(

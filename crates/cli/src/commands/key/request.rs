@@ -222,9 +222,9 @@ fn day(text: &str) -> Result<Timestamp, Failure> {
             .detail("values")
             .with("flag", "--effective")
             .with("value", text)
-            .with("allowed", "2027-01-01")
+            .with("allowed", "01.01.2027, 2027-01-01")
     };
-    let day: jiff::civil::Date = text.parse().map_err(|_| wrong())?;
+    let day = kreisnetz_entries::typed::date(text).ok_or_else(wrong)?;
     let begin = day.to_zoned(jiff::tz::TimeZone::UTC).map_err(|_| wrong())?;
     u64::try_from(begin.timestamp().as_second())
         .map(Timestamp::from_seconds)

@@ -1,0 +1,14 @@
+# Hilfe bei unvollständigen und vertippten Eingaben.
+
+error-usage-choice =
+    „{ $value }“ ist kein gültiger Wert für { $flag ->
+        [KIND] die Art des Eintrags
+       *[other] { $flag }
+    }. Zur Auswahl stehen: { TERM($allowed, $vocabulary) }
+error-usage-amount = „{ $value }“ ist kein gültiger Betrag für { $flag }; schreiben Sie etwa 3500 oder 3.500,00
+hint-missing_input-choice = zur Auswahl stehen: { TERM($allowed, $vocabulary) }
+hint-unknown_command-actions = kreisnetz help { $parent }
+hint-unknown_command-search =
+    danach suchen: kreisnetz suche { $command }
+    alle Befehle: kreisnetz hilfe
+problem-toml_unquoted = Setzen Sie die Angabe in Anführungszeichen: "{ $actual }"

@@ -1,0 +1,10 @@
+# Help with incomplete and mistyped input.
+
+error-usage-choice = "{ $value }" is not a valid value for { $flag }; choose from: { TERM($allowed, $vocabulary) }
+error-usage-amount = "{ $value }" is not a valid amount for { $flag }; write 3500 or 3,500.00, for example
+hint-missing_input-choice = choose from: { TERM($allowed, $vocabulary) }
+hint-unknown_command-actions = kreisnetz help { $parent }
+hint-unknown_command-search =
+    to search for it: kreisnetz search { $command }
+    all commands: kreisnetz help
+problem-toml_unquoted = put the value in quotes: "{ $actual }"

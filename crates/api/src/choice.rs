@@ -1,0 +1,61 @@
+//! Reads a value of a closed list by its name or label, and says what is allowed otherwise.
+
+use kreisnetz_entries::kind::{Kind, KindError};
+use kreisnetz_entries::vocabulary::Vocabulary;
+
+use crate::failure::{ErrorCode, Failure};
+
+/// Returns the value that was typed for `flag`: `operation` for `Betrieb`.
+///
+/// # Errors
+///
+/// `usage`, with the allowed values and the nearest one.
+pub fn term(flag: &str, typed: &str, vocabulary: &Vocabulary) -> Result<&'static str, Failure> {
+    vocabulary
+        .by_label(typed)
+        .map(|term| term.value)
+        .ok_or_else(|| with_allowed(unknown(flag, typed, vocabulary.nearest(typed)), vocabulary))
+}
+
+/// Returns the kind that was typed for `flag`: `asset` for `Baustein`.
+///
+/// # Errors
+///
+/// `usage`, with the allowed kinds and the nearest one.
+pub fn kind(flag: &str, typed: &str) -> Result<Kind, Failure> {
+    Kind::by_label(typed).map_err(|KindError::Unknown { nearest }| {
+        let allowed: Vec<_> = Kind::ALL.iter().map(|kind| kind.name()).collect();
+        unknown(flag, typed, nearest)
+            .with("vocabulary", "kind")
+            .with("allowed", allowed.join(", "))
+    })
+}
+
+/// Returns the failure for a required `flag` that was not given, with the values to choose from.
+#[must_use]
+pub fn missing(flag: &str, vocabulary: &Vocabulary) -> Failure {
+    with_allowed(
+        Failure::new(ErrorCode::MissingInput)
+            .with("flag", flag)
+            .hint("choice"),
+        vocabulary,
+    )
+}
+
+fn with_allowed(failure: Failure, vocabulary: &Vocabulary) -> Failure {
+    let allowed: Vec<_> = vocabulary.values().collect();
+    failure
+        .with("vocabulary", vocabulary.name)
+        .with("allowed", allowed.join(", "))
+}
+
+fn unknown(flag: &str, typed: &str, nearest: Option<&str>) -> Failure {
+    let failure = Failure::new(ErrorCode::Usage)
+        .detail("choice")
+        .with("flag", flag)
+        .with("value", typed);
+    match nearest {
+        Some(nearest) => failure.with("nearest", nearest).hint("nearest"),
+        None => failure,
+    }
+}

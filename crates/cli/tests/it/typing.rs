@@ -1,0 +1,66 @@
+//! The program understands what people type.
+
+use crate::town::{Town, service, wait_for};
+
+#[test]
+fn labels_dates_and_amounts_are_accepted_as_they_are_shown() {
+    let town = Town::of(2);
+    let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
+    let german = service("Landräume")
+        .replace("\"service\"", "\"Dienst\"")
+        .replace("operation", "in Betrieb")
+        .replace("education-work", "Bildung und Arbeit")
+        .replace("2023-03-23", "\"23.03.2023\"");
+    uelzen.draft("raeume", &german);
+    uelzen.run(&["Veröffentlichen", "--yes"]).ok();
+    uelzen.draft("raeume", &service("Landräume"));
+    let again = uelzen.run(&["publish", "--dry-run"]).ok();
+    assert!(again.out.contains("Nothing to publish"), "{again:?}");
+
+    let run = |line: &str| neighbour.run(&line.split(' ').collect::<Vec<_>>());
+    wait_for("the entry", || {
+        run("suchen --kind Dienst --where Zustand=Betrieb --since 01.03.2020")
+            .ok()
+            .out
+            .contains("uelzen/raeume")
+    });
+    let asked = run("nachnutzen uelzen/raeume --stage Betrieb --yes --lang de");
+    assert!(asked.err.contains("Eigenbetrieb"), "{asked:?}");
+    run("nachnutzen uelzen/raeume --stage Betrieb --operating-model Eigenbetrieb --cost-year 3.500,00 --yes").ok();
+    assert!(
+        run("nachnutzer uelzen/raeume --json")
+            .out
+            .contains(":350000")
+    );
+    assert!(
+        run("nachnutzungen --stage Betrieb")
+            .out
+            .contains("uelzen/raeume")
+    );
+    run("zurückziehen nachnutzung-raeume --reason Irrtum --yes").ok();
+}
+
+#[test]
+fn a_draft_is_told_where_quotes_are_missing_and_no_amount_is_guessed() {
+    let town = Town::founded(1);
+    let lint = |line: &str| {
+        town.nodes[0].draft("kuubu", &format!("kind = \"Nachnutzung\"\n{line}\n"));
+        town.nodes[0].run(&["entwurf", "prüfen"]).out
+    };
+    for (line, advice) in [
+        ("confirmed_on = 01.03.2026", "quotes: \"01.03.2026\""),
+        ("stage = Betrieb", "quotes: \"Betrieb\""),
+        (
+            "costs = [{ eur = 3.500,00, year = 2026 }]",
+            "quotes: \"3.500,00\"",
+        ),
+        ("costs = [{ eur = 3.500 }]", "not an unambiguous amount"),
+        (
+            "dates = { Betrieb = 2025-01-01, operation = 2025-02-01 }",
+            "twice",
+        ),
+    ] {
+        let told = lint(line);
+        assert_eq!(told.matches(advice).count(), 1, "{told}");
+    }
+}

@@ -1,0 +1,207 @@
+//! Reads dates, numbers and other single values as people type them, in German or English.
+//!
+//! This is for flags and drafts. Signed entries have one form for each value: see [`scalar`].
+
+use jiff::civil::Date;
+
+use crate::{county, scalar, text};
+
+const MONTHS: [[&str; 2]; 12] = [
+    ["januar", "january"],
+    ["februar", "february"],
+    ["maerz", "march"],
+    ["april", "april"],
+    ["mai", "may"],
+    ["juni", "june"],
+    ["juli", "july"],
+    ["august", "august"],
+    ["september", "september"],
+    ["oktober", "october"],
+    ["november", "november"],
+    ["dezember", "december"],
+];
+/// Spaces that group digits: ordinary, no-break and narrow no-break.
+const SPACES: [char; 3] = [' ', '\u{a0}', '\u{202f}'];
+
+/// Reads `2026-03-01`, `01.03.2026`, `1. März 2026` or `1 Mar 2026`.
+///
+/// Years of two digits and dates with slashes are refused, because their meaning would be a guess.
+#[must_use]
+pub fn date(text: &str) -> Option<Date> {
+    let text = text.trim();
+    if let Some(date) = scalar::date(text) {
+        return Some(date);
+    }
+    let parts: Vec<&str> = text
+        .split(|c| c == '.' || SPACES.contains(&c))
+        .filter(|part| !part.is_empty())
+        .collect();
+    let [day, month, year] = parts[..] else {
+        return None;
+    };
+    let month = month.parse().ok().or_else(|| month_named(month))?;
+    let year = year.parse().ok().filter(|year| *year >= 1000)?;
+    Date::new(year, month, day.parse().ok()?).ok()
+}
+
+fn month_named(name: &str) -> Option<i8> {
+    let name = text::slug_of(name);
+    let is_meant = |month: &&str| name.len() >= 3 && month.starts_with(&name);
+    (1..)
+        .zip(MONTHS)
+        .find_map(|(number, names)| names.iter().any(is_meant).then_some(number))
+}
+
+/// Reads a whole number whose digits may be grouped: `92566`, `92.566`, `92 566` or `92,566`.
+#[must_use]
+pub fn whole(text: &str) -> Option<u64> {
+    let text = text.trim();
+    let Some(separator) = text.chars().find(|c| !c.is_ascii_digit()) else {
+        return text.parse().ok();
+    };
+    let (first, rest) = text.split_once(separator)?;
+    let is_grouped = (matches!(separator, '.' | ',') || SPACES.contains(&separator))
+        && (1..=3).contains(&first.len())
+        && !first.starts_with('0')
+        && rest
+            .split(separator)
+            .all(|group| scalar::is_digits(group, 3));
+    is_grouped.then(|| text.replace(separator, "").parse().ok())?
+}
+
+/// Reads euros as cents, up to ten thousand million euros: `3500.5`, `3.500,00 €`, `3,500 EUR` or
+/// `3.500,-`. Three digits behind a point or comma are thousands, since cents have two.
+#[must_use]
+pub fn cents(text: &str) -> Option<u64> {
+    let text = text.trim().to_lowercase();
+    let number = ["euro", "eur", "€"]
+        .iter()
+        .find_map(|unit| text.strip_suffix(unit).or_else(|| text.strip_prefix(unit)))
+        .unwrap_or(&text)
+        .trim();
+    let number = [",-", ",--", ",–"]
+        .iter()
+        .find_map(|dash| number.strip_suffix(dash))
+        .unwrap_or(number);
+    scalar::cents(&plain(number)?)
+}
+
+/// Reads a decimal such as `1462.59` or `1.462,59`, and returns it as entries write it.
+///
+/// A single point is the decimal point, as in TOML. `1,462` is refused: German and English read it
+/// differently.
+pub(crate) fn decimal(text: &str) -> Option<String> {
+    scalar::decimal(text).or_else(|| {
+        let (sign, digits) = text
+            .strip_prefix('-')
+            .map_or(("", text), |digits| ("-", digits));
+        if digits.matches(',').count() == 1 && whole(digits).is_some() {
+            return None;
+        }
+        scalar::decimal(&format!("{sign}{}", plain(digits)?))
+    })
+}
+
+/// Returns a number without groups, and with a point before its decimal places.
+fn plain(text: &str) -> Option<String> {
+    if let Some(number) = whole(text) {
+        return Some(number.to_string());
+    }
+    let point = text.chars().rfind(|c| matches!(c, '.' | ','))?;
+    let (before, places) = text.split_once(point)?;
+    Some(format!("{}.{places}", whole(before)?))
+}
+
+/// Reads yes or no.
+#[must_use]
+pub fn yes_or_no(text: &str) -> Option<bool> {
+    match text.trim().to_lowercase().as_str() {
+        "ja" | "yes" | "true" => Some(true),
+        "nein" | "no" | "false" => Some(false),
+        _ => None,
+    }
+}
+
+/// Returns the two digits of a Land that is given as `03`, `NI` or `Niedersachsen`.
+#[must_use]
+pub fn land(text: &str) -> Option<String> {
+    let wanted = text::slug_of(text);
+    county::all()
+        .iter()
+        .find(|county| {
+            county.ags().land() == wanted
+                || county.land_code().eq_ignore_ascii_case(&wanted)
+                || text::slug_of(county.land()) == wanted
+        })
+        .map(|county| county.ags().land().to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_date_is_read_as_letters_write_it_and_never_guessed() {
+        for text in [
+            "2026-03-01",
+            "01.03.2026",
+            "1.3.2026",
+            "1. März 2026",
+            "1 Mar 2026",
+        ] {
+            assert_eq!(date(text), Some(jiff::civil::date(2026, 3, 1)), "{text}");
+        }
+        for text in [
+            "",
+            "01.03.26",
+            "03/01/2026",
+            "30.02.2026",
+            "1 Ma 2026",
+            "03.2026",
+        ] {
+            assert_eq!(date(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn an_amount_is_read_as_invoices_write_it() {
+        for text in [
+            "3500",
+            "3.500",
+            "3.500,00",
+            "3,500.00",
+            "3\u{a0}500 EUR",
+            "3.500,- €",
+            "€3,500",
+            "3500,0 Euro",
+        ] {
+            assert_eq!(cents(text), Some(350_000), "{text}");
+        }
+        assert_eq!(cents("3,5"), Some(350));
+        assert_eq!(cents("1.234.567,89"), Some(123_456_789));
+        for text in [
+            "",
+            "€",
+            "-1",
+            "0,125",
+            "3.50.0",
+            "3.500.00",
+            "35 00",
+            "1e3",
+            "1.",
+            ",5",
+            "5 USD",
+            "10000000001",
+        ] {
+            assert_eq!(cents(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_decimal_that_the_two_languages_read_differently_is_refused() {
+        assert_eq!(decimal("-1.462,59").as_deref(), Some("-1462.59"));
+        assert_eq!(decimal("52.965").as_deref(), Some("52.965"));
+        assert_eq!(decimal("0,125").as_deref(), Some("0.125"));
+        assert_eq!(decimal("1,462"), None);
+    }
+}
