@@ -36,10 +36,11 @@ use kreisnetz_api::{Answer, Document, Moment, Publisher, Source};
 use kreisnetz_catalog::{Change, Position};
 use kreisnetz_entries::ThisNode;
 use kreisnetz_identity::PublisherId;
+use kreisnetz_store::Reader;
 use tokio::sync::watch;
 
 use crate::assets::OwnFiles;
-use crate::derived::{Derived, MembershipView, RECALL};
+use crate::derived::{Derived, MembershipView, RECALL, Suggester};
 use crate::storage::{PublishOrder, Signed, StorageHandle, StoreView, moved};
 use crate::system::clock::{Clock, ClockComparison, moment_of};
 
@@ -204,6 +205,15 @@ impl PlanSources {
 }
 
 impl View {
+    /// Returns what suggests entries for a reference that names none.
+    fn suggester<'a>(&'a self, reader: &'a Reader) -> Suggester<'a> {
+        Suggester {
+            reader,
+            derived: &self.derived,
+            membership: &self.membership,
+        }
+    }
+
     pub(crate) fn own(&self) -> PublisherId {
         self.membership.own
     }

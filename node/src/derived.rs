@@ -20,6 +20,7 @@ pub(crate) mod recalls;
 mod received;
 mod repositories;
 mod state;
+mod suggestions;
 mod vouches;
 
 pub use adoptions::{Adoption, AdoptionClass, Ledger, Subject};
@@ -39,4 +40,5 @@ pub use received::{RECEIVED_MAX, Received};
 pub use repositories::Repositories;
 pub(crate) use repositories::Repository;
 pub use state::Derived;
+pub(crate) use suggestions::Suggester;
 pub use vouches::{Given, Vouches};

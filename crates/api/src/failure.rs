@@ -31,6 +31,7 @@ pub struct Failure {
     slug: ErrorCode,
     context: BTreeMap<String, String>,
     problems: Vec<Problem>,
+    suggestions: Vec<String>,
 }
 
 impl Failure {
@@ -41,6 +42,7 @@ impl Failure {
             slug,
             context: BTreeMap::new(),
             problems: Vec::new(),
+            suggestions: Vec::new(),
         }
     }
 
@@ -78,6 +80,19 @@ impl Failure {
     pub fn with_problems(mut self, problems: Vec<Problem>) -> Self {
         self.problems = problems;
         self
+    }
+
+    /// Returns the failure with references of entries that may have been meant, the likeliest first.
+    #[must_use]
+    pub fn with_suggestions(mut self, references: Vec<String>) -> Self {
+        self.suggestions = references;
+        self
+    }
+
+    /// Returns references such as `uelzen/kuubu` that may have been meant, the likeliest first.
+    #[must_use]
+    pub fn suggestions(&self) -> &[String] {
+        &self.suggestions
     }
 
     /// Returns the slug.

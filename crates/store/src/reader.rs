@@ -295,6 +295,31 @@ impl Reader {
         Ok(leaves_after(&self.begin()?, publisher, 0)?)
     }
 
+    /// Returns the leaves of a publisher whose slug passes a test, sorted by slug. The others are
+    /// not decoded.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn leaves_named(
+        &self,
+        publisher: &PublisherId,
+        mut is_wanted: impl FnMut(&str) -> bool,
+    ) -> Result<Vec<Leaf>, ReadError> {
+        let mut leaves = Vec::new();
+        for row in self
+            .begin()?
+            .open_table(LEAVES)?
+            .range(leaf_range(publisher))?
+        {
+            let (key, leaf) = row?;
+            if is_wanted(key.value().1) {
+                leaves.push(decode_leaf(leaf.value())?);
+            }
+        }
+        Ok(leaves)
+    }
+
     /// Returns the catalog of a publisher as it is held: what an update is verified on.
     ///
     /// # Errors

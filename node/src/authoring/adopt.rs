@@ -23,8 +23,9 @@ use super::changes::{ChangeSet, published};
 use super::plan::Plan;
 use super::publish::require_shown;
 use super::{Announce, Authoring, PlanSources, View};
-use crate::derived::{KnownPublisher, NamingError, RECALL, Subject};
+use crate::derived::{KnownPublisher, RECALL, Subject};
 use crate::home::store::read_failure;
+use crate::query::naming_failure;
 use crate::storage::Signed;
 
 /// What the slug of an adoption begins with.
@@ -74,7 +75,12 @@ impl<N: Announce> Authoring<N> {
         let declared = std::sync::Arc::new(std::sync::Mutex::new(None));
         let noted = std::sync::Arc::clone(&declared);
         let make = move |sources: &PlanSources, next: Position| {
-            let (plan, declared) = plan(sources, &told, &wish, next)?;
+            let (plan, declared) = plan(sources, &told, &wish, next).map_err(|failure| {
+                sources
+                    .view()
+                    .suggester(&sources.store_view.reader)
+                    .explain(&told, failure)
+            })?;
             require_shown(shown.as_deref(), || declared.entry.clone())?;
             *noted
                 .lock()
@@ -151,6 +157,13 @@ fn plan(
             .detail("reference")
             .with("ref", told)
     })?;
+    if reference.publisher().is_none()
+        && published(&sources.store_view.reader, &view, reference.slug())?.is_none()
+    {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("reference")
+            .with("ref", told));
+    }
     let (provider, known) = provider(&view, &reference, told)?;
     let subject = (provider, reference.slug().clone());
     let name = format!("{}/{}", known.slug(), reference.slug());
@@ -262,27 +275,10 @@ fn provider<'v>(
             .with("ref", told)
     };
     let name = reference.publisher().ok_or_else(own_entry)?;
-    let (id, known) =
-        view.membership
-            .resolve(&view.derived, name)
-            .map_err(|error| match error {
-                NamingError::Unknown {
-                    nearest: Some(nearest),
-                } => Failure::new(ErrorCode::NotFound)
-                    .with("county", name)
-                    .with("nearest", nearest)
-                    .hint("nearest"),
-                NamingError::Unknown { nearest: None } => {
-                    Failure::new(ErrorCode::NotFound).with("county", name)
-                }
-                NamingError::NoCatalog { slug } => Failure::new(ErrorCode::NotFound)
-                    .detail("no_catalog")
-                    .with("county", slug)
-                    .hint("no_catalog"),
-                NamingError::Ambiguous { slugs } => Failure::new(ErrorCode::Ambiguous)
-                    .with("name", name)
-                    .with("candidates", slugs.join(", ")),
-            })?;
+    let (id, known) = view
+        .membership
+        .resolve(&view.derived, name)
+        .map_err(|error| naming_failure(name, error))?;
     if id == view.own() {
         return Err(own_entry());
     }

@@ -159,8 +159,16 @@ impl Context for DraftContext {
 
     fn resolve_ref(&self, reference: &Reference, kinds: &[&str]) -> Result<EntryRef, RefError> {
         let own = self.view.own();
+        let suggesting = |error| match error {
+            RefError::NotFound | RefError::Publisher => {
+                let typed = reference.to_string();
+                let similar = self.view.suggester(&self.reader).references(&typed);
+                similar.into_iter().next().map_or(error, RefError::Similar)
+            }
+            other => other,
+        };
         let (publisher, newest) = match reference.publisher() {
-            Some(name) => self.resolve(name)?,
+            Some(name) => self.resolve(name).map_err(suggesting)?,
             None => (own, self.next_seq),
         };
         let made = if publisher == own {
@@ -178,7 +186,9 @@ impl Context for DraftContext {
                         .named_before(&publisher, reference, pin)
                         .ok_or(RefError::Withdrawn);
                 }
-                (found, _) => found.map(|(rev, entry)| (rev, newest, entry))?,
+                (found, _) => found
+                    .map(|(rev, entry)| (rev, newest, entry))
+                    .map_err(suggesting)?,
             },
         };
         if !kinds.is_empty() && !kinds.contains(&entry.kind_name()) {

@@ -6,6 +6,7 @@ use kreisnetz_catalog::{Change, Leaf, Position, Revision};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::draft::{Draft, order};
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_entries::vocabulary::nearest;
 use kreisnetz_store::Reader;
 
 use super::changes::{ChangeSet, published};
@@ -129,7 +130,19 @@ fn choose<'d>(drafts: &'d [DraftText], slugs: &[String]) -> Result<Vec<&'d Draft
         .iter()
         .find(|slug| !drafts.iter().any(|draft| draft.slug == **slug))
     {
-        return Err(Failure::new(ErrorCode::NotFound).with("draft", missing));
+        let failure = Failure::new(ErrorCode::NotFound).with("draft", missing);
+        // People also type the name of the file, or the reference.
+        let name = missing
+            .rsplit('/')
+            .next()
+            .unwrap_or(missing)
+            .trim_end_matches(".toml");
+        return Err(
+            match nearest(name, drafts.iter().map(|draft| draft.slug.as_str())) {
+                Some(nearest) => failure.with("nearest", nearest).hint("nearest"),
+                None => failure,
+            },
+        );
     }
     Ok(drafts
         .iter()

@@ -901,7 +901,10 @@ async fn what_cannot_be_adopted_is_refused_by_name() {
         refused("coesfeld/county").await.context()["detail"],
         "own_entry"
     );
-    assert_eq!(refused("county").await.context()["detail"], "own_entry");
+    assert_eq!(
+        refused("buergerbus").await.suggestions(),
+        ["uelzen/buergerbus"]
+    );
     assert_eq!(
         refused("uelzen/buergerbus@9").await.slug(),
         ErrorCode::NotFound

@@ -50,7 +50,15 @@ fn plan(sources: &PlanSources, slug: &Slug, reason: &str, next: Position) -> Res
         .reader
         .leaf(&view.own(), slug)
         .map_err(read_failure)?;
-    let leaf = leaf.ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", &reference))?;
+    let leaf = leaf.ok_or_else(|| {
+        let mut own = view
+            .suggester(&sources.store_view.reader)
+            .references(&reference);
+        own.retain(|other| other.split('/').next() == Some(&publisher.slug));
+        Failure::new(ErrorCode::NotFound)
+            .with("ref", &reference)
+            .with_suggestions(own)
+    })?;
     if let Content::Withdrawn { reason } = leaf.content() {
         return Err(Failure::new(ErrorCode::Withdrawn)
             .detail("reason")

@@ -2,7 +2,6 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::reference::Reference;
 use kreisnetz_identity::Digest;
 
 use super::QueryView;
@@ -26,12 +25,7 @@ impl QueryView {
                 None,
             ));
         };
-        let reference: Reference = text.parse().map_err(|_| {
-            Failure::new(ErrorCode::Usage)
-                .detail("reference")
-                .with("ref", text)
-        })?;
-        let known = self.publisher(reference.publisher().unwrap_or("self"))?;
+        let (known, reference) = self.catalog_of(text)?;
         let name = format!("{}/{}", known.slug(), reference.slug());
         let missing = || Failure::new(ErrorCode::NotFound).with("ref", &name);
         let bytes = self

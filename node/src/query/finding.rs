@@ -8,7 +8,7 @@ use kreisnetz_entries::{Slug, county};
 use kreisnetz_identity::{PublisherId, Verified};
 
 use super::QueryView;
-use crate::derived::{KnownPublisher, NamingError, Subject, recalled};
+use crate::derived::{KnownPublisher, NamingError, Subject, Suggester, recalled};
 use crate::home::store::read_failure;
 
 /// What paths of the control API call one's own catalog.
@@ -78,28 +78,68 @@ impl QueryView {
             .ok_or(Failure::new(ErrorCode::NotInitialised))
     }
 
-    /// Returns whose entry a reference means and what it is called, whether or not it is live.
-    pub(super) fn subject(&self, text: &str) -> Result<Subject, Failure> {
+    /// Parses a reference and finds its publisher.
+    pub(super) fn catalog_of(&self, text: &str) -> Result<(&KnownPublisher, Reference), Failure> {
         let reference: Reference = text.parse().map_err(|_| {
-            Failure::new(ErrorCode::Usage)
-                .detail("reference")
-                .with("ref", text)
+            self.suggesting(
+                text,
+                Failure::new(ErrorCode::Usage)
+                    .detail("reference")
+                    .with("ref", text),
+            )
         })?;
-        let known = self.publisher(reference.publisher().unwrap_or(SELF))?;
-        Ok((known.log.publisher(), reference.slug().clone()))
+        let known = self
+            .publisher(reference.publisher().unwrap_or(SELF))
+            .map_err(|failure| self.suggesting(text, failure))?;
+        Ok((known, reference))
+    }
+
+    fn suggesting(&self, text: &str, failure: Failure) -> Failure {
+        let suggester = Suggester {
+            reader: &self.reader,
+            derived: &self.derived,
+            membership: &self.membership,
+        };
+        suggester.explain(text, failure)
+    }
+
+    /// Returns whose entry a reference means and what it is called, whether or not it is live.
+    ///
+    /// A slug without a county that only other catalogs have is refused: the county was forgotten.
+    pub(super) fn subject(&self, text: &str) -> Result<Subject, Failure> {
+        let (known, reference) = self.catalog_of(text)?;
+        let subject = (known.log.publisher(), reference.slug().clone());
+        if reference.publisher().is_none()
+            && self
+                .reader
+                .leaf(&subject.0, &subject.1)
+                .map_err(read_failure)?
+                .is_none()
+        {
+            let failure = self.suggesting(
+                text,
+                Failure::new(ErrorCode::NotFound).with("ref", self.name_of(&subject.0, &subject.1)),
+            );
+            let end = format!("/{}", subject.1);
+            if failure
+                .suggestions()
+                .iter()
+                .any(|other| other.ends_with(&end))
+            {
+                return Err(failure);
+            }
+        }
+        Ok(subject)
     }
 
     /// Returns the live entry that a reference means; one that was recalled while this county uses
     /// it as it was adopted.
     pub(crate) fn find(&self, text: &str) -> Result<Found<'_>, Failure> {
-        let reference: Reference = text.parse().map_err(|_| {
-            Failure::new(ErrorCode::Usage)
-                .detail("reference")
-                .with("ref", text)
-        })?;
-        let known = self.publisher(reference.publisher().unwrap_or(SELF))?;
+        let (known, reference) = self.catalog_of(text)?;
         let name = format!("{}/{}", known.slug(), reference.slug());
-        let found = self.live(known, reference.slug(), &name)?;
+        let found = self
+            .live(known, reference.slug(), &name)
+            .map_err(|failure| self.suggesting(text, failure))?;
         match reference.pin() {
             Some(pin) if !is_pinned(&found, pin) => Err(Failure::new(ErrorCode::NotFound)
                 .detail("version")

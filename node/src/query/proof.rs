@@ -3,7 +3,6 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Evidence, Leaf, Proof, Since};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::reference::Reference;
 use kreisnetz_identity::{IdentityLog, PublisherId};
 
 use super::QueryView;
@@ -16,10 +15,7 @@ impl QueryView {
     ///
     /// `usage`, `not_found`, `ambiguous`, `not_admitted`.
     pub fn subject_of(&self, text: &str) -> Result<PublisherId, Failure> {
-        Ok(self
-            .publisher(reference(text)?.publisher().unwrap_or("self"))?
-            .log
-            .publisher())
+        Ok(self.subject(text)?.0)
     }
 
     /// Returns the proof file of a reference. A name that is not listed, or was withdrawn, has one
@@ -30,19 +26,19 @@ impl QueryView {
     /// `not_found` for a publisher without a catalog here or a version that is not held, `usage`,
     /// `ambiguous`, `not_admitted`, `store_damaged`.
     pub fn proof(&self, text: &str) -> Result<Vec<u8>, Failure> {
-        let reference = reference(text)?;
+        let (publisher, slug) = self.subject(text)?;
+        let (known, reference) = self.catalog_of(text)?;
         if reference.pin().is_some() {
             self.find(text)?;
         }
-        let known = self.publisher(reference.publisher().unwrap_or("self"))?;
         let missing = || Failure::new(ErrorCode::NotFound).with("county", known.slug());
         // Head and leaves of one state of the store, whatever is published meanwhile.
         let serving = self
             .reader
-            .delta(&known.log.publisher(), Since::Nothing)
+            .delta(&publisher, Since::Nothing)
             .map_err(read_failure)?
             .ok_or_else(missing)?;
-        let entry = self.bytes_of(serving.leaves(), reference.slug())?;
+        let entry = self.bytes_of(serving.leaves(), &slug)?;
         let witnesses = self
             .witnesses(serving.head())?
             .into_iter()
@@ -51,7 +47,7 @@ impl QueryView {
             head: serving.head(),
             identity: &known.log,
             leaves: serving.leaves(),
-            slug: reference.slug(),
+            slug: &slug,
             entry: entry.as_deref(),
             witnesses: witnesses.collect(),
         });
@@ -71,12 +67,4 @@ impl QueryView {
             .map(Some)
             .ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", slug))
     }
-}
-
-fn reference(text: &str) -> Result<Reference, Failure> {
-    text.parse().map_err(|_| {
-        Failure::new(ErrorCode::Usage)
-            .detail("reference")
-            .with("ref", text)
-    })
 }

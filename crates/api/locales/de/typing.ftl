@@ -12,3 +12,12 @@ hint-unknown_command-search =
     danach suchen: kreisnetz suche { $command }
     alle Befehle: kreisnetz hilfe
 problem-toml_unquoted = Setzen Sie die Angabe in Anführungszeichen: "{ $actual }"
+failure-suggestions =
+    { $count ->
+        [one] meinten Sie { $refs }?
+       *[other] meinten Sie einen dieser Einträge? { $refs }
+    }
+error-not_found-bare = Ihr Katalog hat keinen Eintrag „{ $typed }“; Einträge anderer Kreise geben Sie als kreis/name an
+hint-not_found-words = danach suchen: kreisnetz suche { $words }
+hint-usage-words = danach suchen: kreisnetz suche { $words }
+problem-ref_nearest = Einen Eintrag „{ $actual }“ gibt es nicht; meinten Sie „{ $nearest }“?

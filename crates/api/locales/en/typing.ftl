@@ -8,3 +8,12 @@ hint-unknown_command-search =
     to search for it: kreisnetz search { $command }
     all commands: kreisnetz help
 problem-toml_unquoted = put the value in quotes: "{ $actual }"
+failure-suggestions =
+    { $count ->
+        [one] did you mean { $refs }?
+       *[other] did you mean one of these? { $refs }
+    }
+error-not_found-bare = your catalog has no entry "{ $typed }"; entries of other counties are written county/name
+hint-not_found-words = to search for it: kreisnetz search { $words }
+hint-usage-words = to search for it: kreisnetz search { $words }
+problem-ref_nearest = there is no entry "{ $actual }"; did you mean "{ $nearest }"?

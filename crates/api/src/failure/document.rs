@@ -28,6 +28,8 @@ struct Body {
     context: BTreeMap<String, String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     problems: Vec<Problem>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    suggestions: Vec<String>,
 }
 
 impl Serialize for Failure {
@@ -41,6 +43,7 @@ impl Serialize for Failure {
             help: self.help().to_owned(),
             context: self.context.clone(),
             problems: self.problems.clone(),
+            suggestions: self.suggestions.clone(),
         };
         Document {
             schema: ERROR_SCHEMA.to_owned(),
@@ -68,6 +71,7 @@ impl<'de> Deserialize<'de> for Failure {
             slug,
             context,
             problems: error.problems,
+            suggestions: error.suggestions,
         })
     }
 }

@@ -1,7 +1,7 @@
 //! The sentences of a failure, by slug and context.
 
 use super::{DETAIL, Failure, HINT, MESSAGE};
-use crate::i18n::{Args, Language};
+use crate::i18n::{Args, Language, args};
 
 pub(super) fn message(failure: &Failure, language: Language) -> String {
     if let Some(told) = failure.context.get(MESSAGE)
@@ -18,6 +18,11 @@ pub(super) fn message(failure: &Failure, language: Language) -> String {
 }
 
 pub(super) fn hints(failure: &Failure, language: Language) -> Vec<String> {
+    if !failure.suggestions.is_empty() {
+        let offered =
+            args!["count" => failure.suggestions.len(), "refs" => failure.suggestions.join(", ")];
+        return vec![language.text("failure-suggestions", &offered)];
+    }
     let arguments = arguments(failure);
     let general = format!("hint-{}", failure.slug);
     wordings(failure, HINT)

@@ -47,6 +47,7 @@ mod revoked;
 mod serving;
 mod signing;
 mod software_api;
+mod suggestions;
 mod survival;
 mod terminal;
 mod town;

@@ -58,6 +58,9 @@ pub enum RefError {
     /// The publisher has no such entry.
     #[error("no such entry")]
     NotFound,
+    /// There is no such entry, but this reference may have been meant.
+    #[error("no such entry, but a similar one")]
+    Similar(String),
     /// No publisher is called so.
     #[error("no such publisher")]
     Publisher,

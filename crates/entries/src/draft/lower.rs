@@ -342,6 +342,9 @@ impl<'r> Lowering<'r> {
             RefError::NotFound | RefError::Unchecked => {
                 self.failed_with(path, slug::REF_NOT_FOUND, [actual])
             }
+            RefError::Similar(nearest) => {
+                self.failed_with(path, slug::REF_NEAREST, [("nearest", nearest), actual])
+            }
             RefError::Publisher => self.failed_with(path, slug::REF_PUBLISHER, [actual]),
             RefError::Ambiguous(slugs) => self.failed_with(
                 path,

@@ -116,6 +116,7 @@ problems! {
 
     // References.
     BAD_REF = "bad_ref" ["actual"] "No reference.";
+    REF_NEAREST = "ref_nearest" ["nearest", "actual"] "No entry has this reference, but one has a similar one.";
     REF_NOT_FOUND = "ref_not_found" ["actual"] "No entry is known by this reference.";
     REF_PUBLISHER = "ref_publisher" ["actual"] "No publisher is known by this name.";
     REF_AMBIGUOUS = "ref_ambiguous" ["allowed", "actual"] "Several publishers are called so.";
