@@ -374,12 +374,16 @@ pub struct DialRequest {
 }
 
 /// `draft new`.
-#[derive(Clone, Debug, Eq, PartialEq)]
+#[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct DraftNewRequest {
     /// Kind of the entry, such as `asset`.
     pub kind: String,
     /// Slug of the new draft.
     pub slug: String,
+    /// The title; for a support request, what is looked for.
+    pub title: Option<String>,
+    /// Topics, by value or label.
+    pub topics: Vec<String>,
     /// Whether only a plan is made and nothing changes.
     pub dry_run: bool,
 }

@@ -229,15 +229,41 @@ impl Draft {
             }
         };
         let schema = schema::of(kind);
-        let mut resolve = |_: &Path, reference: &Reference, kinds: &'static [&'static str]| {
-            context.resolve_ref(reference, kinds)
+        let mut older_version = None;
+        let mut resolve = |path: &Path, reference: &Reference, kinds: &'static [&'static str]| {
+            let found = context.resolve_ref(reference, kinds);
+            let is_adopted = kind == Kind::Adoption && *path == Path::of("about");
+            match (found, reference.pin()) {
+                // A county may run a version that is no longer offered. As with `adopt`, the
+                // reference then leads to the present entry, and `version` says what is in use.
+                (Err(RefError::Version), Some(pin))
+                    if is_adopted
+                        && pin.seq().is_none()
+                        && self
+                            .source
+                            .text("version")
+                            .is_none_or(|stated| stated == pin.version()) =>
+                {
+                    older_version = Some(Tree::from(pin.version()));
+                    let present = Reference::new(
+                        reference.publisher().map(str::to_owned),
+                        reference.slug().clone(),
+                    );
+                    context.resolve_ref(&present, kinds)
+                }
+                (found, _) => found,
+            }
         };
         let Lowered {
             mut root,
             mut faults,
             failed,
-            floating,
+            mut floating,
         } = Lowering::new(&mut resolve, strict).entry(&self.source, schema);
+        if let (Some(version), Some(Tree::Map(body))) = (older_version, root.get_mut("body")) {
+            body.insert("version", version);
+            floating.push(Path::of("body").key("about"));
+        }
         let previous = context.previous(&self.slug);
         set_envelope(
             &mut root,

@@ -52,11 +52,11 @@ impl Template {
         // Writing into a text cannot fail.
         let _ = writeln!(
             text,
-            "# {de} „{slug}“: # = freiwillig. Prüfen: kreisnetz draft lint"
+            "# {de} „{slug}“: ! = Pflichtangabe; Zeilen mit # am Anfang gelten nicht. Prüfen: kreisnetz draft lint"
         );
         let _ = writeln!(
             text,
-            "# {en} “{slug}”: # = optional. To check: kreisnetz draft lint\n"
+            "# {en} “{slug}”: ! = required; lines that begin with # are ignored. To check: kreisnetz draft lint\n"
         );
         let _ = writeln!(text, "kind = \"{}\"", self.kind);
         let by_author = |field: &&Field| field.given_by == GivenBy::Author && field.name != "kind";
@@ -82,7 +82,23 @@ impl Template {
         let mark = if active { "" } else { "# " };
         let _ = writeln!(text, "\n# {} / {}", field.de, field.en);
         let _ = writeln!(text, "#   {}{}", need(field.need), describe(&field.shape));
+        if let Some(labels) = german_labels(&field.shape) {
+            let _ = writeln!(text, "#   oder: {}", labels.join(" | "));
+        }
         let _ = writeln!(text, "{mark}{} = {value}", field.name);
+    }
+}
+
+/// Returns the German words that can be written in place of the values of a field.
+fn german_labels(shape: &Shape) -> Option<Vec<&'static str>> {
+    match shape {
+        Shape::Term(vocabulary) => Some(vocabulary.terms.iter().map(|term| term.de).collect()),
+        Shape::State(life) => life
+            .states()
+            .map(|state| Some(life.labels().term(state)?.de))
+            .collect(),
+        Shape::List { of, .. } => german_labels(of),
+        _ => None,
     }
 }
 
@@ -128,7 +144,7 @@ fn describe(shape: &Shape) -> String {
         Shape::Uint { min, max } => format!("{min}..{max}"),
         Shape::Decimal => "1234.5678".to_owned(),
         Shape::Euro => "EUR 1234.56".to_owned(),
-        Shape::Date | Shape::FactDate => "2026-03-01".to_owned(),
+        Shape::Date | Shape::FactDate => r#"2026-03-01 | "01.03.2026""#.to_owned(),
         Shape::Bool => "true | false".to_owned(),
         Shape::Term(vocabulary) => values(vocabulary),
         Shape::State(life) => life.states().collect::<Vec<_>>().join(" | "),

@@ -9,6 +9,7 @@ use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::lifecycle::ADOPTION;
 use kreisnetz_entries::schema::VERSION;
+use kreisnetz_entries::text::shortened;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE, Vocabulary};
 use kreisnetz_entries::{Slug, text, typed};
@@ -200,15 +201,6 @@ fn begin(slug: &Slug, adopter: &str, adopted: &Adopted, today: Date) -> TreeMap 
     ]
     .into_iter()
     .collect()
-}
-
-fn shortened(name: &str, max: usize) -> String {
-    use unicode_segmentation::UnicodeSegmentation;
-    if text::clusters(name) <= max {
-        return name.to_owned();
-    }
-    let cut: String = name.graphemes(true).take(max - 1).collect();
-    format!("{}…", cut.trim_end())
 }
 
 /// The stage with its day. Going back, or beginning again, takes away the days of what now lies

@@ -137,7 +137,9 @@ help-command-draft =
     kreisnetz draft: eine TOML-Datei je Eintrag, unter drafts/ im Datenordner
 
       draft list           alle Entwürfe, und ob sie veröffentlicht sind
-      draft new ART NAME   eine Vorlage: service, asset, pilot …
+      draft new ART NAME   einen Entwurf anlegen: Dienst, Baustein, Hilfegesuch …
+        --title "TEXT"     der Titel; beim Hilfegesuch: was Sie suchen
+        --topic FELD       das Handlungsfeld, etwa Ehrenamt oder Verkehr
       draft lint [PFAD…]   jeder Fehler jedes Entwurfs, mit Datei und Zeile
       draft import DATEI   eine publiccode.yml (oder - für Standardeingabe)
       draft import ORDNER --source QUELLE

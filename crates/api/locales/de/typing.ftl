@@ -21,3 +21,4 @@ error-not_found-bare = Ihr Katalog hat keinen Eintrag „{ $typed }“; Einträg
 hint-not_found-words = danach suchen: kreisnetz suche { $words }
 hint-usage-words = danach suchen: kreisnetz suche { $words }
 problem-ref_nearest = Einen Eintrag „{ $actual }“ gibt es nicht; meinten Sie „{ $nearest }“?
+draft-next-complete = Weiter: den Entwurf durchlesen, dann kreisnetz publish { $slug }

@@ -136,6 +136,8 @@ help-command-draft =
 
       draft list           all drafts, and whether they are published
       draft new KIND SLUG  a template of a kind: service, asset, pilot …
+        --title "WORDS"    its title; for a support-request, what you look for
+        --topic T          its field of action, such as community or mobility
       draft lint [PATH…]   every fault of every draft, with file and line
       draft import FILE    a publiccode.yml (or - for standard input)
       draft import FOLDER --source NAME

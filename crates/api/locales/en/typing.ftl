@@ -17,3 +17,4 @@ error-not_found-bare = your catalog has no entry "{ $typed }"; entries of other 
 hint-not_found-words = to search for it: kreisnetz search { $words }
 hint-usage-words = to search for it: kreisnetz search { $words }
 problem-ref_nearest = there is no entry "{ $actual }"; did you mean "{ $nearest }"?
+draft-next-complete = Next: read the draft, then kreisnetz publish { $slug }

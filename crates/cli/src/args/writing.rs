@@ -50,6 +50,10 @@ pub(crate) enum DraftAction {
         kind: String,
         #[arg(value_name = "SLUG")]
         slug: String,
+        #[arg(long, alias = "titel", value_name = "WORDS")]
+        title: Option<String>,
+        #[arg(long, value_delimiter = ',')]
+        topic: Vec<String>,
     },
     #[command(alias = "pruefen")]
     Lint {

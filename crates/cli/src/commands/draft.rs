@@ -34,7 +34,7 @@ const IMPORT_BYTES_MAX: u64 = 256 * 1024;
 /// The action of `draft`, with its input already read.
 pub(crate) enum DraftInput {
     List,
-    New { kind: String, slug: String },
+    New(DraftNewRequest),
     Lint(LintRequest),
     Import(DraftImportRequest),
     Mirror { path: PathBuf, source: String },
@@ -50,7 +50,18 @@ pub(crate) fn read_input<B: Backend>(
 ) -> Result<DraftInput, Failure> {
     Ok(match draft.action {
         None | Some(DraftAction::List) => DraftInput::List,
-        Some(DraftAction::New { kind, slug }) => DraftInput::New { kind, slug },
+        Some(DraftAction::New {
+            kind,
+            slug,
+            title,
+            topic,
+        }) => DraftInput::New(DraftNewRequest {
+            kind,
+            slug,
+            title,
+            topics: topic,
+            dry_run: global.dry_run,
+        }),
         Some(DraftAction::Lint { paths }) => DraftInput::Lint(LintRequest { paths }),
         Some(DraftAction::Import {
             file,
@@ -93,15 +104,8 @@ pub(crate) fn run<B: Backend>(
                 .output
                 .answer(&answer, fields, || render::draft::list(&answer, screen))?;
         }
-        DraftInput::New { kind, slug } => {
-            let answer = session.backend.draft_new(
-                session.loaded,
-                &DraftNewRequest {
-                    kind,
-                    slug,
-                    dry_run,
-                },
-            )?;
+        DraftInput::New(request) => {
+            let answer = session.backend.draft_new(session.loaded, &request)?;
             session
                 .output
                 .answer(&answer, fields, || text_of(&answer, screen, dry_run))?;

@@ -62,6 +62,9 @@ pub fn text(answer: &Answer<DraftData>, screen: &Screen) -> String {
         (None, None) => "draft-made",
     };
     let text = marked(screen, Mark::Good, key, &told) + &details(data, screen);
+    if data.origin.is_none() && data.open.is_empty() {
+        return text + &next(screen, "draft-next-complete", &args!["slug" => &data.slug]);
+    }
     text + &next(screen, "draft-next", &told)
 }
 

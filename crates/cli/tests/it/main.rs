@@ -16,6 +16,7 @@ mod ceremonies;
 mod contested;
 mod disk;
 mod doctor;
+mod drafting;
 mod everyday;
 mod faults;
 mod firewalls;

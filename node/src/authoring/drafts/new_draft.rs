@@ -1,20 +1,30 @@
 //! `draft new`: writes the template of a kind, to be filled in.
 
+use jiff::ToSpan as _;
+use jiff::civil::Date;
+use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Answer, DraftData, DraftNewRequest, ProblemLevel, Source, choice};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::template::Template;
+use kreisnetz_entries::text::shortened;
+use kreisnetz_entries::vocabulary::TOPIC;
 
 use super::{DraftsFolder, lint};
 use crate::home::{FOLDER_MODE, PLAIN_MODE, create_folder, write_new};
 use crate::system::clock::moment_of;
 
+/// Characters of a title at most.
+const TITLE_MAX: usize = 100;
+/// Months for which a new support request is open, unless its author changes that.
+const REQUEST_MONTHS: i64 = 3;
+
 /// Writes the template of a kind; nothing is overwritten.
 ///
 /// # Errors
 ///
-/// `exists`, or `usage` for a kind or slug that cannot be.
+/// `exists`, or `usage` for a kind, slug or topic that cannot be.
 pub fn create(
     place: &DraftsFolder<'_>,
     request: &DraftNewRequest,
@@ -40,7 +50,7 @@ pub fn create(
     if path.symlink_metadata().is_ok() {
         return Err(Failure::new(ErrorCode::Exists).with("path", &shown));
     }
-    let text = Template::new(kind).render(&slug);
+    let text = filled(kind, request, place.clock.today())?.render(&slug);
     if !request.dry_run {
         create_folder(&place.drafts(), FOLDER_MODE)?;
         write_new(&path, PLAIN_MODE, text.as_bytes())?;
@@ -66,6 +76,54 @@ pub fn create(
         moment_of(place.clock.now()),
         Source::Files,
     ))
+}
+
+/// Returns the template with what the request says. With a title and a topic, a support request is
+/// complete.
+fn filled(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<Template, Failure> {
+    let mut template = Template::new(kind);
+    let mut topics = Vec::new();
+    for word in &request.topics {
+        // As in a search, one word of a label is enough.
+        let meant = Facet::named("topic").and_then(|facet| facet.value(word));
+        let topic = choice::term("--topic", meant.as_ref().unwrap_or(word), &TOPIC)?;
+        if !topics.contains(&topic) {
+            topics.push(topic);
+        }
+    }
+    if !topics.is_empty() {
+        template = template.with("topics", &toml::Value::from(topics).to_string());
+    }
+    let words: Vec<&str> = request
+        .title
+        .iter()
+        .flat_map(|title| title.split_whitespace())
+        .collect();
+    if words.is_empty() {
+        return Ok(template);
+    }
+    let words = words.join(" ");
+    let title = shortened(&words, TITLE_MAX);
+    template = template.with_text("title", &title);
+    if kind != Kind::SupportRequest {
+        return Ok(template);
+    }
+    // Entries of counties need German texts, whatever language the author reads.
+    Ok(template
+        .with_text(
+            "summary",
+            &format!("Wir suchen Unterstützung zum Thema „{title}“."),
+        )
+        .with_text(
+            "need",
+            &format!("Wir suchen Lösungen und Erfahrungen zum Thema „{words}“."),
+        )
+        .with_text("state", "open")
+        .with("forms", r#"["advice"]"#)
+        .with(
+            "deadline",
+            &today.saturating_add(REQUEST_MONTHS.months()).to_string(),
+        ))
 }
 
 /// A vouch is written by the dialogue that shows the check digits, which this version does not

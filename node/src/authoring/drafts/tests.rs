@@ -125,7 +125,7 @@ fn a_new_draft_names_what_is_open_and_overwrites_nothing() {
     let request = DraftNewRequest {
         kind: "service".into(),
         slug: "buergerbus".into(),
-        dry_run: false,
+        ..DraftNewRequest::default()
     };
     let plan = create(
         &uelzen.place(),
@@ -176,6 +176,7 @@ fn a_kind_that_no_draft_is_made_of_and_one_that_is_none_are_told_apart() {
             kind: kind.into(),
             slug: slug.into(),
             dry_run: true,
+            ..DraftNewRequest::default()
         };
         create(&uelzen.place(), &request).unwrap_err()
     };

@@ -1,0 +1,59 @@
+//! Drafts that a county writes about what it needs and uses.
+
+use crate::assets::write_asset;
+use crate::town::{Town, wait_for};
+
+#[test]
+fn a_support_request_with_title_and_topic_is_published_without_an_edit() {
+    let town = Town::of(2);
+    let uelzen = &town.nodes[0];
+    let new = |words: &[&str]| {
+        uelzen
+            .run(&[&["draft", "new", "Hilfegesuch", "--json"], words].concat())
+            .ok()
+            .json()
+    };
+    let long = "Wer \"hilft\" uns?\n".repeat(20);
+    assert_eq!(
+        new(&["lang", "--title", &long])["data"]["open"],
+        serde_json::json!(["topics"])
+    );
+    new(&["drohnen", "--title", "Drohnen", "--topic", "Verkehr"]);
+    uelzen.run(&["publish", "drohnen", "--yes"]).ok();
+    wait_for("the request", || {
+        town.nodes[1].finds("Drohnen") == ["uelzen/drohnen"]
+    });
+}
+
+#[test]
+fn an_adoption_names_a_version_that_is_no_longer_offered() {
+    let town = Town::of(2);
+    let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
+    write_asset(uelzen, 4, 100);
+    uelzen.publish();
+    wait_for("the entry", || {
+        neighbour.run(&["show", "uelzen/kuubu"]).code == 0
+    });
+    neighbour.draft(
+        "nutzung",
+        r#"kind = "Nachnutzung"
+title = "kuubu bei uns"
+summary = "Wir setzen eine ältere Version von kuubu ein."
+about = "uelzen/kuubu@0.9.1"
+stage = "Interesse"
+dates = { Interesse = "01.03.2024" }
+"#,
+    );
+    neighbour.run(&["publish", "nutzung", "--yes"]).ok();
+    let version = || {
+        neighbour
+            .run(&["adopters", "uelzen/kuubu", "--json"])
+            .json()["data"]["items"][0]["version"]
+            .take()
+    };
+    assert_eq!(version(), "0.9.1");
+    neighbour
+        .run(&["adopt", "uelzen/kuubu@0.9.2", "--yes"])
+        .ok();
+    assert_eq!(version(), "0.9.2");
+}
