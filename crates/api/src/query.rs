@@ -96,6 +96,8 @@ const SLUG: &str = "{slug}";
 /// Returns a path for an entry: `{county}/{slug}` in it becomes the reference `[county/]slug`.
 #[must_use]
 pub fn path_of_entry(path: &str, reference: &str) -> String {
+    // An empty part would lead to another path.
+    let reference = reference.trim_matches('/');
     let (county, slug) = reference.split_once('/').unwrap_or((SELF, reference));
     path.replace(COUNTY, &encode(county))
         .replace(SLUG, &encode(slug))

@@ -28,7 +28,7 @@ use crate::output::is_closed;
 use crate::process::Process;
 use crate::runtime::runtime;
 use crate::session::Session;
-use crate::{Verbosity, style};
+use crate::{Verbosity, interrupt, style};
 
 /// Bytes of a list of counties at most; the embedded one has 60,000.
 const COUNTIES_BYTES_MAX: u64 = 1024 * 1024;
@@ -85,6 +85,13 @@ pub(super) fn run<B: Backend>(
         let started = backend.run(loaded.clone(), verbosity(&global));
         return started.map(|()| 0).map_err(|failure| home.explain(failure));
     }
+    // Only now, so that the thread begins with the rights of the home's owner. Without the handler,
+    // the command works all the same.
+    let _ = interrupt::handle(
+        process,
+        &global,
+        style::language(process, global.lang, Some(&loaded.config)),
+    );
     let prepared = prepare(backend, process, &global, command, &loaded)
         .map_err(|failure| home.explain(failure))?;
     let screen = style::screen(process, &global, &loaded.config);

@@ -6,12 +6,14 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::CheckId;
 use kreisnetz_api::i18n::{Language, args};
 
+use crate::fit;
 use crate::parse_errors::{command_of, commands};
 
 /// Topics beside commands and failures.
 pub(super) const TOPICS: &[&str] = &[
     "environment",
     "exit-codes",
+    "flags",
     "formats",
     "accessibility",
     "admission",
@@ -19,6 +21,25 @@ pub(super) const TOPICS: &[&str] = &[
     "reachability",
     "recovery",
 ];
+
+/// Returns the text of a topic for a window. The flags of all commands are left to their own page
+/// if they would push the command's own out of sight.
+pub(super) fn page(
+    topic: Option<&str>,
+    language: Language,
+    width: usize,
+    height: Option<usize>,
+) -> Result<String, Failure> {
+    let text = text(topic, language)?;
+    let whole = fit::paragraphs(&text, width);
+    let is_too_high = height.is_some_and(|height| whole.lines().count() >= height);
+    Ok(match text.strip_suffix(&language.say("help-global")) {
+        Some(own) if is_too_high && !own.is_empty() => {
+            fit::paragraphs(&format!("{own}{}", language.say("help-global-see")), width)
+        }
+        _ => whole,
+    })
+}
 
 /// Returns the text of a topic; of everything, where none is named.
 pub(super) fn text(topic: Option<&str>, language: Language) -> Result<String, Failure> {
@@ -45,6 +66,9 @@ pub(super) fn text(topic: Option<&str>, language: Language) -> Result<String, Fa
             "{title}\n\n{}",
             language.say(&format!("help-check-{check}"))
         ));
+    }
+    if topic == "flags" {
+        return Ok(language.say("help-global"));
     }
     if topic == "exit-codes" {
         return Ok(exit_codes(language));
@@ -157,7 +181,7 @@ mod tests {
     fn the_first_page_fits_a_screen_and_names_every_command() {
         for language in Language::ALL {
             let top = text(None, language).unwrap();
-            assert!(top.lines().count() <= 40, "{} lines", top.lines().count());
+            assert!(top.lines().count() < 24, "{} lines", top.lines().count());
             assert!(top.lines().all(|line| line.chars().count() <= 80), "{top}");
             for name in commands() {
                 assert!(top.contains(name), "{name} in {language:?}");
@@ -182,6 +206,13 @@ mod tests {
                 );
             }
         }
+    }
+
+    #[test]
+    fn in_a_small_window_the_help_of_a_command_stays_in_sight() {
+        let page = |height| page(Some("adopt"), Language::German, 80, Some(height)).unwrap();
+        assert!(page(24).lines().count() < 24, "{}", page(24));
+        assert!(page(60).contains("--jsonl"));
     }
 
     #[test]

@@ -20,7 +20,9 @@ mod commands;
 mod connect;
 mod dispatch;
 mod fields;
+mod fit;
 mod help;
+mod interrupt;
 pub mod node_backend;
 mod officer;
 mod output;
@@ -48,6 +50,7 @@ use clap::CommandFactory;
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
+use rustix::termios::tcgetwinsize;
 
 use crate::render::monitoring;
 use args::{Call, Command, Shell};
@@ -58,6 +61,7 @@ pub fn main(backend: &impl Backend, now: Moment) -> ExitCode {
     kreisnetz_node::system::panics::mute_caught();
     let sources = kreisnetz_node::config::Sources::of_process(None);
     let (mut input, mut out, mut err) = (BufReader::new(stdin()), stdout(), stderr());
+    let window = tcgetwinsize(&out).or_else(|_| tcgetwinsize(&err)).ok();
     let mut process = Process {
         // An argument that is not UTF-8 names nothing we know; it is shown with a mark in its
         // place.
@@ -72,7 +76,9 @@ pub fn main(backend: &impl Backend, now: Moment) -> ExitCode {
         stderr: &mut err,
         terminals: Terminals::of_process(),
         terminal: "/dev/tty".into(),
-        columns: None,
+        columns: window.map(|window| window.ws_col),
+        rows: window.map(|window| window.ws_row),
+        owns_signals: true,
         now,
     };
     ExitCode::from(call(backend, &mut process))
@@ -103,8 +109,19 @@ fn attempt(backend: &impl Backend, process: &mut Process<'_>) -> Result<u8, Fail
     {
         process.words[0] = "version".to_owned();
     }
-    let call = Call::read(&process.words)
-        .map_err(|error| parse_errors::failure(&error, &process.words))?;
+    let call = match Call::read(&process.words) {
+        Ok(call) => call,
+        Err(error)
+            if parse_errors::lacks_command(&error, &process.words)
+                && !process.has_word(&["--json", "--jsonl"]) =>
+        {
+            let language = style::language_of_words(process);
+            return plain(process, language)
+                .prose(&language.say("greeting"))
+                .map(|()| 0);
+        }
+        Err(error) => return Err(parse_errors::failure(&error, &process.words)),
+    };
     let Call { global, command } = call;
     match command {
         Command::Help(topic) => help(process, topic.topic.first().map(String::as_str)).map(|()| 0),
@@ -127,8 +144,10 @@ fn attempt(backend: &impl Backend, process: &mut Process<'_>) -> Result<u8, Fail
 
 fn help(process: &mut Process<'_>, topic: Option<&str>) -> Written {
     let language = style::language_of_words(process);
-    let text = help::text(topic, language)?;
-    plain(process, language).text(&text)
+    let height = style::height(process);
+    let mut output = plain(process, language);
+    let text = help::page(topic, language, output.widths.stdout, height)?;
+    output.text(&text)
 }
 
 fn completions(process: &mut Process<'_>, shell: Shell) -> Written {
@@ -158,6 +177,7 @@ fn plain<'a>(process: &'a mut Process<'_>, language: Language) -> Output<'a> {
     let (is_terminal, now) = (process.terminals.stdout, process.now);
     let home = style::value_of("--home", process).map(output::shell_word);
     Output {
+        widths: style::widths(process, accessible),
         stdout: process.stdout,
         stderr: process.stderr,
         form,

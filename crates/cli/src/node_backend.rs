@@ -113,6 +113,7 @@ impl Backend for NodeBackend {
             .tempdir();
         let folder = folder
             .map_err(|error| kreisnetz_node::home::io_failure(&std::env::temp_dir(), &error))?;
+        let _scratch = kreisnetz_node::home::Scratch::mark(folder.path());
         // A municipality and a partner rehearse in the name of a county: the keys are the same.
         let own = kreisnetz_entries::county::find(&loaded.config.node.county).ok();
         let county = own.map_or_else(|| REHEARSED.to_owned(), |county| county.ags().to_string());

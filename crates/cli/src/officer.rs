@@ -21,7 +21,7 @@ use zeroize::Zeroizing;
 use super::args::Global;
 use super::process::Process;
 use crate::render::screen::Screen;
-use crate::{prompts, render};
+use crate::{interrupt, prompts, render};
 
 /// Bytes of a file with passphrases at most.
 const PASSPHRASE_BYTES_MAX: u64 = 1024;
@@ -125,10 +125,15 @@ impl Officer for Person<'_, '_> {
         let prompt = self
             .language
             .text(key, &args!["file" => file.display().to_string()]);
+        interrupt::asks_secret(true);
         // Not echoed, and on the terminal, whatever the standard streams are.
         let typed = rpassword::prompt_password(format!("{prompt} ")).map(Zeroizing::new);
-        let typed =
-            typed.map_err(|error| Failure::internal(format!("reading a passphrase: {error}")))?;
+        let typed = typed.map_err(|error| match error.kind() {
+            std::io::ErrorKind::Interrupted => interrupt::wait(),
+            _ => Failure::internal(format!("reading a passphrase: {error}")),
+        });
+        interrupt::asks_secret(false);
+        let typed = typed?;
         Ok(Passphrase::typed(&typed))
     }
 
@@ -213,12 +218,14 @@ impl Terminal {
             ("", "")
         };
         let secret = Zeroizing::new(format!("  {secret}\n"));
+        interrupt::shows_secret(self.erases);
         self.write(&format!("{begin}{text}\n"))?;
         self.write(&secret)?;
         // Whoever presses Enter twice would never see the words.
         std::thread::sleep(PAUSE);
         let asked = self.ask(question);
         self.write(end)?;
+        interrupt::shows_secret(false);
         asked
     }
 

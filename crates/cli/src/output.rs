@@ -12,7 +12,9 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::fields;
+use crate::fit;
 use crate::parse_errors::command_named;
+use crate::style::Widths;
 
 /// The format of the output.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -34,6 +36,7 @@ pub(super) struct Output<'a> {
     /// there, too.
     pub(super) home: Option<String>,
     pub(super) quiet: bool,
+    pub(super) widths: Widths,
     pub(super) accessible: bool,
     /// A bar may be drawn on stderr.
     pub(super) draws_bars: bool,
@@ -50,12 +53,13 @@ impl Output<'_> {
     ) -> Written {
         if self.form == OutputFormat::Text {
             self.notes(answer.source, answer.as_of, &answer.warnings);
-            let text = if only.is_empty() {
-                text()
-            } else {
-                fields::columns(&fields::only(to_value(answer)?, only)?["data"], only)
-            };
-            return self.text(&text);
+            if only.is_empty() {
+                return self.prose(&text());
+            }
+            return self.text(&fields::columns(
+                &fields::only(to_value(answer)?, only)?["data"],
+                only,
+            ));
         }
         // A document keeps the order of its fields where nothing is left out of it.
         if self.form == OutputFormat::Json && only.is_empty() {
@@ -100,9 +104,17 @@ impl Output<'_> {
         })
     }
 
-    /// Writes text for people; it ends with a line break.
+    /// Writes text for people, broken to the width of their window; it ends with a line break.
+    pub(super) fn prose(&mut self, text: &str) -> Written {
+        self.lines(&fit::lines(&self.addressed(text), self.widths.stdout))
+    }
+
+    /// Writes text whose lines stay whole; it ends with a line break.
     pub(super) fn text(&mut self, text: &str) -> Written {
-        let text = self.addressed(text);
+        self.lines(&self.addressed(text))
+    }
+
+    fn lines(&mut self, text: &str) -> Written {
         let line_break = if text.is_empty() || text.ends_with('\n') {
             ""
         } else {
@@ -134,7 +146,7 @@ impl Output<'_> {
     pub(super) fn say(&mut self, text: &str) {
         if !self.quiet {
             // Nobody is left to be told where stderr is closed.
-            let _ = writeln!(self.stderr, "{text}");
+            let _ = writeln!(self.stderr, "{}", fit::lines(text, self.widths.stderr));
         }
     }
 
@@ -143,7 +155,8 @@ impl Output<'_> {
         let written = match self.form {
             OutputFormat::Text => {
                 let text = failure_text(failure, self.language, self.accessible);
-                let _ = self.stderr.write_all(self.addressed(&text).as_bytes());
+                let text = fit::lines(&self.addressed(&text), self.widths.stderr);
+                let _ = self.stderr.write_all(text.as_bytes());
                 return;
             }
             OutputFormat::Json => self.json(failure),

@@ -45,6 +45,14 @@ pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
     }
 }
 
+/// Says whether the only complaint is that no command was given at all.
+pub(super) fn lacks_command(error: &clap::Error, words: &[String]) -> bool {
+    matches!(
+        error.kind(),
+        ErrorKind::MissingSubcommand | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand
+    ) && command_of(words).is_none()
+}
+
 /// Returns the command of a call, under its English name.
 pub(super) fn command_of(words: &[String]) -> Option<&'static str> {
     let mut words = words.iter().take_while(|word| *word != "--");

@@ -29,6 +29,10 @@ pub struct Process<'a> {
     pub terminal: PathBuf,
     /// Columns of the terminal, if it says so.
     pub columns: Option<u16>,
+    /// Rows of the terminal, if it says so.
+    pub rows: Option<u16>,
+    /// Whether the call has the process to itself, and so may handle Ctrl-C.
+    pub owns_signals: bool,
     /// Current time.
     pub now: Moment,
 }

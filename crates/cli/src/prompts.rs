@@ -12,6 +12,7 @@ use kreisnetz_node::keys::{NewKeyFolders, RootKeysTo};
 
 use super::args::{Global, InitArgs};
 use super::process::Process;
+use crate::{fit, style};
 
 /// Answers that are refused before it gives up.
 const TRIES_MAX: usize = 3;
@@ -276,11 +277,16 @@ impl Asker<'_, '_> {
     }
 
     fn tell(&mut self, key: &str, told: &Args) {
-        let _ = writeln!(self.process.stderr, "{}", self.language.text(key, told));
+        let text = self.fitted(&self.language.text(key, told));
+        let _ = writeln!(self.process.stderr, "{text}");
     }
 
     fn say(&mut self, key: &str) {
-        let _ = writeln!(self.process.stderr, "{}", self.language.say(key));
+        self.tell(key, &Args::default());
+    }
+
+    fn fitted(&self, text: &str) -> String {
+        fit::lines(text, style::widths(self.process, false).stderr)
     }
 
     fn prompt(&mut self, key: &str) {
@@ -290,6 +296,7 @@ impl Asker<'_, '_> {
 
     fn ask(&mut self, question: &str) {
         let text = self.language.text("prompt", &args!["text" => question]);
+        let text = self.fitted(&text);
         let _ = write!(self.process.stderr, "{text} ").and_then(|()| self.process.stderr.flush());
     }
 

@@ -12,7 +12,7 @@ use crate::client::Client;
 use crate::output::{Output, OutputFormat, shell_word};
 use crate::process::Process;
 use crate::render::screen::Screen;
-use crate::row_numbers;
+use crate::{row_numbers, style};
 
 /// How long one answer of the node may take, unless `--timeout` says otherwise.
 const TIMEOUT: Duration = Duration::from_secs(30);
@@ -132,6 +132,7 @@ fn output<'a>(process: &'a mut Process<'_>, global: &Global, screen: &Screen) ->
             .as_ref()
             .map(|home| shell_word(&home.display().to_string())),
         quiet: global.quiet,
+        widths: style::widths(process, screen.accessible),
         accessible: screen.accessible,
         draws_bars: process.terminals.stderr
             && !screen.accessible

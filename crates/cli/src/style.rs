@@ -12,6 +12,13 @@ use crate::render::screen::Screen;
 /// Columns where nobody says how many there are.
 const COLUMNS: u16 = 80;
 
+/// The columns that text may fill on each stream; `usize::MAX` if lines are not broken.
+#[derive(Clone, Copy)]
+pub(super) struct Widths {
+    pub(super) stdout: usize,
+    pub(super) stderr: usize,
+}
+
 /// Chooses the language: flag, setting, `LC_ALL`, `LC_MESSAGES`, `LANG`, else English.
 pub(super) fn language(
     process: &Process<'_>,
@@ -56,11 +63,36 @@ pub(super) fn screen(process: &Process<'_>, global: &Global, config: &Config) ->
     Screen {
         language: language(process, global.lang, Some(config)),
         width: usize::from(columns(process)),
+        height: height(process),
         is_terminal,
         color: color(process, global, config) && !accessible,
         accessible,
         now: process.now,
     }
+}
+
+/// Returns the widths of stdout and stderr. Programs and screen readers break lines themselves.
+pub(super) fn widths(process: &Process<'_>, accessible: bool) -> Widths {
+    let of = |is_terminal: bool| {
+        if is_terminal && !accessible {
+            usize::from(columns(process))
+        } else {
+            usize::MAX
+        }
+    };
+    Widths {
+        stdout: of(process.terminals.stdout),
+        stderr: of(process.terminals.stderr),
+    }
+}
+
+/// Returns the rows of the window that shows stdout.
+pub(super) fn height(process: &Process<'_>) -> Option<usize> {
+    let named = process.variable("LINES").and_then(|rows| rows.parse().ok());
+    named
+        .or(process.rows)
+        .filter(|rows| *rows > 0 && process.terminals.stdout)
+        .map(usize::from)
 }
 
 fn columns(process: &Process<'_>) -> u16 {

@@ -275,6 +275,8 @@ fn called_in(
         },
         terminal: home.join("no-terminal"),
         columns: Some(80),
+        rows: None,
+        owns_signals: false,
         now: now(),
     };
     let exit = call(&Uelzen, &mut process);
@@ -464,7 +466,7 @@ fn wrong_values_are_refused_as_usage() {
         &["--json", "--jsonl", "version"],
         &["-q", "-v", "version"],
         &["--lang", "fr", "version"],
-        &[],
+        &["--json"],
         &["show", "1"],
     ];
     for words in wrong {
@@ -720,11 +722,7 @@ fn a_setting_is_read_and_changed() {
 
 #[test]
 fn help_is_there_in_both_languages_without_any_setting() {
-    assert!(
-        piped(&["--help"])
-            .out
-            .starts_with("kreisnetz: services and assets")
-    );
+    assert!(piped(&["--help"]).out.starts_with("Usage: kreisnetz"));
     assert!(
         piped(&["search", "-h", "--lang", "de"])
             .out
@@ -822,6 +820,8 @@ fn a_closed_pipe_ends_quietly() {
         terminals: Terminals::default(),
         terminal: home.path().join("no-terminal"),
         columns: None,
+        rows: None,
+        owns_signals: false,
         now: now(),
     };
     assert_eq!(call(&Uelzen, &mut process), 0);

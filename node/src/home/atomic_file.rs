@@ -8,12 +8,13 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::Failure;
 
 use super::write::refuse_dash;
-use super::{io_failure, sync_folder_of};
+use super::{Scratch, io_failure, sync_folder_of};
 
 /// A file under a temporary name. It is removed on drop unless it was finished.
 pub struct AtomicFile {
     path: PathBuf,
     file: Option<File>,
+    _scratch: Scratch,
 }
 
 impl AtomicFile {
@@ -38,6 +39,7 @@ impl AtomicFile {
             .open(&path)
             .map_err(failed)?;
         Ok(Self {
+            _scratch: Scratch::mark(&path),
             path,
             file: Some(file),
         })

@@ -314,6 +314,6 @@ error-migration_needed = Der Speicher stammt von einer älteren Fassung
 
 error-scenario_failed = Ein Schritt des Szenarios hielt nicht
 
-error-interrupted = Unterbrochen
+error-interrupted = Abgebrochen. Was bereits erledigt war, bleibt erhalten.
 
 error-terminated = Vom System beendet

@@ -56,7 +56,7 @@ help-slug-store_damaged = Die Prüfung schlug fehl, oder gelesene Bytes haben ni
 help-slug-store_newer = Ein älteres Programm öffnet keinen neueren Speicher, denn es wüsste nicht, was es zerstört.
 help-slug-migration_needed = Das Format des Speichers ist älter, als diese Fassung liest.
 help-slug-scenario_failed = Das Testnetz druckt Startwert, Schritt und Erwartung.
-help-slug-interrupted = Strg-C beendet einen Befehl nach dem laufenden Schritt, ein zweites sofort.
+help-slug-interrupted = Strg+C beendet einen Befehl sofort. Einen bereits bestätigten Auftrag kann der Knoten noch ausführen; `kreisnetz status` zeigt den Stand des Katalogs.
 help-slug-terminated = Der Prozess erhielt SIGTERM und endete geordnet.
 
 # Was eine Prüfung von `status` bedeutet, wenn kein gleichnamiger Fehler es sagt.

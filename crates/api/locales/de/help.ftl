@@ -1,46 +1,28 @@
 # Die Texte von `kreisnetz help`. Jede Option steht im Text ihres Befehls; ein Test sieht nach.
 
 help-top =
-    kreisnetz: Dienste und Bausteine deutscher Kreise, geteilt ohne Zentrale
-
-    Aufruf: kreisnetz <Befehl> [Angaben] [Optionen]
+    Aufruf: kreisnetz BEFEHL [Angaben] [Optionen]
 
     Finden und nachnutzen
-      search, suche WORT…      Einträge aller Kreise finden
-      show, zeige EINTRAG      einen Eintrag zeigen, etwa uelzen/kuubu
-      adopt, nachnutzen EINTRAG   erklären, dass Ihr Kreis ihn nutzt
-      adoptions · adopters EINTRAG   was Ihr Kreis nachnutzt · wer ihn nutzt
-      compare, vergleiche      Einträge nebeneinander
-      inbox, posteingang · watch   was Ihren Kreis angeht · was sich ändert
-      publisher show KREIS · network   warum er dazugehört · wer das Netz gründete
-
-    Nachprüfen
-      vouch · pending · trust KREIS   bürgen · wem was fehlt · Prüfziffern
-      proof EINTRAG            eine Datei schreiben, die jeder offline prüft
-      verify DATEI…            solche Dateien prüfen, ohne Knoten und Netz
-
+      suche, search WORT…          Einträge aller Kreise durchsuchen
+      zeige, show EINTRAG          einen Eintrag anzeigen, etwa uelzen/kuubu
+      vergleiche, compare          Einträge gegenüberstellen
+      nachnutzen, adopt EINTRAG    die Nachnutzung durch Ihren Kreis melden
+      adoptions · adopters         Ihre Nachnutzungen · wer einen Eintrag nutzt
+      posteingang, inbox · watch   Neues für Ihren Kreis · alle Änderungen
     Veröffentlichen
-      draft                    Entwürfe zeigen, anlegen, prüfen, übernehmen
-      publish                  Entwürfe signieren und veröffentlichen
-      withdraw NAME            einen Eintrag zurückziehen
+      entwurf, draft               Entwürfe anlegen, prüfen und auflisten
+      publish · withdraw           veröffentlichen · zurückziehen
+    Mitglieder und Nachweise
+      publisher · network          Angaben zu einem Kreis · zum Netz
+      pending · vouch · trust      Aufnahmeanträge · bürgen · Prüfziffern
+      proof · verify               einen Nachweis erstellen · prüfen
+    Für die IT
+      init · run · status · doctor · peers · config · key · backup
+      export · import · version · completions
 
-    Der Knoten
-      init · key               Identität anlegen · Signierschlüssel erneuern
-      run · status · doctor    starten · wie es ihm geht · Wege aus dem Netz
-      peers · backup           andere Knoten · dieser Ordner als eine Datei
-      export · import          Kataloge als eine Datei, für Kreise ohne Netz
-      config                   Einstellungen und woher sie kommen
-
-      version · completions SHELL · help [THEMA]
-
-    Nützliche Optionen, vor oder nach dem Befehl
-      --json                   ein JSON-Dokument, auch bei Fehlern
-      -n, --dry-run            nur planen
-      --home ORDNER            anderer Datenordner
-      --lang de|en             Sprache der Texte
-
-    Mehr: kreisnetz help BEFEHL · kreisnetz help environment, exit-codes,
-    formats, accessibility, admission, officers, reachability, Name eines Fehlers
+    Mehr: kreisnetz help BEFEHL, auch zu einem Fehler oder zu flags, environment,
+    exit-codes, formats, accessibility, admission, officers, reachability, recovery
 
 help-global =
     Optionen jedes Befehls
@@ -339,7 +321,7 @@ help-topic-environment =
     KREISNETZ_HOME                 Datenordner
     KREISNETZ_<SECTION>__<KEY>     eine Einstellung, etwa KREISNETZ_SEARCH__LIMIT
     LC_ALL LC_MESSAGES LANG        Sprache, wenn nicht --lang oder ui.lang
-    NO_COLOR TERM COLUMNS          Farbe und Breite
+    NO_COLOR TERM COLUMNS LINES    Farbe und Größe des Fensters
     ACCESSIBLE                     1: keine Tabellen, Wörter statt Zeichen
     HTTPS_PROXY                    Weg nach außen, wo proxy.url env ist
     STATE_DIRECTORY XDG_DATA_HOME  wo der Datenordner liegt

@@ -22,3 +22,17 @@ hint-not_found-words = danach suchen: kreisnetz suche { $words }
 hint-usage-words = danach suchen: kreisnetz suche { $words }
 problem-ref_nearest = Einen Eintrag „{ $actual }“ gibt es nicht; meinten Sie „{ $nearest }“?
 draft-next-complete = Weiter: den Entwurf durchlesen, dann kreisnetz publish { $slug }
+greeting =
+    Willkommen bei kreisnetz. Hier teilen Landkreise ihre digitalen Lösungen.
+
+    Eine Lösung finden, mit Ihren eigenen Worten:
+      kreisnetz suche Helfer für Vereine
+
+    Sehen, was der erste Treffer kostet und wer ihn nutzt:
+      kreisnetz zeige 1
+
+    Eine eigene Lösung anbieten:
+      kreisnetz entwurf neu Baustein NAME
+
+    Alle Befehle, auch zum Einrichten: kreisnetz hilfe
+help-global-see = Optionen aller Befehle: kreisnetz help flags

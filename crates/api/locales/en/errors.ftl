@@ -305,6 +305,6 @@ error-migration_needed = the store was written by an older version
 
 error-scenario_failed = a step of the scenario did not hold
 
-error-interrupted = interrupted
+error-interrupted = Interrupted. What was already done is kept.
 
 error-terminated = ended by the system

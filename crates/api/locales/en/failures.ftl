@@ -56,7 +56,7 @@ help-slug-store_damaged = The integrity check failed, or read bytes do not have 
 help-slug-store_newer = An older program does not open a newer store, for it would not know what it destroys.
 help-slug-migration_needed = The store's format is older than this version reads.
 help-slug-scenario_failed = The testnet prints seed, step and what was expected.
-help-slug-interrupted = Ctrl-C ends a command after the step under way. A second one ends it at once.
+help-slug-interrupted = Ctrl-C ends a command at once. The node may still carry out a request that you had confirmed; `kreisnetz status` shows where the catalog stands.
 help-slug-terminated = The process got SIGTERM and ended in order.
 
 # What a check of `status` means, where no failure of the same name says so.

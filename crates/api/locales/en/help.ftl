@@ -1,46 +1,28 @@
 # The texts of `kreisnetz help`. Every flag of the grammar stands in the text of its command; a test looks.
 
 help-top =
-    kreisnetz: services and assets of German counties, shared without a centre
-
-    Usage: kreisnetz <command> [arguments] [flags]
+    Usage: kreisnetz COMMAND [arguments] [flags]
 
     Find and reuse
-      search WORD…       find entries of all counties
-      show REF           show one entry, such as uelzen/kuubu
-      adopt REF          declare that your county uses it, or wants to
-      adoptions · adopters REF   what your county adopted · who uses an entry
-      compare REF REF…   entries side by side
-      inbox · watch      what concerns your county · what changes anywhere
-      publisher show X · network   why it belongs here, its keys · who founded it
-
-    Check
-      vouch · pending · trust COUNTY   say who it is · who lacks what · digits
-      proof REF          write one file that anyone checks offline
-      verify FILE…       check such files, without node and network
-
+      search WORD…              search the entries of all counties
+      show REF                  show one entry, such as uelzen/kuubu
+      compare REF REF…          put entries side by side
+      adopt REF                 declare that your county uses it, or wants to
+      adoptions · adopters      what your county adopted · who uses an entry
+      inbox · watch             news for your county · all changes
     Publish
-      draft              list, make, check and import drafts
-      publish            sign and publish your drafts
-      withdraw SLUG      take an entry back
+      draft                     create, check, import and list drafts
+      publish · withdraw        sign and publish drafts · take an entry back
+    Members and proofs
+      publisher · network       details of a county · of the network
+      pending · vouch · trust   who awaits admission · vouch · check digits
+      proof · verify            write a proof file · check it offline
+    Run a node
+      init · run · status · doctor · peers · config · key · backup
+      export · import · version · completions
 
-    The node
-      init · key         make identity and settings · renew the signing key
-      run · status · doctor   start it · how it is · ways out of the network
-      peers · backup     other nodes · this home as one file
-      export · import    catalogs as one file, for a county without a network
-      config             settings, and where they come from
-
-      version · completions SHELL · help [TOPIC]
-
-    Useful flags, before or after the command
-      --json             one JSON document, failures too
-      -n, --dry-run      plan only
-      --home DIR         another data folder
-      --lang de|en       language of texts
-
-    More: kreisnetz help COMMAND · kreisnetz help environment, exit-codes,
-    formats, accessibility, admission, officers, reachability, or a failure's name
+    More: kreisnetz help COMMAND, or an error's name, or flags, environment,
+    exit-codes, formats, accessibility, admission, officers, reachability, recovery
 
 help-global =
     Flags of every command
@@ -334,7 +316,7 @@ help-topic-environment =
     KREISNETZ_HOME                 data folder
     KREISNETZ_<SECTION>__<KEY>     a setting, such as KREISNETZ_SEARCH__LIMIT
     LC_ALL LC_MESSAGES LANG        language, unless --lang or ui.lang says so
-    NO_COLOR TERM COLUMNS          colour and width
+    NO_COLOR TERM COLUMNS LINES    colour and size of the window
     ACCESSIBLE                     1: no tables, words in place of signs
     HTTPS_PROXY                    way out, where proxy.url is env
     STATE_DIRECTORY XDG_DATA_HOME  where the data folder is

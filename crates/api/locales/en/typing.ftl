@@ -18,3 +18,18 @@ hint-not_found-words = to search for it: kreisnetz search { $words }
 hint-usage-words = to search for it: kreisnetz search { $words }
 problem-ref_nearest = there is no entry "{ $actual }"; did you mean "{ $nearest }"?
 draft-next-complete = Next: read the draft, then kreisnetz publish { $slug }
+greeting =
+    Welcome to kreisnetz, where German counties share their digital solutions.
+
+    Find a solution, in your own words:
+      kreisnetz search volunteers
+
+    See what the first hit costs and who uses it:
+      kreisnetz show 1
+
+    Offer a solution of your own:
+      kreisnetz draft new asset NAME
+
+    All commands, including setup: kreisnetz help
+    Auf Deutsch: kreisnetz --lang de
+help-global-see = Flags of every command: kreisnetz help flags

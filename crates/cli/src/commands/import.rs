@@ -10,6 +10,7 @@ use kreisnetz_api::{ImportData, ImportRequest, Unit};
 use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
 use kreisnetz_node::config::Loaded;
 use kreisnetz_node::download;
+use kreisnetz_node::home::Scratch;
 use tempfile::NamedTempFile;
 
 use crate::args::ImportArgs;
@@ -27,6 +28,7 @@ pub(crate) async fn run<B: Backend>(
 ) -> Result<u8, Failure> {
     session.start("import")?;
     let fetched = fetch(session.loaded, &given.file).await?;
+    let _scratch = fetched.as_ref().map(|file| Scratch::mark(file.path()));
     let path = fetched.as_ref().map_or(&*given.file, NamedTempFile::path);
     let (file, bytes) = bundle_file::open(path)?;
     let request = ImportRequest {
@@ -64,6 +66,7 @@ async fn fetch(loaded: &Loaded, named: &Path) -> Result<Option<NamedTempFile>, F
             .with("why", why)
     };
     let file = NamedTempFile::new().map_err(|error| failed(&error))?;
+    let _scratch = Scratch::mark(file.path());
     let into = file.reopen().map_err(|error| failed(&error))?;
     let into = tokio::fs::File::from_std(into);
     match download(loaded.proxy()?, url, BUNDLE_BYTES_MAX, into).await {

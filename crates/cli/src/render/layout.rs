@@ -9,6 +9,8 @@ use super::screen::{Layout, Mark, Screen};
 
 /// Columns before the names of facts.
 const INDENT: usize = 2;
+/// With fewer columns than this beside its name, a value is set below it.
+const VALUE_MIN: usize = 20;
 
 /// A line with a name, a value, and the command that shows more.
 pub(super) struct Fact {
@@ -63,6 +65,20 @@ fn line(screen: &Screen, fact: &Fact, names: usize) -> String {
     let see = fact.see.as_deref();
     match screen.form() {
         Layout::Accessible => hanging(screen, &format!("{}: ", fact.name), 0, &fact.value, see),
+        Layout::Terminal if INDENT + names + VALUE_MIN > screen.width => {
+            let name = if fact.name.is_empty() {
+                String::new()
+            } else {
+                hanging(screen, &" ".repeat(INDENT), INDENT, &fact.name, None)
+            };
+            name + &hanging(
+                screen,
+                &" ".repeat(2 * INDENT),
+                2 * INDENT,
+                &fact.value,
+                see,
+            )
+        }
         Layout::Terminal | Layout::Pipe => {
             let begin = format!("{}{}", " ".repeat(INDENT), padded(&fact.name, names));
             hanging(screen, &begin, INDENT + names, &fact.value, see)

@@ -12,6 +12,8 @@ pub struct Screen {
     pub language: Language,
     /// Columns of a line; text is wrapped and cut for it on a terminal only.
     pub width: usize,
+    /// Rows of the window; `None` if the output is not a terminal or its size is unknown.
+    pub height: Option<usize>,
     /// Whether a person reads the output, not a program.
     pub is_terminal: bool,
     /// Whether colour may be used.

@@ -6,12 +6,12 @@ mod across;
 use kreisnetz_api::terminal;
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
-use super::layout::{padded, wrapped};
+use super::layout::{hanging, padded, wrapped};
 use super::screen::{Layout, Screen};
 
 /// Columns between cells.
 const GAP: usize = 2;
-/// Columns that a text may have in a cell; a reference may have all it needs.
+/// Columns that a text may have in a cell, or half of a wide window; a reference is never cut.
 const TEXT_MAX: usize = 48;
 /// Columns that a text keeps, however narrow the terminal is.
 const TEXT_MIN: usize = 8;
@@ -190,6 +190,9 @@ impl<'a> Table<'a> {
 
     fn aligned(&self) -> String {
         let widths = self.widths();
+        if widths.iter().map(|width| width + GAP).sum::<usize>() > self.screen.width + GAP {
+            return self.stacked();
+        }
         let visible: Vec<&Column> = self
             .columns
             .iter()
@@ -223,6 +226,41 @@ impl<'a> Table<'a> {
         text
     }
 
+    /// Returns each row as a block of its own, for a window in which the columns have no room.
+    fn stacked(&self) -> String {
+        let mut text = String::new();
+        let indented = |line: &str| hanging(self.screen, &" ".repeat(GAP), GAP, line, None);
+        for (number, row) in self.rows.iter().enumerate() {
+            let cells: Vec<_> = self
+                .shown(row)
+                .filter(|(_, cell)| !cell.text.is_empty())
+                .collect();
+            let is_numbered = cells
+                .first()
+                .is_some_and(|(column, _)| column.heading == "#");
+            let (name, others) = cells.split_at(cells.len().min(1 + usize::from(is_numbered)));
+            let name: Vec<&str> = name.iter().map(|(_, cell)| cell.text.as_str()).collect();
+            text += &(self.screen.strong(&name.join(" ")) + "\n");
+            let others: Vec<String> = others
+                .iter()
+                .map(|(column, cell)| format!("{}: {}", column.heading, cell.text))
+                .collect();
+            let others = others.join(", ");
+            let below = self
+                .below
+                .get(number)
+                .into_iter()
+                .flat_map(|(title, more)| std::iter::once(title).chain(more));
+            text.extend(
+                below
+                    .chain([&others])
+                    .filter(|line| !line.is_empty())
+                    .map(|line| indented(line)),
+            );
+        }
+        text
+    }
+
     fn widths(&self) -> Vec<usize> {
         let visible = self
             .columns
@@ -242,7 +280,7 @@ impl<'a> Table<'a> {
                     .unwrap_or_default();
                 (
                     if column.holds == Holds::Text {
-                        widest.min(TEXT_MAX)
+                        widest.min(TEXT_MAX.max(self.screen.width / 2))
                     } else {
                         widest
                     },

@@ -28,6 +28,7 @@ fn screen(language: Language) -> Screen {
     Screen {
         language,
         width: 80,
+        height: None,
         is_terminal: true,
         color: false,
         accessible: false,

@@ -92,6 +92,19 @@ fn without_terminal(command: &Command, log: &Path) -> Ran {
 }
 
 #[test]
+fn ctrl_c_takes_a_passphrase_off_the_screen() {
+    let county = County::new();
+    let log = || File::create(county.at("log")).unwrap().into();
+    let (mut terminal, mut child) = Terminal::of(&county.init(), log(), log());
+    terminal.until("only you see the screen.");
+    terminal.types("");
+    terminal.until("Written down?");
+    terminal.interrupts();
+    terminal.until("\u{1b}[2J\u{1b}[?1049l");
+    assert!(!child.wait().unwrap().success());
+}
+
+#[test]
 fn each_officer_sees_one_passphrase_on_the_terminal_and_no_log_has_it() {
     let county = County::new();
     let (out, log) = (county.at("out"), county.at("log"));

@@ -53,3 +53,4 @@ mod survival;
 mod terminal;
 mod town;
 mod typing;
+mod window;

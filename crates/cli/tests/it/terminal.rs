@@ -76,6 +76,11 @@ impl Terminal {
         }
     }
 
+    /// Presses Ctrl-C.
+    pub(crate) fn interrupts(&mut self) {
+        self.screen.write_all(b"\x03").unwrap();
+    }
+
     pub(crate) fn types(&mut self, line: &str) {
         self.screen
             .write_all(format!("{line}\n").as_bytes())

@@ -55,6 +55,7 @@ fn what_two_counties_pay_is_told_as_a_range_with_their_number_wherever_it_is_tol
     let screen = Screen {
         language: Language::German,
         width: 300,
+        height: None,
         is_terminal: true,
         color: false,
         accessible: false,

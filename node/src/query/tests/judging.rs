@@ -155,6 +155,7 @@ fn a_service_that_its_publisher_runs_on_an_asset_speaks_for_it() {
         let screen = Screen {
             language: Language::German,
             width: 300,
+            height: None,
             is_terminal: true,
             color: false,
             accessible: false,

@@ -24,6 +24,7 @@ fn text(answer: &Answer<ShowData>) -> String {
     let screen = Screen {
         language: Language::German,
         width: 300,
+        height: None,
         is_terminal: true,
         color: false,
         accessible: false,

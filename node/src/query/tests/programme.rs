@@ -621,6 +621,7 @@ fn screen(language: Language) -> Screen {
     Screen {
         language,
         width: 300,
+        height: None,
         is_terminal: true,
         color: false,
         accessible: false,

@@ -103,6 +103,7 @@ fn two_counties_that_publish_the_same_repository_are_linked_wherever_either_is_r
     let screen = Screen {
         language: Language::German,
         width: 80,
+        height: None,
         is_terminal: true,
         color: false,
         accessible: false,

@@ -1,0 +1,169 @@
+//! Breaks finished text to the width of a window.
+//!
+//! Commands in the text stay on one line, however long, so that they can be copied.
+
+use unicode_width::UnicodeWidthStr;
+
+/// What separates the columns of a line.
+const GAP: &str = "  ";
+/// The narrowest column in which a description is still set beside its name.
+const COLUMN_MIN: usize = 30;
+/// A line of help that is shorter than this was ended on purpose.
+const FULL_LINE: usize = 60;
+
+/// Breaks each line that is wider than `width`; all others stay as they are.
+pub(crate) fn lines(text: &str, width: usize) -> String {
+    let lines: Vec<String> = text.split('\n').map(|line| broken(line, width)).collect();
+    lines.join("\n")
+}
+
+/// As [`lines`], for help that was broken by hand: a paragraph or description that is too wide is
+/// joined first.
+pub(crate) fn paragraphs(text: &str, width: usize) -> String {
+    let all: Vec<&str> = text.split('\n').collect();
+    let fitted = |paragraph: &[&str]| {
+        if paragraph.iter().all(|line| columns(line) <= width) {
+            return paragraph.join("\n");
+        }
+        let parts: Vec<&str> = paragraph.iter().map(|line| line.trim()).collect();
+        broken(
+            &(" ".repeat(indent(paragraph[0])) + &parts.join(" ")),
+            width,
+        )
+    };
+    let paragraphs: Vec<String> = all
+        .chunk_by(|line, next| continues(line, next))
+        .map(fitted)
+        .collect();
+    paragraphs.join("\n")
+}
+
+fn continues(line: &str, next: &str) -> bool {
+    if next.is_empty() || next.trim().contains(GAP) || line.ends_with('\\') {
+        return false;
+    }
+    let is_prose = indent(line) == 0 && indent(next) == 0 && columns(line) >= FULL_LINE;
+    let is_description = indent(next) > 16;
+    is_prose || is_description
+}
+
+/// Returns the width of a text without its colour codes.
+fn columns(text: &str) -> usize {
+    let mut parts = text.split('\u{1b}');
+    let first = parts.next();
+    first
+        .into_iter()
+        .chain(parts.filter_map(|part| Some(part.split_once('m')?.1)))
+        .map(UnicodeWidthStr::width)
+        .sum()
+}
+
+fn indent(line: &str) -> usize {
+    line.len() - line.trim_start_matches(' ').len()
+}
+
+fn broken(line: &str, width: usize) -> String {
+    if columns(line) <= width {
+        return line.to_owned();
+    }
+    let (margin, text) = line.split_at(indent(line));
+    let Some((name, description)) = text.split_once(GAP) else {
+        return filled(margin, text, width);
+    };
+    let description = description.trim_start();
+    let column = &line[..line.len() - description.len()];
+    if columns(column) + COLUMN_MIN <= width {
+        return filled(column, description, width);
+    }
+    format!(
+        "{}\n{}",
+        filled(margin, name, width),
+        filled(&format!("{margin}{GAP}"), description, width)
+    )
+}
+
+/// Sets a text behind `begin`, with further lines indented as far.
+fn filled(begin: &str, text: &str, width: usize) -> String {
+    let mut lines: Vec<String> = Vec::new();
+    for piece in pieces(text) {
+        match lines.last_mut() {
+            Some(line) if columns(begin) + columns(line) + 1 + columns(piece) <= width => {
+                line.push(' ');
+                line.push_str(piece);
+            }
+            _ => lines.push(piece.to_owned()),
+        }
+    }
+    format!(
+        "{begin}{}",
+        lines.join(&format!("\n{}", " ".repeat(columns(begin))))
+    )
+}
+
+/// Splits a text into words and whole commands.
+fn pieces(mut text: &str) -> Vec<&str> {
+    let mut pieces = Vec::new();
+    while !text.is_empty() {
+        let is_command = ["→ ", "kreisnetz ", "sudo ", "chmod "]
+            .iter()
+            .any(|program| text.starts_with(program));
+        let end = if is_command {
+            command_end(text)
+        } else {
+            text.find(' ')
+        };
+        let (piece, rest) = text.split_at(end.unwrap_or(text.len()));
+        pieces.push(piece);
+        text = rest.trim_start_matches(' ');
+    }
+    pieces
+}
+
+/// Finds the space at which the sentence around a command goes on: after punctuation outside quotes.
+fn command_end(text: &str) -> Option<usize> {
+    let mut quote = None;
+    for (place, c) in text.char_indices() {
+        match (quote, c) {
+            (None, '"' | '\'') => quote = Some(c),
+            (Some(open), _) if open == c => quote = None,
+            (None, ' ') if text[..place].ends_with([':', ',', ';', '.', '·']) => {
+                return Some(place);
+            }
+            _ => {}
+        }
+    }
+    None
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_sentence_is_broken_between_words_and_a_command_never() {
+        let command = "kreisnetz suche --topic 'Kinder, Jugend und Familie'";
+        assert_eq!(
+            lines(&format!("  Dazu können Sie weiter suchen: {command}\n"), 20),
+            format!("  Dazu können Sie\n  weiter suchen:\n  {command}\n")
+        );
+    }
+
+    #[test]
+    fn colours_take_no_room() {
+        assert_eq!(
+            lines("\x1b[1mbereit\x1b[0m seit heute", 11),
+            "\x1b[1mbereit\x1b[0m seit\nheute"
+        );
+    }
+
+    #[test]
+    fn in_a_narrow_window_a_description_moves_below_its_flag() {
+        let help =
+            "  --all              auch veraltete\n                     Einträge\n  -n  nur planen";
+        assert_eq!(paragraphs(help, 80), help);
+        assert_eq!(
+            paragraphs(help, 30),
+            "  --all\n    auch veraltete Einträge\n  -n  nur planen"
+        );
+    }
+}

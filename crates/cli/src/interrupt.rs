@@ -1,0 +1,104 @@
+//! Handles Ctrl-C: restores the terminal, removes temporary files, and says that the command ended.
+//!
+//! The process then dies of the signal, so that a shell reports 130 and leaves its loop. That is
+//! safe at any moment, because whatever the commands write survives a crash.
+
+use std::fs::File;
+use std::io::{self, Write};
+use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use kreisnetz_api::Event;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_node::home::{Scratch, read_text};
+use rustix::termios::{OptionalActions, tcgetattr, tcgetpgrp, tcsetattr};
+use signal_hook::consts::SIGINT;
+use signal_hook::iterator::Signals;
+use signal_hook::low_level;
+
+use crate::args::Global;
+use crate::process::Process;
+
+/// How long tidying up may take: writing to a full pipe would never end.
+const PATIENCE: Duration = Duration::from_secs(1);
+
+static IS_HANDLED: AtomicBool = AtomicBool::new(false);
+static ASKS_SECRET: AtomicBool = AtomicBool::new(false);
+static SHOWS_SECRET: AtomicBool = AtomicBool::new(false);
+
+/// Handles Ctrl-C from now on, in a thread of its own.
+pub(crate) fn handle(process: &Process<'_>, global: &Global, language: Language) -> io::Result<()> {
+    if !process.owns_signals || is_ignored() {
+        return Ok(());
+    }
+    let failure = Failure::new(ErrorCode::Interrupted);
+    let message = failure.message(language);
+    let document = match (global.json, global.jsonl) {
+        (true, _) => Some(serde_json::to_string(&failure)?),
+        (_, true) => Some(serde_json::to_string(&Event::Error {
+            at: process.now,
+            failure,
+        })?),
+        _ => None,
+    };
+    let terminal = File::options().write(true).open(&process.terminal).ok();
+    let terminal = terminal.and_then(|file| Some((tcgetattr(&file).ok()?, file)));
+    let mut signals = Signals::new([SIGINT])?;
+    std::thread::Builder::new().spawn(move || {
+        signals.forever().next();
+        let die = || drop(low_level::emulate_default_handler(SIGINT));
+        let _ = std::thread::Builder::new().spawn(move || {
+            std::thread::sleep(PATIENCE);
+            die();
+        });
+        // A job in the background would be stopped for touching the terminal.
+        if let Some((modes, mut file)) = terminal
+            && tcgetpgrp(&file) == Ok(rustix::process::getpgrp())
+        {
+            if ASKS_SECRET.load(Ordering::SeqCst) {
+                let _ = tcsetattr(&file, OptionalActions::Now, &modes);
+            }
+            if SHOWS_SECRET.load(Ordering::SeqCst) {
+                let _ = file.write_all(b"\x1b[2J\x1b[?1049l");
+            }
+        }
+        Scratch::remove_all();
+        let _ = match document {
+            Some(document) => writeln!(io::stdout(), "{document}"),
+            None => writeln!(io::stderr(), "\n{message}"),
+        };
+        die();
+    })?;
+    IS_HANDLED.store(true, Ordering::SeqCst);
+    Ok(())
+}
+
+/// Notes whether a secret is on the alternate screen, which Ctrl-C must then erase and leave.
+pub(crate) fn shows_secret(shows: bool) {
+    SHOWS_SECRET.store(shows, Ordering::SeqCst);
+}
+
+/// Notes whether the terminal's echo is off, which Ctrl-C must then undo. At other times its modes
+/// may be those of a pager.
+pub(crate) fn asks_secret(asks: bool) {
+    ASKS_SECRET.store(asks, Ordering::SeqCst);
+}
+
+/// Waits for the handler to end the process after Ctrl-C; returns the failure if there is no handler.
+pub(crate) fn wait() -> Failure {
+    while IS_HANDLED.load(Ordering::SeqCst) {
+        std::thread::park();
+    }
+    ErrorCode::Interrupted.into()
+}
+
+/// Says whether the signal is ignored, as in a job that a script started in the background.
+fn is_ignored() -> bool {
+    let status = read_text(Path::new("/proc/self/status"), 64 * 1024).unwrap_or_default();
+    status
+        .lines()
+        .find_map(|line| u64::from_str_radix(line.strip_prefix("SigIgn:")?.trim(), 16).ok())
+        .is_some_and(|mask| mask & (1 << (SIGINT - 1)) != 0)
+}
