@@ -783,8 +783,8 @@ fn what_is_missing_is_named_as_the_help_of_the_language_names_it() {
     let german = |words: &[&str]| called(words, &[("LANG", "de_DE.UTF-8")], "", false).err;
     for (command, missing) in [
         ("export", "Ein Befehl"),
-        ("verify", "DATEI"),
-        ("adopters", "EINTRAG"),
+        ("verify", "Die Datei"),
+        ("adopters", "Der Eintrag (etwa uelzen/kuubu)"),
     ] {
         assert!(
             german(&[command]).starts_with(&format!("Fehler: {missing} fehlt\n")),

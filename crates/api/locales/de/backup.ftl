@@ -8,13 +8,13 @@ backup-done =
         [one] 1 Datei
        *[other] { $members } Dateien
     }
-backup-would = Würde { $file } schreiben.
-backup-without = Sie enthält weder Schlüssel noch Signierwächter; Kataloge anderer Kreise kommen aus dem Netz zurück.
+backup-would = Vorschau: { $file } wird geschrieben.
+backup-without = Sie enthält weder Schlüssel noch Signaturzähler; Kataloge anderer Kreise werden erneut aus dem Netz geladen.
 backup-unsigned = Kein bevollmächtigter Schlüssel hat sie signiert: Ob jemand Einstellungen, Regeln oder Entwürfe verändert, lässt sich später nicht feststellen. Sobald ein Signierschlüssel bevollmächtigt ist (kreisnetz key delegate), erstellen Sie eine neue.
 backup-unsigned-restored = Der Schlüssel des Kreises hat diese Sicherung nicht signiert: Sehen Sie config.toml, policy.toml, network.toml und die Entwürfe durch, bevor der Knoten läuft.
 backup-digits = Prüfziffern
-backup-outside = Außerhalb des Ordners und nicht darin: { $paths }
-backup-removed = Entfernt, über backup.keep hinaus: { $file }
+backup-outside = Nicht gesichert, da außerhalb des Datenordners: { $paths }
+backup-removed = Ältere Sicherung gelöscht (backup.keep): { $file }
 backup-next = Weiter: in ein anderes Gebäude kopieren · kreisnetz backup verify { $file }
 backup-holds =
     { $file } ist vollständig: { $county }, { $day }, Katalog Nr. { $seq } mit { $entries ->
@@ -25,17 +25,17 @@ backup-holds =
        *[other] { $members } Dateien
     }
 backup-would-restore =
-    Würde { $county }, { $day }, Katalog Nr. { $seq } mit { $entries ->
+    Vorschau: { $county }, { $day }, Katalog Nr. { $seq } mit { $entries ->
         [one] 1 Eintrag
        *[other] { $entries } Einträgen
-    }, in { $home } zurückspielen.
+    }, wird in { $home } zurückgespielt.
 backup-restored =
     Zurückgespielt in { $home }: { $county }, { $day }, Katalog Nr. { $seq } mit { $entries ->
         [one] 1 Eintrag
        *[other] { $entries } Einträgen
     }
-backup-would-begin = Würde in { $home } einen Knoten von { $county } ohne Sicherung anlegen; der Katalog kommt von anderen Kreisen.
-backup-begun = Ein Knoten von { $county } ohne Sicherung, in { $home }; Katalog und Dateien kommen von anderen Kreisen
+backup-would-begin = Vorschau: In { $home } wird ein Knoten von { $county } ohne Sicherung angelegt; der Katalog kommt von anderen Kreisen.
+backup-begun = Der Knoten von { $county } wurde ohne Sicherung in { $home } angelegt; Katalog und Dateien werden von anderen Kreisen geladen
 backup-replaced = Vorher
 backup-peer-id = Peer-Id
 backup-restored-next =
@@ -48,22 +48,22 @@ error-import_invalid-backup = { $file } ist keine Sicherung: { $why }
 error-import_invalid-identity = { $file } ist keine Identität: { $why }
 error-hash_mismatch-backup = { $path }: { $why }
 error-signature_invalid-backup = { $file } ist vollständig, aber nicht vom Schlüssel des Kreises signiert: Wer sie in der Hand hatte, kann Einstellungen, Regeln und Entwürfe verändert haben
-error-proof_invalid-backup = Der Katalog in { $file } weist sich nicht aus
+error-proof_invalid-backup = Die Echtheit des Katalogs in { $file } lässt sich nicht bestätigen
 error-already_initialised-restore = { $home } ist nicht leer
 
 hint-import_invalid-identity = init hat identity.cbor neben die Wurzelschlüssel gelegt
-hint-import_invalid-backup = kreisnetz backup create ORDNER erstellt eine
+hint-import_invalid-backup = eine Sicherung erstellen: kreisnetz backup create ORDNER
 hint-hash_mismatch-backup = eine andere Kopie nehmen, oder eine ältere: kreisnetz backup list ORDNER
 hint-signature_invalid-backup =
     eine andere Kopie nehmen, oder eine ältere: kreisnetz backup list ORDNER
     trotzdem zurückspielen und danach durchsehen: --unsigned
 hint-proof_invalid-backup = eine andere Kopie nehmen, oder eine ältere: kreisnetz backup list ORDNER
 hint-already_initialised-replace = --replace legt das Vorhandene beiseite; --home ORDNER spielt anderswohin zurück
-hint-missing_input-backup_dir = einen Ordner nennen, oder ein für alle Mal: kreisnetz config set backup.dir ORDNER
+hint-missing_input-backup_dir = einen Ordner nennen, oder dauerhaft festlegen: kreisnetz config set backup.dir ORDNER
 
 help-command-backup =
-    kreisnetz backup: alles aus diesem Ordner, was kein anderer Kreis hat, als
-    eine tar-Datei: Katalog und Identität, Einstellungen, Entwürfe. Ohne Schlüssel.
+    kreisnetz backup: sichert Katalog, Identität, Einstellungen und Entwürfe in
+    einer tar-Datei. Schlüssel werden nicht gesichert.
 
       backup list [ORDNER]     Sicherungen eines Ordners, die neueste zuerst
       backup create [ORDNER]   schreiben; der Knoten darf laufen. Ohne ORDNER:

@@ -3,15 +3,15 @@
 error-usage-publiccode_software = { $ref } ist keine Software
 error-usage-publiccode_repository = { $ref } nennt kein Quelltextverzeichnis, das publiccode.yml verlangt
 error-usage-publiccode_contractor = { $ref } wird vertraglich gepflegt, nennt aber keine Einrichtung oder kein Vertragsende
-error-usage-publiccode_contact = Weder { $ref } noch sein Anbieter nennt eine Stelle, die antwortet
+error-usage-publiccode_contact = Weder { $ref } noch der Anbieter nennt eine Kontaktstelle
 error-usage-publiccode_language = { $ref } nennt seine Sprachen nicht mit Kürzeln wie de oder en
-hint-usage-publiccode = nur sein Anbieter kann das ergänzen; kreisnetz zeige { $ref } nennt, was da ist
+hint-usage-publiccode = das kann nur der Anbieter ergänzen; die vorhandenen Angaben: kreisnetz zeige { $ref }
 
 help-command-export =
     kreisnetz export bundle -o DATEI: Kataloge, wie signiert, in einer Datei
 
-    Für einen Kreis ohne Netz und für das Archiv. Jeder Katalog darin beweist
-    sich selbst; die Datei braucht keine Signatur. Sie wird beim Schreiben geprüft.
+    Für einen Kreis ohne Netz und für das Archiv. Jeder Katalog darin ist
+    signiert, die Datei selbst nicht. Sie wird beim Schreiben geprüft.
 
       export bundle        alle Kataloge, in denen hier gesucht wird
       --publisher KREIS    nur von diesem Kreis; mehrfach möglich
@@ -37,15 +37,15 @@ help-command-export =
                            Treffer stehen nach Anbietern geordnet.
 
 help-command-import =
-    kreisnetz import DATEI: übernimmt, was von einem Bündel gilt
+    kreisnetz import DATEI: übernimmt die gültigen Kataloge eines Bündels
 
-    Jeder Katalog wird geprüft wie die Antwort eines Knotens; was nicht gilt, wird
-    genannt, und die anderen gehen weiter. Vorhandenes wird übersprungen: Nach
+    Jeder Katalog wird geprüft wie beim Abgleich im Netz; ungültige werden
+    gemeldet, die übrigen übernommen. Vorhandenes wird übersprungen: Nach
     einem Abbruch einfach wiederholen. DATEI kann auch eine https-Adresse sein.
 
       --check              alles prüfen, nichts speichern
 
-    Ende: 0 alles übernommen oder vorhanden, 3 manches abgelehnt, 20 nichts
+    Codes: 0 alles übernommen oder vorhanden, 3 manches abgelehnt, 20 nichts
     Brauchbares, 7 kein Bündel.
 
 export-done =
@@ -57,7 +57,7 @@ export-done =
        *[other] { $entries } Einträge
     }, { $size }
 export-would =
-    Würde { $file } schreiben: { $catalogs ->
+    Vorschau: { $file } wird geschrieben: { $catalogs ->
         [one] 1 Katalog
        *[other] { $catalogs } Kataloge
     }, { $entries ->
@@ -77,13 +77,13 @@ import-done =
        *[other] { $entries } Einträgen
     } gespeichert, { $held } schon vorhanden
 import-would =
-    Würde { $stored ->
+    Vorschau: { $stored ->
         [one] 1 Katalog
        *[other] { $stored } Kataloge
     } mit { $entries ->
         [one] 1 Eintrag
        *[other] { $entries } Einträgen
-    } speichern, { $held } schon vorhanden. Nichts wurde gespeichert.
+    } zu übernehmen, { $held } schon vorhanden. Nichts wurde gespeichert.
 import-nothing =
     Nichts Neues: { $held ->
         [one] 1 Katalog ist
@@ -96,40 +96,40 @@ import-refused =
     } nicht übernommen:
 import-nobody = unbekannter Anbieter
 import-cut_off = die Datei ist abgeschnitten; kopieren Sie sie neu und wiederholen Sie den Befehl
-import-altered = die Datei ist nicht, wie sie geschrieben wurde; was übernommen wurde, ist trotzdem geprüft
+import-altered = die Datei wurde nachträglich verändert; übernommen wurden nur geprüfte Kataloge
 import-next = Weiter: derselbe Befehl ohne --check
 
-refused-encoding_invalid = seine Bytes haben nicht die erlaubte Kodierung
+refused-encoding_invalid = das Datenformat ist ungültig
 refused-unknown_version = er braucht ein neueres kreisnetz
 refused-network_mismatch = er gehört zu einem anderen Netz
 refused-not_admitted = sein Anbieter ist nicht aufgenommen
 refused-future = sein Stand ist in die Zukunft datiert
 refused-lifetime = sein Stand gilt länger als erlaubt
-refused-seq_jump = seine Nummer ist zu weit vor der vorhandenen
+refused-seq_jump = seine Nummer liegt zu weit über der bisherigen
 refused-need_identity = ein Ereignis seiner Identität fehlt oder folgt einem anderen Zweig
 refused-not_delegated = kein Schlüssel ist bevollmächtigt, seinen Stand zu signieren
-refused-signature_invalid = die Signatur seines Standes ist nicht die seines Anbieters
+refused-signature_invalid = die Signatur stammt nicht vom Anbieter
 refused-bad_identity = seine Identität ist nicht schlüssig
 refused-own_head = ein Stand Ihres eigenen Katalogs, den dieser Knoten nicht hat: Suchen Sie nach einer zweiten Kopie des Knotens
 refused-equivocation = er widerspricht einem vorhandenen Stand; beide sind signiert
-refused-hash_mismatch = seine Einträge sind nicht die signierten
-refused-cut_off = die Datei endet mitten in ihm
+refused-hash_mismatch = die Einträge weichen von den signierten ab
+refused-cut_off = er ist in der Datei nur unvollständig enthalten
 
-warning-no_export_url = Dateien weggelassen, weil niemand sie holen könnte: { $where }; eine export_url im Entwurf „node“ ihres Kreises nimmt sie mit
+warning-no_export_url = Dateien ohne Abrufadresse wurden weggelassen: { $where }; der Anbieter kann dafür export_url im Entwurf „node“ eintragen
 warning-bundle_cut_off = das Bündel ist abgeschnitten
-warning-bundle_altered = das Bündel ist nicht, wie es geschrieben wurde
+warning-bundle_altered = das Bündel wurde nachträglich verändert
 
 error-import_invalid-bundle = Die Datei ist kein Bündel
 error-import_invalid-download = { $url } lässt sich nicht laden: { $why }
-error-import_invalid-bundle_newer = Das Bündel stammt von einer neueren Fassung
+error-import_invalid-bundle_newer = Das Bündel stammt von einer neueren Version
 error-network_mismatch-bundle = Das Bündel gehört zum Netz { $bundle }, dieser Knoten zu { $expected }
 error-not_found-catalogs = Es gibt noch keinen Katalog zum Ausgeben
-error-store_damaged-export = Das Bündel brach ab; das Protokoll des Knotens sagt, warum
+error-store_damaged-export = Der Export wurde abgebrochen; der Grund steht im Protokoll des Knotens
 hint-exists-yes = mit --yes ersetzen
-hint-import_invalid-bundle = kreisnetz export bundle -o DATEI legt eines an, bei einem anderen Kreis
+hint-import_invalid-bundle = ein anderer Kreis erstellt es mit: kreisnetz export bundle -o DATEI
 hint-import_invalid-download = die Datei mit dem Browser laden, dann: kreisnetz import DATEI
 hint-import_invalid-bundle_newer = das neuere kreisnetz installieren
-hint-network_mismatch-bundle = ein Bündel des eigenen Netzes erbitten
+hint-network_mismatch-bundle = ein Bündel des eigenen Netzes anfordern
 
 progress-export = Ausgeben
 progress-fetch = Laden
@@ -141,5 +141,5 @@ progress-figures-open = { $done }  { $rate }/s
 progress-line = { $phase }: { $figures }
 progress-done = { $phase }: fertig nach { $seconds } s
 derived-done = { $file } geschrieben, { $size }
-derived-would = Würde { $file } schreiben, { $size }; nichts geschrieben
+derived-would = Vorschau: { $file } wird geschrieben, { $size }. Es wurde nichts gespeichert.
 derived-sheet = Für Excel und LibreOffice: dieselbe Tabelle mit -o { $file }

@@ -40,16 +40,16 @@ ago-years =
     }
 
 prompt = ? { $text }
-init-begin = Einige Fragen, etwa 2 Minuten. Vor der letzten Antwort wird nichts geschrieben.
+init-begin = Die Einrichtung dauert etwa 2 Minuten. Gespeichert wird erst nach Ihrer letzten Antwort.
 init-county = Kreis (Name oder AGS):
 init-name = Name der Gemeinde:
 init-contact = Funktionspostfach:
-init-proxy = Proxy für den Weg ins Internet, wie http://proxy.intern:3128 (leer: wie in der Umgebung, none: keiner):
-init-officer = Wurzelschlüssel für Person { $officer } von { $officers } nach (ein eigener USB-Stick):
-init-officer-second = Wurzelschlüssel für Person { $officer } von { $officers } nach (leer: zum Ausprobieren alle in den ersten Ordner):
-init-next_dir = Folgeschlüssel, die verlorene oder gestohlene ersetzen, nach (ein Datenträger für ein anderes Gebäude):
+init-proxy = Proxy für den Internetzugang, etwa http://proxy.intern:3128 (leer: Systemeinstellung, none: ohne Proxy):
+init-officer = Speicherort für den Wurzelschlüssel von Person { $officer } von { $officers } (eigener USB-Stick):
+init-officer-second = Speicherort für den Wurzelschlüssel von Person { $officer } von { $officers } (leer: zum Ausprobieren alle im ersten Ordner):
+init-next_dir = Speicherort für die Folgeschlüssel, den Ersatz bei Verlust oder Diebstahl (in einem anderen Gebäude aufbewahren):
 init-for = Für: { $name }, { $land }, AGS { $ags }
-init-plan = Plan: config.toml, Signier-, Transport-, Wurzel- und Folgeschlüssel. Weiter? [J/n]
+init-plan = Angelegt werden config.toml sowie Signier-, Transport-, Wurzel- und Folgeschlüssel. Fortfahren? [J/n]
 officer-turn = Person { $officer } von { $officers }: Drücken Sie die Eingabetaste, wenn nur Sie den Bildschirm sehen.
 officer-passphrase = Dieses Kennwort öffnet { $files }. Schreiben Sie es auf und bewahren Sie es getrennt davon auf; es lässt sich nicht noch einmal anzeigen.
 officer-open_file = Hinweis: Andere auf diesem Rechner können das Kennwort in { $file } lesen; damit es Ihres bleibt: chmod 600 { $file }
@@ -58,14 +58,14 @@ init-unchanged = Hinweis: Diese Identität gibt es schon; nichts wurde geändert
 
 config-ok = Die Einstellungen sind in Ordnung.
 config-set = { $key } ist jetzt { $value }. Rückgängig: kreisnetz config set { $key } { $before }
-config-set-reload = Ein laufender Knoten übernimmt das mit SIGHUP: sudo systemctl reload kreisnetz
+config-set-reload = Damit der laufende Knoten die Änderung übernimmt: sudo systemctl reload kreisnetz
 config-set-restart = Ein laufender Knoten übernimmt das erst nach einem Neustart: sudo systemctl restart kreisnetz
 config-set-but = Hinweis: Mit diesen Einstellungen startet der Knoten nicht: { $why }
-config-would-set = Würde { $key } auf { $value } setzen (bisher { $before }). Nichts geschrieben.
+config-would-set = Vorschau: { $key } wird auf { $value } gesetzt (bisher { $before }). Es wurde nichts gespeichert.
 
-publish-go-on = Das wird im Namen Ihres Kreises veröffentlicht und signiert und lässt sich nicht ungesagt machen. Signieren? [j/N]
-withdraw-go-on = Alle werden sehen, dass es zurückgezogen wurde; Kopien bei anderen bleiben dort. Signieren? [j/N]
-adopt-go-on = Alle werden sehen, was Ihr Kreis damit macht. Signieren? [j/N]
+publish-go-on = Diese Angaben werden im Namen Ihres Kreises signiert und veröffentlicht. Kopien bei anderen lassen sich nicht zurückholen. Signieren? [j/N]
+withdraw-go-on = Ein Vermerk mit Grund bleibt für alle sichtbar; Kopien bei anderen bleiben bestehen. Signieren? [j/N]
+adopt-go-on = Diese Angaben zur Nachnutzung werden im Namen Ihres Kreises veröffentlicht. Signieren? [j/N]
 
 publish-last-head =
     Sie erklären, dass für diesen Kreis nie etwas Neueres signiert wurde: auf keinem anderen Rechner und auch nicht nach der Sicherung, die zurückgespielt wurde.

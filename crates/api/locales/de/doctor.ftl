@@ -16,7 +16,7 @@ doctor-proxy-missing-hint =
 doctor-proxy-excepted = der Proxy { $proxy } wird für diese Adressen nicht gebraucht
 doctor-proxy-open = der Proxy { $proxy } lässt Verbindungen zu { $address } durch
 doctor-proxy-password =
-    der Proxy { $proxy } verlangt Name und Kennwort, oder andere als die eingestellten (Antwort 407, Anmeldung mit { $schemes ->
+    der Proxy { $proxy } verlangt gültige Zugangsdaten (Antwort 407, Anmeldung mit { $schemes ->
         [none] unbekanntem Verfahren
        *[other] { $schemes }
     })
@@ -39,8 +39,8 @@ doctor-proxy-unreachable-hint =
        *[no] das Rechenzentrum nach der Adresse des Proxys fragen, dann: kreisnetz config set proxy.url ADRESSE
     }
 
-doctor-name-known = dieser Rechner kennt die Adresse zum Namen { $name }
-doctor-name-unknown = dieser Rechner findet zum Namen { $name } keine Adresse
+doctor-name-known = der Name { $name } lässt sich auflösen
+doctor-name-unknown = der Name { $name } lässt sich auf diesem Rechner nicht auflösen
 doctor-name-unknown-hint = das Rechenzentrum fragen, welchen Nameserver dieser Rechner braucht
 
 doctor-tcp-open = TCP: { $address } antwortet
@@ -71,9 +71,9 @@ doctor-https-closed-hint =
        *[other] das Rechenzentrum bitten, diesem Rechner HTTPS zu { $address } zu erlauben
     }
 
-doctor-certificate-trusted = das Zertifikat von { $address } hat ausgestellt: { $issuer }
+doctor-certificate-trusted = das Zertifikat von { $address } wurde ausgestellt von { $issuer }
 doctor-certificate-untrusted =
-    das Zertifikat für { $address } hat ausgestellt: { $issuer }; { $fault ->
+    das Zertifikat für { $address } wurde ausgestellt von { $issuer }; { $fault ->
         [issuer] diesem Aussteller vertraut dieser Rechner nicht
         [time] nach der Uhr dieses Rechners ist es nicht gültig
         [name] es gilt für einen anderen Namen
@@ -81,7 +81,7 @@ doctor-certificate-untrusted =
     }
 doctor-certificate-untrusted-hint =
     { $fault ->
-        [issuer] öffnet Ihr Proxy die Verschlüsselung, dann sein Zertifikat vom Rechenzentrum holen, nach /usr/local/share/ca-certificates legen, sudo update-ca-certificates aufrufen und den Knoten neu starten
+        [issuer] falls Ihr Proxy TLS-Verbindungen aufbricht: sein Zertifikat vom Rechenzentrum holen, nach /usr/local/share/ca-certificates legen, sudo update-ca-certificates aufrufen und den Knoten neu starten
         [time] die Uhr nach einem Zeitserver stellen: sudo timedatectl set-ntp true; geht sie richtig, dann den anderen Kreis auf sein Zertifikat hinweisen
        *[other] das Rechenzentrum fragen, wer dieses Zertifikat ausgestellt hat
     }
@@ -93,7 +93,7 @@ doctor-wait-passed = eine Antwort von { $address } kommt auch nach 25 Sekunden n
 doctor-wait-stopped = eine Antwort von { $address }, die 25 Sekunden dauert, kommt nicht an ({ $why })
 doctor-wait-stopped-hint = das Rechenzentrum bitten, bei { $address } mindestens 30 Sekunden auf Antworten zu warten; bis dahin reißen Verbindungen öfter ab
 
-doctor-peer-expected = es antworten die Knoten, die zu ihren Adressen gehören
+doctor-peer-expected = unter allen Adressen antworten die erwarteten Knoten
 doctor-peer-other = bei { $address } antwortet ein anderer Knoten als erwartet: { $peer }
 doctor-peer-other-hint = den Kreis fragen, ob sein Knoten neu eingerichtet wurde; sonst ist die Adresse veraltet
 doctor-peer-unknown = bei { $address } antwortet der Knoten { $peer }

@@ -32,18 +32,18 @@ help-global =
       --fields a,b.c       nur diese Felder eines Eintrags
       --lang de|en         Sprache der Texte
       -q, --quiet          nur Fehler; -v, -vv, --verbose: mehr auf stderr
-      -n, --dry-run        nur planen
+      -n, --dry-run        nur eine Vorschau zeigen, nichts ändern
       -y, --yes            Rückfragen bejahen; ersetzt keine fehlende Angabe
       --no-input           nichts fragen
       --offline            keine Netzanfrage auslösen
       --timeout 30s        für eine Antwort des Knotens; 0: keine Grenze
       --color auto|always|never
-      --no-pager           angenommen; diese Fassung hat keinen Seitenanzeiger
+      --no-pager           ohne Wirkung; die Ausgabe erfolgt nie seitenweise
 
 help-command-init =
     kreisnetz init: legt Identität, Schlüssel, config.toml und erste Entwürfe an
 
-    Einige Fragen, jede mit einer Option. Ein zweiter Lauf ändert nichts.
+    Fehlende Angaben werden abgefragt. Ein zweiter Aufruf ändert nichts.
 
       --county X           Name, Kurzname oder AGS des Kreises; AGS der Gemeinde
       --name NAME          Name der Gemeinde
@@ -62,17 +62,17 @@ help-command-init =
       --from KREIS         an wessen Stelle diese Identität tritt: help recovery
 
 help-command-run =
-    kreisnetz run: der Knoten, im Vordergrund
+    kreisnetz run: startet den Knoten im Vordergrund
 
     Das Protokoll geht nach stderr. SIGTERM und SIGINT beenden ihn geordnet, Code 0.
 
 help-command-status =
-    kreisnetz status: bereit, eingeschränkt oder nicht, und warum
+    kreisnetz status: zeigt, ob der Knoten betriebsbereit ist
 
     Codes: 0 bereit, 3 eingeschränkt, 1 nicht bereit, 12 startet oder hält an,
-    11 läuft nicht (dann sagt der Speicher, was er weiß).
+    11 läuft nicht (dann wird der gespeicherte Stand angezeigt).
 
-      --wait               zurückkehren, sobald der Knoten bereit ist
+      --wait               warten, bis der Knoten bereit ist
       --format nagios      eine Zeile und die Codes 0 bis 3 eines Nagios-Plugins
       --format checkmk     eine Zeile eines lokalen Checks für Checkmk, immer mit
                            Code 0: Der Agent verwirft die Ausgabe eines Checks,
@@ -90,14 +90,14 @@ help-command-doctor =
     Netzdatei; sonst werden die Adressen geprüft, die der Knoten kennt.
 
       --pre                vor `init`: nur die Wege, ohne einen Knoten
-      --report [DATEI]     schreibt einen Bericht für Leute, die Ihnen helfen:
-                           Fassung, Prüfungen, Einstellungen, Protokoll; ohne
+      --report [DATEI]     schreibt einen Bericht für den Support:
+                           Version, Prüfungen, Einstellungen, Protokoll; ohne
                            Schlüssel, Kennwörter und interne Adressen
 
     Codes: 0 alles in Ordnung, 3 Warnungen, 1 Fehler.
 
 help-command-publish =
-    kreisnetz publish [NAME…]: ein signierter Stand für alle Änderungen der Entwürfe
+    kreisnetz publish [NAME…]: signiert und veröffentlicht Ihre Entwürfe
 
       --expect NR          nur, wenn der Katalog bei dieser Nr. steht
       --wait N             warten, bis N andere Knoten den Stand haben
@@ -110,9 +110,12 @@ help-command-publish =
     Ohne NAME bleibt, was `adopt` oder `withdraw` seither geändert haben.
 
 help-command-withdraw =
-    kreisnetz withdraw NAME: zieht einen Eintrag zurück, ein Grabstein bleibt
+    kreisnetz withdraw NAME: zieht einen Eintrag zurück
 
-      --reason CODE        mistake, replaced, legal, recall, personal-data, merged
+    Ein Vermerk mit Grund bleibt sichtbar.
+
+      --reason GRUND       Irrtum, ersetzt, rechtlich, Rückruf, Personenbezug
+                           oder Zusammenlegung
       --expect NR          nur, wenn der Katalog bei dieser Nr. steht
 
 help-command-draft =
@@ -122,7 +125,7 @@ help-command-draft =
       draft new ART NAME   einen Entwurf anlegen: Dienst, Baustein, Hilfegesuch …
         --title "TEXT"     der Titel; beim Hilfegesuch: was Sie suchen
         --topic FELD       das Handlungsfeld, etwa Ehrenamt oder Verkehr
-      draft lint [PFAD…]   jeder Fehler jedes Entwurfs, mit Datei und Zeile
+      draft lint [PFAD…]   Entwürfe prüfen; nennt Fehler mit Datei und Zeile
       draft import DATEI   eine publiccode.yml (oder - für Standardeingabe)
       draft import ORDNER --source QUELLE
                            spiegelt alle publiccode.yml eines Ordners oder
@@ -143,7 +146,7 @@ help-command-search =
                            standard, rural_type, level, funding, evidence, lang,
                            year, audience, actor_type … (alle: --json)
       --has files,cost,evaluation
-      --since 1y           in dieser Zeit geändert
+      --since 1y           geändert seit: 1y, "3 Monate" oder 01.03.2026
       --all                auch Veraltetes
       --sort relevance|fresh|adopters|similar   similar: von Kreisen wie Ihrem genutzt
       --limit 20           Zeilen; --offset 0: davor ausgelassene
@@ -170,19 +173,19 @@ help-command-key =
     key show nennt Wurzel-, Folge- und Signierschlüssel mit ihren Prüfziffern
     und sagt, wann der Signierschlüssel zu erneuern ist: Er gilt höchstens 180
     Tage. key drill übt Verlust, Diebstahl und Wiedererlangung mit Schlüsseln, die
-    weggeworfen werden, und druckt ein Protokoll. key delegate arbeitet bei
+    danach gelöscht werden, und liefert ein Protokoll. key delegate arbeitet bei
     angehaltenem Knoten, auf zwei Wegen.
 
     Mit den Wurzelschlüsseln vor Ort:
       --root-dir ORDNER    wo Wurzelschlüssel liegen; einmal für jeden Stick
-    Auf einem Stick getragen, damit kein Wurzelschlüssel an den Knoten kommt:
+    Per USB-Stick, damit kein Wurzelschlüssel an den Knoten kommt:
       --to DATEI           der Knoten entwirft; der neue Schlüssel bleibt dort
       --sign DATEI         wer beauftragt ist, signiert mit --root-dir
       --apply DATEI        der Knoten übernimmt es
 
       --days 180           wie lange der neue Schlüssel signieren darf
-      --new-epoch          nach verlorenem Signierwächter, einer zweiten Kopie
-                           des Knotens oder widersprechenden Ständen: heilt sie
+      --new-epoch          nach verlorenem Signaturzähler, einer zweiten Kopie
+                           des Knotens oder widersprechenden Ständen
       --passphrase-file DATEI   eines je Zeile, statt zu fragen; -: stdin;
                            einmal für die Datei jeder Person
 
@@ -193,24 +196,24 @@ help-command-key =
       --key "4821 …"       ein früherer Signierschlüssel, nach Prüfziffern
       --reason stolen      oder lost (verloren), retired (nicht mehr benutzt)
 
-    key rotate macht den nächsten Satz zum Wurzelsatz; --root-dir nennt die
+    key rotate macht Folgeschlüssel zu Wurzelschlüsseln; --root-dir nennt die
     Sticks beider Sätze, auch bei --to (dann nur die öffentlichen Hälften).
-      --next-dir ORDNER    wohin der neue nächste Satz kommt: anderes Gebäude
+      --next-dir ORDNER    Ziel der neuen Folgeschlüssel (anderes Gebäude)
       --passphrase-dir ORDNER   je neuem Kennwort eine Datei, statt es zu zeigen
       --guardian KREIS     wer die Identität wiederherstellen darf: 5-, 7- oder
                            9-mal, aus drei Ländern; ohne bleiben die bisherigen
       --no-guardians       niemand
       --close NR           der letzte gültige Stand; sonst der neueste
 
-    Das Buch neben einem Wurzelschlüssel, signed.log, verweigert ein zweites
-    Ereignis, das auf dasselbe folgt: Zwei davon würden den Katalog überall
+    Das Protokoll neben einem Wurzelschlüssel, signed.log, verweigert ein zweites
+    Ereignis zum selben Stand: Zwei davon würden den Katalog überall
     einfrieren.
 
 help-command-proof =
-    kreisnetz proof EINTRAG: schreibt eine Datei, die jeder offline prüft
+    kreisnetz proof EINTRAG: erstellt einen offline prüfbaren Nachweis
 
     Die Datei enthält den Eintrag, seinen Weg zum signierten Katalog, die
-    Schlüssel und die Worte anderer Kreise, die diesen Katalog gesehen hatten.
+    Schlüssel und die Bestätigungen anderer Kreise, denen dieser Katalog vorlag.
     Auch für einen Namen, der nicht geführt wird oder zurückgezogen ist, gibt es
     einen Nachweis. Eine vorhandene Datei wird nur mit --yes ersetzt.
 
@@ -219,28 +222,32 @@ help-command-proof =
 help-command-verify =
     kreisnetz verify DATEI…: prüft Nachweise, ohne Knoten, Datenordner und Netz
 
-    Ende: 0 alle stimmen, 20 etwas stimmt nicht, 22 der Kreis hat zweierlei
-    gesagt, 3 einige von mehreren Dateien stimmen nicht.
+    Codes: 0 alle gültig, 20 ungültig, 22 widersprüchliche Kataloge,
+    3 nur ein Teil der Dateien gültig.
 
       --digits "4821 …"    die 32 Prüfziffern, die der Kreis am Telefon nannte;
                            ohne sie werden sie zum Vergleichen gezeigt
 
 help-command-adopt =
-    kreisnetz nachnutzen EINTRAG: signierte Aussage, dass Ihr Kreis ihn nutzt
+    kreisnetz nachnutzen EINTRAG: meldet die Nachnutzung durch Ihren Kreis
 
-    Beim ersten Mal ohne --stage: interest. Noch einmal ausgeführt, ändert es nur
-    das Genannte und bestätigt den Betrieb.
+    Ohne --stage bekunden Sie zunächst nur Interesse. Ein erneuter Aufruf ändert
+    nur die genannten Angaben und bestätigt den laufenden Betrieb. Eine ältere
+    Version geben Sie so an: uelzen/kuubu@2.0.0
 
-      --stage interest|alignment|agreed|rollout|operation|ended
-      --operating-model M  self-hosted, it-provider, joint, saas, efa, none
-      --ended-reason CODE  warum es endete
+      --stage STUFE        Interesse, Abstimmung, vereinbart, Einführung, Betrieb
+                           oder beendet
+      --operating-model M  Eigenbetrieb, "kommunaler IT-Dienstleister", SaaS, EfA,
+                           "beim anbietenden Kreis" oder "kein Betrieb nötig"
+      --ended-reason GRUND Kosten, Technik, Personal, ersetzt, Förderende …
       --note TEXT          öffentliche Bemerkung
-      --cost-once EUR      einmalig; --cost-year EUR: im Jahr
+      --cost-once BETRAG   einmalige Kosten in Euro, etwa 3.500,00
+      --cost-year BETRAG   jährliche Kosten
       --effort-days N      aufgewendete Personentage
-      --to ORDNER          Dateien dorthin schreiben, mit SHA256SUMS
-      --update             zur Version übergehen, die jetzt angeboten wird
-      --despite-recall     obwohl der Anbieter ihn zurückgerufen hat
-      --no-files           Dateien nicht laden
+      --to ORDNER          die Dateien dort speichern, mit SHA256SUMS
+      --update             zur aktuellen Version wechseln
+      --despite-recall     trotz eines Rückrufs durch den Anbieter
+      --no-files           die Dateien nicht laden
 
 help-command-compare =
     kreisnetz vergleiche EINTRAG EINTRAG…: 2 bis 6 Einträge nebeneinander
@@ -253,20 +260,20 @@ help-command-compare =
       --csv                nach stdout mit Kommas (RFC 4180), für Programme
 
 help-command-inbox =
-    kreisnetz posteingang: was geschehen ist und Ihren Kreis angeht
+    kreisnetz posteingang: Neuigkeiten, die Ihren Kreis betreffen
 
     Neue Versionen und Rückrufe dessen, was Sie nachnutzen, fällige Bestätigungen,
     Nachnutzer, Evaluationen und Rückmeldungen zu Ihren Einträgen. Ein Rückruf
     bleibt stehen, bis die Nachnutzung beendet ist.
 
       inbox list           ungelesene Nachrichten
-      inbox read ID        diese wurde gelesen
-      inbox clear          alle wurden gelesen
+      inbox read ID        diese als gelesen markieren
+      inbox clear          alle als gelesen markieren
 
 help-command-watch =
-    kreisnetz watch: Änderungen von Einträgen, sobald sie hier liegen, bis Strg-C
+    kreisnetz watch: zeigt laufend Änderungen an Einträgen; Ende mit Strg+C
 
-      --ref EINTRAG        nur dieser Eintrag, und was von ihm spricht
+      --ref EINTRAG        nur dieser Eintrag und was sich auf ihn bezieht
       --publisher KREIS    nur dieser Kreis
       --kind ART           nur Einträge dieser Art
       --mine               nur was eigene Einträge und Nachnutzungen angeht
@@ -285,7 +292,7 @@ help-command-adopters =
       --all                auch, wer es beendet hat
 
 help-command-publisher =
-    kreisnetz publisher show KREIS: Identität, Stände, und was dagegen spricht
+    kreisnetz publisher show KREIS: Identität, Katalogstände und Auffälligkeiten
 
     KREIS ist ein Kürzel, ein AGS, ein Name oder eine Id; self ist der eigene.
     Beweise eines Widerspruchs: GET /v1/publishers/KREIS/equivocations.
@@ -299,21 +306,21 @@ help-command-peers =
 help-command-config =
     kreisnetz config: Einstellungen; config/node.toml erklärt jede
 
-      config show          alle; --origin: Schicht, Datei und Zeile jeder
+      config show          alle; --origin: jeweils mit Datei und Zeile
       config get NAME      ein Wert
-      config set NAME WERT behält Kommentare, prüft zuerst; --system: Datei der Maschine
-      config check         ob alle Schichten in Ordnung sind
+      config set NAME WERT einen Wert ändern; --system: für den ganzen Rechner
+      config check         alle Einstellungen prüfen
       config schema        JSON-Schema der Datei
       config path          die Datei dieses Ordners
 
 help-command-version =
-    kreisnetz version: Fassung von Programm und Formaten
+    kreisnetz version: Version von Programm und Formaten
 
 help-command-completions =
-    kreisnetz completions SHELL: Ergänzungen für bash, zsh oder fish, auf stdout
+    kreisnetz completions SHELL: Befehlsvervollständigung für bash, zsh oder fish
 
 help-command-help =
-    kreisnetz help [THEMA]: diese Hilfe, eines Befehls, Themas oder Fehlers
+    kreisnetz help [THEMA]: Hilfe zu einem Befehl, Thema oder Fehler
 
 help-topic-environment =
     Umgebung
@@ -328,8 +335,8 @@ help-topic-environment =
     RUNTIME_DIRECTORY              wo die Gruppe des Knotens den Socket zum
                                    Lesen findet; systemd setzt es
 
-    Schichten, die spätere gilt: eingebaut, /etc/kreisnetz, config.toml im
-    Datenordner, Umgebung, Optionen. Ein genannter Ordner liest /etc nicht.
+    In aufsteigendem Vorrang: Voreinstellung, /etc/kreisnetz, config.toml im
+    Datenordner, Umgebung, Optionen. Mit eigenem Datenordner entfällt /etc.
 
 help-topic-exit-codes =
     Codes. 0: erledigt, auch nichts zu tun und kein Treffer. Ein Code ändert seine
@@ -338,8 +345,8 @@ help-topic-exit-codes =
 help-topic-formats =
     Formate
 
-    --json druckt ein Dokument: schema, data, as_of, source (node oder store),
-    warnings; auch ein Fehler ist ein Dokument. --jsonl druckt Ereignisse; die
+    --json liefert ein Dokument: schema, data, as_of, source (node oder store),
+    warnings; auch ein Fehler ist ein Dokument. --jsonl liefert Ereignisse; die
     letzte Zeile ist summary oder error. Fehlendes ist null. Zeiten sind RFC 3339
     in UTC, Geld in Cent, Größen in Bytes. Entwürfe sind TOML, Einträge
     deterministisches CBOR.
@@ -358,7 +365,7 @@ help-topic-admission =
     Gründungskreise der Netzdatei, und für wen 3 Mitgliedskreise aus mindestens 2
     Ländern bürgen; eine Gemeinde braucht den eigenen Kreis und einen weiteren
     Bürgen. Das rechnet jeder Knoten selbst aus den veröffentlichten Bürgschaften
-    aus. Ihr Knoten sucht, zeigt und nutzt nach, so oder so; andere finden Ihren
+    aus. Suchen und nachnutzen können Sie schon vorher; andere finden Ihren
     Katalog nach der Aufnahme.
 
     Was Sie tun: den Knoten starten, die ersten Einträge veröffentlichen, und drei
@@ -368,7 +375,7 @@ help-topic-admission =
 help-topic-officers =
     Wer die Wurzelschlüssel verwahrt
 
-    Die Wurzelschlüssel sagen, wer Ihr Kreis ist. Drei Personen verwahren je einen,
+    Die Wurzelschlüssel weisen Ihren Kreis aus. Drei Personen verwahren je einen,
     etwa aus IT, Informationssicherheit und Verwaltungsleitung; zwei von ihnen
     müssen signieren. So hält ein verlorener Stick nichts auf, und ein gestohlener
     nützt niemandem.

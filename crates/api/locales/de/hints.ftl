@@ -4,9 +4,9 @@ hint-not_ready = kreisnetz status
 hint-usage = kreisnetz help
 hint-usage-nearest = meinten Sie „{ $nearest }“?
 hint-usage-command = kreisnetz help { $command }
-hint-usage-not_built = kreisnetz help zählt auf, was es gibt
+hint-usage-not_built = alle Befehle: kreisnetz help
 hint-usage-row = die Liste noch einmal ausführen oder den Eintrag nennen
-hint-usage-wrong_proxy = so wie --proxy http://proxy.intern:3128, oder env oder none
+hint-usage-wrong_proxy = zum Beispiel --proxy http://proxy.intern:3128; möglich sind auch env und none
 hint-unknown_command = kreisnetz help
 hint-unknown_command-nearest = meinten Sie „{ $nearest }“?
 hint-unknown_field = wählen Sie aus den genannten Feldern
@@ -16,16 +16,16 @@ hint-missing_input-flag = geben Sie { $flag } an
 hint-usage-officers = nennen Sie für jede Person einen Ordner, oder mit --root-keys, wie viele es sind
 hint-usage-passphrase_beside_key = nennen Sie einen anderen Ordner, am besten auf einem anderen Datenträger
 hint-ambiguous = nehmen Sie den längeren Namen oder den AGS
-hint-partial = noch einmal ausführen; was erledigt ist, bleibt
+hint-partial = noch einmal ausführen; Erledigtes bleibt erhalten
 hint-degraded = kreisnetz status
 hint-files_incomplete =
-    später wiederholen, wenn mehr Knoten da sind
+    später wiederholen, wenn mehr Knoten erreichbar sind
     kreisnetz nachnutzen EINTRAG --no-files
 hint-not_found = kreisnetz suche WORT
 hint-not_found-file = den Pfad prüfen; Ordner, die es nicht gibt, werden nicht angelegt
-hint-not_found-county = ein Kreis hat einen Kurznamen, AGS oder amtlichen Namen: uelzen, 03360, Uelzen
-hint-not_found-no_catalog = Der Kreis ist vielleicht noch nicht dabei, oder sein Katalog ist unterwegs: kreisnetz peers
-hint-not_found-own_head = kreisnetz key revoke zeigt die letzten
+hint-not_found-county = geben Sie Kurznamen, AGS oder amtlichen Namen an: uelzen, 03360, Uelzen
+hint-not_found-no_catalog = der Kreis nimmt noch nicht teil, oder sein Katalog wurde noch nicht übertragen: kreisnetz peers
+hint-not_found-own_head = die letzten Stände anzeigen: kreisnetz key revoke
 hint-not_found-signing_key = die Prüfziffern stehen in: kreisnetz publisher show self
 hint-not_found-key = kreisnetz config show
 hint-not_found-topic = kreisnetz help
@@ -54,20 +54,20 @@ hint-vouch_limit = warten, bis eine davon ein Jahr alt ist
 hint-recalled =
     fragen Sie den Anbieter; der Kontakt steht in der Anzeige
     trotzdem nachnutzen: --despite-recall
-hint-declined = noch einmal ausführen und ja sagen, oder --yes
+hint-declined = den Befehl wiederholen und mit „ja“ bestätigen, oder --yes angeben
 hint-draft_invalid =
     kreisnetz draft lint
-    was fertig ist, allein: kreisnetz publish NAME
-hint-import_invalid = verbessern Sie die Datei an der genannten Stelle
+    nur einen fertigen Entwurf veröffentlichen: kreisnetz publish NAME
+hint-import_invalid = korrigieren Sie die Datei an der genannten Stelle
 hint-import_invalid-not_a_file = aus Pipes, Geräten und Ordnern wird nicht gelesen; speichern Sie den Inhalt als Datei
 hint-import_invalid-not_text = speichern Sie die Datei als UTF-8
-hint-import_invalid-key_event = kreisnetz key delegate --to DATEI macht eine
+hint-import_invalid-key_event = eine solche Datei erstellen: kreisnetz key delegate --to DATEI
 hint-too_large-file = prüfen Sie, ob es die richtige Datei ist
 hint-too_large = kürzen; große Texte gehören in eine Datei eines Bausteins
 hint-not_initialised = 
     kreisnetz init
-    einen verlorenen Ordner zurückholen: kreisnetz help backup
-hint-node_not_running-broken_off = Sobald er wieder läuft, zeigt es: kreisnetz publisher show self
+    einen verlorenen Datenordner wiederherstellen: kreisnetz help backup
+hint-node_not_running-broken_off = nach dem Neustart den Stand prüfen: kreisnetz publisher show self
 hint-node_not_running =
     sudo systemctl start kreisnetz
     kreisnetz run
@@ -79,11 +79,11 @@ hint-config_invalid =
 hint-config_invalid-no_socket = einen anderen Pfad nennen: kreisnetz config set { $key } PFAD
 hint-config_invalid-proxy = kreisnetz config set proxy.url http://proxy.intern:3128
 hint-config_invalid-proxy_password = die Datei so schreiben, wie der Proxy Name und Kennwort verlangt
-hint-config_invalid-signing_key = die Datei aus einer Kopie zurücklegen; wenn es keine gibt, entfernen, dann: kreisnetz key delegate --new-epoch --root-dir ORDNER
+hint-config_invalid-signing_key = die Datei aus einer Kopie wiederherstellen; wenn es keine gibt, entfernen, dann: kreisnetz key delegate --new-epoch --root-dir ORDNER
 hint-config_invalid-key_log = unset { $key }
 hint-config_unknown_key = kreisnetz config show
 hint-config_unknown_key-nearest = meinten Sie „{ $nearest }“?
-hint-network_mismatch = die Netzdatei zurücklegen oder einen anderen --home nehmen
+hint-network_mismatch = die bisherige Netzdatei wiederherstellen oder mit --home einen anderen Datenordner wählen
 hint-permission_denied = als Nutzer des Knotens ausführen: sudo -u kreisnetz kreisnetz …
 hint-permission_denied-mode = chmod 600 { $path }
 hint-permission_denied-key_mode = chmod 600 { $file }
@@ -92,24 +92,24 @@ hint-permission_denied-owner =
     sudo -u { $owner } kreisnetz run
 hint-permission_denied-system = Die Einstellungen des Rechners gehören root: sudo kreisnetz config set --system …
 hint-permission_denied-runs_as = dieser Befehl läuft als { $runs_as }, dem Eigentümer der Daten des Knotens, auch wenn root ihn aufruft: { $runs_as } braucht Zugriff auf die Datei oder den Ordner
-hint-permission_denied-passphrase = es ist das, das die Person notiert hat, als der Schlüssel entstand; andere Wurzelschlüssel tun es auch
+hint-permission_denied-passphrase = gemeint ist das Kennwort, das beim Anlegen des Schlüssels notiert wurde; Sie können auch einen anderen Wurzelschlüssel verwenden
 hint-signature_invalid = aus anderer Quelle noch einmal holen
 hint-signature_invalid-event = auf dem Knoten neu entwerfen: kreisnetz key delegate --to DATEI
-hint-signature_invalid-missing_new = jeden, der noch fehlt: kreisnetz key rotate --sign DATEI --root-dir ORDNER
+hint-signature_invalid-missing_new = fehlende Signaturen ergänzen: kreisnetz key rotate --sign DATEI --root-dir ORDNER
 hint-signature_invalid-missing_revocation = kreisnetz key revoke --sign DATEI --root-dir ORDNER
 hint-signature_invalid-missing = kreisnetz key delegate --sign DATEI --root-dir ORDNER
-hint-hash_mismatch = später wiederholen, wenn mehr Knoten da sind
+hint-hash_mismatch = später wiederholen, wenn mehr Knoten erreichbar sind
 hint-proof_invalid = beim Anbieter einen neuen anfordern
 hint-encoding_invalid = aus anderer Quelle noch einmal holen
 hint-not_admitted = kreisnetz help admission
-hint-blocked = sehen Sie in der Richtliniendatei dieses Knotens nach
+hint-blocked = sehen Sie in der Regeldatei policy.toml dieses Knotens nach
 hint-equivocation = den Knoten anhalten und nach einer zweiten Kopie suchen
 hint-equivocation-own =
     den Knoten anhalten und nach einer zweiten Kopie suchen
     kreisnetz publisher show self
-hint-frozen = kreisnetz key delegate --new-epoch --root-dir ORDNER, wenn es der eigene ist
-hint-frozen-cut_off = kreisnetz publisher show { $publisher } nennt den Grund
-hint-frozen-own = kreisnetz publisher show nennt die Ereignisse
+hint-frozen = falls es Ihr Katalog ist: kreisnetz key delegate --new-epoch --root-dir ORDNER
+hint-frozen-cut_off = den Grund anzeigen: kreisnetz publisher show { $publisher }
+hint-frozen-own = die Ereignisse anzeigen: kreisnetz publisher show self
 hint-frozen-succeeded = kreisnetz key rotate, falls die Nachfolge ein Irrtum war
 hint-own_head_unconfirmed = kreisnetz status --wait
 hint-own_head_unconfirmed-waits =
@@ -119,20 +119,20 @@ hint-own_head_unconfirmed-second_process = die zweite Kopie dieses Knotens anhal
 hint-own_head_unconfirmed-set_back =
     den neuesten Datenordner zurückspielen oder warten, bis ein anderer Kreis das Fehlende bringt: kreisnetz peers
     wenn er verloren ist: kreisnetz key delegate --new-epoch --root-dir ORDNER
-hint-seq_reserved = nehmen Sie den Ordner mit der Wächterdatei, die zuletzt signiert hat; ist sie verloren: kreisnetz key delegate --new-epoch --root-dir ORDNER
+hint-seq_reserved = verwenden Sie den Datenordner, mit dem zuletzt signiert wurde; falls er verloren ist: kreisnetz key delegate --new-epoch --root-dir ORDNER
 hint-seq_reserved-new_epoch = kreisnetz key delegate --new-epoch --root-dir ORDNER
-hint-key_missing = die Schlüsseldatei unter keys/ zurücklegen; wenn es keine mehr gibt, den Knoten anhalten, dann: kreisnetz key delegate --root-dir ORDNER
+hint-key_missing = die Schlüsseldatei unter keys/ wiederherstellen; wenn es keine mehr gibt, den Knoten anhalten, dann: kreisnetz key delegate --root-dir ORDNER
 hint-key_missing-root = jeden Stick nennen: --root-dir A --root-dir B
-hint-key_missing-next = die Sticks des nächsten Satzes aus dem anderen Gebäude: --root-dir A --root-dir B
+hint-key_missing-next = die Sticks der Folgeschlüssel aus dem anderen Gebäude: --root-dir A --root-dir B
 hint-key_missing-none_delegated = den früheren Schlüssel mit --key "PRÜFZIFFERN" nennen
-hint-key_missing-delegated = auf dem Knoten anwenden, der es entwarf, oder neu entwerfen: kreisnetz key delegate --to DATEI
+hint-key_missing-delegated = auf dem Knoten anwenden, von dem die Datei stammt, oder neu erstellen: kreisnetz key delegate --to DATEI
 hint-key_expired = kreisnetz key delegate --root-dir ORDNER
 hint-key_revoked = ein neuer Schlüssel, von den Wurzelschlüsseln bevollmächtigt, ersetzt ihn
 hint-clock_wrong = die Uhr nach einem Zeitserver stellen: sudo timedatectl set-ntp true
 hint-no_peers =
     kreisnetz peers
     kreisnetz help reachability
-hint-no_holder = später wiederholen, wenn mehr Knoten da sind
+hint-no_holder = später wiederholen, wenn mehr Knoten erreichbar sind
 hint-proxy_refused = kreisnetz help reachability
 hint-proxy_auth = kreisnetz help reachability
 hint-timeout =
@@ -142,10 +142,10 @@ hint-timeout-held_by = kreisnetz peers
 hint-disk_full = Platz schaffen, dann wiederholen
 hint-quota = kreisnetz config show
 hint-store_damaged = den Knoten anhalten und den Ordner zur Prüfung aufheben
-hint-store_damaged-lost = die Datei zurücklegen und den Knoten neu starten; sonst: kreisnetz help backup
-hint-store_damaged-missing = die Datei zurücklegen, oder eine Sicherung einspielen: kreisnetz backup restore --replace DATEI
+hint-store_damaged-lost = die Datei wiederherstellen und den Knoten neu starten; sonst: kreisnetz help backup
+hint-store_damaged-missing = die Datei wiederherstellen, oder eine Sicherung einspielen: kreisnetz backup restore --replace DATEI
 hint-store_newer = das neuere kreisnetz wieder installieren
-hint-migration_needed = mit der Fassung starten, die ihn schrieb
-hint-scenario_failed = mit dem gedruckten Startwert wiederholen
-hint-interrupted = noch einmal ausführen; was fertig war, bleibt
-hint-terminated = noch einmal ausführen; was fertig war, bleibt
+hint-migration_needed = mit der Programmversion starten, von der die Datenbank stammt
+hint-scenario_failed = mit dem ausgegebenen Startwert wiederholen
+hint-interrupted = noch einmal ausführen; Erledigtes bleibt erhalten
+hint-terminated = noch einmal ausführen; Erledigtes bleibt erhalten

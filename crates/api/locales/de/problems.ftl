@@ -1,18 +1,18 @@
 # Fehler in Dateien, die Menschen schreiben; Ort und Feld stehen vor dem Satz.
 problem-toml_quotes = Hier stehen Anführungszeichen aus der Textverarbeitung („…“); nötig sind gerade: "…"
 problem-toml_backslash = Ein umgekehrter Schrägstrich (\) hat hier eine eigene Bedeutung; schreiben Sie Pfade mit /
-problem-toml_syntax = Das ist kein TOML: { $detail }
+problem-toml_syntax = Die Schreibweise ist ungültig (TOML): { $detail }
 problem-draft_too_large = Die Datei hat { $actual } Bytes; ein Entwurf hat höchstens { $limit }
 problem-not_utf8 = kein UTF-8; speichern Sie die Datei in der Codierung „UTF-8“
 problem-file_name = „{ $actual }“ ist kein Kurzname: a bis z, 0 bis 9 und einzelne Bindestriche, höchstens 64
-problem-set_by_publish = Das setzt publish selbst; entfernen Sie die Zeile
-problem-set_by_file_name = Das sagt der Name der Datei; entfernen Sie die Zeile
-problem-unknown_key = Unbekannter Schlüssel; erlaubt: { $allowed }
-problem-unknown_key_nearest = Unbekannter Schlüssel, meinten Sie „{ $nearest }“?
-problem-missing = Dieses Feld ist Pflicht
-problem-missing_when = Dieses Feld ist Pflicht, wo { $when } { $value } ist
-problem-only_when = Dieses Feld gehört nur zu { $when } { $allowed }
-problem-empty = Leer; lassen Sie die Zeile stattdessen weg
+problem-set_by_publish = Dieses Feld wird beim Veröffentlichen ausgefüllt; entfernen Sie die Zeile
+problem-set_by_file_name = Dieses Feld ergibt sich aus dem Dateinamen; entfernen Sie die Zeile
+problem-unknown_key = Unbekanntes Feld; erlaubt: { $allowed }
+problem-unknown_key_nearest = Unbekanntes Feld; meinten Sie „{ $nearest }“?
+problem-missing = Diese Pflichtangabe fehlt
+problem-missing_when = Bei { $when } = { $value } ist diese Angabe erforderlich
+problem-only_when = Diese Angabe ist nur bei { $when } = { $allowed } zulässig
+problem-empty = Das Feld ist leer; füllen Sie es aus oder entfernen Sie die Zeile
 problem-wrong_type =
     Erwartet ist { $expected ->
         [integer] eine ganze Zahl
@@ -36,15 +36,15 @@ problem-wrong_type =
        *[other] { $actual }
     }
 problem-one_of = Genau eines davon ist nötig: { $allowed }
-problem-text_too_short = { $actual } Zeichen; mindestens { $limit }
-problem-text_too_long = { $actual } Zeichen; höchstens { $limit }
+problem-text_too_short = Der Text hat { $actual } Zeichen; nötig sind mindestens { $limit }
+problem-text_too_long = Der Text hat { $actual } Zeichen; erlaubt sind höchstens { $limit }
 problem-text_too_many_bytes = { $actual } Bytes; höchstens { $limit }
-problem-text_line_break = Nur eine Zeile
+problem-text_line_break = Der Text darf keinen Zeilenumbruch enthalten
 problem-text_not_trimmed = Leerraum am Anfang und Ende entfernen
 problem-text_not_normalised = Nicht in der Unicode-Form NFC
 problem-text_character = Das Zeichen { $character } ist nicht erlaubt: keine Steuer-, unsichtbaren oder privaten Zeichen
-problem-text_html = Kein HTML in Texten
-problem-text_image = Keine Bilder in Texten
+problem-text_html = Der Text darf kein HTML enthalten
+problem-text_image = Der Text darf keine Bilder enthalten
 problem-no_german = Der deutsche Text (de) ist Pflicht
 problem-unknown_language = Unbekannte Sprache; erlaubt: { $allowed }
 problem-person_mailbox = „{ $actual }“ sieht nach dem Postfach einer Person aus; nennen Sie ein Funktionspostfach wie digitalisierung@…
@@ -56,10 +56,10 @@ problem-bad_decimal = „{ $actual }“ ist keine eindeutige Zahl wie 1462.59 od
 problem-bad_euro = „{ $actual }“ ist kein eindeutiger Betrag; schreiben Sie etwa 4800 oder, mit Anführungszeichen, "4.800,50"
 problem-not_positive = { $actual } ist nicht größer als 0
 problem-bad_date = „{ $actual }“ ist kein Datum zwischen 1990 und 2099; schreiben Sie etwa "01.03.2026" oder 2026-03-01
-problem-date_in_future = { $actual } liegt in der Zukunft; eine Tatsache ist spätestens vom { $limit }
+problem-date_in_future = { $actual } liegt in der Zukunft; zulässig ist spätestens { $limit }
 problem-dates_out_of_order = { $before } muss vor { $after } liegen
 problem-list_too_long = { $actual } Einträge; höchstens { $limit }
-problem-list_duplicate = Dasselbe wie Eintrag { $first }
+problem-list_duplicate = Diese Angabe steht bereits an Position { $first }
 problem-unknown_value = „{ $actual }“ ist nicht erlaubt; erlaubt: { $allowed }
 problem-unknown_value_nearest = „{ $actual }“ ist nicht erlaubt; meinten Sie „{ $nearest }“?
 problem-unknown_value_label = „{ $actual }“ ist die Bezeichnung; meinten Sie „{ $nearest }“?
@@ -69,7 +69,7 @@ problem-bad_url = „{ $actual }“ ist keine einfache http- oder https-Adresse 
 problem-bad_email = „{ $actual }“ ist keine Mailadresse in Kleinbuchstaben
 problem-bad_phone = „{ $actual }“ ist keine Nummer wie +495811234
 problem-bad_ags = „{ $actual }“ ist kein AGS: 5 Ziffern für einen Kreis, 8 für eine Gemeinde, in Anführungszeichen
-problem-unknown_ags = „{ $actual }“ ist der AGS keines Kreises
+problem-unknown_ags = Zum AGS „{ $actual }“ gibt es keinen Kreis
 problem-bad_nuts3 = „{ $actual }“ ist kein NUTS-3-Code wie DE93A
 problem-bad_leika = „{ $actual }“ ist kein LeiKa-Schlüssel aus 14 Ziffern
 problem-leika_not_99 = „{ $actual }“ beginnt nicht mit 99 wie die Schlüssel von Leistungen
@@ -88,13 +88,13 @@ problem-ref_publisher = Einen Anbieter von „{ $actual }“ gibt es hier nicht
 problem-ref_ambiguous = „{ $actual }“ steht für mehrere Anbieter: { $allowed }
 problem-ref_version = „{ $actual }“ gibt es nicht in dieser Version
 problem-ref_withdrawn = „{ $actual }“ wurde zurückgezogen
-problem-ref_kind = „{ $actual }“ ist von anderer Art; erlaubt: { $allowed }
+problem-ref_kind = Der Verweis führt zu einem Eintrag der Art { TERM($actual, of: "kind") }; erlaubt: { TERM($allowed, of: "kind") }
 problem-ref_part = „{ $actual }“ hat keinen solchen Teil
-problem-ref_circle = Neue Entwürfe verweisen im Kreis aufeinander: { $slugs }
-problem-ref_unchecked = „{ $actual }“ ließ sich hier nicht nachschlagen
-problem-unknown_kind = Eine Art „{ $actual }“ gibt es nicht; erlaubt: { $allowed }
+problem-ref_circle = Diese neuen Entwürfe verweisen gegenseitig aufeinander: { $slugs }
+problem-ref_unchecked = Der Verweis „{ $actual }“ wird erst beim Veröffentlichen geprüft
+problem-unknown_kind = Eine Art „{ $actual }“ gibt es nicht; erlaubt: { TERM($allowed, of: "kind") }
 problem-unknown_kind_nearest = Eine Art „{ $actual }“ gibt es nicht; meinten Sie „{ $nearest }“?
-problem-kind_changed = Dieser Kurzname wurde als { $before } veröffentlicht; eine Art ändert sich nie
+problem-kind_changed = Der Eintrag wurde als { TERM($before, of: "kind") } veröffentlicht; die Art lässt sich nicht mehr ändern
 problem-kind_not_for_class =
     { $actual ->
         [county] Ein Kreis
@@ -103,9 +103,9 @@ problem-kind_not_for_class =
     } darf Einträge dieser Art nicht schreiben
 problem-slug_fixed = Ein Eintrag dieser Art heißt { $expected }
 problem-slug_reserved = Dieser Kurzname gehört zur Art { $expected }
-problem-bad_transition = { $actual } folgt nicht auf { $before }; erlaubt: { $allowed }
+problem-bad_transition = Ein Wechsel von { $before } zu { $actual } ist nicht möglich; erlaubt: { $allowed }
 problem-entry_too_large = { $actual } Bytes; höchstens { $limit }. Die größten Felder: { $largest }
-problem-issued_after_modified = Erstmals nach der letzten Änderung veröffentlicht
+problem-issued_after_modified = Die Erstveröffentlichung ist später datiert als die letzte Änderung
 problem-level_mismatch =
     Der Anbieter ist { $expected ->
         [county] ein Landkreis
@@ -118,12 +118,12 @@ problem-ags_mismatch = Der Anbieter hat den AGS { $expected }
 problem-ags_length = Zu dieser Ebene gehört ein AGS mit { $expected } Ziffern
 problem-short_name = Aus der amtlichen Liste folgt der Kurzname { $expected }
 problem-rural_scheme = Dieses Schema kennt: { $allowed }
-problem-no_source = Ein Baustein in Betrieb hat eine Datei oder ein Repository
+problem-no_source = Ein Baustein in Betrieb braucht eine Datei oder ein Repository
 problem-no_licence_file = Eine eigene Lizenz braucht eine Datei mit der Rolle licence
 problem-image_too_large = { $path } hat { $actual } Bytes; ein Bild hat höchstens { $limit }
 problem-file_missing = Eine Datei oder einen Ordner { $path } gibt es nicht
 problem-file_unreadable = { $path } ist nicht lesbar: { $detail }
-problem-file_secret = { $path } sieht nach einem Geheimnis aus (Kennwort, Schlüssel oder Zugangstoken) und wird nicht veröffentlicht; nehmen Sie die Datei aus dem Ordner
+problem-file_secret = { $path } enthält vermutlich Zugangsdaten (Kennwort, Schlüssel oder Zugangstoken) und wird nicht veröffentlicht; nehmen Sie die Datei aus dem Ordner
 problem-file_twice = Manche Systeme verwechseln { $path } mit einer anderen Datei des Bausteins
 problem-file_too_large = { $path } hat { $actual } Bytes; höchstens { $limit }
 problem-files_too_large = Die Dateien haben zusammen { $actual } Bytes; höchstens { $limit }
@@ -131,24 +131,24 @@ problem-files_too_many = { $actual } Dateien; höchstens { $limit }
 problem-manifest_too_large = Die Liste der Dateien hat { $actual } Bytes; höchstens { $limit }
 problem-manifest_mismatch = Dateien und Liste der Dateien passen nicht zusammen
 problem-file_person = { $path } nennt eine Person; kreisnetz draft import macht daraus eine Fassung ohne sie
-problem-files_hidden = Nicht veröffentlicht werden { $count } Dateien und Ordner in { $path }: versteckte, Verknüpfungen, was Programme dort ablegen, und was Personen nennt; die erste ist { $first }. Wer eine davon will, nennt sie einzeln
-problem-files_unchecked = { $path } ließ sich hier nicht ansehen
+problem-files_hidden = Nicht veröffentlicht werden { $count } Dateien und Ordner in { $path }: versteckte Dateien, Verknüpfungen, Hilfsdateien und solche mit Personenbezug; die erste ist { $first }. Bei Bedarf geben Sie sie einzeln an
+problem-files_unchecked = { $path } konnte hier nicht geprüft werden
 problem-no_number = Eine Messgröße braucht mindestens eine Zahl: { $allowed }
 problem-not_in_reply = Eine Antwort hat dieses Feld nicht; sie besteht aus reply_to und text
-problem-own_feedback = Über den eigenen Eintrag gibt man keine Rückmeldung, außer als Antwort (reply_to)
+problem-own_feedback = Zu eigenen Einträgen ist nur eine Stellungnahme möglich (reply_to)
 problem-own_entry = Den eigenen Eintrag kann man nicht nachnutzen
-problem-no_stage_date = Die Stufe { $expected } braucht ihr Datum
+problem-no_stage_date = Für die Stufe „{ TERM($expected, of: "stage") }“ fehlt das Datum
 problem-bad_land = „{ $actual }“ ist kein Bundesland; schreiben Sie etwa "Niedersachsen", "NI" oder "03"
 problem-bad_digest = „{ $actual }“ ist keine Kennung aus 64 Zeichen (0-9, a-f)
-problem-no_part = Hinter dem Namen fehlt, was darin gemeint ist: baustein#datei.pdf, strategie#m1
+problem-no_part = Geben Sie nach # die Datei oder Maßnahme an: baustein#datei.pdf, strategie#m1
 problem-unknown_goal = Das Ziel „{ $actual }“ gibt es hier nicht; erlaubt: { $allowed }
 problem-id_twice = Die Kennung „{ $actual }“ kommt zweimal vor
 problem-measure_gone = Die Maßnahme „{ $actual }“ fehlt; eine verworfene bleibt stehen, mit state = "dropped"
 problem-no_date_ahead = Ein offenes Lernangebot braucht einen Termin ab { $limit }; der letzte war { $actual }
 problem-date_too_far = { $actual } liegt zu weit voraus; höchstens { $limit }
 problem-date_passed = { $actual } ist vorbei; frühestens { $limit }, oder einen anderen Stand angeben
-problem-own_actor = Das ist die Kennung des eigenen Katalogs; ein Akteur ist jemand anderes
-problem-funder_not_partner = Nur ein Partner spricht als Fördergeber; nehmen Sie authority = "notice"
+problem-own_actor = Der eigene Katalog kann nicht als Akteur eingetragen werden
+problem-funder_not_partner = Nur Partner können als Fördergeber auftreten; verwenden Sie authority = "notice"
 
 problem-empty_value = Kein Wert
 problem-not_text = Ein Text wurde erwartet
@@ -239,7 +239,7 @@ problem-alias = Anker und Verweise werden nicht angenommen
 problem-not_yaml = Das ist kein YAML: { $detail }
 problem-several_documents = Mehr als ein Dokument in der Datei
 
-problem-config_syntax = Das ist kein TOML: { $detail }
+problem-config_syntax = Die Schreibweise ist ungültig (TOML): { $detail }
 problem-config_unknown_key = unbekannter Name „{ $key }“
 problem-config_unknown_key_nearest = unbekannter Name „{ $key }“; meinten Sie „{ $nearest }“?
 problem-config_unknown_variable = unbekannte Variable „{ $key }“
@@ -260,8 +260,8 @@ problem-config_wrong_proxy = „{ $key }“ ist { $value }; erlaubt: env, none o
 problem-config_wrong_host_port = „{ $key }“ ist { $value }; erlaubt: eine Adresse mit Port, wie 127.0.0.1:8480
 problem-config_wrong_range = „{ $key }“ ist { $value }; erlaubt: Bereiche wie 10.0.0.0/8 oder fd00::/8
 problem-config_path_too_long = „{ $key }“ ergibt einen Pfad von { $actual } Bytes; ein Socket hat höchstens { $limit }
-problem-config_not_built = „{ $key }“ gibt es in dieser Fassung noch nicht; lassen Sie es bei { $default }
+problem-config_not_built = „{ $key }“ gibt es in dieser Version noch nicht; lassen Sie es bei { $default }
 
-problem-draft_withdrawn = zurückgezogen, der Entwurf bleibt liegen; `kreisnetz publish { $slug }` veröffentlicht ihn wieder
-problem-draft_behind = von diesem Entwurf wurde nichts veröffentlicht: Der Eintrag wurde seit der letzten Veröffentlichung des Entwurfs anderswo geändert, und der Entwurf nähme das zurück. Vergleichen: `kreisnetz show { $slug }`. Den Entwurf trotzdem veröffentlichen: `kreisnetz publish { $slug }`
-problem-draft_overtaken = der Eintrag wurde seither ohne diesen Entwurf geändert, etwa durch `adopt` oder von einer anderen Kopie dieses Ordners aus; das bleibt so; `kreisnetz publish { $slug }` veröffentlicht den Entwurf
+problem-draft_withdrawn = der Eintrag ist zurückgezogen, der Entwurf wird übersprungen; erneut veröffentlichen: kreisnetz publish { $slug }
+problem-draft_behind = der Entwurf wurde übersprungen, weil er neuere Änderungen am Eintrag überschreiben würde. Vergleichen: kreisnetz show { $slug }; trotzdem veröffentlichen: kreisnetz publish { $slug }
+problem-draft_overtaken = der Eintrag wurde inzwischen anderweitig geändert, etwa mit `adopt`; der Entwurf wird übersprungen. Trotzdem veröffentlichen: kreisnetz publish { $slug }

@@ -6,13 +6,13 @@ sign-good = ok
 sign-warning = Warnung
 sign-error = Fehler
 undo = Rückgängig: { $command }
-nothing-written = Nichts geschrieben. Zum Ausführen den Befehl ohne --dry-run geben.
+nothing-written = Es wurde nichts gespeichert. Zum Ausführen lassen Sie --dry-run weg.
 version-change = { $before } → { $after }
 
-admission-self = eigen
+admission-self = Ihr Kreis
 admission-founding = Gründer
 admission-admitted = aufgenommen
-admission-pending = offen
+admission-pending = wartet auf Aufnahme
 admission-conflict = Konflikt
 admission-frozen = eingefroren
 admission-blocked = gesperrt
@@ -56,7 +56,7 @@ sheet-days-counties = Personentage, Kreise mit Angabe
 column-effort = Aufwand
 column-place = #
 column-event = Ereignis
-column-made = Gemacht
+column-made = Erstellt
 column-key-for = Schlüssel
 column-digits = Prüfziffern
 column-seq = Nr.
@@ -71,8 +71,8 @@ column-key = Schlüssel
 column-value = Wert
 column-origin = Herkunft
 column-compared = Verglichen
-column-id = Id
-column-what = Was
+column-id = Kennung
+column-what = Betreff
 column-detail = Näheres
 column-when = Wann
 
@@ -183,7 +183,7 @@ proof-entry = Eintrag
 proof-digest = SHA-256
 proof-valid = Gültig
 proof-valid-until = bis { $day }
-proof-expired = seine Zeit lief am { $day } ab: Es sollte einen neueren Katalog geben, fordern Sie einen neueren Nachweis an
+proof-expired = am { $day } abgelaufen; fordern Sie einen aktuellen Nachweis an
 proof-witnessed = Bezeugt
 proof-witnessed-by-none = in dieser Datei von keinem anderen Kreis
 proof-witnessed-by =
@@ -194,14 +194,14 @@ proof-witnessed-by =
 proof-witnessed-by-many = von { $count } anderen Kreisen, zuerst am { $day }: { $names } und { $more } weiteren
 proof-digits = Prüfziffern
 proof-digits-same = { $digits }: dieselben wie angegeben
-proof-digits-different = { $digits } hat, wer dies signiert hat
+proof-digits-different = { $digits }: weichen von den angegebenen ab
 proof-digits-unchecked = { $digits }: nicht verglichen; fragen Sie { $name } am Telefon danach
-proof-contradicted = Einen anderen Katalog mit der Nr. { $seq } hatten gesehen: { $names }. { $name } hat zweierlei gesagt.
-proof-limits = Nicht nachgewiesen: dass es keinen neueren Katalog gibt, dass seither kein Schlüssel widerrufen wurde, dass stimmt, was im Eintrag steht.
+proof-contradicted = { $name } hat widersprüchliche Kataloge signiert. Einen anderen mit der Nr. { $seq } bezeugen: { $names }.
+proof-limits = Der Nachweis belegt nicht, dass der Katalog noch aktuell, der Schlüssel noch gültig oder der Inhalt sachlich richtig ist.
 proof-written = Geschrieben: { $file }, { $size }
-proof-would = Würde { $file } schreiben, { $size }. Nichts wurde geschrieben.
+proof-would = Vorschau: { $file } wird geschrieben, { $size }. Es wurde nichts gespeichert.
 proof-next = Weiter: kreisnetz verify { $file }
-verify-invalid = { $file } weist nichts nach: { $why }
+verify-invalid = { $file } ist kein gültiger Nachweis: { $why }
 proof-fault-too_large = die Datei ist länger, als ein Nachweis sein darf
 proof-fault-form = die Datei ist kein Nachweis, oder sie wurde beschädigt
 proof-fault-version = dafür braucht es ein neueres kreisnetz
@@ -210,21 +210,21 @@ proof-fault-identity = die Schlüssel des Kreises gehören nicht zusammen
 proof-fault-head = der signierte Katalog ist nicht lesbar
 proof-fault-signature = der Schlüssel des Kreises hat diesen Katalog nicht signiert
 proof-fault-publisher = der Katalog gehört einem anderen Kreis als die Schlüssel
-proof-fault-leaf = die Zeile des Katalogs ist nicht die des Eintrags
+proof-fault-leaf = die Katalogzeile gehört zu einem anderen Eintrag
 proof-fault-path = der Eintrag steht nicht im Katalog
-proof-fault-entry = die Bytes des Eintrags sind nicht die signierten
+proof-fault-entry = der Eintrag weicht vom signierten Inhalt ab
 proof-fault-neighbours = die Datei zeigt nicht, dass der Name fehlt
-proof-fault-witness = das Wort eines Zeugen stimmt nicht
+proof-fault-witness = die Bestätigung eines anderen Kreises ist ungültig
 proof-fault-digits = die angegebenen Prüfziffern sind nicht die des Kreises, der signiert hat
 
-status-state = Lage
+status-state = Status
 status-county = Kreis
 status-program = Programm
 status-state-starting = startet
 status-state-ready = bereit
 status-state-degraded = eingeschränkt
 status-state-not-ready = nicht bereit
-status-state-stopping = endet
+status-state-stopping = wird beendet
 status-stopped = kreisnetz { $version }, läuft nicht
 status-up-seconds = kreisnetz { $version }, seit { $count } s
 status-up-minutes = kreisnetz { $version }, seit { $count } min
@@ -247,7 +247,7 @@ status-head =
         [one] 1 Eintrag
        *[other] { $entries } Einträge
     }, gültig bis { $expires }
-status-replica = Abbild
+status-replica = Bestand
 status-replica-reconciled =
     { $entries ->
         [one] 1 Eintrag
@@ -265,15 +265,15 @@ status-replica-never =
        *[other] { $publishers } Anbietern
     }, noch nicht abgeglichen
 status-members = Mitglieder
-status-members-count = { $admitted } aufgenommen, { $pending } offen
-status-members-trouble = { $admitted } aufgenommen, { $pending } offen, { $conflict } im Konflikt, { $frozen } eingefroren
+status-members-count = { $admitted } aufgenommen, { $pending } im Aufnahmeverfahren
+status-members-trouble = { $admitted } aufgenommen, { $pending } im Aufnahmeverfahren, { $conflict } im Konflikt, { $frozen } eingefroren
 status-inbox = Posteingang
 status-unread =
     { $count ->
         [one] 1 ungelesene Nachricht
        *[other] { $count } ungelesene Nachrichten
     }
-status-health = Zustand
+status-health = Prüfungen
 status-fine =
     { $count ->
         [one] 1 Prüfung ist in Ordnung
@@ -282,23 +282,23 @@ status-fine =
 
 peers-none = Noch ist kein anderer Knoten bekannt.
 peer-connected = verbunden
-peer-dialling = wählt
+peer-dialling = wird verbunden
 peer-backoff = später erneut
 peer-unreachable = nicht erreichbar
 peer-banned = gesperrt
 unreached-other_peer = dort antwortet ein anderer Knoten
 unreached-ourselves = die Adresse führt hierher zurück
-unreached-proxy_password = der Proxy verlangt Name und Kennwort, oder andere
+unreached-proxy_password = die Zugangsdaten für den Proxy fehlen oder sind falsch
 unreached-certificate = dem Zertifikat vertraut dieser Rechner nicht
 unreached-no_node = ein Webserver antwortet, aber kein Knoten dahinter
 unreached-proxy_refused = der Proxy lässt diesen Weg nicht zu
 unreached-proxy_unreachable = der Proxy ist nicht zu erreichen
-unreached-unknown_name = den Namen kennt hier niemand
+unreached-unknown_name = der Name lässt sich nicht auflösen
 unreached-refused = abgewiesen
 unreached-broken = abgebrochen
 unreached-unreachable = kein Weg dorthin
 unreached-timed_out = keine Antwort
-unreached-own_limit = eigene Grenzen
+unreached-own_limit = Höchstzahl an Verbindungen erreicht
 unreached-not_allowed = private Adresse, die network.private_ranges nicht erlaubt
 unreached-no_address = keine Adresse bekannt
 path-direct = direkt
@@ -310,50 +310,50 @@ adopt-files =
         [one] 1 Datei
        *[other] { $count } Dateien
     }, { $size } geprüft; dieser Knoten hält sie nun auch bereit
-adopt-signed = Nachnutzung signiert, Nr. { $seq }; öffentlich ist alles darin, auch Kosten, Aufwand und Bemerkung
+adopt-signed = Nachnutzung signiert, Nr. { $seq }; alle Angaben sind öffentlich, auch Kosten, Aufwand und Bemerkung
 adopt-next = Weiter: kreisnetz adoptions
 file-written = { $path }, { $size }: geprüft und nach { $to } geschrieben
 file-next = Weiter: kreisnetz nachnutzen { $ref }
-file-would-held = { $path }, { $size }: schon hier.
+file-would-held = { $path }, { $size }: bereits vorhanden.
 file-would-fetch = { $path }, { $size }, davon { $missing } zu holen bei { $holders }.
 adopt-would-held =
     { $count ->
         [one] 1 Datei
        *[other] { $count } Dateien
-    }, { $size }: schon hier.
+    }, { $size }: bereits vorhanden.
 adopt-would-fetch =
     { $count ->
         [one] 1 Datei
        *[other] { $count } Dateien
-    }, { $size }: würde { $missing } laden, von: { $holders }
+    }, { $size }: { $missing } noch zu laden von { $holders }
 adopt-note = Bemerkung
-adopt-cost-once = EUR einmalig
-adopt-cost-year = EUR im Jahr
-adopt-effort = Tage Aufwand
-adopt-model = Betreibermodell
+adopt-cost-once = Einmalige Kosten (€)
+adopt-cost-year = Kosten im Jahr (€)
+adopt-effort = Personentage
+adopt-model = Betriebsmodell
 adopt-offered = Angebot
 adopt-offered-what = Version { $version }; ihre Dateien werden nicht geladen
-adopt-would = Würde { $ref } nachnutzen, Stufe { $stage }, mit Nr. { $seq } des Katalogs.
-adopt-would-version = Würde { $ref } { $version } nachnutzen, Stufe { $stage }, mit Nr. { $seq } des Katalogs.
+adopt-would = Vorschau: Nachnutzung von { $ref }, Stufe „{ $stage }“, Katalog Nr. { $seq }.
+adopt-would-version = Vorschau: Nachnutzung von { $ref } { $version }, Stufe „{ $stage }“, Katalog Nr. { $seq }.
 adopters-counts = { $operation } in Betrieb (davon { $unconfirmed } unbestätigt), { $way } auf dem Weg, { $ended } beendet
-publisher-id = Id
-publisher-digits = Ziffern
+publisher-id = Kennung
+publisher-digits = Prüfziffern
 publisher-path = Aufnahme
-publisher-rival = Rivale
+publisher-rival = Gleicher AGS
 publisher-identity = Identität
 publisher-heads = Stände
-event-inception = Beginn
+event-inception = Einrichtung
 event-delegation = Vollmacht
-event-rotation = neue Wurzel
+event-rotation = Schlüsselwechsel
 event-revocation = Widerruf
-event-claim = Rettung beantragt
-event-veto = Rettung abgelehnt
-event-recovery = Rettung
+event-claim = Wiederherstellung beantragt
+event-veto = Einspruch
+event-recovery = Wiederherstellung
 event-succession = Nachfolge
 event-void = { $event } (ungültig)
 key-root = Wurzel
-key-next = nächster
-key-signing = Signier
+key-next = Folge
+key-signing = Signatur
 head-first = erster
 head-linked = lückenlos
 head-gap = Lücke
@@ -362,7 +362,7 @@ publisher-frozen = zwei signierte Stände widersprechen sich; der Katalog ist be
 publisher-frozen-whole = zwei signierte Stände widersprechen sich vom ersten an; nichts vom Katalog wird durchsucht
 publisher-voided = der vorliegende Katalog gilt nicht mehr: Sein Schlüssel wurde widerrufen, seine Epoche geschlossen oder sein Zweig verworfen; nichts davon wird durchsucht
 publisher-contested = zwei Ereignisse der Identität widersprechen sich; Bisheriges bleibt, Neueres wird nicht angenommen
-publisher-healed = zwei signierte Stände widersprachen sich; die Wurzelschlüssel haben es aufgelöst, der Katalog ist ganz
+publisher-healed = zwei signierte Stände widersprachen sich; der Widerspruch ist bereinigt, der Katalog gilt wieder vollständig
 publisher-proof = Beweis
 publisher-known = Bekannt
 publisher-known-since = seit { $day }
@@ -375,7 +375,7 @@ publisher-more =
     }
 publisher-next =
     Weiter: den Kreis anrufen und die Prüfziffern vergleichen.
-    Seine Wurzelschlüssel heilen es: eine neue Epoche, die beide Stände auflöst.
+    Er kann den Widerspruch mit seinen Wurzelschlüsseln bereinigen.
 publisher-next-own =
     Weiter: die zweite Kopie dieses Knotens anhalten (zurückgespielte Sicherung,
     geklonter Rechner). Den Ordner behalten, dessen Katalog weitergeht, dann mit
@@ -386,12 +386,12 @@ publisher-next-call =
     Seine Wurzelschlüssel entscheiden, dann veröffentlicht er neu; hier ist nichts zu tun.
 publisher-next-contested-own =
     Weiter: klären, wer das andere Ereignis signiert hat; war es im Kreis niemand,
-    sind Wurzelschlüssel in fremden Händen. Nur ein Wechsel der Wurzel entscheidet,
-    und diese Fassung kann ihn auf einer strittigen Identität nicht entwerfen.
+    sind Wurzelschlüssel in fremden Händen. Nur ein Schlüsselwechsel klärt das,
+    und diese Version kann ihn auf einer strittigen Identität nicht entwerfen.
 publisher-next-voided-own =
     Weiter: mit den Wurzelschlüsseln in einer neuen Epoche einen Signierschlüssel bevollmächtigen,
     dann veröffentlichen: kreisnetz key delegate --new-epoch --root-dir ORDNER
-adoptions-none = Dieser Kreis nutzt noch nichts nach.
+adoptions-none = Ihr Kreis hat noch keine Nachnutzung gemeldet.
 adoptions-next-none = Weiter: kreisnetz suche WORT
 adoptions-count =
     { $count ->
@@ -403,12 +403,12 @@ adoptions-next = Weiter: kreisnetz zeige { $ref }
 publish-nothing-ever = Nichts zu veröffentlichen; der Katalog von { $name } hat noch keine Einträge.
 publish-nothing = Nichts zu veröffentlichen; der Katalog von { $name } bleibt bei Nr. { $before }.
 publish-left-out = { $count ->
-    [one] Ein Entwurf hat Fehler und bleibt liegen; die übrigen sind davon nicht betroffen.
-   *[other] { $count } Entwürfe haben Fehler und bleiben liegen; die übrigen sind davon nicht betroffen.
+    [one] Ein Entwurf hat Fehler und wird übersprungen; die übrigen sind davon nicht betroffen.
+   *[other] { $count } Entwürfe haben Fehler und werden übersprungen; die übrigen sind davon nicht betroffen.
 }
-publish-would-first = Würde den Katalog von { $name } veröffentlichen, Nr. { $after } (der erste):
-publish-would = Würde den Katalog von { $name } veröffentlichen, Nr. { $after } (bisher { $before }):
-publish-done-first = Katalog von { $name } veröffentlicht, Nr. { $after } (der erste):
+publish-would-first = Vorschau: erste Veröffentlichung des Katalogs von { $name }, Nr. { $after }:
+publish-would = Vorschau: Katalog von { $name }, Nr. { $after } (bisher { $before }):
+publish-done-first = Katalog von { $name } erstmals veröffentlicht, Nr. { $after }:
 publish-done = Katalog von { $name } veröffentlicht, Nr. { $after } (bisher { $before }):
 publish-add = neu
 publish-change = geändert
@@ -426,8 +426,8 @@ publish-files-held =
     }
 publish-files =
     { $count ->
-        [one] Mit { $slug } kommt 1 Datei, die jeder lesen kann:
-       *[other] Mit { $slug } kommen { $count } Dateien, die jeder lesen kann:
+        [one] Mit { $slug } wird 1 Datei veröffentlicht:
+       *[other] Mit { $slug } werden { $count } Dateien veröffentlicht:
     }
 publish-files-more = … und { $count } weitere, alle mit: kreisnetz publish { $slug } -n --json
 publish-files-folder =
@@ -435,17 +435,17 @@ publish-files-folder =
         [one] 1 Datei
        *[other] { $count } Dateien
     }, { $size }
-publish-how = Nichts geschrieben. Veröffentlichen: kreisnetz publish { $slugs }--expect { $before }
+publish-how = Es wurde nichts gespeichert. Veröffentlichen: kreisnetz publish { $slugs }--expect { $before }
 publish-how-withdraw =
-    Nichts geschrieben.
-    Zurückziehen: kreisnetz withdraw { $slug } --reason CODE --expect { $before }
+    Es wurde nichts gespeichert.
+    Zurückziehen: kreisnetz withdraw { $slug } --reason GRUND --expect { $before }
 
 drafts-none = Es gibt keine Entwürfe.
-drafts-next-none = Weiter: kreisnetz draft new ART SLUG
+drafts-next-none = Weiter: kreisnetz draft new ART NAME
 drafts-next-lint = Weiter: kreisnetz draft lint
 drafts-next = Weiter: kreisnetz publish --dry-run
 draft-updated = Entwurf auf den Stand der Datei gebracht ({ $kind }): { $path }
-draft-would-update = Würde den Entwurf auf den Stand der Datei bringen ({ $kind }): { $path }
+draft-would-update = Vorschau: Der Entwurf wird aktualisiert ({ $kind }): { $path }
 draft-changes = Geändert:
 draft-unchanged = In der Datei steht nichts Neues.
 draft-kept = Ihre Angaben bleiben; in der Datei steht es jetzt anders:
@@ -455,10 +455,10 @@ draft-images =
       { $images }
 draft-images-go-on = In den Entwurf übernehmen? [J/n]
 draft-imported = Entwurf übernommen ({ $kind }): { $path }
-draft-would = Würde einen Entwurf anlegen ({ $kind }): { $path }
+draft-would = Vorschau: neuer Entwurf ({ $kind }): { $path }
 draft-origin = Aus
 draft-files = Behalten
-draft-open = Offen
+draft-open = Noch auszufüllen
 draft-next = Weiter: { $path } bearbeiten, dann kreisnetz draft lint
 draft-state-new = neu
 draft-state-changed = geändert
@@ -481,27 +481,27 @@ init-network =
         [one] 1 Gründungskreis
        *[other] { $founding } Gründungskreisen
     }
-init-not-admitted = Noch nicht aufgenommen. Suchen und Nachnutzen geht; andere finden Ihren Katalog nach der Aufnahme
-init-would = Würde Schlüssel und Einstellungen anlegen für { $publisher }:
+init-not-admitted = Noch nicht aufgenommen. Sie können bereits suchen und nachnutzen; andere finden Ihren Katalog nach der Aufnahme
+init-would = Vorschau: Schlüssel und Einstellungen für { $publisher }:
 init-home = Ordner
 init-roots = Wurzelschlüssel
 init-next_keys = Folgeschlüssel
 init-passphrases = Kennwörter
-init-signs = Sobald Sie etwas veröffentlicht haben, signiert dieser Knoten zweierlei von selbst: wo andere ihn erreichen, wenn sich das ändert, und einmal in der Woche den unveränderten Katalog
+init-signs = Nach Ihrer ersten Veröffentlichung signiert der Knoten automatisch Änderungen seiner Adresse und einmal wöchentlich den unveränderten Katalog
 init-next =
     Weiter: { $commands }
-    Bringen Sie die Wurzelschlüssel an 3 Orte.
+    Verwahren Sie die Wurzelschlüssel an getrennten Orten.
 
 version-plain = kreisnetz { $version } ({ $target }), Format { $format }, Landkreise Stand { $counties }, { $licence }
 version-revision = kreisnetz { $version } ({ $revision }, { $target }), Format { $format }, Landkreise Stand { $counties }, { $licence }
 origin-default = eingebaut
 
 warning-keys_together = neue Schlüssel liegen zusammen auf einem Datenträger oder auf dem dieses Knotens: { $where }. Trennen Sie sie vor dem Betrieb: kreisnetz help officers
-warning-setting_removed = Eine Einstellung, die es nicht mehr gibt und die entfernt werden kann: { $where }
+warning-setting_removed = Diese Einstellung ist entfallen und kann entfernt werden: { $where }
 warning-drafts_not_noted = Welche Entwürfe veröffentlicht sind, ließ sich nicht notieren ({ $where }); das nächste `publish` könnte rückgängig machen, was `adopt` und `withdraw` ändern
 warning-held_by_too_few = Weniger Knoten als gewünscht haben den neuen Katalog bisher; er verbreitet sich weiter
-warning-unknown_kind = { $where }: eine Art, die diese Fassung nicht kennt
-warning-newer_version = { $where }: für eine neuere Fassung des Formats geschrieben
+warning-unknown_kind = { $where }: eine Art, die diese Version nicht kennt
+warning-newer_version = { $where }: für eine neuere Version des Formats geschrieben
 warning-entry_broken = { $where }: verletzt eine Regel für Einträge dieser Art
 warning-entry_broken-why = { $ref } verletzt eine Regel für Einträge dieser Art, { $field }: { $why }
 
@@ -586,7 +586,7 @@ event-watch-entry_changed = geändert
 event-watch-entry_withdrawn = zurückgezogen
 event-watch-adoption = Nachnutzung
 event-watch-evaluation = Evaluation
-warning-events_lost = Es geschah mehr, als dieser Knoten noch aufgezeichnet hat; das Beobachten beginnt neu
+warning-events_lost = Ältere Änderungen sind nicht mehr gespeichert; die Anzeige beginnt beim aktuellen Stand
 warning-recalled = { $where } wurde vom Anbieter ZURÜCKGERUFEN: vor weiterer Nutzung bitte nachfragen
 warning-index_rebuilding = Der Suchindex wird gerade neu angelegt; manche Einträge werden noch nicht gefunden
 
@@ -633,10 +633,10 @@ status-current-on =
     }
 
 adopt-licence = Lizenz
-adopt-needs = Bedarf
+adopt-needs = Voraussetzungen
 adopt-public = Öffentlich
 adopt-public-what = Kreis, Version, Stufe, Betriebsmodell, Kosten, Aufwand und Bemerkung, als { $ref }
-adopt-undo = Zurück
+adopt-undo = Rückgängig
 compare-period = Laufzeit
 compare-approved_by = Beschlossen von
 compare-approved_on = Beschlossen am
@@ -688,16 +688,16 @@ key-next-renew =
       kreisnetz key delegate --root-dir ORDNER       mit den Wurzelschlüsseln vor Ort
       kreisnetz key delegate --to DATEI              um es den Beauftragten zu bringen
 key-plan = Wurzelschlüssel von { $name } bevollmächtigen einen Schlüssel dieses Knotens, den Katalog zu signieren.
-key-plan-epoch = Eine neue Epoche ({ $epoch }): Was eine andere Kopie dieses Knotens noch signieren kann, ist überall nichtig, sobald es einen Stand der neuen gibt.
+key-plan-epoch = Epoche { $epoch } beginnt: Ab der ersten Veröffentlichung darin sind weitere Signaturen anderer Kopien dieses Knotens ungültig.
 key-plan-others = Andere sehen mit dem nächsten Stand eine neue Vollmacht; am Katalog ändert sich nichts.
-key-plan-back = Sie wird nicht zurückgenommen; eine spätere Vollmacht ersetzt sie.
+key-plan-back = Sie gilt, bis sie abläuft, ersetzt oder widerrufen wird.
 key-go-on = Weiter? [J/n]
 key-passphrase = Kennwort von { $file } (wird nicht angezeigt):
-key-passphrase-again = Das öffnet sie nicht. Kennwort von { $file }:
+key-passphrase-again = Das Kennwort ist falsch. Kennwort von { $file }:
 key-drafted = Entworfen in { $file }; der neue Schlüssel bleibt auf diesem Knoten und hat schon signiert. Der Knoten darf solange wieder laufen.
 key-signed = { $file } ist von { $found } von { $needed } Wurzelschlüsseln signiert
 key-applied = Der neue Signierschlüssel gilt bis { $day }
-key-guard-renewed = Der Signierwächter wurde in der neuen Epoche neu angelegt; die alte Datei endet auf .retired
+key-guard-renewed = Der Signaturzähler wurde in der neuen Epoche neu angelegt; die alte Datei endet auf .retired
 key-signer = Neuer Schlüssel
 key-replaces = Ersetzt
 key-valid = Gültig
@@ -705,18 +705,18 @@ key-valid-days = { $begin } bis { $end }
 key-epoch = Epoche
 key-signatures = Signaturen
 key-signatures-of = { $found } von { $needed } Wurzelschlüsseln
-key-resolves = Geheilte Stände
+key-resolves = Bereinigte Stände
 key-next-command = Weiter: { $command }
 key-next-run = Weiter: kreisnetz run
 
 # Widerrufe und Wechsel der Wurzelschlüssel.
 key-plan-revocation = Wurzelschlüssel von { $name } erklären einen Signierschlüssel für nichtig.
-key-plan-revocation-others = Andere verwerfen seine Stände nach dem letzten guten und sehen den Grund; bis ein neuer Schlüssel bevollmächtigt ist, wird nichts veröffentlicht.
-key-plan-revocation-back = Ein Widerruf wird nie zurückgenommen. Weiter geht es mit einem neuen Schlüssel: kreisnetz key delegate --new-epoch
-key-plan-rotation = Die Schlüssel des nächsten Satzes werden Wurzelschlüssel von { $name } und ersetzen die bisherigen.
-key-plan-rotation-others = Andere sehen neue Wurzelschlüssel und eine neue Epoche; Vollmachten enden, und Stände nach dem letzten guten sind nichtig.
-key-plan-rotation-back = Der Wechsel wird nicht zurückgenommen; nur ein späterer mit dem neuen nächsten Satz ersetzt ihn. Danach: kreisnetz key delegate
-key-listed = Die letzten Stände dieses Signierschlüssels; entscheiden Sie, welcher der letzte gute ist.
+key-plan-revocation-others = Andere verwerfen seine Stände nach dem letzten gültigen und sehen den Grund; bis ein neuer Schlüssel bevollmächtigt ist, wird nichts veröffentlicht.
+key-plan-revocation-back = Ein Widerruf ist endgültig. Weiter geht es mit einem neuen Schlüssel: kreisnetz key delegate --new-epoch
+key-plan-rotation = Die Folgeschlüssel werden Wurzelschlüssel von { $name } und ersetzen die bisherigen.
+key-plan-rotation-others = Andere sehen neue Wurzelschlüssel und eine neue Epoche; Vollmachten enden, und Stände nach dem letzten gültigen sind nichtig.
+key-plan-rotation-back = Das lässt sich nur durch einen weiteren Schlüsselwechsel ändern. Danach: kreisnetz key delegate
+key-listed = Die letzten Stände dieses Signierschlüssels; entscheiden Sie, welcher der letzte gültige ist.
 key-head = Stand
 key-head-told = Nr. { $seq }, Epoche { $epoch }, { $when }, { $entries ->
         [one] ein Eintrag
@@ -727,17 +727,17 @@ key-reason = Grund
 key-reason-stolen = gestohlen oder vielleicht gestohlen
 key-reason-lost = verloren
 key-reason-retired = nicht mehr benutzt
-key-last-good = Letzter guter Stand
+key-last-good = Letzter gültiger Stand
 key-last-good-seq = Nr. { $seq }
 key-last-good-none = keiner
-key-new-root = Neue Wurzel
-key-guardian = Hüter
+key-new-root = Neue Wurzelschlüssel
+key-guardian = Treuhänder
 key-new-file = Neue Datei
 key-missing = Noch nötig
 key-missing-root = Wurzelschlüssel: { $root }
-key-missing-all = bisherige Wurzelschlüssel: { $root }, Schlüssel des nächsten Satzes: { $new }
+key-missing-all = bisherige Wurzelschlüssel: { $root }, Folgeschlüssel: { $new }
 key-signatures-all = { $found } von { $needed } Schlüsseln
 key-drafted-other = Entworfen in { $file }. Der Knoten darf solange wieder laufen.
 key-signed-all = { $file } ist von { $found } von { $needed } Schlüsseln signiert
 key-revocation-applied = Der Signierschlüssel ist nichtig; bis zu einer neuen Vollmacht wird nichts veröffentlicht
-key-rotation-applied = Der nächste Satz ist jetzt der Wurzelsatz; seine Dateien behalten ihren Namen. Vernichten Sie die bisherigen Wurzelschlüssel
+key-rotation-applied = Die Folgeschlüssel sind jetzt die Wurzelschlüssel; die Dateinamen bleiben gleich. Vernichten Sie die bisherigen Wurzelschlüssel

@@ -9,7 +9,7 @@ vouch-until = Valid until
 vouch-entry = Entry
 vouch-budget = Left
 vouch-of = { $left } of { $budget } vouches a year
-vouch-compare = Ring the county up under a number from its own official page, never under one from this network. Let them read their digits to you, and read yours to them.
+vouch-compare = Call the county on a number from its official website, never on one from this network. Let them read their digits to you, and read yours to them.
 vouch-would = Would sign it with catalog seq { $seq }. Nothing was written.
 vouch-done = Vouched for { $name } until { $day }; catalog seq { $seq }.
 vouch-unchanged = You vouch for { $name } until { $day } already; nothing was signed.
@@ -30,9 +30,9 @@ counts-too_long = no: for more than 24 months
 counts-unknown = not yet: identity not known here
 counts-mismatch = no: the identity has another key
 counts-superseded = no: a newer one stands
-counts-over_budget = no: more than a year has
+counts-over_budget = no: over the yearly limit
 
-pending-none = Nobody is pending: everybody known here belongs to the network.
+pending-none = No county is waiting for admission.
 pending-unnamed = an identity that is not known here yet
 pending-state = State
 pending-lacks = Missing
@@ -63,10 +63,10 @@ publisher-chain = Chain
 
 trust-regard = Here
 trust-local = Local policy
-trust-local-none = says nothing; the rule of the network is in force
-trust-local-allowed = takes it without vouches
-trust-local-blocked = never takes it
-trust-how = Ring the county up under a number from its own official page, never under one from this network, and compare both rows. This node asks nobody for it.
+trust-local-none = none; the rules of the network apply
+trust-local-allowed = admitted without vouches
+trust-local-blocked = blocked
+trust-how = Call the county on a number from its official website, never on one from this network, and compare both rows. The node cannot do this for you.
 trust-written = Written to { $file }; other nodes do not learn of it.
 trust-would = Would write it to { $file }. Nothing was written.
 
@@ -119,7 +119,7 @@ help-command-pending =
     kreisnetz pending: who does not belong to the network, and what is missing
 
     Publishers that are known or vouched for and not admitted, that lapsed, or
-    whose official key is another's; your own first. A node that is no member
+    whose official key is another's; your own first. A node that is not a member
     yet makes itself known to the nodes it is connected to.
 
       pending list         the same; --all: those too that are not shown

@@ -44,8 +44,8 @@ backup-restored-next =
     The node has a new transport key: put its peer id into the draft "node".
 backup-none = No backup is there.
 
-error-import_invalid-backup = { $file } is no backup: { $why }
-error-import_invalid-identity = { $file } is no identity: { $why }
+error-import_invalid-backup = { $file } is not a backup: { $why }
+error-import_invalid-identity = { $file } is not an identity: { $why }
 error-hash_mismatch-backup = { $path }: { $why }
 error-signature_invalid-backup = { $file } is complete, but the key of its county did not sign it: whoever had it may have changed settings, policy and drafts
 error-proof_invalid-backup = the catalog in { $file } does not prove itself

@@ -3,7 +3,7 @@
 error-usage-publiccode_software = { $ref } is no software
 error-usage-publiccode_repository = { $ref } names no repository, which publiccode.yml demands
 error-usage-publiccode_contractor = { $ref } is kept up by contract, but names no organisation or no end of it
-error-usage-publiccode_contact = neither { $ref } nor its publisher names an office that answers
+error-usage-publiccode_contact = neither { $ref } nor its publisher names a contact
 error-usage-publiccode_language = { $ref } names its languages otherwise than as de or en
 hint-usage-publiccode = only its publisher can add that; kreisnetz show { $ref } tells what there is
 
@@ -114,7 +114,7 @@ refused-equivocation = it contradicts a head that is held; both are signed
 refused-hash_mismatch = its entries are not those that were signed
 refused-cut_off = the file ends within it
 
-warning-no_export_url = files left out, for nobody could fetch them: { $where }; an export_url in the draft "node" of their county brings them along
+warning-no_export_url = files left out, because nobody could fetch them: { $where }; an export_url in the draft "node" of their county brings them along
 warning-bundle_cut_off = the bundle is cut off
 warning-bundle_altered = the bundle is not as it was written
 

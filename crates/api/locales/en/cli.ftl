@@ -63,7 +63,7 @@ config-set-restart = A running node takes it over when it is restarted: sudo sys
 config-set-but = note: the node does not start with these settings: { $why }
 config-would-set = Would set { $key } to { $value } (now { $before }). Nothing was written.
 
-publish-go-on = This becomes public in the name of your county, signed, and cannot be made unsaid. Sign it? [y/N]
+publish-go-on = This will be signed and published in the name of your county; copies cannot be called back. Sign it? [y/N]
 withdraw-go-on = Everybody will see that it was withdrawn; copies that others have stay with them. Sign it? [y/N]
 adopt-go-on = Everybody will see what your county does with it. Sign it? [y/N]
 

@@ -95,7 +95,7 @@ doctor-wait-stopped-hint = ask the data centre to wait at least 30 seconds for a
 
 doctor-peer-expected = the nodes that answer are those that belong to their addresses
 doctor-peer-other = at { $address } another node answers than expected: { $peer }
-doctor-peer-other-hint = ask the county whether its node was set up anew; if not, the address is out of date
+doctor-peer-other-hint = ask the county whether its node was set up again; if not, the address is out of date
 doctor-peer-unknown = at { $address } the node { $peer } answers
 
 doctor-clock-right = this machine's clock agrees with that of { $address }

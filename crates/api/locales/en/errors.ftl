@@ -8,8 +8,8 @@ error-not_ready = the node cannot do its work
 error-usage = the command was not understood
 error-usage-unknown_flag = unknown flag "{ $flag }"
 error-usage-extra = unexpected argument "{ $value }"
-error-usage-value = "{ $value }" is no value for { $flag }
-error-usage-values = "{ $value }" is no value for { $flag }; allowed: { $allowed }
+error-usage-value = "{ $value }" is not a valid value for { $flag }
+error-usage-values = "{ $value }" is not a valid value for { $flag }; allowed: { $allowed }
 error-usage-missing =
     { $missing ->
         [COMMAND] a command
@@ -18,27 +18,27 @@ error-usage-missing =
 error-usage-officers = --officer is given { $found } times, for { $keys } root keys
 error-usage-officers_together = { $folder } is named twice; root keys of two officers, and the next keys, do not belong together
 error-usage-passphrase_beside_key = the passphrases in { $passphrases } would lie beside the keys in { $keys }, and protect nothing
-error-usage-no_value = { $flag } wants a value
+error-usage-no_value = { $flag } needs a value
 error-usage-conflict = { $flag } and { $other } exclude each other
 error-usage-repeated = { $flag } was given twice
 error-usage-not_built = { $what } is not in this version
 error-usage-query = the query string is malformed
-error-usage-query_value = "{ $value }" is no value for { $field }
+error-usage-query_value = "{ $value }" is not a valid value for { $field }
 error-usage-query_bytes = the query has { $number } bytes; at most { $limit } are searched for
 error-usage-query_words = the query has { $number } words; at most { $limit } are searched for
 error-usage-query_filters = the filters have { $number } values together; at most { $limit } are possible
 error-usage-query_offset = { $number } hits cannot be left out; at most { $limit }
 error-usage-dash = "-" means standard output; this needs the name of a file
 error-usage-terminal = a file is not written to a terminal; redirect it, or name a file with -o
-error-usage-text_file = { $file } is no text file: { $why }
+error-usage-text_file = { $file } is not a text file: { $why }
 error-usage-offered = files are offered for version { $offered } only, not for { $version }; leave out --to
 error-usage-costs = the costs of this adoption for { $year } are stated item by item; change them in the draft
 error-usage-row = there is no row { $row } in the last list
 error-usage-row_pipe = row numbers are for terminals; give the reference
 error-usage-reference = "{ $ref }" does not name an entry; write county/name in lower case
 error-usage-reason = { $reason }
-error-usage-wrong_proxy = --proxy { $value } is no address of a proxy
-error-usage-flag = "{ $value }" is no value for { $flag }
+error-usage-wrong_proxy = --proxy { $value } is not an address of a proxy
+error-usage-flag = "{ $value }" is not a valid value for { $flag }
 error-usage-guardians = 0, 5, 7 or 9 guardians of at least three Länder; there are { $found } of { $lands }
 error-usage-address =
     "{ $address }" cannot be dialled: { $why ->
@@ -50,8 +50,8 @@ error-usage-address =
     }
 error-usage-doctor_target = "{ $value }" is neither a file nor an address such as https://kreisnetz.landkreis-x.de or 203.0.113.10:4480
 error-usage-stage = { TERM($stage, of: "stage") } does not follow { TERM($before, of: "stage") }
-error-usage-slug = "{ $value }" is no slug of an entry
-error-usage-own_entry = { $ref } is your own; one adopts what others made
+error-usage-slug = "{ $value }" is not a valid name; use a to z, digits and hyphens, such as rufbus-app
+error-usage-own_entry = { $ref } is your own; you can only adopt entries of others
 error-usage-compare_number = 2 to 6 entries can be compared, not { $number }
 error-usage-table_ending = Tables are written as .xlsx, which LibreOffice opens too, or as .csv, not as { $value }
 error-usage-compare_kinds = these cannot be compared with each other: { TERM($kinds, of: "kind") }
@@ -81,7 +81,7 @@ error-degraded = the node works, with warnings
 error-files_incomplete = not all files are here; nothing was signed
 error-files_incomplete-held_bytes = { $held_bytes } of { $total_bytes } bytes are here and are kept; nothing was signed
 
-error-not_found = nothing has this name
+error-not_found = nothing was found by this name
 error-not_found-ref = there is no entry { $ref }
 error-not_found-county = there is no county or publisher "{ $county }"
 error-not_found-no_catalog = there is no catalog of { $county } here yet
@@ -111,7 +111,7 @@ error-expectation_failed-expected = the catalog is at seq { $actual }, not { $ex
 error-expectation_failed-shown = what would be signed is no longer what was shown; nothing was signed
 error-expectation_failed-voided = root keys voided the newest own head: publish first, so that what it changed is taken back
 error-expectation_failed-event = the event does not follow this identity: { $why }
-error-expectation_failed-signed_before = with the keys beside { $file } another event was signed that follows the same one
+error-expectation_failed-signed_before = according to { $file }, a different key event was already signed for this state of the identity
 
 error-already_initialised = the home holds an identity already
 error-already_initialised-home = { $home } holds the identity of { $publisher } already
@@ -145,9 +145,9 @@ error-draft_invalid-file = { $path }: { $why }; nothing was signed
 error-import_invalid = the file cannot be imported
 error-import_invalid-line = { $file }:{ $line }:{ $column }: { $reason }
 error-import_invalid-file = { $file } cannot be imported
-error-import_invalid-not_a_file = { $file } is no ordinary file
+error-import_invalid-not_a_file = { $file } is not an ordinary file
 error-import_invalid-not_text = { $file }, line { $line }: no text in UTF-8
-error-import_invalid-key_event = { $file } is no file of a key event: { $why }
+error-import_invalid-key_event = { $file } is not a file of a key event: { $why }
 error-import_invalid-key_event_kind = the file holds another event than this command is for
 
 error-too_large = it is over its limit
@@ -168,10 +168,10 @@ error-node_not_running-socket = the node is not running (no socket at { $socket 
 error-node_starting = the node is starting, migrating or stopping
 error-node_starting-stopping = the node is stopping
 
-error-node_busy = the node has more requests than it takes
-error-node_busy-index = the search index cannot be used; the node makes it anew
+error-node_busy = the node is too busy
+error-node_busy-index = the search index cannot be used; the node rebuilds it
 
-error-config_invalid-counties = { $path } is no list of counties: { $why }
+error-config_invalid-counties = { $path } is not a list of counties: { $why }
 error-config_invalid = a setting is not accepted
 error-config_invalid-reason = { $reason }
 error-config_invalid-faults = settings that are not accepted: { $faults }
@@ -180,7 +180,7 @@ error-config_invalid-proxy = { $key } names no proxy that the node can use: { $w
 error-config_invalid-proxy_password = { $path }: the first line must be name:password
 error-config_invalid-network_file = the network file { $path } is not accepted: { $why }
 error-config_invalid-policy_file = the local policy { $path } is not accepted: { $why }
-error-config_invalid-key_file = { $file } is no key of this node: { $why }
+error-config_invalid-key_file = { $file } is not a key of this node: { $why }
 error-config_invalid-key_log = { $key } is set: the secrets of connections would be written to a file
 error-config_invalid-no_socket = { $key }: something else lies at { $path }; it was not touched
 error-config_invalid-socket = { $key }: no socket can be made at { $path }
@@ -209,14 +209,14 @@ error-permission_denied-passphrase = the passphrase does not open { $file }, or 
 error-signature_invalid = a signature is not its publisher's
 error-signature_invalid-publisher = a signature is not that of { $publisher }
 error-signature_invalid-other_publisher = the event is about another county
-error-signature_invalid-event = a signature under the event does not hold
+error-signature_invalid-event = a signature under the event is not valid
 error-signature_invalid-missing = { $found } of { $needed } root keys have signed
 error-signature_invalid-missing_new = { $found } of { $needed } former root keys and { $new } of { $keys } keys of the next set have signed
 
 error-hash_mismatch = the bytes are not those that were signed
 error-hash_mismatch-path = { $path }: the bytes are not those that were signed
 
-error-proof_invalid = the proof does not hold
+error-proof_invalid = the proof is not valid
 
 error-encoding_invalid = the bytes are not in the permitted encoding
 error-encoding_invalid-manifest = the list of files breaks a rule: { $why } ({ $reason })
@@ -233,11 +233,11 @@ error-equivocation-why = two heads with one number exist: { $why }
 
 error-frozen = the catalog is frozen at its last common head
 error-frozen-publisher = the catalog of { $publisher } is frozen at its last common head
-error-frozen-cut_off = part of the catalog of { $publisher } is held back until it is certain what stands; a list without it would delete it at portals
-error-frozen-own = two events of the own identity contradict each other; nothing is signed before the root keys decide
+error-frozen-cut_off = part of the catalog of { $publisher } is held back until a conflict is resolved; it is not exported, because portals would delete the missing entries
+error-frozen-own = two events of your own identity contradict each other; nothing is signed before the root keys decide
 error-frozen-succeeded = other counties have taken the place of this one; it publishes nothing more
 
-error-own_head_unconfirmed = peers have not confirmed the own head yet
+error-own_head_unconfirmed = peers have not confirmed your own head yet
 error-own_head_unconfirmed-waits =
     { $waits ->
         [ahead] another county holds a newer catalog of this one, as after a restored backup; it is being fetched, and nothing is signed before
@@ -245,7 +245,7 @@ error-own_head_unconfirmed-waits =
         [soon] the connected counties are being asked for a newer catalog of this one, which takes a few seconds; nothing is signed before
        *[answers] { $answered } of { $needed } counties have said since the start that no newer catalog of this one exists; nothing is signed before, from { $until } on one is enough
     }
-error-own_head_unconfirmed-second_process = another process signs for this county; nothing is signed here while it is heard, and for ten minutes after
+error-own_head_unconfirmed-second_process = another process signs for this county; nothing is signed here while it is active, and for ten minutes after
 error-own_head_unconfirmed-set_back = this machine signed No. { $newer } since it was started, which this data folder does not know; without it nothing is signed
 
 error-seq_reserved = the next number may have been signed elsewhere
@@ -291,10 +291,10 @@ error-quota = the quota is used up
 error-quota-publisher = the files of this publisher would have { $needed } bytes, at most { $limit } are kept ({ $key })
 error-quota-total = the files of others would have { $needed } bytes, at most { $limit } are kept ({ $key })
 
-error-store_damaged = the store does not hold what it should
-error-store_damaged-path = the store { $path } does not hold what it should
+error-store_damaged = the store is damaged
+error-store_damaged-path = the store { $path } is damaged
 error-store_damaged-ref = the store does not hold { $ref } as it was signed
-error-store_damaged-why = the store does not hold what it should: { $why }
+error-store_damaged-why = the store is damaged: { $why }
 error-store_damaged-lost = { $path } is gone from its place or was exchanged; what is signed now would be lost with the next start
 error-store_damaged-missing = the store { $path } is missing, though there is an identity here
 

@@ -18,17 +18,17 @@ check-key_expired = the signing key was valid until { $until }; nothing can be p
 check-key_expired-hint = stop the node, then: kreisnetz key delegate --root-dir DIR
 check-key_not_begun = the signing key is valid from { $from } on; nothing can be published before
 check-key_not_begun-hint = kreisnetz key
-check-own_head_voided = the newest own head does not count any more, for root keys revoked its key or closed its epoch; others see nothing of the catalog
+check-own_head_voided = the newest own head does not count any more, because root keys revoked its key or closed its epoch; others see nothing of the catalog
 check-own_head_voided-hint = kreisnetz publish; before it, where no new key is delegated yet: kreisnetz key delegate --new-epoch --root-dir DIR
 check-own_head_unconfirmed =
     { $waits ->
         [ahead] another county holds a newer own catalog; it is being fetched, and nothing is signed before
-        [nobody] since the start no other county's node was reached that could confirm the own head; nothing is signed before
-        [soon] the connected counties are being asked about the own head, which takes a few seconds; nothing is signed before
-       *[answers] { $answered } of { $needed } counties have confirmed the own head since the start; nothing is signed before, from { $until } on one is enough
+        [nobody] since the start no other county's node was reached that could confirm your own head; nothing is signed before
+        [soon] the connected counties are being asked about your own head, which takes a few seconds; nothing is signed before
+       *[answers] { $answered } of { $needed } counties have confirmed your own head since the start; nothing is signed before, from { $until } on one is enough
     }
 check-own_head_unconfirmed-hint = kreisnetz peers, kreisnetz help own_head_unconfirmed
-check-second_process = another process signs for this county; nothing is signed here while it is heard, and for ten minutes after
+check-second_process = another process signs for this county; nothing is signed here while it is active, and for ten minutes after
 check-second_process-hint = { hint-own_head_unconfirmed-second_process }
 check-clock_off = this machine's clock shows { $own }, but it is { $others } at the other counties
 check-clock_off-hint = set the clock by a time server: sudo timedatectl set-ntp true
@@ -68,7 +68,7 @@ check-disk_low = only { $free } are free on the disk, { $wanted } are wanted
 check-disk_low-hint = make room on the disk
 check-disk_scarce = the disk is nearly full; the node takes no catalogs of other counties, but you can still publish and withdraw
 check-disk_scarce-hint = make room on the disk; the node goes on by itself
-check-index_rebuilding = the search index is being made anew; some entries are not found yet
+check-index_rebuilding = the search index is being rebuilt; some entries are not found yet
 check-index_rebuilding-hint = nothing to do; kreisnetz status says when it is done
 check-settings_refused = the changed settings have a fault; the node goes on with the former ones, and would not start with the new ones
 check-settings_refused-hint = kreisnetz config check
@@ -78,11 +78,11 @@ check-restart_needed = changed settings that are in force after a restart only: 
 check-restart_needed-hint = sudo systemctl restart kreisnetz
 check-not_admitted = the network does not know this publisher yet; others do not see its catalog
 check-not_admitted-hint = kreisnetz help admission; a founder takes the network file over: kreisnetz network take FILE
-check-vouches_expiring = within { $days } days too few vouch for this county, unless somebody does so anew
+check-vouches_expiring = within { $days } days, vouches expire that this county needs to remain a member
 check-vouches_expiring-hint = ask other counties to vouch again: kreisnetz publisher show self
 check-recalled = recalled by their publishers and in use here: { $names }
 check-recalled-hint = kreisnetz show { $first }
-check-frozen = frozen, for they signed heads that contradict each other: { $names }
+check-frozen = frozen, because they signed heads that contradict each other: { $names }
 check-frozen-hint = kreisnetz publisher show { $first }
 
 # Parts of the node, as a failed one is named.
@@ -93,7 +93,7 @@ part-admission = admission to the network
 part-addresses = addresses of other nodes
 part-own_addresses = this node's published addresses
 part-files = files of assets
-part-renewal = renewal of the own catalog
+part-renewal = renewal of your own catalog
 part-peer_memory = memory of other nodes
 part-disk = disk space
 part-settings = settings
@@ -102,5 +102,5 @@ check-files_lost = the node runs, but these files are gone from their place or w
 check-files_lost-hint = put the files back and restart the node; where they are lost: kreisnetz help backup
 check-key_other = another signing key is delegated than the one in keys/signing.key, as after an older copy was put back; nothing can be published
 check-key_other-hint = stop the node, then: kreisnetz key delegate --new-epoch --root-dir DIR
-check-own_head_expired = the own catalog was valid until { $until }; others do not find its entries any more
-check-own_head_expired-hint = the node renews it within a minute after other counties have confirmed the own head; else: kreisnetz publish
+check-own_head_expired = your own catalog was valid until { $until }; others do not find its entries any more
+check-own_head_expired-hint = the node renews it within a minute after other counties have confirmed your own head; else: kreisnetz publish

@@ -32,7 +32,7 @@ help-global =
       --fields a,b.c       only these fields of an item
       --lang de|en         language of texts
       -q, --quiet          errors only; -v, -vv, --verbose: more on stderr
-      -n, --dry-run        plan only
+      -n, --dry-run        preview, change nothing
       -y, --yes            answer confirmations; never supplies a missing value
       --no-input           ask nothing
       --offline            cause no network request
@@ -59,7 +59,7 @@ help-command-init =
                            them must sign, always more than half
       --network FILE       the network file
       --proxy ADDRESS      the proxy on the way to the internet, none for no proxy
-      --from COUNTY        whom this identity goes on from: see help recovery
+      --from COUNTY        the predecessor of this identity: see help recovery
 
 help-command-run =
     kreisnetz run: the node, in the foreground
@@ -108,7 +108,7 @@ help-command-publish =
     Without a SLUG, what `adopt` or `withdraw` changed since stays as it is.
 
 help-command-withdraw =
-    kreisnetz withdraw SLUG: takes an entry back and leaves a tombstone
+    kreisnetz withdraw SLUG: takes an entry back; a note with the reason stays
 
       --reason CODE        mistake, replaced, legal, recall, personal-data, merged
       --expect SEQ         refuse unless the catalog is at this number
@@ -167,7 +167,7 @@ help-command-key =
     key show lists root, next and signing key by their check digits, and says
     when the signing key is to be renewed: it is valid for 180 days at most.
     key drill rehearses loss, theft and recovery with keys that are thrown away,
-    and prints a protocol. key delegate works on a home whose node is stopped, in
+    and prints a report. key delegate works on a home whose node is stopped, in
     one of two ways.
 
     With the root keys at hand:
@@ -205,7 +205,7 @@ help-command-proof =
     kreisnetz proof REF: writes one file that anyone checks offline
 
     The file holds the entry, its path to the signed catalog, the keys, and the
-    words of other counties that had seen that catalog. A name that is not
+    statements of other counties that had seen that catalog. A name that is not
     listed, or was withdrawn, has a proof too. A file that is there is replaced
     only with --yes.
 
@@ -214,8 +214,8 @@ help-command-proof =
 help-command-verify =
     kreisnetz verify FILE…: checks proof files, without node, home and network
 
-    Exit: 0 all hold, 20 something does not hold, 22 the county told two
-    stories, 3 some of several files do not hold.
+    Exit: 0 all are valid, 20 invalid, 22 contradicting catalogs,
+    3 only some of the files are valid.
 
       --digits "4821 …"    the 32 check digits that the county told you by
                            telephone; without them they are shown to compare
@@ -261,7 +261,7 @@ help-command-inbox =
 help-command-watch =
     kreisnetz watch: changes of entries as they are stored, until Ctrl-C
 
-      --ref REF            only of this entry, and what speaks of it
+      --ref REF            only of this entry, and what refers to it
       --publisher COUNTY   only of this county
       --kind K             only entries of this kind
       --mine               only what concerns your entries and adoptions
@@ -280,7 +280,7 @@ help-command-adopters =
       --all                those that ended it too
 
 help-command-publisher =
-    kreisnetz publisher show COUNTY: identity, heads, and what speaks against it
+    kreisnetz publisher show COUNTY: identity, heads, and any conflicts
 
     COUNTY is a slug, an AGS, a name or an id; self is one's own. The proofs of
     a contradiction are bytes at GET /v1/publishers/COUNTY/equivocations.

@@ -26,7 +26,7 @@ hint-not_found-file = check the path; folders that do not exist are not made
 hint-not_found-county = a county has a slug, an AGS or an official name: uelzen, 03360, Uelzen
 hint-not_found-no_catalog = it may not have joined yet, or its catalog is on the way: kreisnetz peers
 hint-not_found-own_head = kreisnetz key revoke shows the last ones
-hint-not_found-signing_key = the check digits stand in: kreisnetz publisher show self
+hint-not_found-signing_key = the check digits are shown by: kreisnetz publisher show self
 hint-not_found-key = kreisnetz config show
 hint-not_found-topic = kreisnetz help
 hint-not_found-draft = kreisnetz draft list
@@ -52,12 +52,12 @@ hint-address_in_use = end the other program, or choose another port, such as: kr
 hint-exists = choose another name, or edit what is there
 hint-vouch_limit = wait until one of them is a year old
 hint-recalled =
-    ask its publisher; the contact stands in show
+    ask its publisher; `show` names the contact
     to adopt it all the same: --despite-recall
 hint-declined = run it again and answer yes, or use --yes
 hint-draft_invalid =
     kreisnetz draft lint
-    what is ready, alone: kreisnetz publish SLUG
+    to publish only one draft: kreisnetz publish SLUG
 hint-import_invalid = correct the file at the place named
 hint-import_invalid-not_a_file = pipes, devices and folders are not read; save the content as a file
 hint-import_invalid-not_text = save the file as UTF-8
@@ -66,7 +66,7 @@ hint-too_large-file = check that it is the right file
 hint-too_large = make it smaller; large texts belong in a file of an asset
 hint-not_initialised = 
     kreisnetz init
-    a home that was lost comes back: kreisnetz help backup
+    to restore a lost home: kreisnetz help backup
 hint-node_not_running-broken_off = once it runs again, this shows it: kreisnetz publisher show self
 hint-node_not_running =
     sudo systemctl start kreisnetz
@@ -92,7 +92,7 @@ hint-permission_denied-owner =
     sudo -u { $owner } kreisnetz run
 hint-permission_denied-system = the settings of the machine are root's: sudo kreisnetz config set --system …
 hint-permission_denied-runs_as = this command runs as { $runs_as }, who owns the node's data, also when root calls it: let { $runs_as } use the file or folder
-hint-permission_denied-passphrase = it is the one that its officer wrote down when the key was made; other root keys do as well
+hint-permission_denied-passphrase = use the passphrase written down when the key was created, or another root key
 hint-signature_invalid = fetch it again from another source
 hint-signature_invalid-event = draft it again on the node: kreisnetz key delegate --to FILE
 hint-signature_invalid-missing_new = whoever is still missing: kreisnetz key rotate --sign FILE --root-dir DIR
@@ -109,7 +109,7 @@ hint-equivocation-own =
     kreisnetz publisher show self
 hint-frozen = kreisnetz key delegate --new-epoch --root-dir DIR, where it is your own
 hint-frozen-cut_off = kreisnetz publisher show { $publisher }, which says why
-hint-frozen-own = kreisnetz publisher show, which names the events
+hint-frozen-own = to see the events: kreisnetz publisher show self
 hint-frozen-succeeded = kreisnetz key rotate, where the succession was declared by mistake
 hint-own_head_unconfirmed = kreisnetz status --wait
 hint-own_head_unconfirmed-waits =

@@ -12,15 +12,15 @@ network-founded = Founded: { $name } by { $founders } founders. The file is { $f
 network-taken = Taken over: { $name } with { $founders } founders. A node that runs takes it up at its next start.
 network-send-begun = Give { $file } to every founder: each makes its identity with it, and gives you identity.cbor from beside its root keys, and the address of its node.
 network-send-founded = Give { $file } to every founder. Each rings another one up, under a number from its official page, and compares the digits of the network.
-network-compare = Ring another founder up under a number from its own official page, and compare the digits of the network. Whom the file names decides who comes in.
+network-compare = Call another founder on a number from its official website, and compare the digits of the network. The founders in the file decide who is admitted.
 network-gone = no founder any more: { $name }
 network-unreachable = no founder has an address: no node finds another through this file
 network-not-founder = your county is not among the founders; it belongs to the network once members vouch for it
 network-next = Next: { $commands }
 
 error-usage-founder_twice = { $name } is there twice; a county founds a network with one identity
-error-usage-founders_few = a network is founded by at least { $need } counties of { $need_laender } Länder, for as many have to vouch for whoever comes later; there are { $have } of { $laender }
-error-usage-founder_address = "{ $value }" is no address of a founder
+error-usage-founders_few = a network is founded by at least { $need } counties of { $need_laender } Länder, because as many have to vouch for whoever comes later; there are { $have } of { $laender }
+error-usage-founder_address = "{ $value }" is not an address of a founder
 error-usage-founder_unknown = none of these identities is { $value }
 error-usage-founder_other = the file names another identity for { $name }: { $id }
 error-expectation_failed-founded = the file of { $name } names its founders already
@@ -31,7 +31,7 @@ hint-usage-founder_other =
     if not: whoever made the file was deceived; do not use it
 hint-expectation_failed-founded = begin with the file that kreisnetz network new wrote
 
-error-usage-name = "{ $value }" is no name for { $flag }
+error-usage-name = "{ $value }" is not a name for { $flag }
 error-usage-name_alike = "{ $name }" could be taken for { $county }
 error-usage-name_needless = a county is called as the official list calls it; --name is for municipalities
 hint-usage-name = 3 to 100 characters of Latin script in one line

@@ -199,14 +199,14 @@ proof-digits = Digits
 proof-digits-same = { $digits }: the same as those given
 proof-digits-different = { $digits } are those of whoever signed this
 proof-digits-unchecked = { $digits }: not compared; ask { $name } for them by telephone
-proof-contradicted = Another catalog with the number { $seq } was seen by { $names }. { $name } told two stories.
+proof-contradicted = Another catalog with the number { $seq } was seen by { $names }. { $name } signed contradicting catalogs.
 proof-limits = Not proven: that no newer catalog exists, that no key was revoked since, that what the entry says is true.
 proof-written = Written: { $file }, { $size }
 proof-would = Would write { $file }, { $size }. Nothing was written.
 proof-next = Next: kreisnetz verify { $file }
 verify-invalid = { $file } proves nothing: { $why }
 proof-fault-too_large = it is longer than a proof may be
-proof-fault-form = it is no proof file, or it was damaged
+proof-fault-form = it is not a proof file, or it was damaged
 proof-fault-version = it needs a newer kreisnetz
 proof-fault-network = it belongs to another network
 proof-fault-identity = the keys of the county do not belong together
@@ -214,10 +214,10 @@ proof-fault-head = the signed catalog cannot be read
 proof-fault-signature = the county's key did not sign this catalog
 proof-fault-publisher = the catalog belongs to another county than the keys
 proof-fault-leaf = the line of the catalog is not that of the entry
-proof-fault-path = the entry does not stand in the catalog
+proof-fault-path = the entry is not in the catalog
 proof-fault-entry = the bytes of the entry are not those that were signed
 proof-fault-neighbours = it does not show that the name is missing
-proof-fault-witness = the word of a witness does not hold
+proof-fault-witness = the word of a witness is not valid
 proof-fault-digits = the check digits given are not those of the county that signed it
 
 status-state = State
@@ -238,7 +238,7 @@ status-up-days =
        *[other] { $count } days
     }
 status-network = Network
-status-peers-stopped = not connected, for the node does not run
+status-peers-stopped = not connected, because the node does not run
 status-peers =
     { $connected ->
         [one] 1 peer
@@ -295,7 +295,7 @@ peer-unreachable = unreachable
 peer-banned = banned
 unreached-other_peer = another node answers there
 unreached-ourselves = the address leads back here
-unreached-proxy_password = the proxy wants a name and a password, or others
+unreached-proxy_password = the name and password for the proxy are missing or wrong
 unreached-certificate = this machine does not trust the certificate
 unreached-no_node = a web server answers, but no node behind it
 unreached-proxy_refused = the proxy does not allow this way
@@ -389,7 +389,7 @@ publisher-next-own =
     that resolves both heads: kreisnetz key delegate --new-epoch --root-dir DIR
 publisher-next-call =
     Next: tell the county by telephone, and compare the check digits.
-    Its root keys decide, and it publishes anew; nothing is to be done here.
+    Its root keys decide, and it publishes again; nothing is to be done here.
 publisher-next-contested-own =
     Next: find out who signed the other event; if nobody of the county did, root
     keys are in other hands. Only a rotation of the root decides, and this version
@@ -595,9 +595,9 @@ event-watch-entry_changed = changed
 event-watch-entry_withdrawn = withdrawn
 event-watch-adoption = adoption
 event-watch-evaluation = evaluation
-warning-events_lost = more happened than this node's log still has; watching begins anew
+warning-events_lost = more happened than this node's log still has; watching begins again
 warning-recalled = { $where } was RECALLED by its publisher: do not go on using it before you have asked
-warning-index_rebuilding = the search index is being made anew; some entries are not found yet
+warning-index_rebuilding = the search index is being rebuilt; some entries are not found yet
 
 show-recalled = RECALLED by its publisher. Shown is the version that this county adopted. Ask its publisher before you go on.
 show-evidence = Evidence
@@ -685,7 +685,7 @@ show-until = until { $day }
 yes = yes
 no = no
 
-# Keys of the own identity, and delegations.
+# Keys of your own identity, and delegations.
 key-publisher = Publisher
 key-until =
     the signing key is delegated until { $day }, for { $days ->
@@ -702,11 +702,11 @@ key-plan-others = Others see a new delegation with the next head; nothing of the
 key-plan-back = It is not taken back; a later delegation replaces it.
 key-go-on = Go on? [Y/n]
 key-passphrase = Passphrase of { $file } (not shown):
-key-passphrase-again = That does not open it. Passphrase of { $file }:
+key-passphrase-again = Wrong passphrase. Passphrase of { $file }:
 key-drafted = Drafted into { $file }; the new key stays on this node and has signed already. The node may run again meanwhile.
 key-signed = { $file } is signed by { $found } of { $needed } root keys
 key-applied = The new signing key is in force until { $day }
-key-guard-renewed = The signer guard was made anew, in the new epoch; the old file ends in .retired
+key-guard-renewed = The signer guard was rebuilt, in the new epoch; the old file ends in .retired
 key-signer = New key
 key-replaces = Replaces
 key-valid = Valid

@@ -224,7 +224,7 @@ fn a_wording_is_chosen_by_what_the_context_can_fill_in() {
     );
     assert_eq!(
         Failure::new(ErrorCode::NotFound).message(Language::German),
-        "Nichts hat diesen Namen"
+        "Unter diesem Namen wurde nichts gefunden"
     );
 }
 
@@ -245,6 +245,24 @@ fn a_failure_of_a_newer_node_keeps_its_message() {
         document.starts_with(r#"{"schema":"kreisnetz.error/1","error":{"slug":"expectation_failed","exit":5,"message":"#),
         "{document}"
     );
+}
+
+#[test]
+fn a_value_that_is_spoken_in_other_words_can_be_typed_in_them() {
+    for vocabulary in kreisnetz_entries::vocabulary::ALL {
+        for term in vocabulary.terms {
+            for language in Language::ALL {
+                let key = ["spoken", vocabulary.name, term.value].join("-");
+                let spoken = language.try_text(&key, &Args::default());
+                let shown = spoken.as_deref().unwrap_or(term.label(language.tag()));
+                assert_eq!(
+                    vocabulary.by_label(shown),
+                    Some(term),
+                    "add {shown:?} to the synonyms"
+                );
+            }
+        }
+    }
 }
 
 #[test]

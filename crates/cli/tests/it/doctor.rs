@@ -187,7 +187,7 @@ fn whatever_a_network_keeps_closed_is_named_with_its_remedy() {
             &wrong,
             "peer",
             "warning",
-            "set up anew",
+            "set up again",
         ),
         (
             through(Habit::Says(basic)),

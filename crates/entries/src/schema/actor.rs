@@ -22,9 +22,19 @@ pub(super) const ACTOR: Schema = Schema {
             "type of actor",
         ),
         Field::required("seat", Shape::Ags, "Sitz", "seat"),
-        Field::optional("since", Shape::FactDate, "dabei seit", "taking part since"),
-        Field::optional("until", Shape::FactDate, "dabei bis", "taking part until")
-            .needed(Need::exactly_when("state", &["left"])),
+        Field::optional(
+            "since",
+            Shape::FactDate,
+            "Teilnahme seit",
+            "taking part since",
+        ),
+        Field::optional(
+            "until",
+            Shape::FactDate,
+            "Teilnahme bis",
+            "taking part until",
+        )
+        .needed(Need::exactly_when("state", &["left"])),
         Field::optional(
             "publisher",
             Shape::Digest,

@@ -24,7 +24,7 @@ pub(super) const ADOPTION: Schema = Schema {
         Field::required(
             "about",
             Shape::Ref(&["asset", "service", "training", "strategy"]),
-            "was nachgenutzt wird",
+            "nachgenutzte Lösung",
             "what is adopted",
         ),
         Field::optional(
@@ -42,7 +42,7 @@ pub(super) const ADOPTION: Schema = Schema {
         Field::required(
             "dates",
             Shape::DateOf(&STAGE),
-            "seit wann, je Stufe",
+            "Beginn, je Stufe",
             "since when, by stage",
         ),
         Field::optional(
@@ -55,7 +55,7 @@ pub(super) const ADOPTION: Schema = Schema {
         Field::optional(
             "operating_model",
             Shape::Term(&OPERATING_MODEL),
-            "Betreibermodell",
+            "Betriebsmodell",
             "operating model",
         )
         .needed(Need::required_when("stage", AGREED_ON)),
@@ -68,7 +68,7 @@ pub(super) const ADOPTION: Schema = Schema {
         Field::optional(
             "ended_reason",
             Shape::Term(&ENDED_REASON),
-            "warum beendet",
+            "Grund der Beendigung",
             "why it ended",
         )
         .needed(Need::exactly_when("stage", &["ended"])),
@@ -79,11 +79,11 @@ pub(super) const ADOPTION: Schema = Schema {
             "replaced by",
         )
         .needed(Need::only_when("stage", &["ended"])),
-        Field::optional("costs", COSTS_8, "was es kostet", "what it costs"),
+        Field::optional("costs", COSTS_8, "Kosten", "what it costs"),
         Field::optional(
             "effort_days",
             Shape::Uint { min: 0, max: 5000 },
-            "aufgewendete Tage",
+            "Aufwand in Personentagen",
             "days spent",
         ),
         Field::optional(

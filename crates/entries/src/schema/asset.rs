@@ -46,7 +46,7 @@ pub(super) const ASSET: Schema = Schema {
                 of: &Shape::Term(&OPERATING_MODEL),
                 max: 6,
             },
-            "Betreibermodelle",
+            "Betriebsmodelle",
             "operating models",
         ),
         Field::required(
@@ -55,7 +55,7 @@ pub(super) const ASSET: Schema = Schema {
             "Personenbezug",
             "personal data",
         ),
-        Field::required("maintenance", MAINTAINED, "Pflege", "maintenance"),
+        Field::required("maintenance", MAINTAINED, "Wartung", "maintenance"),
         Field::required(
             "software",
             SOFTWARE,
@@ -89,7 +89,7 @@ pub(super) const ASSET: Schema = Schema {
         Field::optional(
             "requirements",
             Shape::LangText { min: 1, max: 2000 },
-            "was ein Kreis mitbringen muss",
+            "Voraussetzungen",
             "what a county must bring",
         ),
         Field::optional(
@@ -113,13 +113,13 @@ pub(super) const ASSET: Schema = Schema {
         Field::optional(
             "costs",
             COSTS_8,
-            "was Nachnutzer zahlen",
+            "Kosten der Nachnutzung",
             "what adopters pay",
         ),
         Field::optional(
             "effort_days",
             Shape::Uint { min: 0, max: 5000 },
-            "Tage zur Einführung",
+            "Personentage für die Einführung",
             "days to introduce it",
         ),
         Field::optional(
@@ -134,7 +134,7 @@ pub(super) const ASSET: Schema = Schema {
                 of: &Shape::RefOrUrl(&["asset"]),
                 max: 16,
             },
-            "dasselbe anderswo",
+            "auch veröffentlicht als",
             "the same elsewhere",
         ),
         Field::optional(
@@ -168,7 +168,12 @@ pub(super) const ASSET: Schema = Schema {
 };
 
 const MAINTAINED: Shape = Shape::Table(&[
-    Field::required("type", Shape::Term(&MAINTENANCE), "durch wen", "by whom"),
+    Field::required(
+        "type",
+        Shape::Term(&MAINTENANCE),
+        "Zuständigkeit",
+        "by whom",
+    ),
     Field::optional("until", Shape::Date, "bis", "until")
         .needed(Need::required_when("type", &["contract"])),
     Field::optional("by", Shape::Org, "Einrichtung", "organisation"),
@@ -181,7 +186,7 @@ const FILE: Shape = Shape::Table(&[
         "Datei oder Ordner",
         "file or folder",
     ),
-    Field::required("role", Shape::Term(&FILE_ROLE), "wozu", "what for"),
+    Field::required("role", Shape::Term(&FILE_ROLE), "Zweck", "what for"),
     Field::optional(
         "label",
         Shape::LangLine { min: 1, max: 100 },

@@ -23,12 +23,7 @@ pub(super) const COUNTY: Schema = Schema {
         Field::required("ags", Shape::Ags, "amtlicher Schlüssel", "official key").needed(
             Need::exactly_when("level", &["county", "city", "municipality"]),
         ),
-        Field::required(
-            "short_name",
-            Shape::Slug,
-            "was man eintippt",
-            "what people type",
-        ),
+        Field::required("short_name", Shape::Slug, "Kurzname", "short name"),
         Field::required(
             "nuts3",
             NUTS3,
@@ -48,7 +43,7 @@ pub(super) const COUNTY: Schema = Schema {
         Field::optional(
             "position",
             POSITION,
-            "ein Punkt darin, Grad",
+            "Lage, in Grad",
             "a point in it, degrees",
         ),
         Field::optional(

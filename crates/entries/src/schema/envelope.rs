@@ -28,7 +28,12 @@ pub(super) const CONTACT: &[Field] = &[
 ];
 
 const LINK: &[Field] = &[
-    Field::required("rel", Shape::Term(&REL), "wohin er führt", "where it leads"),
+    Field::required(
+        "rel",
+        Shape::Term(&REL),
+        "Art des Verweises",
+        "where it leads",
+    ),
     Field::required("url", Shape::Url, "Adresse", "address"),
     Field::optional(
         "label",
@@ -42,16 +47,21 @@ const COST: Shape = Shape::Table(&[
     Field::required(
         "what",
         Shape::LangLine { min: 1, max: 80 },
-        "wofür",
+        "Zweck",
         "what for",
     ),
-    Field::required("basis", Shape::Term(&COST_BASIS), "je was", "counted by"),
+    Field::required(
+        "basis",
+        Shape::Term(&COST_BASIS),
+        "Bezugsgröße",
+        "counted by",
+    ),
     Field::required("eur", Shape::Euro, "Euro brutto", "euros, gross"),
     Field::required("year", Shape::Uint { min: 0, max: 2099 }, "Jahr", "year"),
     Field::required(
         "confidence",
         Shape::Term(&COST_CONFIDENCE),
-        "wie sicher",
+        "Grundlage des Betrags",
         "how certain",
     ),
 ]);
@@ -94,7 +104,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
         Field::required(
             "summary",
             Shape::LangLine { min: 20, max: 150 },
-            "worum es geht, in einem Satz",
+            "Kurzbeschreibung, in einem Satz",
             "what it is, in one sentence",
         )
         .needed(schema.summary),

@@ -36,7 +36,7 @@ pub(super) const EVALUATION: Schema = Schema {
                 of: &Shape::Ref(&[]),
                 max: 8,
             },
-            "worüber",
+            "Gegenstand",
             "about what",
         ),
         Field::required("period", PERIOD, "Zeitraum", "period"),
@@ -49,7 +49,7 @@ pub(super) const EVALUATION: Schema = Schema {
         Field::required(
             "lessons",
             SENTENCES_12,
-            "was zu lernen ist",
+            "Erkenntnisse",
             "what is to be learned",
         ),
         Field::required(

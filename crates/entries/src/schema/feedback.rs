@@ -25,13 +25,13 @@ pub(super) const FEEDBACK: Schema = Schema {
         Field::optional(
             "about",
             Shape::Ref(&[]),
-            "worüber; in einer Antwort nicht",
+            "Gegenstand; entfällt bei einer Antwort",
             "about what; not in a reply",
         ),
         Field::optional(
             "audience",
             Shape::Term(&AUDIENCE),
-            "wer antwortet",
+            "Befragte",
             "who answered",
         ),
         Field::optional(
@@ -58,7 +58,7 @@ pub(super) const FEEDBACK: Schema = Schema {
         Field::optional(
             "reply_to",
             Shape::Ref(&["feedback", "evaluation"]),
-            "Antwort worauf",
+            "Antwort auf",
             "reply to what",
         ),
     ],

@@ -16,7 +16,7 @@ pub(super) const METRIC: Shape = Shape::Table(&[
     Field::required(
         "name",
         Shape::LangLine { min: 1, max: 80 },
-        "was gemessen wird",
+        "Messgröße",
         "what is measured",
     ),
     Field::required("unit", Shape::Line { max: 20 }, "Einheit", "unit"),

@@ -19,13 +19,13 @@ pub(super) const NODE: Schema = Schema {
         Field::optional(
             "export_url",
             Shape::Url,
-            "wo Ausgaben öffentlich sind",
+            "öffentliche Adresse der Exporte",
             "where exports are public",
         ),
         Field::required(
             "nodes",
             Shape::List { of: &ONE, max: 4 },
-            "die Knoten",
+            "Knoten",
             "the nodes",
         ),
     ],

@@ -34,8 +34,8 @@ pub(super) const PARTICIPATION: Schema = Schema {
                 of: &Shape::Term(&METHOD),
                 max: 6,
             },
-            "Wege; Papier und Saal zählen wie das Netz",
-            "ways; paper and hall count like the web",
+            "Beteiligungswege; online, schriftlich oder vor Ort",
+            "ways; online, on paper or in person",
         ),
         Field::required("period", PERIOD, "Zeitraum", "period"),
         Field::optional(
@@ -58,7 +58,7 @@ pub(super) const PARTICIPATION: Schema = Schema {
         Field::optional(
             "outcome",
             Shape::LangText { min: 1, max: 4000 },
-            "was daraus wurde, oder warum nicht",
+            "Umsetzung, oder Gründe dagegen",
             "what was done, or why not",
         )
         .needed(Need::required_when("state", &["answered"])),
@@ -68,7 +68,7 @@ pub(super) const PARTICIPATION: Schema = Schema {
                 of: &Shape::Term(&AUDIENCE),
                 max: 8,
             },
-            "wer gefragt ist",
+            "Zielgruppe",
             "who is asked",
         ),
         Field::optional(
@@ -77,7 +77,7 @@ pub(super) const PARTICIPATION: Schema = Schema {
                 of: &Shape::Ref(&[]),
                 max: 8,
             },
-            "worüber",
+            "Gegenstand",
             "about what",
         ),
         Field::optional(

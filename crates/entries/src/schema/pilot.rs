@@ -26,7 +26,7 @@ pub(super) const PILOT: Schema = Schema {
                 of: &Shape::Ref(&["service", "asset"]),
                 max: 4,
             },
-            "was erprobt wird",
+            "Gegenstand der Erprobung",
             "what is tested",
         ),
         Field::required("period", PERIOD, "Zeitraum", "period"),
@@ -92,7 +92,7 @@ pub(super) const PILOT: Schema = Schema {
             "Partner",
             "partners",
         ),
-        Field::optional("costs", COSTS_8, "was sie kostet", "what it costs"),
+        Field::optional("costs", COSTS_8, "Kosten", "what it costs"),
         Field::optional(
             "report",
             Shape::Ref(&["asset"]),

@@ -24,14 +24,14 @@ pub(super) const PROGRAMME: Schema = Schema {
         Field::required(
             "authority",
             Shape::Term(&AUTHORITY),
-            "wer das sagt",
+            "Herkunft der Angaben",
             "who says so",
         ),
         Field::required("funder", FUNDER, "Fördergeber", "funder"),
         Field::required(
             "target",
             TARGET_TABLE,
-            "wer gefördert wird",
+            "Antragsberechtigte",
             "who is funded",
         ),
         Field::optional(
@@ -50,7 +50,7 @@ pub(super) const PROGRAMME: Schema = Schema {
             "focus",
         ),
         Field::required("duties", DUTIES, "Pflichten", "duties"),
-        Field::required("source", Shape::Url, "wo das steht", "where this is said"),
+        Field::required("source", Shape::Url, "Quelle", "where this is said"),
         Field::optional("call", CALL, "Aufruf", "call")
             .needed(Need::required_when("state", &["open"])),
         Field::optional("period", PERIOD, "Laufzeit", "period"),
@@ -113,11 +113,11 @@ const TARGET_TABLE: Shape = Shape::Table(&[
 ]);
 
 const TERMS: Shape = Shape::Table(&[
-    Field::optional("max_eur", Shape::Euro, "höchstens Euro", "euros at most"),
+    Field::optional("max_eur", Shape::Euro, "Höchstbetrag", "euros at most"),
     Field::optional(
         "max_months",
         Shape::Uint { min: 0, max: 240 },
-        "höchstens Monate",
+        "Höchstdauer in Monaten",
         "months at most",
     ),
     Field::optional(
@@ -129,12 +129,7 @@ const TERMS: Shape = Shape::Table(&[
         "Vorhaben",
         "projects",
     ),
-    Field::optional(
-        "total_eur",
-        Shape::Euro,
-        "Euro insgesamt",
-        "euros altogether",
-    ),
+    Field::optional("total_eur", Shape::Euro, "Gesamtbetrag", "euros altogether"),
     Field::optional(
         "own_share_percent",
         Shape::Uint { min: 0, max: 100 },

@@ -26,7 +26,7 @@ pub(super) const SERVICE: Schema = Schema {
                 of: &Shape::Term(&AUDIENCE),
                 max: 8,
             },
-            "für wen",
+            "Zielgruppe",
             "for whom",
         ),
         Field::required(
@@ -41,7 +41,7 @@ pub(super) const SERVICE: Schema = Schema {
         Field::required(
             "operating_model",
             Shape::Term(&OPERATING_MODEL),
-            "Betreibermodell",
+            "Betriebsmodell",
             "operating model",
         ),
         Field::optional(
@@ -62,7 +62,7 @@ pub(super) const SERVICE: Schema = Schema {
             "Gebiet; ohne Angabe das eigene",
             "area; without it one's own",
         ),
-        Field::optional("fees", COSTS_6, "was Nutzer zahlen", "what users pay"),
+        Field::optional("fees", COSTS_6, "Gebühren", "what users pay"),
         Field::optional(
             "processing_days",
             Shape::Uint { min: 0, max: 3650 },
@@ -99,7 +99,7 @@ pub(super) const SERVICE: Schema = Schema {
 };
 
 const CHANNEL_TABLE: Shape = Shape::Table(&[
-    Field::required("type", Shape::Term(&CHANNEL), "Weg", "channel"),
+    Field::required("type", Shape::Term(&CHANNEL), "Zugangsweg", "channel"),
     Field::optional("url", Shape::Url, "Adresse", "address"),
     Field::optional(
         "note",

@@ -85,18 +85,18 @@ const APPROVAL: Shape = Shape::Table(&[
     Field::required(
         "body",
         Shape::Line { max: 60 },
-        "wer beschlossen hat, etwa Kreistag",
+        "Gremium, etwa Kreistag",
         "which body approved it",
     ),
-    Field::required("date", Shape::FactDate, "wann", "when"),
+    Field::required("date", Shape::FactDate, "Datum", "when"),
 ]);
 
 const GOAL: Shape = Shape::Table(&[
     Field::required(
         "id",
         Shape::Slug,
-        "Kennung, bleibt für immer",
-        "id, for ever",
+        "Kennung, unveränderlich",
+        "id, never changed",
     ),
     Field::required(
         "title",
@@ -119,8 +119,8 @@ const MEASURE: Shape = Shape::Table(&[
     Field::required(
         "id",
         Shape::Slug,
-        "Kennung, bleibt für immer",
-        "id, for ever",
+        "Kennung, unveränderlich",
+        "id, never changed",
     ),
     Field::required(
         "goals",

@@ -22,7 +22,7 @@ const ABOUT: Field = Field::optional(
         of: &Shape::Ref(&[]),
         max: 8,
     },
-    "zu welchen Einträgen",
+    "zugehörige Einträge",
     "with which entries",
 );
 const FORMS: Field = Field::required(
@@ -92,7 +92,7 @@ pub(super) const REQUEST: Schema = Schema {
         Field::required(
             "need",
             Shape::LangText { min: 1, max: 2000 },
-            "was gebraucht wird",
+            "Bedarf",
             "what is needed",
         ),
         Field::required(
@@ -105,7 +105,7 @@ pub(super) const REQUEST: Schema = Schema {
         Field::optional(
             "matched",
             Shape::Ref(&["support-offer"]),
-            "Angebot, das hilft",
+            "angenommenes Angebot",
             "offer that helps",
         )
         .needed(Need::required_when("state", MATCHED)),

@@ -16,17 +16,17 @@ pub(super) const TRAINING: Schema = Schema {
     topics: Need::Required,
     contact: Need::Optional,
     body: &[
-        Field::required("provider", Shape::Org, "wer es anbietet", "who provides it"),
+        Field::required("provider", Shape::Org, "Anbieter", "who provides it"),
         Field::required(
             "audience",
             Shape::List {
                 of: &Shape::Term(&AUDIENCE),
                 max: 8,
             },
-            "für wen",
+            "Zielgruppe",
             "for whom",
         ),
-        Field::required("course", COURSE, "der Kurs", "the course"),
+        Field::required("course", COURSE, "Kurs", "the course"),
         Field::optional(
             "dates",
             Shape::List { of: &DATE, max: 24 },
@@ -62,7 +62,7 @@ pub(super) const TRAINING: Schema = Schema {
         Field::optional(
             "fees",
             COSTS_4,
-            "was Teilnehmende zahlen",
+            "Teilnahmegebühren",
             "what participants pay",
         ),
         Field::optional(
@@ -71,7 +71,7 @@ pub(super) const TRAINING: Schema = Schema {
                 of: &Shape::Ref(&["asset"]),
                 max: 8,
             },
-            "Material, um es selbst zu halten",
+            "Material für eigene Kurse",
             "material to hold it oneself",
         ),
     ],

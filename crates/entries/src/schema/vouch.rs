@@ -30,11 +30,11 @@ pub(super) const VOUCH: Schema = Schema {
             "für welche Kennung, 64 Ziffern",
             "for which id, 64 digits",
         ),
-        Field::required("class", Shape::Term(&LEVEL), "was sie ist", "what it is"),
+        Field::required("class", Shape::Term(&LEVEL), "Art", "what it is"),
         Field::optional(
             "ags",
             Shape::Ags,
-            "Schlüssel, wie sie ihn angibt",
+            "amtlicher Schlüssel, laut eigener Angabe",
             "key, as it claims",
         )
         .needed(Need::exactly_when("class", WITH_KEY)),

@@ -167,7 +167,7 @@ pub const REL: Vocabulary = Vocabulary {
         term("api", "Schnittstelle", "API"),
         term("demo", "Testzugang", "demo"),
         term("roadmap", "Planung", "roadmap"),
-        term("video", "Film", "video"),
+        term("video", "Video", "video"),
         term("legal", "Rechtsgrundlage", "legal basis"),
         term(
             "accessibility",
@@ -243,7 +243,7 @@ pub const COST_CONFIDENCE: Vocabulary = Vocabulary {
 pub const PRIVACY: Vocabulary = Vocabulary {
     name: "privacy",
     terms: &[
-        term("none", "keine Personendaten", "no personal data"),
+        term("none", "keine personenbezogenen Daten", "no personal data"),
         term("personal", "personenbezogen", "personal data"),
         term(
             "special",
@@ -322,8 +322,8 @@ pub const METHOD: Vocabulary = Vocabulary {
     name: "method",
     terms: &[
         term("online-survey", "Onlineumfrage", "online survey"),
-        term("paper-survey", "Papierumfrage", "paper survey"),
-        term("workshop", "Werkstatt", "workshop"),
+        term("paper-survey", "schriftliche Befragung", "paper survey"),
+        term("workshop", "Workshop", "workshop"),
         term("assembly", "Versammlung", "assembly"),
         term("interview", "Interview", "interview"),
         term("idea-platform", "Ideenplattform", "idea platform"),
@@ -350,7 +350,7 @@ pub const CRITERION: Vocabulary = Vocabulary {
 pub const RECOMMENDATION: Vocabulary = Vocabulary {
     name: "recommendation",
     terms: &[
-        term("rollout", "ausrollen", "roll out"),
+        term("rollout", "einführen", "roll out"),
         term("adapt", "anpassen", "adapt"),
         term("stop", "beenden", "stop"),
     ],
@@ -402,7 +402,7 @@ pub const SUPPORT_FORM: Vocabulary = Vocabulary {
         term("shadowing", "Hospitation", "job shadowing"),
         term("advice", "Beratung", "advice"),
         term("review", "Durchsicht", "review"),
-        term("operation", "Mitbetrieb", "joint operation"),
+        term("operation", "gemeinsamer Betrieb", "joint operation"),
         term("training", "Schulung", "training"),
     ],
 };

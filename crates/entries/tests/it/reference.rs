@@ -18,6 +18,9 @@ reference` writes this page anew. `kreisnetz draft new KIND SLUG` writes a draft
 In a draft (TOML) all fields of an entry stand side by side; in the signed bytes those of its kind stand under `body`. Texts in several languages are
 tables such as `{ de = \"…\", en = \"…\" }`; a text alone is German. *publish* in the last column: the program gives the value.
 An asset with `mirror` needs only its title, type and repository, and may use further languages; see [founding.md](founding.md#filling-a-new-network).
+
+Drafts also take values as the program shows them, in quotes: labels such as `Baustein` or `Betrieb`, dates such as `01.03.2026`, amounts such as
+`3.500,00`, `ja` and `nein`, and the names of Länder. The signed bytes are the same either way.
 ";
 
 #[test]

@@ -385,7 +385,7 @@ fn an_import_tells_what_it_found_and_the_draft_where_it_is_from() {
         (told.level, told.message.as_str()),
         (
             ProblemLevel::Note,
-            "2 users named by the provider; that is no adoption"
+            "2 users named by the provider; that is not an adoption"
         )
     );
     assert!(

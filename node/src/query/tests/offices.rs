@@ -92,7 +92,7 @@ fn a_profile_tells_people_how_large_its_county_is() {
     }
     let asset = text(&show(&world, "uelzen/kuubu"));
     for words in [
-        "Betreibermodelle",
+        "Betriebsmodelle",
         "kommunaler IT-Dienstleister",
         "Personenbezug",
         "https://code.example/kuubu",

@@ -664,7 +664,7 @@ fn kinds_are_shown_with_the_words_of_the_readers_language() {
     for words in [
         "Beteiligung",
         "geschlossen",
-        "Papierumfrage",
+        "schriftliche Befragung",
         "Welche Wege fehlen?",
         "01.03.2025 – 15.04.2025",
         "Der Weg zum Arzt.",

@@ -621,8 +621,7 @@ fn an_entry_that_breaks_a_rule_is_shown_with_the_reason_and_not_searched() {
         .iter()
         .map(|warning| warning.text(Language::German))
         .collect();
-    let summary =
-        "uelzen/halb verletzt eine Regel für Einträge dieser Art, summary: Dieses Feld ist Pflicht";
+    let summary = "uelzen/halb verletzt eine Regel für Einträge dieser Art, summary: Diese Pflichtangabe fehlt";
     assert!(german.iter().any(|text| text == summary), "{german:?}");
     assert_eq!(slugs("uelzen/plan"), ["unknown_kind"]);
 }

@@ -62,8 +62,8 @@ fn an_import_says_what_was_taken_and_what_was_not_and_why() {
     same(
         &german,
         "\
-Würde 7 Kataloge mit 1\u{a0}284 Einträgen speichern, 2 schon vorhanden. Nichts wurde
-gespeichert.
+Vorschau: 7 Kataloge mit 1\u{a0}284 Einträgen zu übernehmen, 2 schon vorhanden.
+Nichts wurde gespeichert.
 Weiter: derselbe Befehl ohne --check
 ",
     );

@@ -108,9 +108,9 @@ eingeschränkt   Lüchow-Dannenberg (03354)   kreisnetz 1.0.0, seit 3 Tagen
               → kreisnetz help reachability
   Katalog     Epoche 1, Nr. 17, 12 Einträge, gültig bis 16.12.2026
   Aktuell     auf 9 anderen Knoten
-  Abbild      1\u{a0}284 Einträge von 41 Anbietern, abgeglichen vor 42 s
-  Mitglieder  41 aufgenommen, 0 offen
-Zustand
+  Bestand     1\u{a0}284 Einträge von 41 Anbietern, abgeglichen vor 42 s
+  Mitglieder  41 aufgenommen, 0 im Aufnahmeverfahren
+Prüfungen
   ! lag: last compared 9 days ago → kreisnetz peers
   ✗ from_tomorrow: told
 ",
@@ -127,16 +127,16 @@ fn a_screen_reader_hears_words_in_place_of_signs() {
     same(
         &status::text(&degraded(), &screen),
         "\
-Lage: eingeschränkt
+Status: eingeschränkt
 Kreis: Lüchow-Dannenberg (03354)
 Programm: kreisnetz 1.0.0, seit 3 Tagen
 Netz: 9 Knoten (6 direkt, 3 über Relais); von außen erreichbar: nein
 Siehe: kreisnetz help reachability
 Katalog: Epoche 1, Nr. 17, 12 Einträge, gültig bis 16.12.2026
 Aktuell: auf 9 anderen Knoten
-Abbild: 1\u{a0}284 Einträge von 41 Anbietern, abgeglichen vor 42 s
-Mitglieder: 41 aufgenommen, 0 offen
-Zustand
+Bestand: 1\u{a0}284 Einträge von 41 Anbietern, abgeglichen vor 42 s
+Mitglieder: 41 aufgenommen, 0 im Aufnahmeverfahren
+Prüfungen
 Warnung: lag: last compared 9 days ago
 Siehe: kreisnetz peers
 Fehler: from_tomorrow: told
@@ -156,7 +156,7 @@ fn a_stopped_node_is_not_said_to_have_peers() {
         "{text}"
     );
     assert!(
-        text.contains("not connected, for the node does not run\n"),
+        text.contains("not connected, because the node does not run\n"),
         "{text}"
     );
 }

@@ -144,7 +144,7 @@ fn a_contradiction_and_a_fault_are_told_loudly() {
     };
     same(
         &proof::verified(&answer(verified(broken)), &screen(Language::German)),
-        "✗ kuubu.proof weist nichts nach: der Eintrag steht nicht im Katalog\n",
+        "✗ kuubu.proof ist kein gültiger Nachweis: der Eintrag steht nicht im Katalog\n",
     );
 }
 

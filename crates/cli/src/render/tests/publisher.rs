@@ -137,14 +137,14 @@ Its root keys heal it: a new epoch that resolves both heads.
         &format!(
             "\
 Uelzen (03360)   eingefroren
-  Id         {zero}
-  Ziffern    {DIGITS}
-  Aufnahme   aufgenommen, weil er Gründungskreis ist: die Netzdatei nennt ihn
+  Kennung      {zero}
+  Prüfziffern  {DIGITS}
+  Aufnahme     laut Netzdatei Gründungskreis
 Identität
-#  Ereignis   Gemacht     Schlüssel  Prüfziffern
-0  Beginn     20.11.2026  Wurzel     {DIGITS}
-0  Beginn     20.11.2026  nächster   {DIGITS}
-1  Vollmacht  20.11.2026  Signier    {DIGITS}
+#  Ereignis     Erstellt    Schlüssel  Prüfziffern
+0  Einrichtung  20.11.2026  Wurzel     {DIGITS}
+0  Einrichtung  20.11.2026  Folge      {DIGITS}
+1  Vollmacht    20.11.2026  Signatur   {DIGITS}
 Stände
 Nr.  Epoche  Signiert    Einträge  Anschluss
  17       1  21.11.2026        12  lückenlos
@@ -159,7 +159,7 @@ Nr.  Epoche  Signiert    Einträge  Anschluss
   Stand      Epoche 1, Nr. 17, 21.11.2026
              {nine}
 Weiter: den Kreis anrufen und die Prüfziffern vergleichen.
-Seine Wurzelschlüssel heilen es: eine neue Epoche, die beide Stände auflöst.
+Er kann den Widerspruch mit seinen Wurzelschlüsseln bereinigen.
 "
         ),
     );

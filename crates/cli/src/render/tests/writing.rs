@@ -112,12 +112,12 @@ Nothing was written. To publish: kreisnetz publish ehrenamtskarte kuubu --expect
     same(
         &publish::text(&plan(), &screen(Language::German)),
         "\
-Würde den Katalog von Uelzen veröffentlichen, Nr. 22 (bisher 21):
+Vorschau: Katalog von Uelzen, Nr. 22 (bisher 21):
   + ehrenamtskarte  Dienst    1.0.0          6 kB
   ~ kuubu           Baustein  2.4.0 → 2.5.0  148 MB
   ! drafts/kuubu.toml:14: licence: „EUPL“ ist nicht erlaubt; meinten Sie
     „EUPL-1.2“?
-Nichts geschrieben. Veröffentlichen: kreisnetz publish ehrenamtskarte kuubu --expect 21
+Es wurde nichts gespeichert. Veröffentlichen: kreisnetz publish ehrenamtskarte kuubu --expect 21
 ",
     );
 }
@@ -208,8 +208,8 @@ Next: kreisnetz adoptions
         &adopt::text(&adoption(), &screen(Language::German)),
         "\
 ✓ 1 Datei, 148 MB geprüft; dieser Knoten hält sie nun auch bereit
-✓ Nachnutzung signiert, Nr. 18; öffentlich ist alles darin, auch Kosten, Aufwand
-  und Bemerkung
+✓ Nachnutzung signiert, Nr. 18; alle Angaben sind öffentlich, auch Kosten,
+  Aufwand und Bemerkung
 Rückgängig: kreisnetz withdraw nachnutzung-kuubu --reason mistake
 Weiter: kreisnetz adoptions
 ",
@@ -232,16 +232,16 @@ fn the_plan_of_an_adoption_signs_nothing() {
     same(
         &adopt::text(&plan, &screen),
         "\
-Würde uelzen/kuubu 2.4.0 nachnutzen, Stufe Einführung, mit Nr. 18 des Katalogs.
-1 Datei, 148 MB: würde 120 MB laden, von: coesfeld, loerrach
+Vorschau: Nachnutzung von uelzen/kuubu 2.4.0, Stufe „Einführung“, Katalog Nr. 18.
+1 Datei, 148 MB: 120 MB noch zu laden von coesfeld, loerrach
   Lizenz      EUPL-1.2
   Öffentlich  Kreis, Version, Stufe, Betriebsmodell, Kosten, Aufwand und Bemerkung, als luechow-dannenberg/nachnutzung-kuubu
-  Zurück      kreisnetz withdraw nachnutzung-kuubu --reason mistake
-Nichts geschrieben. Zum Ausführen den Befehl ohne --dry-run geben.
+  Rückgängig  kreisnetz withdraw nachnutzung-kuubu --reason mistake
+Es wurde nichts gespeichert. Zum Ausführen lassen Sie --dry-run weg.
 ",
     );
     plan.data.fetched_bytes = 0;
-    assert!(adopt::text(&plan, &screen).contains("\n1 Datei, 148 MB: schon hier.\n"));
+    assert!(adopt::text(&plan, &screen).contains("\n1 Datei, 148 MB: bereits vorhanden.\n"));
 }
 
 #[test]
@@ -269,7 +269,7 @@ Nothing was written. To do it, run the command without --dry-run.
         &draft::text(&made, &screen(Language::German)),
         "\
 ✓ Entwurf angelegt (Baustein): drafts/kuubu.toml
-  Offen      title, licence
+  Noch auszufüllen  title, licence
 Weiter: drafts/kuubu.toml bearbeiten, dann kreisnetz draft lint
 ",
     );
