@@ -275,6 +275,8 @@ fn called_in(
         },
         terminal: home.join("no-terminal"),
         columns: Some(80),
+        rows: None,
+        owns_signals: false,
         now: now(),
     };
     let exit = call(&Uelzen, &mut process);
@@ -464,7 +466,7 @@ fn wrong_values_are_refused_as_usage() {
         &["--json", "--jsonl", "version"],
         &["-q", "-v", "version"],
         &["--lang", "fr", "version"],
-        &[],
+        &["--json"],
         &["show", "1"],
     ];
     for words in wrong {
@@ -720,11 +722,7 @@ fn a_setting_is_read_and_changed() {
 
 #[test]
 fn help_is_there_in_both_languages_without_any_setting() {
-    assert!(
-        piped(&["--help"])
-            .out
-            .starts_with("kreisnetz: services and assets")
-    );
+    assert!(piped(&["--help"]).out.starts_with("Usage: kreisnetz"));
     assert!(
         piped(&["search", "-h", "--lang", "de"])
             .out
@@ -776,7 +774,7 @@ fn help_and_complaints_are_in_the_language_of_the_settings_even_where_these_have
             false
         )
         .out
-        .starts_with("kreisnetz suche")
+        .starts_with(&format!("kreisnetz --home {named} suche"))
     );
 }
 
@@ -785,8 +783,8 @@ fn what_is_missing_is_named_as_the_help_of_the_language_names_it() {
     let german = |words: &[&str]| called(words, &[("LANG", "de_DE.UTF-8")], "", false).err;
     for (command, missing) in [
         ("export", "Ein Befehl"),
-        ("verify", "DATEI"),
-        ("adopters", "EINTRAG"),
+        ("verify", "Die Datei"),
+        ("adopters", "Der Eintrag (etwa uelzen/kuubu)"),
     ] {
         assert!(
             german(&[command]).starts_with(&format!("Fehler: {missing} fehlt\n")),
@@ -822,6 +820,8 @@ fn a_closed_pipe_ends_quietly() {
         terminals: Terminals::default(),
         terminal: home.path().join("no-terminal"),
         columns: None,
+        rows: None,
+        owns_signals: false,
         now: now(),
     };
     assert_eq!(call(&Uelzen, &mut process), 0);

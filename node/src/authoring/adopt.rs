@@ -6,7 +6,7 @@
 use std::ops::RangeInclusive;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AdoptData, AdoptRequest, Answer, Problem};
+use kreisnetz_api::{AdoptData, AdoptRequest, Answer, Problem, choice};
 use kreisnetz_catalog::{Content, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
@@ -15,7 +15,7 @@ use kreisnetz_entries::lifecycle::ADOPTION;
 use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::schema::{Fault, Known};
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_entries::vocabulary::STAGE;
+use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE};
 use kreisnetz_identity::PublisherId;
 
 use super::adoption::{Adopted, Wish, compose};
@@ -23,8 +23,9 @@ use super::changes::{ChangeSet, published};
 use super::plan::Plan;
 use super::publish::require_shown;
 use super::{Announce, Authoring, PlanSources, View};
-use crate::derived::{KnownPublisher, NamingError, RECALL, Subject};
+use crate::derived::{KnownPublisher, RECALL, Subject};
 use crate::home::store::read_failure;
+use crate::query::naming_failure;
 use crate::storage::Signed;
 
 /// What the slug of an adoption begins with.
@@ -74,7 +75,12 @@ impl<N: Announce> Authoring<N> {
         let declared = std::sync::Arc::new(std::sync::Mutex::new(None));
         let noted = std::sync::Arc::clone(&declared);
         let make = move |sources: &PlanSources, next: Position| {
-            let (plan, declared) = plan(sources, &told, &wish, next)?;
+            let (plan, declared) = plan(sources, &told, &wish, next).map_err(|failure| {
+                sources
+                    .view()
+                    .suggester(&sources.store_view.reader)
+                    .explain(&told, failure)
+            })?;
             require_shown(shown.as_deref(), || declared.entry.clone())?;
             *noted
                 .lock()
@@ -151,6 +157,13 @@ fn plan(
             .detail("reference")
             .with("ref", told)
     })?;
+    if reference.publisher().is_none()
+        && published(&sources.store_view.reader, &view, reference.slug())?.is_none()
+    {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("reference")
+            .with("ref", told));
+    }
     let (provider, known) = provider(&view, &reference, told)?;
     let subject = (provider, reference.slug().clone());
     let name = format!("{}/{}", known.slug(), reference.slug());
@@ -262,27 +275,10 @@ fn provider<'v>(
             .with("ref", told)
     };
     let name = reference.publisher().ok_or_else(own_entry)?;
-    let (id, known) =
-        view.membership
-            .resolve(&view.derived, name)
-            .map_err(|error| match error {
-                NamingError::Unknown {
-                    nearest: Some(nearest),
-                } => Failure::new(ErrorCode::NotFound)
-                    .with("county", name)
-                    .with("nearest", nearest)
-                    .hint("nearest"),
-                NamingError::Unknown { nearest: None } => {
-                    Failure::new(ErrorCode::NotFound).with("county", name)
-                }
-                NamingError::NoCatalog { slug } => Failure::new(ErrorCode::NotFound)
-                    .detail("no_catalog")
-                    .with("county", slug)
-                    .hint("no_catalog"),
-                NamingError::Ambiguous { slugs } => Failure::new(ErrorCode::Ambiguous)
-                    .with("name", name)
-                    .with("candidates", slugs.join(", ")),
-            })?;
+    let (id, known) = view
+        .membership
+        .resolve(&view.derived, name)
+        .map_err(|error| naming_failure(name, error))?;
     if id == view.own() {
         return Err(own_entry());
     }
@@ -527,13 +523,12 @@ fn check(entry: &Entry, own: &KnownPublisher, name: &str) -> Result<(), Failure>
     else {
         return Ok(());
     };
-    let flag = |fault: &Fault| match fault.path().to_string().as_str() {
-        "operating_model" => Some("--operating-model"),
-        "ended_reason" => Some("--ended-reason"),
+    let missing = |fault: &Fault| match fault.path().to_string().as_str() {
+        "operating_model" => Some(choice::missing("--operating-model", &OPERATING_MODEL)),
+        "ended_reason" => Some(choice::missing("--ended-reason", &ENDED_REASON)),
         _ => None,
     };
-    if let Some(flag) = faults.iter().find_map(flag) {
-        let failure = Failure::new(ErrorCode::MissingInput).with("flag", flag);
+    if let Some(failure) = faults.iter().find_map(missing) {
         return Err(failure
             .with("ref", name)
             .with("stage", entry.state().unwrap_or_default()));

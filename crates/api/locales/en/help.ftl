@@ -1,46 +1,28 @@
 # The texts of `kreisnetz help`. Every flag of the grammar stands in the text of its command; a test looks.
 
 help-top =
-    kreisnetz: services and assets of German counties, shared without a centre
-
-    Usage: kreisnetz <command> [arguments] [flags]
+    Usage: kreisnetz COMMAND [arguments] [flags]
 
     Find and reuse
-      search WORD…       find entries of all counties
-      show REF           show one entry, such as uelzen/kuubu
-      adopt REF          declare that your county uses it, or wants to
-      adoptions · adopters REF   what your county adopted · who uses an entry
-      compare REF REF…   entries side by side
-      inbox · watch      what concerns your county · what changes anywhere
-      publisher show X · network   why it belongs here, its keys · who founded it
-
-    Check
-      vouch · pending · trust COUNTY   say who it is · who lacks what · digits
-      proof REF          write one file that anyone checks offline
-      verify FILE…       check such files, without node and network
-
+      search WORD…              search the entries of all counties
+      show REF                  show one entry, such as uelzen/kuubu
+      compare REF REF…          put entries side by side
+      adopt REF                 declare that your county uses it, or wants to
+      adoptions · adopters      what your county adopted · who uses an entry
+      inbox · watch             news for your county · all changes
     Publish
-      draft              list, make, check and import drafts
-      publish            sign and publish your drafts
-      withdraw SLUG      take an entry back
+      draft                     create, check, import and list drafts
+      publish · withdraw        sign and publish drafts · take an entry back
+    Members and proofs
+      publisher · network       details of a county · of the network
+      pending · vouch · trust   who awaits admission · vouch · check digits
+      proof · verify            write a proof file · check it offline
+    Run a node
+      init · run · status · doctor · peers · config · key · backup
+      export · import · version · completions
 
-    The node
-      init · key         make identity and settings · renew the signing key
-      run · status · doctor   start it · how it is · ways out of the network
-      peers · backup     other nodes · this home as one file
-      export · import    catalogs as one file, for a county without a network
-      config             settings, and where they come from
-
-      version · completions SHELL · help [TOPIC]
-
-    Useful flags, before or after the command
-      --json             one JSON document, failures too
-      -n, --dry-run      plan only
-      --home DIR         another data folder
-      --lang de|en       language of texts
-
-    More: kreisnetz help COMMAND · kreisnetz help environment, exit-codes,
-    formats, accessibility, admission, officers, reachability, or a failure's name
+    More: kreisnetz help COMMAND, or an error's name, or flags, environment,
+    exit-codes, formats, accessibility, admission, officers, reachability, recovery
 
 help-global =
     Flags of every command
@@ -50,7 +32,7 @@ help-global =
       --fields a,b.c       only these fields of an item
       --lang de|en         language of texts
       -q, --quiet          errors only; -v, -vv, --verbose: more on stderr
-      -n, --dry-run        plan only
+      -n, --dry-run        preview, change nothing
       -y, --yes            answer confirmations; never supplies a missing value
       --no-input           ask nothing
       --offline            cause no network request
@@ -77,7 +59,7 @@ help-command-init =
                            them must sign, always more than half
       --network FILE       the network file
       --proxy ADDRESS      the proxy on the way to the internet, none for no proxy
-      --from COUNTY        whom this identity goes on from: see help recovery
+      --from COUNTY        the predecessor of this identity: see help recovery
 
 help-command-run =
     kreisnetz run: the node, in the foreground
@@ -126,7 +108,7 @@ help-command-publish =
     Without a SLUG, what `adopt` or `withdraw` changed since stays as it is.
 
 help-command-withdraw =
-    kreisnetz withdraw SLUG: takes an entry back and leaves a tombstone
+    kreisnetz withdraw SLUG: takes an entry back; a note with the reason stays
 
       --reason CODE        mistake, replaced, legal, recall, personal-data, merged
       --expect SEQ         refuse unless the catalog is at this number
@@ -136,6 +118,8 @@ help-command-draft =
 
       draft list           all drafts, and whether they are published
       draft new KIND SLUG  a template of a kind: service, asset, pilot …
+        --title "WORDS"    its title; for a support-request, what you look for
+        --topic T          its field of action, such as community or mobility
       draft lint [PATH…]   every fault of every draft, with file and line
       draft import FILE    a publiccode.yml (or - for standard input)
       draft import FOLDER --source NAME
@@ -183,7 +167,7 @@ help-command-key =
     key show lists root, next and signing key by their check digits, and says
     when the signing key is to be renewed: it is valid for 180 days at most.
     key drill rehearses loss, theft and recovery with keys that are thrown away,
-    and prints a protocol. key delegate works on a home whose node is stopped, in
+    and prints a report. key delegate works on a home whose node is stopped, in
     one of two ways.
 
     With the root keys at hand:
@@ -221,7 +205,7 @@ help-command-proof =
     kreisnetz proof REF: writes one file that anyone checks offline
 
     The file holds the entry, its path to the signed catalog, the keys, and the
-    words of other counties that had seen that catalog. A name that is not
+    statements of other counties that had seen that catalog. A name that is not
     listed, or was withdrawn, has a proof too. A file that is there is replaced
     only with --yes.
 
@@ -230,8 +214,8 @@ help-command-proof =
 help-command-verify =
     kreisnetz verify FILE…: checks proof files, without node, home and network
 
-    Exit: 0 all hold, 20 something does not hold, 22 the county told two
-    stories, 3 some of several files do not hold.
+    Exit: 0 all are valid, 20 invalid, 22 contradicting catalogs,
+    3 only some of the files are valid.
 
       --digits "4821 …"    the 32 check digits that the county told you by
                            telephone; without them they are shown to compare
@@ -277,7 +261,7 @@ help-command-inbox =
 help-command-watch =
     kreisnetz watch: changes of entries as they are stored, until Ctrl-C
 
-      --ref REF            only of this entry, and what speaks of it
+      --ref REF            only of this entry, and what refers to it
       --publisher COUNTY   only of this county
       --kind K             only entries of this kind
       --mine               only what concerns your entries and adoptions
@@ -296,7 +280,7 @@ help-command-adopters =
       --all                those that ended it too
 
 help-command-publisher =
-    kreisnetz publisher show COUNTY: identity, heads, and what speaks against it
+    kreisnetz publisher show COUNTY: identity, heads, and any conflicts
 
     COUNTY is a slug, an AGS, a name or an id; self is one's own. The proofs of
     a contradiction are bytes at GET /v1/publishers/COUNTY/equivocations.
@@ -332,7 +316,7 @@ help-topic-environment =
     KREISNETZ_HOME                 data folder
     KREISNETZ_<SECTION>__<KEY>     a setting, such as KREISNETZ_SEARCH__LIMIT
     LC_ALL LC_MESSAGES LANG        language, unless --lang or ui.lang says so
-    NO_COLOR TERM COLUMNS          colour and width
+    NO_COLOR TERM COLUMNS LINES    colour and size of the window
     ACCESSIBLE                     1: no tables, words in place of signs
     HTTPS_PROXY                    way out, where proxy.url is env
     STATE_DIRECTORY XDG_DATA_HOME  where the data folder is

@@ -24,6 +24,7 @@ fn text(answer: &Answer<ShowData>) -> String {
     let screen = Screen {
         language: Language::German,
         width: 300,
+        height: None,
         is_terminal: true,
         color: false,
         accessible: false,
@@ -91,7 +92,7 @@ fn a_profile_tells_people_how_large_its_county_is() {
     }
     let asset = text(&show(&world, "uelzen/kuubu"));
     for words in [
-        "Betreibermodelle",
+        "Betriebsmodelle",
         "kommunaler IT-Dienstleister",
         "Personenbezug",
         "https://code.example/kuubu",

@@ -360,7 +360,7 @@ fn every_facet_with_a_count_leads_to_as_many_entries_by_where() {
             && all.facets.contains_key("support_form"),
         "{seen}"
     );
-    for wrong in ["kind", "kind=", "art=asset"] {
+    for wrong in ["kind", "kind=", "farbe=asset"] {
         let request = SearchRequest {
             facet: vec![wrong.to_owned()],
             ..Default::default()
@@ -621,6 +621,7 @@ fn screen(language: Language) -> Screen {
     Screen {
         language,
         width: 300,
+        height: None,
         is_terminal: true,
         color: false,
         accessible: false,
@@ -663,7 +664,7 @@ fn kinds_are_shown_with_the_words_of_the_readers_language() {
     for words in [
         "Beteiligung",
         "geschlossen",
-        "Papierumfrage",
+        "schriftliche Befragung",
         "Welche Wege fehlen?",
         "01.03.2025 – 15.04.2025",
         "Der Weg zum Arzt.",

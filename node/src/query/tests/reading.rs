@@ -528,7 +528,7 @@ fn own_adoptions_tell_what_they_cost_and_that_a_newer_version_is_there() {
         Some("recalled")
     );
     let stage = AdoptionsRequest {
-        stage: Some("betrieb".to_owned()),
+        stage: Some("fertig".to_owned()),
         ..Default::default()
     };
     assert_eq!(
@@ -621,8 +621,7 @@ fn an_entry_that_breaks_a_rule_is_shown_with_the_reason_and_not_searched() {
         .iter()
         .map(|warning| warning.text(Language::German))
         .collect();
-    let summary =
-        "uelzen/halb verletzt eine Regel für Einträge dieser Art, summary: Dieses Feld ist Pflicht";
+    let summary = "uelzen/halb verletzt eine Regel für Einträge dieser Art, summary: Diese Pflichtangabe fehlt";
     assert!(german.iter().any(|text| text == summary), "{german:?}");
     assert_eq!(slugs("uelzen/plan"), ["unknown_kind"]);
 }

@@ -1,0 +1,35 @@
+# Help with incomplete and mistyped input.
+
+error-usage-choice = "{ $value }" is not a valid value for { $flag }; choose from: { TERM($allowed, $vocabulary) }
+error-usage-amount = "{ $value }" is not a valid amount for { $flag }; write 3500 or 3,500.00, for example
+hint-missing_input-choice = choose from: { TERM($allowed, $vocabulary) }
+hint-unknown_command-actions = kreisnetz help { $parent }
+hint-unknown_command-search =
+    to search for it: kreisnetz search { $command }
+    all commands: kreisnetz help
+problem-toml_unquoted = put the value in quotes: "{ $actual }"
+failure-suggestions =
+    { $count ->
+        [one] did you mean { $refs }?
+       *[other] did you mean one of these? { $refs }
+    }
+error-not_found-bare = your catalog has no entry "{ $typed }"; entries of other counties are written county/name
+hint-not_found-words = to search for it: kreisnetz search { $words }
+hint-usage-words = to search for it: kreisnetz search { $words }
+problem-ref_nearest = there is no entry "{ $actual }"; did you mean "{ $nearest }"?
+draft-next-complete = Next: read the draft, then kreisnetz publish { $slug }
+greeting =
+    Welcome to kreisnetz, where German counties share their digital solutions.
+
+    Find a solution, in your own words:
+      kreisnetz search volunteers
+
+    See what the first hit costs and who uses it:
+      kreisnetz show 1
+
+    Offer a solution of your own:
+      kreisnetz draft new asset NAME
+
+    All commands, including setup: kreisnetz help
+    Auf Deutsch: kreisnetz --lang de
+help-global-see = Flags of every command: kreisnetz help flags
