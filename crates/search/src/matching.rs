@@ -162,10 +162,12 @@ impl Matches {
         let noun_count = nouns.iter().filter(|is_noun| **is_noun).count();
         let word_count = self.words.iter().filter(|word| !word.is_general).count();
         let may_be_name = |word: &QueryWord| {
-            word.typed
-                .parts
-                .iter()
-                .any(|part| thesaurus::similar_words(&part.german).is_empty())
+            word.readings[0].relation.is_none()
+                && word
+                    .typed
+                    .parts
+                    .iter()
+                    .any(|part| thesaurus::similar_words(&part.german).is_empty())
         };
         let mut known = self
             .words

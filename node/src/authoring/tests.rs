@@ -219,6 +219,7 @@ impl Place {
             .unwrap()
             .hits
             .into_iter()
+            .filter(|hit| hit.substitutes.is_empty())
             .map(|hit| hit.reference)
             .collect()
     }
