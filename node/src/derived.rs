@@ -26,7 +26,6 @@ mod vouches;
 pub use adoptions::{Adoption, AdoptionClass, Ledger, Subject};
 pub use contradictions::Contradictions;
 pub use effort::Effort;
-pub(crate) use effort::year_cents;
 pub(crate) use evidence::evidence;
 pub(crate) use follow::derive;
 pub use judgements::{Client, Judgement, Judgements};

@@ -8,6 +8,7 @@
 mod admission;
 mod adopters;
 mod adoptions;
+mod alternative;
 mod asset;
 mod bytes;
 pub(crate) mod catalogue;
@@ -16,6 +17,7 @@ mod contact;
 mod difference;
 mod ending;
 mod events;
+mod experience;
 mod export;
 mod filters;
 mod finding;
@@ -31,6 +33,7 @@ mod matching;
 mod measures;
 mod mirrors;
 pub(crate) mod page;
+mod paper;
 mod peers;
 mod proof;
 pub mod proof_report;
@@ -49,6 +52,7 @@ mod stopped;
 mod supporting;
 #[cfg(test)]
 mod tests;
+mod usage;
 mod witnesses;
 
 pub(crate) use admission::vouch_notes;

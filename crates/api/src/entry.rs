@@ -141,6 +141,20 @@ pub struct Entry {
     pub files: Option<FileCounts>,
 }
 
+impl Entry {
+    /// Says whether it is an asset or a service.
+    #[must_use]
+    pub fn is_solution(&self) -> bool {
+        matches!(self.kind.as_str(), "asset" | "service")
+    }
+
+    /// Says whether entries of its kind can be adopted.
+    #[must_use]
+    pub fn is_adoptable(&self) -> bool {
+        self.is_solution() || matches!(self.kind.as_str(), "training" | "strategy")
+    }
+}
+
 /// The origin of an entry that was copied from a public directory.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Mirror {

@@ -10,7 +10,8 @@
 //!
 //! Where to begin: `request` has one type for each request, and `answer` has one module for each
 //! answer. [`failure`] has the error type and the table of error codes. [`i18n`] returns every
-//! sentence that people read, in German or English.
+//! sentence that people read, in German or English. [`wording`] puts the facts of answers in words,
+//! [`sheet`] makes tables of them and [`paper`] a paper for the council.
 
 mod answer;
 pub mod choice;
@@ -21,11 +22,14 @@ pub mod failure;
 mod foreign;
 pub mod health;
 pub mod i18n;
+pub mod paper;
 mod problem;
 mod query;
 mod request;
+pub mod sheet;
 pub mod terminal;
 mod time;
+pub mod wording;
 
 pub use answer::admission::{
     LackNote, LackWhat, LocalRule, PendingData, PendingNote, PendingStanding, TrustData,
@@ -41,6 +45,7 @@ pub use answer::bundle::{
 };
 pub use answer::compare::{CompareData, CompareRow};
 pub use answer::config::{ConfigData, ConfigKey, ConfigOrigin};
+pub use answer::costs::{Amount, CostRange, CostSummary, Costs, Sureness, UnitPrice};
 pub use answer::doctor::DoctorData;
 pub use answer::draft::{DraftData, DraftItem, DraftListData, DraftState, LintData};
 pub use answer::drill::{DrillData, DrillStep};
@@ -51,6 +56,7 @@ pub use answer::init::{InitData, InitFile, InitNetwork};
 pub use answer::key::{KeyClaim, KeyData, KeyEventData, KeyHead, KeyStep, SigningKey, SigningNote};
 pub use answer::mirror::{MirrorImportData, MirrorItem, MirrorOutcome, MirrorsData};
 pub use answer::network::{FounderNote, NetworkFileData};
+pub use answer::paper::{OpenPoint, PaperData, PaperItem};
 pub use answer::peers::{PeerItem, PeerPath, PeerState, PeerTransport, PeersData, Unreached};
 pub use answer::proof::{
     Claim, DigitsState, FileState, ProofData, ProofFault, Shown, ShownHead, ShownPublisher,
@@ -64,9 +70,9 @@ pub use answer::publisher::{
 pub use answer::reach::ReachData;
 pub use answer::search::{FacetValue, HitReason, SearchData, SearchHit, Substitute, quoted_words};
 pub use answer::show::{
-    Adopter, ContactNote, Difference, EvaluationNote, JudgementNote, Link, MatchNote, MeasureNote,
-    RefNote, ReplyNote, SaidBy, SameNote, ShowData, Signed, SimilarCounty, SimilarParts,
-    VersionNote,
+    Adopter, ContactNote, CountySize, Difference, EvaluationNote, Experience, JudgementNote, Link,
+    MatchNote, MeasureNote, RefNote, ReplyNote, SaidBy, SameNote, ShowData, Signed, SimilarCounty,
+    SimilarParts, StageDate, Usage, VersionNote,
 };
 pub use answer::stated::{Stated, StatedRange};
 pub use answer::status::{
@@ -86,8 +92,9 @@ pub use query::{Query, path_of_entry};
 pub use request::{
     AdoptRequest, AdoptersRequest, AdoptionsRequest, CatalogueRequest, CompareRequest, DialRequest,
     DraftImportRequest, DraftNewRequest, DraftText, EventsRequest, ExportRequest, FetchRequest,
-    ImportRequest, InboxRequest, LintRequest, MirrorsRequest, PeersRequest, PendingRequest,
-    PubliccodeRequest, PublishRequest, PublisherRequest, ReadRequest, SearchRequest, ShowRequest,
-    StatusRequest, TrustRequest, VouchRequest, VouchesRequest, WithdrawRequest,
+    ImportRequest, InboxRequest, LintRequest, MirrorsRequest, PaperRequest, PeersRequest,
+    PendingRequest, PubliccodeRequest, PublishRequest, PublisherRequest, ReadRequest,
+    SearchRequest, ShowRequest, StatusRequest, TrustRequest, VouchRequest, VouchesRequest,
+    WithdrawRequest,
 };
 pub use time::{Day, Moment, NotATime};

@@ -6,9 +6,9 @@ use serde_json::{Map, Value};
 
 use super::{
     AdoptersRequest, AdoptionsRequest, CatalogueRequest, CompareRequest, EventsRequest,
-    ExportRequest, ImportRequest, InboxRequest, MirrorsRequest, PeersRequest, PendingRequest,
-    PubliccodeRequest, PublisherRequest, SearchRequest, ShowRequest, StatusRequest, TrustRequest,
-    VouchesRequest,
+    ExportRequest, ImportRequest, InboxRequest, MirrorsRequest, PaperRequest, PeersRequest,
+    PendingRequest, PubliccodeRequest, PublisherRequest, SearchRequest, ShowRequest, StatusRequest,
+    TrustRequest, VouchesRequest,
 };
 use crate::failure::{ErrorCode, Failure};
 
@@ -157,6 +157,7 @@ impl Query for ExportRequest {}
 impl Query for CatalogueRequest {}
 impl Query for CompareRequest {}
 impl Query for MirrorsRequest {}
+impl Query for PaperRequest {}
 impl Query for InboxRequest {}
 impl Query for EventsRequest {}
 impl Query for ImportRequest {}

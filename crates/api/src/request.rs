@@ -75,6 +75,17 @@ pub struct CompareRequest {
     pub lang: Option<String>,
 }
 
+/// `GET /v1/paper`.
+#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct PaperRequest {
+    /// `[county/]slug` of 1 to 4 solutions.
+    #[serde(rename = "ref")]
+    pub references: Vec<String>,
+    /// Language for titles, `de` or `en`.
+    pub lang: Option<String>,
+}
+
 /// `GET /v1/inbox`.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
@@ -158,6 +169,8 @@ pub struct AdoptersRequest {
     pub reference: String,
     /// Whether ended adoptions are included.
     pub all: bool,
+    /// Language for lessons and offices, `de` (the default) or `en`.
+    pub lang: Option<String>,
 }
 
 /// `GET /v1/entries/{county}/{slug}/publiccode`.

@@ -22,8 +22,8 @@ pub(super) use network::{
     PublisherAction, PublisherArgs, TrustArgs, VouchArgs,
 };
 pub(super) use reading::{
-    AdoptersArgs, AdoptionsArgs, CompareArgs, InboxAction, InboxArgs, SearchArgs, ShowArgs,
-    WatchArgs,
+    AdoptersArgs, AdoptionsArgs, CompareArgs, InboxAction, InboxArgs, PaperArgs, SearchArgs,
+    ShowArgs, WatchArgs,
 };
 pub(super) use writing::{AdoptArgs, DraftAction, DraftArgs, PublishArgs, WithdrawArgs};
 
@@ -146,6 +146,8 @@ pub(super) enum Command {
     Adopters(AdoptersArgs),
     #[command(aliases = ["vergleiche", "vergleichen", "vergleich"])]
     Compare(CompareArgs),
+    #[command(alias = "vorlage")]
+    Paper(PaperArgs),
     #[command(alias = "posteingang")]
     Inbox(InboxArgs),
     #[command(alias = "beobachten")]

@@ -22,6 +22,7 @@ pub(crate) mod init;
 pub(crate) mod key;
 pub(crate) mod network;
 mod output_file;
+pub(crate) mod paper;
 pub(crate) mod peers;
 pub(crate) mod pending;
 pub(crate) mod proof;

@@ -21,8 +21,8 @@ use crate::commands::draft::{self, DraftInput};
 use crate::commands::verify::{self, VerifyInput};
 use crate::commands::{
     adopt, adopters, adoptions, backup, compare, config, doctor, export, import, inbox, init, key,
-    network, peers, pending, proof, publish, publisher, search, show, status, trust, version,
-    vouch, watch, withdraw,
+    network, paper, peers, pending, proof, publish, publisher, search, show, status, trust,
+    version, vouch, watch, withdraw,
 };
 use crate::output::is_closed;
 use crate::process::Process;
@@ -208,11 +208,16 @@ async fn ask<B: Backend>(session: &mut Session<'_, B>, command: Command) -> Resu
     match command {
         Command::Status(given) => status::run(session, &given).await,
         Command::Doctor(given) => doctor::run(session, given).await,
+        Command::Search(given) if given.file.is_some() => {
+            session.start("search")?;
+            export::hits(session, given).await
+        }
         Command::Search(given) => search::run(session, given).await,
         Command::Show(given) => show::run(session, given).await,
         Command::Adoptions(given) => adoptions::run(session, &given).await,
         Command::Adopters(given) => adopters::run(session, &given).await,
         Command::Compare(given) => compare::run(session, given).await,
+        Command::Paper(given) => paper::run(session, given).await,
         Command::Inbox(given) => inbox::run(session, given).await,
         Command::Watch(given) => watch::run(session, given).await,
         Command::Publisher(given) => publisher::run(session, given).await,

@@ -81,7 +81,7 @@ impl Adoption {
             stage: view.stage().to_owned(),
             since,
             confirmed_on: view.confirmed_on(),
-            effort: Effort::of(&view),
+            effort: Effort::of_adoption(&view),
         };
         Some(((about.publisher(), about.slug().clone()), adoption))
     }

@@ -1,78 +1,173 @@
-//! The cost and effort of using an entry, as one adopter states them.
+//! The cost and effort of using an entry, as its publisher or one adopter states them.
 
+use std::cmp::Reverse;
+
+use kreisnetz_api::{Amount, Costs, Sureness, UnitPrice};
 use kreisnetz_entries::entry::{AdoptionView, Cost};
 
-/// How sure amounts are, the surest first. Only the surest that are stated count: an offer and the
-/// bill for it are not paid both.
-const CONFIDENCE: [&str; 3] = ["actual", "offer", "estimate"];
+const ONE_OFF: &str = "one-off";
+const PER_UNIT: [&str; 3] = ["per-inhabitant-year", "per-user-year", "per-site-year"];
+const EURO: u64 = 100;
 
-/// Cost and effort as one adoption states them.
+/// Cost and effort as one entry states them.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub struct Effort {
     /// Effort of the introduction in person days.
     pub days: Option<u64>,
-    /// Paid once, over all years.
-    pub once_cents: Option<u64>,
-    /// Yearly cost in cents.
-    pub year_cents: Option<u64>,
+    once: Option<Amount>,
+    year: Option<Amount>,
+    /// In the order of [`PER_UNIT`].
+    per_unit: [Option<Amount>; 3],
 }
 
 impl Effort {
-    /// Reads what an adoption states. What it pays for each inhabitant is left out, for their
-    /// number is not in it.
+    /// Adds up the lines of an entry's costs.
+    ///
+    /// Of several lines for the same item only the surest count, since an offer and its bill are
+    /// not both paid; of yearly ones only those of the latest year.
     #[must_use]
-    pub fn of(adoption: &AdoptionView<'_>) -> Self {
-        let costs = adoption.costs();
+    pub fn of(costs: &[Cost<'_>], days: Option<u64>) -> Self {
+        let lines: Vec<Line<'_>> = costs.iter().filter_map(Line::of).collect();
+        let total = |basis: &str| {
+            lines
+                .iter()
+                .filter(|line| {
+                    line.basis == basis && !lines.iter().any(|other| other.replaces(line))
+                })
+                .map(|line| line.amount)
+                .reduce(plus)
+        };
         Self {
-            days: adoption.effort_days(),
-            once_cents: once_cents(&costs),
-            year_cents: year_cents(&costs, None),
+            days,
+            once: total(ONE_OFF),
+            year: total("per-year"),
+            per_unit: PER_UNIT.map(total),
+        }
+    }
+
+    /// Reads what an adopter pays. The latest year that was billed replaces the yearly costs of all
+    /// earlier ones, whatever they were called.
+    #[must_use]
+    pub fn of_adoption(adoption: &AdoptionView<'_>) -> Self {
+        let mut costs = adoption.costs();
+        let is_yearly = |cost: &Cost<'_>| cost.basis() != Some(ONE_OFF);
+        let billed = costs
+            .iter()
+            .filter(|cost| is_yearly(cost) && cost.confidence() == Some("actual"))
+            .filter_map(Cost::year)
+            .max();
+        costs.retain(|cost| !is_yearly(cost) || cost.year() >= billed);
+        Self::of(&costs, adoption.effort_days())
+    }
+
+    /// Returns the one-off costs in cents.
+    #[must_use]
+    pub fn once_cents(&self) -> Option<u64> {
+        self.once.map(|once| once.cents)
+    }
+
+    /// Returns the yearly costs in cents; nothing where part of them is a price by unit.
+    #[must_use]
+    pub fn year_cents(&self) -> Option<u64> {
+        self.year
+            .filter(|_| self.per_unit == [None; 3])
+            .map(|year| year.cents)
+    }
+
+    /// Returns the costs for a county with this population.
+    #[must_use]
+    pub fn costs(&self, population: Option<u64>) -> Costs {
+        let [per_inhabitant, per_user, per_site] = self.per_unit;
+        let scaled = per_inhabitant
+            .zip(population)
+            .map(|(price, people)| rounded(times(price, people), EURO));
+        let lacks_units =
+            per_user.or(per_site).is_some() || (per_inhabitant.is_some() && population.is_none());
+        let year = sum([self.year, scaled], lacks_units);
+        let lacks_part = self.once.is_none() || year.is_none();
+        let five_years = sum([self.once, year.map(|year| times(year, 5))], lacks_part);
+        let unit_prices = PER_UNIT
+            .into_iter()
+            .zip(self.per_unit)
+            .filter_map(|(basis, price)| {
+                Some(UnitPrice {
+                    basis: basis.to_owned(),
+                    price: price?,
+                })
+            });
+        Costs {
+            once: self.once,
+            year,
+            five_years: five_years.map(|sum| rounded(sum, 100 * EURO)),
+            unit_prices: unit_prices.collect(),
+            effort_days: self.days,
         }
     }
 }
 
-fn once_cents(costs: &[Cost<'_>]) -> Option<u64> {
-    CONFIDENCE.into_iter().find_map(|confidence| {
-        let sure = costs.iter().filter(|cost| {
-            cost.basis() == Some("one-off") && cost.confidence() == Some(confidence)
-        });
-        sure.filter_map(Cost::cents).reduce(u64::saturating_add)
-    })
+struct Line<'a> {
+    /// What is paid for, without the year: "Betrieb 2025" and "Betrieb 2026" are one item.
+    item: String,
+    basis: &'a str,
+    /// `None` for one-off costs, which add up over the years.
+    year: Option<u64>,
+    amount: Amount,
 }
 
-/// Returns what is paid a year, in the latest year that is stated; nothing where part of it depends
-/// on a number that is not known, such as that of the users: the rest would be too little.
-#[must_use]
-pub(crate) fn year_cents(costs: &[Cost<'_>], people: Option<f64>) -> Option<u64> {
-    let latest = CONFIDENCE.into_iter().find_map(|confidence| {
-        let yearly = |cost: &&Cost<'_>| {
-            cost.confidence() == Some(confidence)
-                && cost.basis().is_some_and(|basis| basis.ends_with("-year"))
+impl<'a> Line<'a> {
+    fn of(cost: &Cost<'a>) -> Option<Self> {
+        let (basis, year) = (cost.basis()?, cost.year()?);
+        let sureness = match cost.confidence()? {
+            "actual" => Sureness::Settled,
+            "offer" => Sureness::Offer,
+            _ => Sureness::Estimated,
         };
-        let sure: Vec<_> = costs.iter().filter(yearly).collect();
-        let latest = sure.iter().map(|cost| cost.year()).max()?;
-        Some(
-            sure.into_iter()
-                .filter(|cost| cost.year() == latest)
-                .map(|cost| a_year(cost, people))
-                .collect::<Vec<_>>(),
-        )
-    })?;
-    latest
-        .into_iter()
-        .try_fold(0, |sum: u64, cents| Some(sum.saturating_add(cents?)))
+        let (_, what) = cost.what()?.best("de")?;
+        Some(Self {
+            item: what.replace(&year.to_string(), "").trim().to_lowercase(),
+            basis,
+            year: (basis != ONE_OFF).then_some(year),
+            amount: Amount {
+                cents: cost.cents()?,
+                sureness,
+                at_least: false,
+            },
+        })
+    }
+
+    fn replaces(&self, other: &Self) -> bool {
+        let rank = |line: &Self| (line.amount.sureness, Reverse(line.year));
+        self.item == other.item
+            && self.year.is_some() == other.year.is_some()
+            && rank(self) < rank(other)
+    }
 }
 
-#[expect(
-    clippy::cast_possible_truncation,
-    clippy::cast_sign_loss,
-    clippy::cast_precision_loss,
-    reason = "populations are exact"
-)]
-fn a_year(cost: &Cost<'_>, people: Option<f64>) -> Option<u64> {
-    match cost.basis()? {
-        "per-year" => cost.cents(),
-        "per-inhabitant-year" => Some((cost.cents()? as f64 * people?) as u64),
-        _ => None,
+fn sum(parts: [Option<Amount>; 2], lacks_part: bool) -> Option<Amount> {
+    let mut sum = parts.into_iter().flatten().reduce(plus)?;
+    sum.at_least |= lacks_part;
+    Some(sum)
+}
+
+fn plus(a: Amount, b: Amount) -> Amount {
+    Amount {
+        cents: a.cents.saturating_add(b.cents),
+        sureness: a.sureness.and(b.sureness),
+        at_least: a.at_least || b.at_least,
     }
+}
+
+fn times(amount: Amount, factor: u64) -> Amount {
+    Amount {
+        cents: amount.cents.saturating_mul(factor),
+        ..amount
+    }
+}
+
+/// Rounds to a multiple of `step` cents. Less than one step stays, so that it does not look free.
+fn rounded(mut amount: Amount, step: u64) -> Amount {
+    if amount.cents > step {
+        amount.cents = amount.cents.saturating_add(step / 2) / step * step;
+    }
+    amount
 }

@@ -1,7 +1,7 @@
 //! Answers `adopters`: the counties that use an entry, from their own signed adoptions.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AdopterItem, AdoptersData, AdoptersRequest, Answer, Day};
+use kreisnetz_api::{AdopterItem, AdoptersData, AdoptersRequest, Answer, CostSummary, Day};
 
 use super::adoptions::cost;
 use super::{Answered, Context, QueryView, Question};
@@ -14,8 +14,14 @@ impl QueryView {
     ///
     /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `not_admitted`, `store_damaged`.
     pub fn adopters(&self, request: &AdoptersRequest) -> Result<Answer<AdoptersData>, Failure> {
-        let (subject, reference) = match self.find(&request.reference) {
-            Ok(found) => (found.subject(), found.reference()),
+        let population = self.population()?;
+        let lang = request.lang.as_deref().unwrap_or("de");
+        let (subject, reference, costs) = match self.find(&request.reference) {
+            Ok(found) => (
+                found.subject(),
+                found.reference(),
+                self.usage(&found, population, None)?.costs,
+            ),
             // Whoever withdrew an entry has to know who still uses it.
             Err(failure) if failure.slug() == ErrorCode::Withdrawn => {
                 let subject = self.subject(&request.reference)?;
@@ -25,7 +31,7 @@ impl QueryView {
                     .map(|known| known.slug())
                     .unwrap_or_default();
                 let reference = format!("{publisher}/{}", subject.1);
-                (subject, reference)
+                (subject, reference, CostSummary::default())
             }
             Err(failure) => return Err(failure),
         };
@@ -42,6 +48,7 @@ impl QueryView {
                 since: adoption.since.map(Day::from),
                 version: self.version_in_use(adoption)?,
                 confirmed: adoption.confirmed_on.map(Day::from),
+                experience: self.experience(adoption, population, lang)?,
                 cost: (adoption.effort != Effort::default()).then(|| cost(&adoption.effort)),
             });
         }
@@ -52,6 +59,7 @@ impl QueryView {
             items,
             counts,
             stated,
+            costs,
         }))
     }
 }

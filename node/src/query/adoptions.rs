@@ -156,8 +156,8 @@ fn total_bytes(provided: &Found<'_>) -> Option<u64> {
 /// Returns what an adoption states that it costs.
 pub(super) fn cost(effort: &Effort) -> AdoptionCost {
     AdoptionCost {
-        once_cents: effort.once_cents,
-        year_cents: effort.year_cents,
+        once_cents: effort.once_cents(),
+        year_cents: effort.year_cents(),
         currency: "EUR".to_owned(),
         effort_days: effort.days,
     }

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::finding::Found;
 use super::{QueryView, evidence_of};
-use crate::derived::{AdoptionClass, year_cents};
+use crate::derived::AdoptionClass;
 use crate::query::{Answered, Context, Question};
 
 /// Entries that are compared at least and at most.
@@ -79,7 +79,12 @@ impl QueryView {
             items.push(item);
         }
         let (rows, equal) = rows(&columns, request.only_diff);
-        Ok(self.answer(CompareData { items, rows, equal }))
+        Ok(self.answer(CompareData {
+            items,
+            rows,
+            equal,
+            population: self.population()?,
+        }))
     }
 
     fn cells(
@@ -231,7 +236,12 @@ impl QueryView {
             .as_ref()
             .and_then(|asset| asset.accessibility())
             .or_else(|| service.as_ref()?.accessibility());
+        let usage = self.usage(found, self.population()?, Some(&item.lang))?;
+        let offered = &usage.costs.publisher;
+        let maintenance = entry.body().and_then(|body| body.map("maintenance"));
         Ok(vec![
+            ("title", json!(item.title)),
+            ("publisher", json!(item.publisher.name)),
             ("kind", Value::from(item.kind.as_str())),
             (
                 "type",
@@ -243,12 +253,32 @@ impl QueryView {
                 "evidence",
                 list(evidence_of(self, &subject).into_iter().map(str::to_owned)),
             ),
+            ("in_use", json!(item.adopters)),
+            (
+                "used_by",
+                list(
+                    usage
+                        .used_by
+                        .iter()
+                        .map(|name| name.as_untrusted().to_owned()),
+                ),
+            ),
             ("confirmed", Value::from(item.adopters.confirmed)),
             ("unconfirmed", Value::from(item.adopters.unconfirmed)),
             ("on_the_way", Value::from(item.adopters.on_the_way)),
             ("ended", Value::from(item.adopters.ended)),
             ("like_mine", Value::from(like_mine)),
             ("latest_adoption", text(latest.map(|day| day.to_string()))),
+            ("five_years", json!(offered.five_years)),
+            ("once", json!(offered.once)),
+            ("year", json!(offered.year)),
+            (
+                "unit_prices",
+                json!(Some(&usage.costs.unit_prices).filter(|prices| !prices.is_empty())),
+            ),
+            ("five_years_range", json!(usage.costs.five_years)),
+            ("year_range", json!(usage.costs.year)),
+            ("effort_days_range", json!(usage.costs.effort_days)),
             (
                 "licence",
                 text(asset.as_ref().and_then(|asset| asset.licence())),
@@ -256,7 +286,12 @@ impl QueryView {
             ("operating_models", list(models)),
             (
                 "year_cents",
-                self.year_cents(entry)?.map_or(Value::Null, Value::from),
+                json!(
+                    offered
+                        .year
+                        .filter(|year| !year.at_least)
+                        .map(|year| year.cents)
+                ),
             ),
             (
                 "effort_days",
@@ -300,6 +335,14 @@ impl QueryView {
                         .map(|day| day.to_string()),
                 ),
             ),
+            (
+                "maintenance",
+                json!(maintenance.map(|fields| self.body(fields))),
+            ),
+            (
+                "contact",
+                json!(usage.contact.as_ref().map(|contact| &contact.email)),
+            ),
             ("updated", Value::from(item.updated.to_string())),
             ("evaluations", Value::from(item.evaluations)),
             ("feedback", text(average(&judged))),
@@ -310,18 +353,6 @@ impl QueryView {
                 })),
             ),
         ])
-    }
-
-    /// Returns what an offer costs a year for a county with as many people as this one, as its
-    /// publisher states it.
-    fn year_cents(&self, entry: &Entry) -> Result<Option<u64>, Failure> {
-        let Some(asset) = entry.asset() else {
-            return Ok(None);
-        };
-        let people = self
-            .profile(self.own()?)?
-            .map(|profile| profile.population());
-        Ok(year_cents(&asset.costs(), people))
     }
 }
 

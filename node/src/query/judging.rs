@@ -1,5 +1,7 @@
 //! Collects what others say about an entry, and the effort that its users state.
 
+use std::collections::BTreeSet;
+
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{EvaluationNote, Foreign, JudgementNote, ReplyNote, Stated, StatedRange};
 use kreisnetz_entries::entry::Entry;
@@ -9,6 +11,9 @@ use serde_json::{Map, Value};
 use super::QueryView;
 use crate::derived::{AdoptionClass, Effort, Judgement, KnownPublisher, Subject};
 use crate::system::clock::moment_of;
+
+/// Entries that are read at most to find the services that run on an asset.
+const SERVICES_MAX: usize = 200;
 
 impl QueryView {
     /// Returns how many evaluations of members there are.
@@ -40,6 +45,48 @@ impl QueryView {
         Ok(notes)
     }
 
+    /// Returns what members say of the services that the publisher and the adopters of an asset run on
+    /// it, without the judgements in `direct`.
+    pub(super) fn service_judgements(
+        &self,
+        asset: &Subject,
+        direct: &[JudgementNote],
+        lang: &str,
+    ) -> Result<Vec<JudgementNote>, Failure> {
+        let counted = self.derived.counted(asset, &self.membership, self.today());
+        let users: BTreeSet<_> = counted
+            .iter()
+            .map(|(_, adoption, _)| adoption.adopter)
+            .chain([asset.0])
+            .collect();
+        let judged = self
+            .derived
+            .judgements
+            .subjects()
+            .filter(|(publisher, _)| users.contains(publisher));
+        let mut notes = Vec::new();
+        for subject in judged.take(SERVICES_MAX) {
+            let uses = self
+                .live_of(subject)?
+                .and_then(|found| Some(found.entry.service()?.uses()));
+            if uses
+                .iter()
+                .flatten()
+                .any(|used| (used.publisher(), used.slug()) == (asset.0, &asset.1))
+            {
+                notes.extend(self.judgements(subject, lang)?);
+            }
+        }
+        let mut seen: BTreeSet<_> = direct.iter().map(|note| note.reference.clone()).collect();
+        notes.retain(|note| seen.insert(note.reference.clone()));
+        // The maker of an asset is no independent judge of a service that runs on it.
+        let maker = asset.0.to_string();
+        for note in notes.iter_mut().filter(|note| note.publisher.id == maker) {
+            note.independent = note.independent.and(Some(false));
+        }
+        Ok(notes)
+    }
+
     fn note(
         &self,
         known: &KnownPublisher,
@@ -59,6 +106,9 @@ impl QueryView {
         let text = lesson
             .or_else(|| pilot.as_ref()?.findings())
             .or_else(|| feedback.as_ref()?.text());
+        let period = evaluation
+            .and_then(|view| view.period())
+            .or_else(|| pilot?.period());
         Ok(JudgementNote {
             reference: self.name_of(&judgement.author, &judgement.slug),
             kind: judgement.kind.name().to_owned(),
@@ -76,6 +126,10 @@ impl QueryView {
             responses: feedback.and_then(|view| view.responses()),
             scores,
             text: best(text, lang),
+            limits: best(evaluation.and_then(|view| view.limitations()), lang),
+            from: period.map(|(from, _)| from.into()),
+            until: period.and_then(|(_, until)| until).map(Into::into),
+            digest: entry.digest().to_string(),
             replies: self.replies(judgement, lang)?,
         })
     }
@@ -126,8 +180,8 @@ impl QueryView {
         };
         let (days, once, year) = (
             sorted(|effort| effort.days),
-            sorted(|effort| effort.once_cents),
-            sorted(|effort| effort.year_cents),
+            sorted(Effort::once_cents),
+            sorted(Effort::year_cents),
         );
         (!efforts.is_empty()).then(|| Stated {
             effort_days: middle(&days),
@@ -147,7 +201,7 @@ fn middle(sorted: &[u64]) -> Option<u64> {
     sorted.get(sorted.len().checked_sub(1)? / 2).copied()
 }
 
-fn range(sorted: &[u64]) -> Option<StatedRange> {
+pub(super) fn range(sorted: &[u64]) -> Option<StatedRange> {
     Some(StatedRange {
         min: *sorted.first()?,
         max: *sorted.last()?,
@@ -166,7 +220,10 @@ pub(super) fn evaluations(notes: &[JudgementNote]) -> Vec<EvaluationNote> {
     notes.iter().filter(is_evaluation).map(short).collect()
 }
 
-fn best(text: Option<kreisnetz_entries::language::LangMap<'_>>, lang: &str) -> Option<Foreign> {
+pub(super) fn best(
+    text: Option<kreisnetz_entries::language::LangMap<'_>>,
+    lang: &str,
+) -> Option<Foreign> {
     text.and_then(|text| text.best(lang))
         .map(|(_, text)| Foreign::from(text))
 }

@@ -3,8 +3,8 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     AdoptersRequest, AdoptionsRequest, Answer, CompareRequest, Document, InboxRequest,
-    MirrorsRequest, PeersRequest, PendingRequest, PublisherRequest, Query, SearchRequest,
-    ShowRequest, StatusRequest, TrustRequest, VouchesRequest,
+    MirrorsRequest, PaperRequest, PeersRequest, PendingRequest, PublisherRequest, Query,
+    SearchRequest, ShowRequest, StatusRequest, TrustRequest, VouchesRequest,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -63,6 +63,7 @@ pub fn each(visitor: &mut impl Visitor) {
     visitor.visit::<ShowRequest>();
     visitor.visit::<AdoptersRequest>();
     visitor.visit::<CompareRequest>();
+    visitor.visit::<PaperRequest>();
     visitor.visit::<AdoptionsRequest>();
     visitor.visit::<InboxRequest>();
     visitor.visit::<PublisherRequest>();

@@ -130,6 +130,7 @@ impl QueryView {
 
     fn hits(&self, found: &Found, request: &SearchRequest) -> Result<Vec<SearchHit>, Failure> {
         let mut items = Vec::with_capacity(found.hits.len());
+        let population = self.population()?;
         for (rank, hit) in (request.offset + 1..).zip(&found.hits) {
             let Ok(slug) = hit.slug.parse() else { continue };
             // The index may name what was withdrawn or frozen a moment ago.
@@ -140,6 +141,7 @@ impl QueryView {
                     self.published_elsewhere(&entry)?,
                 );
                 let why = self.hit_reason(hit, &entry, request.lang.as_deref())?;
+                let usage = self.usage(&entry, population, request.lang.as_deref())?;
                 let entry = self.item(&entry, request.lang.as_deref());
                 items.push(SearchHit {
                     entry,
@@ -148,6 +150,7 @@ impl QueryView {
                     snippet: snippet(hit),
                     why,
                     stated,
+                    usage,
                     same_list,
                 });
             }

@@ -2,8 +2,7 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    Adopter, Answer, Day, FileCounts, Foreign, Link, ShowData, ShowRequest, Signed, VersionNote,
-    Warning,
+    Answer, FileCounts, Foreign, Link, ShowData, ShowRequest, Signed, VersionNote, Warning,
 };
 use kreisnetz_entries::entry::Conformance;
 use kreisnetz_entries::kind::Kind;
@@ -11,7 +10,6 @@ use kreisnetz_entries::kind::Kind;
 use super::finding::Found;
 use super::judging::evaluations;
 use super::{QueryView, evidence_of};
-use crate::derived::AdoptionClass;
 use crate::query::{Answered, Context, Question};
 use crate::system::clock::moment_of;
 
@@ -31,6 +29,11 @@ impl QueryView {
         let subject = found.subject();
         let judgements_list = self.judgements(&subject, &lang)?;
         let is_county = found.entry.kind() == Some(Kind::County);
+        let usage = self.usage(&found, self.population()?, Some(&lang))?;
+        let (ended_list, adopters_list) = self
+            .all_adopters(&subject, &lang)?
+            .into_iter()
+            .partition(|adopter| adopter.stage == "ended");
         let data = ShowData {
             description: found
                 .entry
@@ -42,13 +45,20 @@ impl QueryView {
                 .body()
                 .map(|body| self.body(body))
                 .unwrap_or_default(),
-            contact: self.contact(&found, &lang)?,
+            contact: usage.contact,
             links: links(&found, &lang),
             // The list of files is a document of its own; until it is fetched, the entry tells
             // their number and size.
             files: Vec::new(),
             holders: None,
-            adopters_list: self.adopters_list(&found)?,
+            adopters_list,
+            ended_list,
+            costs: usage.costs,
+            alternative: self.alternative(&found),
+            service_judgements_list: match found.entry.asset() {
+                Some(_) => self.service_judgements(&subject, &judgements_list, &lang)?,
+                None => Vec::new(),
+            },
             evaluations_list: evaluations(&judgements_list),
             judgements_list,
             evidence: evidence_of(self, &subject)
@@ -60,6 +70,12 @@ impl QueryView {
                 self.similar(found.known)?
             } else {
                 Vec::new()
+            },
+            size: match self.own() {
+                Ok(own) if is_county && subject.0 != self.membership.own => {
+                    self.size(found.known, own)?
+                }
+                _ => None,
             },
             measures_list: self.measures(&found, &lang)?,
             matches_list: self.matches(&found, &lang)?,
@@ -96,23 +112,6 @@ impl QueryView {
             &self.conformance(found.known, &found.entry),
         ));
         Ok(answer)
-    }
-
-    fn adopters_list(&self, found: &Found<'_>) -> Result<Vec<Adopter>, Failure> {
-        let mut counted = self
-            .derived
-            .counted(&found.subject(), &self.membership, self.today());
-        counted.retain(|(_, _, class)| *class != AdoptionClass::Ended);
-        counted.sort_by_key(|(known, _, class)| (*class, known.slug()));
-        let adopter = |(known, adoption, _): (_, &crate::derived::Adoption, _)| {
-            Ok(Adopter {
-                publisher: self.membership.publisher(known),
-                stage: adoption.stage.clone(),
-                since: adoption.since.map(Day::from),
-                version: self.version_in_use(adoption)?,
-            })
-        };
-        counted.into_iter().map(adopter).collect()
     }
 }
 

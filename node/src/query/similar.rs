@@ -1,7 +1,7 @@
 //! Finds similar counties, and what they have adopted.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{SimilarCounty, SimilarParts};
+use kreisnetz_api::{CountySize, SimilarCounty, SimilarParts};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::similarity::{Distance, Profile};
 use kreisnetz_identity::PublisherId;
@@ -53,14 +53,36 @@ impl QueryView {
     /// Returns the counties that a profile is shown with.
     pub(super) fn similar(&self, county: &KnownPublisher) -> Result<Vec<SimilarCounty>, Failure> {
         let like = self.like(county)?;
-        Ok(like
-            .into_iter()
+        like.into_iter()
             .take(SIMILAR_MAX)
-            .map(|(known, distance)| self.similar_county(known, distance))
-            .collect())
+            .map(|(known, distance)| {
+                Ok(self.similar_county(known, distance, self.size(known, county)?))
+            })
+            .collect()
     }
 
-    fn similar_county(&self, known: &KnownPublisher, distance: Distance) -> SimilarCounty {
+    /// Returns the size of a county, compared with another one.
+    pub(super) fn size(
+        &self,
+        county: &KnownPublisher,
+        other: &KnownPublisher,
+    ) -> Result<Option<CountySize>, Failure> {
+        let percent = |part: f64, whole: f64| (100.0 * part / whole).round() as u64;
+        let profiles = self.profile(county)?.zip(self.profile(other)?);
+        Ok(profiles.map(|(county, other)| CountySize {
+            population: county.population() as u64,
+            density: county.density(),
+            population_percent: percent(county.population(), other.population()),
+            density_percent: percent(county.density(), other.density()),
+        }))
+    }
+
+    fn similar_county(
+        &self,
+        known: &KnownPublisher,
+        distance: Distance,
+        size: Option<CountySize>,
+    ) -> SimilarCounty {
         let mut adopted: Vec<String> = self
             .derived
             .ledger
@@ -83,6 +105,7 @@ impl QueryView {
                 rural_type: distance.rural_type,
             },
             adopted,
+            size,
         }
     }
 

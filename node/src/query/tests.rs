@@ -5,6 +5,7 @@
 mod catalogue;
 mod costs;
 mod counting;
+mod deciding;
 mod demo;
 mod entries;
 mod frozen;

@@ -32,7 +32,7 @@ help-command-export =
       --topic --land --licence --adopted-by --min-adopters --has --where --since
       --all --sort --limit --offset --fail-empty
 
-      -o treffer.xlsx      für Excel und LibreOffice; jeder andere Name und stdout
+      -o treffer.xlsx      für Excel und LibreOffice, auch als .csv; ohne -o
                            mit Kommas (RFC 4180), für Programme. Über 10 000
                            Treffer stehen nach Anbietern geordnet.
 
@@ -142,4 +142,3 @@ progress-line = { $phase }: { $figures }
 progress-done = { $phase }: fertig nach { $seconds } s
 derived-done = { $file } geschrieben, { $size }
 derived-would = Vorschau: { $file } wird geschrieben, { $size }. Es wurde nichts gespeichert.
-derived-sheet = Für Excel und LibreOffice: dieselbe Tabelle mit -o { $file }

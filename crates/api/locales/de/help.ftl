@@ -6,7 +6,7 @@ help-top =
     Finden und nachnutzen
       suche, search WORT…          Einträge aller Kreise durchsuchen
       zeige, show EINTRAG          einen Eintrag anzeigen, etwa uelzen/kuubu
-      vergleiche, compare          Einträge gegenüberstellen
+      vergleiche, compare · vorlage, paper   gegenüberstellen · für den Kreistag
       nachnutzen, adopt EINTRAG    die Nachnutzung durch Ihren Kreis melden
       adoptions · adopters         Ihre Nachnutzungen · wer einen Eintrag nutzt
       posteingang, inbox · watch   Neues für Ihren Kreis · alle Änderungen
@@ -135,6 +135,7 @@ help-command-draft =
 help-command-search =
     kreisnetz suche WORT…: findet Einträge, mit deutschen und englischen Wortformen
 
+      -o liste.xlsx        für Excel und LibreOffice, auch als .csv
       --kind ART           Baustein, Dienst … oder asset, service
       --topic FELD         Handlungsfeld: "Energie und Klima" oder energy-climate
       --land LAND          Niedersachsen, NI oder 03
@@ -160,6 +161,10 @@ help-command-search =
 help-command-show =
     kreisnetz zeige EINTRAG: ein Eintrag, etwa uelzen/kuubu oder kuubu@2.1.0
 
+    Auf einem Bildschirm: wer ihn nutzt, was er Ihren Kreis kosten würde, ob er
+    sich bewährt hat und wen Sie fragen können.
+
+      --all                alles, auch Verlauf und Kosten in jedem Kreis
       --files              seine Dateien mit SHA-256
       --versions           seine Versionen
       --diff               was sich seit der nachgenutzten Version geändert hat
@@ -256,7 +261,7 @@ help-command-compare =
     für den eigenen Kreis, soweit der Eintrag sie nennt.
 
       --only-diff          nur Zeilen, die sich unterscheiden
-      -o vergleich.xlsx    für Excel und LibreOffice; jeder andere Name mit Kommas
+      -o vergleich.xlsx    für Excel und LibreOffice, auch als .csv
       --csv                nach stdout mit Kommas (RFC 4180), für Programme
 
 help-command-inbox =
@@ -283,12 +288,14 @@ help-command-watch =
 help-command-adoptions =
     kreisnetz adoptions: was Ihr Kreis nachnutzt
 
+      -o liste.xlsx        für Excel und LibreOffice, auch als .csv
       --newer              nur, wo es eine neuere Version gibt
       --stage STUFE        nur auf dieser Stufe
 
 help-command-adopters =
     kreisnetz adopters EINTRAG: wer ihn nutzt, und auf welcher Stufe
 
+      -o liste.xlsx        für Excel und LibreOffice, auch als .csv
       --all                auch, wer es beendet hat
 
 help-command-publisher =

@@ -44,15 +44,6 @@ column-confirm-by = Bestätigen bis
 column-summary = Zusammenfassung
 sheet-ags = Amtlicher Schlüssel
 column-freshness = Aktualität
-sheet-year-min = Im Jahr, niedrigste Angabe (EUR)
-sheet-year-max = Im Jahr, höchste Angabe (EUR)
-sheet-year-counties = Im Jahr, Kreise mit Angabe
-sheet-once-min = Einmalig, niedrigste Angabe (EUR)
-sheet-once-max = Einmalig, höchste Angabe (EUR)
-sheet-once-counties = Einmalig, Kreise mit Angabe
-sheet-days-min = Personentage, niedrigste Angabe
-sheet-days-max = Personentage, höchste Angabe
-sheet-days-counties = Personentage, Kreise mit Angabe
 column-effort = Aufwand
 column-place = #
 column-event = Ereignis
@@ -115,37 +106,6 @@ search-next-none = Weiter: einen Filter weglassen, oder --all für veraltete Ein
 search-next-other = Weiter: ein anderes Wort versuchen oder es weglassen
 
 show-command = kreisnetz zeige { $ref }
-show-kind = Art
-show-state = Zustand
-show-in-use = Nutzer
-show-used-by-none = noch kein Kreis
-show-used =
-    { $count ->
-        [one] 1 Kreis
-       *[other] { $count } Kreise
-    }
-show-used-rollout =
-    { $count ->
-        [one] 1 Kreis
-       *[other] { $count } Kreise
-    }, { $more ->
-        [one] 1 weiterer führt ein
-       *[other] { $more } weitere führen ein
-    }
-show-used-way =
-    { $count ->
-        [one] 1 Kreis
-       *[other] { $count } Kreise
-    }, { $more ->
-        [one] 1 weiterer auf dem Weg
-       *[other] { $more } weitere auf dem Weg
-    }
-show-judged = Bewertet
-show-evaluations =
-    { $count ->
-        [one] 1 Evaluation
-       *[other] { $count } Evaluationen
-    }
 show-files = Dateien
 show-files-known =
     { $count ->
@@ -157,7 +117,6 @@ show-files-held =
         [one] 1 Datei
        *[other] { $count } Dateien
     }, { $size }, bei { $holders } Knoten vorhanden
-show-contact = Kontakt
 show-link = Verweis
 show-signed = Signiert
 show-signature = { $name }, Nr. { $seq }, { $day }
@@ -166,15 +125,10 @@ show-signature-witnessed =
         [one] 1 anderen Kreis
        *[other] { $witnesses } anderen Kreisen
     }
-value-cost = { $what }: { $eur } { $basis } ({ $year }, { $confidence })
-value-metric = { $name }, in { $unit }: { $others }
 show-stale = veraltet: Der Anbieter hat den Eintrag nicht erneuert, oder seine Frist ist vorbei
-show-unproven = Den Zustand nennt nur der Anbieter: Noch kein Dienst, keine Erprobung, keine Nachnutzung und keine unabhängige Evaluation belegt ihn
 show-withdrawn = vom Anbieter zurückgezogen
 show-frozen = eingefroren: Der Anbieter hat zwei Kataloge signiert, die sich widersprechen; dieser Eintrag ist neuer als ihr gemeinsamer Stand
 show-altered = aus den Texten wurden unsichtbare Zeichen entfernt; --json hat sie
-show-next = Weiter: kreisnetz nachnutzen { $ref }
-show-next-files = Weiter: kreisnetz zeige { $ref } --files · kreisnetz nachnutzen { $ref }
 
 proof-says-entry = { $file }: { $name } führt { $ref } im Katalog, den der Kreis am { $day } signiert hat, Nr. { $seq }
 proof-says-withdrawn = { $file }: { $name } hat { $ref } zurückgezogen ({ TERM($reason, of: "withdraw-reason") }), laut dem Katalog, den der Kreis am { $day } signiert hat, Nr. { $seq }
@@ -335,7 +289,6 @@ adopt-offered = Angebot
 adopt-offered-what = Version { $version }; ihre Dateien werden nicht geladen
 adopt-would = Vorschau: Nachnutzung von { $ref }, Stufe „{ $stage }“, Katalog Nr. { $seq }.
 adopt-would-version = Vorschau: Nachnutzung von { $ref } { $version }, Stufe „{ $stage }“, Katalog Nr. { $seq }.
-adopters-counts = { $operation } in Betrieb (davon { $unconfirmed } unbestätigt), { $way } auf dem Weg, { $ended } beendet
 publisher-id = Kennung
 publisher-digits = Prüfziffern
 publisher-path = Aufnahme
@@ -528,23 +481,9 @@ compare-kind = Art
 compare-type = Bausteinart
 compare-state = Zustand
 compare-evidence = Nachweise
-compare-confirmed = Nutzer
-compare-unconfirmed = Unbestätigt
-compare-on_the_way = In Vorbereitung
-compare-ended = Beendet
-compare-like_mine = Wie wir
-compare-latest_adoption = Zuletzt
 compare-licence = Lizenz
 compare-operating_models = Betrieb
-compare-year_cents = Im Jahr (Anbieter)
-compare-effort_days = Personentage (Anbieter)
-compare-adopters_year_cents = Im Jahr (Nutzer)
-compare-adopters_once_cents = Einmalig (Nutzer)
-compare-adopters_effort_days = Personentage (Nutzer)
-compare-privacy = Personenbezug
-compare-accessibility = Barrierefrei
 compare-standards = Standards
-compare-maintained_until = Gepflegt bis
 compare-updated = Stand vom
 compare-evaluations = Evaluationen
 compare-same = Auch von
@@ -591,28 +530,11 @@ warning-recalled = { $where } wurde vom Anbieter ZURÜCKGERUFEN: vor weiterer Nu
 warning-index_rebuilding = Der Suchindex wird gerade neu angelegt; manche Einträge werden noch nicht gefunden
 
 show-recalled = Vom Anbieter ZURÜCKGERUFEN. Gezeigt wird die Version, die dieser Kreis nachnutzt. Fragen Sie den Anbieter, bevor Sie weitermachen.
-show-evidence = Nachweise
-show-effort = Nachnutzer nennen
-show-days =
-    { $amount } { $count ->
-        [one] Personentag
-       *[other] Personentage
-    }
-show-once = { $amount } einmalig
-show-a-year = { $amount } im Jahr
-stated-from =
-    { $amount }, aus { $count ->
-        [one] 1 Kreis
-       *[other] { $count } Kreisen
-    }
 show-same = Auch von
 same-both = { $what } (beide Anbieter sagen es)
 same-source = { $what } (nennt denselben Quelltext)
 same-this = { $what } (das sagt nur dieser Eintrag)
 same-other = { $what } (das sagt nur der andere Eintrag)
-show-similar = Ähnlich
-show-similar-parts = { $county } { $distance } (Einwohner { $population }, Dichte { $density }, Land { $land }, Raumtyp { $rural })
-show-similar-adopted = ; nutzt { $refs }
 show-diff =
     Geändert seit der nachgenutzten Version: { $count ->
         [one] 1 Feld
@@ -620,9 +542,6 @@ show-diff =
     }
 show-diff-none = Seit der nachgenutzten Version hat sich nichts geändert.
 show-reply = Stellungnahme von { $publisher }: { $text }
-show-independent = unabhängig
-show-not-independent = nicht unabhängig
-show-responses = { $count } Antworten ({ $audience })
 
 status-current = Aktuell
 status-current-on =
@@ -660,19 +579,6 @@ compare-focus = Schwerpunkte
 compare-transfer = Übertragbarkeit
 compare-open_source = Offener Quelltext
 compare-call = Aufruf
-show-offers =
-    { $count ->
-        [0] Noch kein Begleitangebot passt zu diesem Gesuch.
-        [one] Ein Begleitangebot passt:
-       *[other] { $count } Begleitangebote passen:
-    }
-show-requests =
-    { $count ->
-        [0] Noch kein Hilfegesuch passt zu diesem Angebot.
-        [one] Ein Hilfegesuch passt:
-       *[other] { $count } Hilfegesuche passen:
-    }
-show-until = bis { $day }
 yes = ja
 no = nein
 

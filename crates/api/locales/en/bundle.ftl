@@ -32,7 +32,7 @@ help-command-export =
       --topic --land --licence --adopted-by --min-adopters --has --where --since
       --all --sort --limit --offset --fail-empty
 
-      -o hits.xlsx         for Excel and LibreOffice; any other name and stdout
+      -o hits.xlsx         for Excel and LibreOffice, also as .csv; without -o
                            with commas (RFC 4180), for programs. More than 10,000
                            hits are in the order of their publishers.
 
@@ -141,4 +141,3 @@ progress-line = { $phase }: { $figures }
 progress-done = { $phase }: done after { $seconds } s
 derived-done = { $file } written, { $size }
 derived-would = Would write { $file }, { $size }; nothing was written
-derived-sheet = For Excel and LibreOffice: the same table with -o { $file }

@@ -6,7 +6,7 @@ help-top =
     Find and reuse
       search WORD…              search the entries of all counties
       show REF                  show one entry, such as uelzen/kuubu
-      compare REF REF…          put entries side by side
+      compare · paper REF…      entries side by side · a paper for the council
       adopt REF                 declare that your county uses it, or wants to
       adoptions · adopters      what your county adopted · who uses an entry
       inbox · watch             news for your county · all changes
@@ -130,6 +130,7 @@ help-command-draft =
 help-command-search =
     kreisnetz search WORD…: finds entries, by German and English word forms
 
+      -o list.xlsx         for Excel and LibreOffice, also as .csv
       --kind K             asset, service, county …
       --topic T            field of action: energy-climate, or "energy and climate"
       --land L             Niedersachsen, NI or 03
@@ -155,6 +156,10 @@ help-command-search =
 help-command-show =
     kreisnetz show REF: one entry, such as uelzen/kuubu or kuubu@2.1.0
 
+    On one screen: who uses it, what it would cost your county, whether it works,
+    and whom to ask.
+
+      --all                everything, with the course and costs in each county
       --files              its files with SHA-256
       --versions           its versions
       --diff               what changed since the version your county adopted
@@ -244,7 +249,7 @@ help-command-compare =
     are those for your own county, as far as the entry states them.
 
       --only-diff          only rows that differ
-      -o comparison.xlsx   for Excel and LibreOffice; any other name with commas
+      -o comparison.xlsx   for Excel and LibreOffice, also as .csv
       --csv                to stdout with commas (RFC 4180), for programs
 
 help-command-inbox =
@@ -271,12 +276,14 @@ help-command-watch =
 help-command-adoptions =
     kreisnetz adoptions: what your county adopted
 
+      -o list.xlsx         for Excel and LibreOffice, also as .csv
       --newer              only where there is a newer version
       --stage S            only at this stage
 
 help-command-adopters =
     kreisnetz adopters REF: who uses an entry, and at which stage
 
+      -o list.xlsx         for Excel and LibreOffice, also as .csv
       --all                those that ended it too
 
 help-command-publisher =

@@ -44,15 +44,6 @@ column-confirm-by = Confirm by
 column-summary = Summary
 sheet-ags = Official key
 column-freshness = Freshness
-sheet-year-min = A year, lowest stated (EUR)
-sheet-year-max = A year, highest stated (EUR)
-sheet-year-counties = A year, counties that state it
-sheet-once-min = Once, lowest stated (EUR)
-sheet-once-max = Once, highest stated (EUR)
-sheet-once-counties = Once, counties that state it
-sheet-days-min = Person days, lowest stated
-sheet-days-max = Person days, highest stated
-sheet-days-counties = Person days, counties that state them
 column-effort = Effort
 column-place = #
 column-event = Event
@@ -121,31 +112,6 @@ search-next-none = Next: leave out a filter, or add --all for outdated entries
 search-next-other = Next: try another word, or leave it out
 
 show-command = kreisnetz show { $ref }
-show-kind = Kind
-show-state = State
-show-in-use = In use
-show-used-by-none = by no county yet
-show-used =
-    { $count ->
-        [one] 1 county
-       *[other] { $count } counties
-    }
-show-used-rollout =
-    { $count ->
-        [one] 1 county
-       *[other] { $count } counties
-    }, { $more } more in rollout
-show-used-way =
-    { $count ->
-        [one] 1 county
-       *[other] { $count } counties
-    }, { $more } more on the way
-show-judged = Judged
-show-evaluations =
-    { $count ->
-        [one] 1 evaluation
-       *[other] { $count } evaluations
-    }
 show-files = Files
 show-files-known =
     { $count ->
@@ -160,7 +126,6 @@ show-files-held =
         [one] 1 node
        *[other] { $holders } nodes
     }
-show-contact = Contact
 show-link = Link
 show-signed = Signed
 show-signature = { $name }, seq { $seq }, { $day }
@@ -169,15 +134,10 @@ show-signature-witnessed =
         [one] 1 other county
        *[other] { $witnesses } other counties
     }
-value-cost = { $what }: { $eur } { $basis } ({ $year }, { $confidence })
-value-metric = { $name }, in { $unit }: { $others }
 show-stale = outdated: its publisher has not renewed it, or its time is over
-show-unproven = its publisher alone says how mature it is: no service, pilot, adoption or independent evaluation speaks for it yet
 show-withdrawn = withdrawn by its publisher
 show-frozen = frozen: its publisher signed two contrary catalogs, and this entry is newer than what they have in common
 show-altered = invisible characters were removed from its texts; --json has them
-show-next = Next: kreisnetz adopt { $ref }
-show-next-files = Next: kreisnetz show { $ref } --files · kreisnetz adopt { $ref }
 
 proof-says-entry = { $file }: { $name } lists { $ref } in the catalog that it signed on { $day }, seq { $seq }
 proof-says-withdrawn = { $file }: { $name } says that { $ref } was withdrawn ({ TERM($reason, of: "withdraw-reason") }), in the catalog that it signed on { $day }, seq { $seq }
@@ -342,7 +302,6 @@ adopt-offered = Offered
 adopt-offered-what = version { $version }; its files are not fetched
 adopt-would = Would adopt { $ref }, stage { $stage }, with catalog seq { $seq }.
 adopt-would-version = Would adopt { $ref } { $version }, stage { $stage }, with catalog seq { $seq }.
-adopters-counts = { $operation } in operation ({ $unconfirmed } of them unconfirmed), { $way } on the way, { $ended } ended
 publisher-id = Id
 publisher-digits = Digits
 publisher-path = Admitted
@@ -537,23 +496,9 @@ compare-kind = Kind
 compare-type = Type
 compare-state = State
 compare-evidence = Evidence
-compare-confirmed = In use by
-compare-unconfirmed = Unconfirmed
-compare-on_the_way = On the way
-compare-ended = Ended
-compare-like_mine = Like mine
-compare-latest_adoption = Latest
 compare-licence = Licence
 compare-operating_models = Run by
-compare-year_cents = A year (publisher)
-compare-effort_days = Person days (publisher)
-compare-adopters_year_cents = A year (adopters)
-compare-adopters_once_cents = Once (adopters)
-compare-adopters_effort_days = Person days (adopters)
-compare-privacy = Personal data
-compare-accessibility = Accessible
 compare-standards = Standards
-compare-maintained_until = Kept up until
 compare-updated = Updated
 compare-evaluations = Evaluations
 compare-same = Also by
@@ -600,28 +545,11 @@ warning-recalled = { $where } was RECALLED by its publisher: do not go on using 
 warning-index_rebuilding = the search index is being rebuilt; some entries are not found yet
 
 show-recalled = RECALLED by its publisher. Shown is the version that this county adopted. Ask its publisher before you go on.
-show-evidence = Evidence
-show-effort = Adopters state
-show-days =
-    { $amount } { $count ->
-        [one] person day
-       *[other] person days
-    }
-show-once = { $amount } once
-show-a-year = { $amount } a year
-stated-from =
-    { $amount }, from { $count ->
-        [one] 1 county
-       *[other] { $count } counties
-    }
 show-same = Also by
 same-both = { $what } (both publishers say so)
 same-source = { $what } (names the same source code)
 same-this = { $what } (only this entry says so)
 same-other = { $what } (only the other entry says so)
-show-similar = Like it
-show-similar-parts = { $county } { $distance } (population { $population }, density { $density }, Land { $land }, rural type { $rural })
-show-similar-adopted = ; adopted { $refs }
 show-diff =
     Changed since the version that was adopted: { $count ->
         [one] 1 field
@@ -629,9 +557,6 @@ show-diff =
     }
 show-diff-none = Nothing has changed since the version that was adopted.
 show-reply = Reply of { $publisher }: { $text }
-show-independent = independent
-show-not-independent = not independent
-show-responses = { $count } answers ({ $audience })
 
 status-current = Current
 status-current-on =
@@ -669,19 +594,6 @@ compare-focus = Focus
 compare-transfer = Transfer
 compare-open_source = Open source
 compare-call = Call
-show-offers =
-    { $count ->
-        [0] No support offer fits this request yet.
-        [one] One support offer fits:
-       *[other] { $count } support offers fit:
-    }
-show-requests =
-    { $count ->
-        [0] No support request fits this offer yet.
-        [one] One support request fits:
-       *[other] { $count } support requests fit:
-    }
-show-until = until { $day }
 yes = yes
 no = no
 

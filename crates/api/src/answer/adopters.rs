@@ -3,7 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{AdoptionCost, AdoptionCounts, Day, Foreign, Publisher, Stated};
+use crate::{
+    AdoptionCost, AdoptionCounts, CostSummary, Day, Experience, Foreign, Publisher, Stated,
+};
 
 /// The counts of [`AdoptersData`].
 pub type AdopterCounts = AdoptionCounts;
@@ -21,6 +23,9 @@ pub struct AdoptersData {
     /// What it takes, as those say who use it; `null` where nobody says.
     #[serde(default)]
     pub stated: Option<Stated>,
+    /// What it would cost this county.
+    #[serde(default)]
+    pub costs: CostSummary,
 }
 
 /// One county that uses an entry.
@@ -39,6 +44,9 @@ pub struct AdopterItem {
     /// What it costs this county, as stated; `null` where it says nothing.
     #[serde(default)]
     pub cost: Option<AdoptionCost>,
+    /// What it reports.
+    #[serde(flatten)]
+    pub experience: Experience,
 }
 
 impl Document for AdoptersData {

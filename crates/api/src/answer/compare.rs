@@ -15,6 +15,8 @@ pub struct CompareData {
     pub rows: Vec<CompareRow>,
     /// Rows that are left out because their cells are equal.
     pub equal: u64,
+    /// The population that prices per inhabitant are multiplied by.
+    pub population: Option<u64>,
 }
 
 /// One compared property, with a cell for each entry.
@@ -24,6 +26,10 @@ pub struct CompareRow {
     pub key: String,
     /// A number, a text, a list of texts, a [`StatedRange`](crate::StatedRange), or `null`
     /// where nothing is stated. Texts of entries are text of others.
+    ///
+    /// The rows `five_years`, `once` and `year` hold an [`Amount`](crate::Amount) of the publisher,
+    /// `five_years_range` and `year_range` a [`CostRange`](crate::CostRange), `unit_prices` a list of
+    /// [`UnitPrice`](crate::UnitPrice), and `in_use` [`AdoptionCounts`](crate::AdoptionCounts).
     pub cells: Vec<Value>,
     /// Whether the cells differ.
     pub differs: bool,

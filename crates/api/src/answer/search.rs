@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::Document;
 use crate::i18n::{Language, args};
-use crate::{Entry, Foreign, RefNote, SameNote, Stated, terminal};
+use crate::{Entry, Foreign, RefNote, SameNote, Stated, Usage, terminal};
 
 /// The result of a search.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
@@ -69,6 +69,9 @@ pub struct SearchHit {
     /// What it takes, as those say who use it; `null` where nobody says.
     #[serde(default)]
     pub stated: Option<Stated>,
+    /// Its costs for this county, its users and its contact.
+    #[serde(flatten)]
+    pub usage: Usage,
     /// Of an asset, entries of others that are the same thing: with the same repository, or where
     /// both say so.
     #[serde(default)]

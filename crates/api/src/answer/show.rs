@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 use super::Document;
-use crate::{Day, Entry, File, Foreign, Moment, Publisher, Stated};
+use crate::{Admission, CostSummary, Costs, Day, Entry, File, Foreign, Moment, Publisher, Stated};
 
 /// One entry in full.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
@@ -29,10 +29,21 @@ pub struct ShowData {
     pub holders: Option<u64>,
     /// The counties that use the entry.
     pub adopters_list: Vec<Adopter>,
+    /// The counties that stopped using it.
+    #[serde(default)]
+    pub ended_list: Vec<Adopter>,
+    /// What it would cost this county.
+    #[serde(default)]
+    pub costs: CostSummary,
+    /// `county/slug` of an entry that is worth comparing it with.
+    pub alternative: Option<String>,
     /// What was found about it.
     pub evaluations_list: Vec<EvaluationNote>,
     /// What evaluations, pilots and feedback say of it; the latest first.
     pub judgements_list: Vec<JudgementNote>,
+    /// For an asset, the same about services that its publisher and its adopters run on it.
+    #[serde(default)]
+    pub service_judgements_list: Vec<JudgementNote>,
     /// What speaks for it beside its publisher's word: `own-operation`, `piloted`, `adopted`,
     /// `evaluated`.
     pub evidence: Vec<String>,
@@ -40,6 +51,8 @@ pub struct ShowData {
     pub stated: Option<Stated>,
     /// For a county: the counties most like it, and what they adopted.
     pub similar_list: Vec<SimilarCounty>,
+    /// For another county: its size, compared with this node's county.
+    pub size: Option<CountySize>,
     /// Of a strategy, its measures with what carries them out.
     pub measures_list: Vec<MeasureNote>,
     /// Of a support offer the requests that it fits, of a request the offers.
@@ -53,6 +66,61 @@ pub struct ShowData {
     pub versions: Vec<VersionNote>,
     /// The head that signs it.
     pub signed: Signed,
+}
+
+impl ShowData {
+    /// Returns all adopters, those that stopped last.
+    pub fn all_adopters(&self) -> impl Iterator<Item = &Adopter> {
+        self.adopters_list.iter().chain(&self.ended_list)
+    }
+
+    /// Returns the other county that is most like this one among those that run the entry or are
+    /// rolling it out.
+    #[must_use]
+    pub fn closest_adopter(&self) -> Option<&Adopter> {
+        let distance = |adopter: &Adopter| adopter.distance.unwrap_or(f64::INFINITY);
+        self.adopters_list
+            .iter()
+            .filter(|adopter| adopter.publisher.admission != Admission::Own)
+            .filter(|adopter| matches!(adopter.stage.as_str(), "rollout" | "operation"))
+            .min_by(|a, b| distance(a).total_cmp(&distance(b)))
+    }
+
+    /// Returns all judgements, the weightiest first: failed pilots, independent evaluations, other
+    /// results of evaluations and pilots, then the rest.
+    #[must_use]
+    pub fn findings(&self) -> Vec<&JudgementNote> {
+        let mut notes: Vec<_> = self
+            .judgements_list
+            .iter()
+            .chain(&self.service_judgements_list)
+            .collect();
+        notes.sort_by_key(|note| {
+            let state = note.state.as_deref();
+            let has_failed =
+                state == Some("aborted") || note.recommendation.as_deref() == Some("stop");
+            (
+                !has_failed,
+                note.independent != Some(true),
+                note.text.is_none(),
+                note.kind == "feedback",
+                state != Some("final"),
+            )
+        });
+        notes
+    }
+}
+
+/// What lists say about the use of an entry.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[serde(default)]
+pub struct Usage {
+    /// What it would cost this county.
+    pub costs: CostSummary,
+    /// Names of the counties that have it in operation, sorted.
+    pub used_by: Vec<Foreign>,
+    /// Whom to ask at its publisher.
+    pub contact: Option<ContactNote>,
 }
 
 /// A measure of a strategy.
@@ -190,6 +258,46 @@ pub struct Adopter {
     pub since: Option<Day>,
     /// Version in use, as its publisher calls it.
     pub version: Option<Foreign>,
+    /// How much it differs from this node's county, 0 or more; `null` where that is not known.
+    pub distance: Option<f64>,
+    /// What it reports.
+    #[serde(flatten)]
+    pub experience: Experience,
+}
+
+/// What a county reports in its adoption of an entry.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[serde(default)]
+pub struct Experience {
+    /// `county/slug` of the adoption.
+    pub adoption_ref: String,
+    /// SHA-256 of the adoption, 64 hex digits.
+    pub digest: String,
+    /// Time of its last signed change.
+    pub updated: Option<Moment>,
+    /// The stages that it went through, the earliest first.
+    pub stages: Vec<StageDate>,
+    /// Who runs it, such as `it-provider`.
+    pub operating_model: Option<String>,
+    /// Its figures, worked out for this node's county.
+    pub costs: Costs,
+    /// Whom to ask there.
+    pub contact: Option<ContactNote>,
+    /// What it has learned, in Markdown.
+    pub lessons: Option<Foreign>,
+    /// Why it stopped, such as `cost`.
+    pub ended_reason: Option<String>,
+    /// `county/slug` of what it uses instead.
+    pub replaced_by: Option<String>,
+}
+
+/// The beginning of a stage of an adoption.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct StageDate {
+    /// The stage, such as `rollout`.
+    pub stage: String,
+    /// Its first day.
+    pub day: Day,
 }
 
 /// An evaluation of an entry.
@@ -232,6 +340,15 @@ pub struct JudgementNote {
     pub scores: Map<String, Value>,
     /// Findings, lessons or summary, in short.
     pub text: Option<Foreign>,
+    /// Of an evaluation, the limits of what it says.
+    pub limits: Option<Foreign>,
+    /// First day of a pilot or an evaluation.
+    pub from: Option<Day>,
+    /// Its last day.
+    pub until: Option<Day>,
+    /// SHA-256 of the statement, 64 hex digits.
+    #[serde(default)]
+    pub digest: String,
     /// What the publisher of the entry answers.
     pub replies: Vec<ReplyNote>,
 }
@@ -259,6 +376,21 @@ pub struct SimilarCounty {
     pub parts: SimilarParts,
     /// `county/slug` of what it adopted and has not ended.
     pub adopted: Vec<String>,
+    /// Its size, compared with the county that is shown.
+    pub size: Option<CountySize>,
+}
+
+/// The size of a county, compared with another one.
+#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
+pub struct CountySize {
+    /// Number of inhabitants.
+    pub population: u64,
+    /// Inhabitants per km².
+    pub density: f64,
+    /// Its population in per cent of the other county's.
+    pub population_percent: u64,
+    /// Its density in per cent of the other county's.
+    pub density_percent: u64,
 }
 
 /// The components of the distance between two counties.

@@ -93,12 +93,7 @@ pub(crate) enum ExportAction {
         #[arg(short = 'o', value_name = "FILE")]
         file: Option<PathBuf>,
     },
-    Csv {
-        #[command(flatten)]
-        search: SearchArgs,
-        #[arg(short = 'o', value_name = "FILE")]
-        file: Option<PathBuf>,
-    },
+    Csv(SearchArgs),
 }
 
 #[derive(Args, Debug)]

@@ -41,6 +41,8 @@ pub(crate) struct SearchArgs {
     pub(crate) offset: Option<u64>,
     #[arg(long)]
     pub(crate) fail_empty: bool,
+    #[arg(short = 'o', value_name = "FILE")]
+    pub(crate) file: Option<PathBuf>,
 }
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq, ValueEnum)]
@@ -68,6 +70,8 @@ pub(crate) enum Sort {
 pub(crate) struct ShowArgs {
     #[arg(value_name = "REF")]
     pub(crate) reference: String,
+    #[arg(long, conflicts_with_all = ["diff", "file"])]
+    pub(crate) all: bool,
     #[arg(long)]
     pub(crate) files: bool,
     #[arg(long)]
@@ -89,6 +93,14 @@ pub(crate) struct CompareArgs {
     #[arg(long, conflicts_with_all = ["json", "jsonl"])]
     pub(crate) csv: bool,
     #[arg(short = 'o', value_name = "FILE", conflicts_with = "csv")]
+    pub(crate) file: Option<PathBuf>,
+}
+
+#[derive(Args, Debug)]
+pub(crate) struct PaperArgs {
+    #[arg(value_name = "REF", required = true)]
+    pub(crate) references: Vec<String>,
+    #[arg(short = 'o', value_name = "FILE")]
     pub(crate) file: Option<PathBuf>,
 }
 
@@ -133,6 +145,8 @@ pub(crate) struct AdoptionsArgs {
     pub(crate) newer: bool,
     #[arg(long, value_parser = Choice(&STAGE))]
     pub(crate) stage: Option<String>,
+    #[arg(short = 'o', value_name = "FILE")]
+    pub(crate) file: Option<PathBuf>,
 }
 
 #[derive(Args, Debug)]
@@ -141,4 +155,6 @@ pub(crate) struct AdoptersArgs {
     pub(crate) reference: String,
     #[arg(long)]
     pub(crate) all: bool,
+    #[arg(short = 'o', value_name = "FILE")]
+    pub(crate) file: Option<PathBuf>,
 }

@@ -1,11 +1,12 @@
 //! `adopters`: who uses an entry.
 
-use kreisnetz_api::AdoptersRequest;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{AdoptersRequest, sheet};
 use kreisnetz_node::service::Reading;
 
 use crate::args::AdoptersArgs;
 use crate::backend::Backend;
+use crate::commands::output_file;
 use crate::connect::open;
 use crate::render;
 use crate::session::Session;
@@ -18,8 +19,13 @@ pub(crate) async fn run<B: Backend>(
     let request = AdoptersRequest {
         reference: session.reference(&given.reference)?,
         all: given.all,
+        lang: session.lang(),
     };
     let answer = open(session).await?.ask(request).await?;
+    if given.file.is_some() {
+        let table = sheet::adopters::sheet(&answer.data, session.output.language);
+        return output_file::write_table(session, given.file.clone(), answer.source, &table);
+    }
     let screen = session.screen;
     session.output.answer(&answer, &session.global.fields, || {
         render::adopters::text(&answer, screen)

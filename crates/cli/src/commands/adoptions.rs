@@ -1,11 +1,12 @@
 //! `adoptions`: what this county has adopted, and whether there are newer versions.
 
-use kreisnetz_api::AdoptionsRequest;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{AdoptionsRequest, sheet};
 use kreisnetz_node::service::Reading;
 
 use crate::args::AdoptionsArgs;
 use crate::backend::Backend;
+use crate::commands::output_file;
 use crate::connect::open;
 use crate::render;
 use crate::session::Session;
@@ -20,6 +21,10 @@ pub(crate) async fn run<B: Backend>(
         stage: given.stage.clone(),
     };
     let answer = open(session).await?.ask(request).await?;
+    if given.file.is_some() {
+        let table = sheet::adoptions::sheet(&answer.data, session.output.language);
+        return output_file::write_table(session, given.file.clone(), answer.source, &table);
+    }
     session.remember(
         "adoptions",
         answer.data.items.iter().map(|item| item.reference.clone()),

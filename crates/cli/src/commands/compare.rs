@@ -2,6 +2,7 @@
 
 use kreisnetz_api::CompareRequest;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::sheet::comparison;
 use kreisnetz_entries::county;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_node::service::Reading;
@@ -18,7 +19,7 @@ pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     given: CompareArgs,
 ) -> Result<u8, Failure> {
-    Format::of(given.file.as_deref())?;
+    let format = Format::of(given.file.as_deref())?;
     session.start("compare")?;
     let references = given
         .references
@@ -42,17 +43,18 @@ pub(crate) async fn run<B: Backend>(
         lang: session.lang(),
     };
     let answer = open(session).await?.ask(request).await?;
-    if let Some(file) = given.file {
-        let (csv, sheet) = (
-            || render::compare::csv(&answer),
-            |language| render::compare::sheet(&answer, language),
-        );
-        return output_file::write_table(session, Some(file), answer.source, csv, sheet);
+    if format != Format::Plain {
+        let table = comparison::sheet(&answer.data, session.output.language);
+        return output_file::write_table(session, given.file, answer.source, &table);
+    }
+    if given.file.is_some() {
+        let bytes = comparison::csv(&answer.data).into_bytes();
+        return output_file::write(session, given.file, bytes, "csv", (answer.source, None));
     }
     let screen = session.screen;
     session.output.answer(&answer, &session.global.fields, || {
         if given.csv {
-            render::compare::csv(&answer)
+            comparison::csv(&answer.data)
         } else {
             render::compare::text(&answer, screen)
         }

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     CatalogueRequest, FetchRequest, PubliccodeRequest, SearchData, SearchRequest, ShowRequest,
-    Warning,
+    Warning, sheet,
 };
 use kreisnetz_node::query::Rdf;
 use kreisnetz_node::service::Reading;
@@ -20,7 +20,6 @@ use crate::commands::adopt_files::fetch;
 use crate::commands::output_file::{self, Format};
 use crate::commands::search;
 use crate::connect::{Access, open};
-use crate::render;
 use crate::session::Session;
 
 /// One's own name among publishers.
@@ -46,7 +45,7 @@ pub(crate) async fn run<B: Backend>(
             native,
             file,
         } => publiccode(session, &reference, native, file).await,
-        ExportAction::Csv { search, file } => csv(session, search, file).await,
+        ExportAction::Csv(search) => hits(session, search).await,
     }
 }
 
@@ -127,11 +126,11 @@ fn path_of_file(body: &Map<String, Value>) -> Option<String> {
 }
 
 /// Writes the hits of a search as a table: all of them, whatever their number.
-async fn csv<B: Backend>(
+pub(crate) async fn hits<B: Backend>(
     session: &mut Session<'_, B>,
     given: SearchArgs,
-    file: Option<PathBuf>,
 ) -> Result<u8, Failure> {
+    let file = given.file.clone();
     Format::of(file.as_deref())?;
     let (wanted, fail_empty) = (given.limit, given.fail_empty);
     let request = search::request(session, given);
@@ -166,13 +165,17 @@ async fn csv<B: Backend>(
     if fail_empty && hits.is_empty() {
         return Err(Failure::new(ErrorCode::NoHits).with("query", &request.q));
     }
-    output_file::write_table(
-        session,
-        file,
-        source,
-        || render::hits::csv(&hits),
-        |language| render::hits::sheet(&hits, language),
-    )
+    if Format::of(file.as_deref())? == Format::Plain {
+        return output_file::write(
+            session,
+            file,
+            sheet::hits::csv(&hits).into_bytes(),
+            "csv",
+            (source, None),
+        );
+    }
+    let table = sheet::hits::sheet(&hits, session.output.language);
+    output_file::write_table(session, file, source, &table)
 }
 
 /// Returns the searches that together give all hits: the one that was asked for, or one a publisher

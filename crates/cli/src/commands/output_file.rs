@@ -1,24 +1,27 @@
 //! Writes what a command derived from the catalogs to a file or to standard output. Tables become a
-//! workbook for people or CSV for programs, by the ending of the file's name.
+//! workbook or CSV, by the ending of the file's name.
 
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Language, args, size};
+use kreisnetz_api::i18n::{args, size};
+use kreisnetz_api::sheet::Sheet;
 use kreisnetz_api::{Answer, DerivedData, Source, Warning};
 use kreisnetz_node::home::{DASH, PLAIN_MODE, replace, write_new};
 
 use crate::backend::Backend;
-use crate::output::{OutputFormat, shell_word};
-use crate::render::sheet::Sheet;
+use crate::output::OutputFormat;
+use crate::render::workbook;
 use crate::session::Session;
 
 /// The format of a table.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Format {
-    /// The same for every language: programs read it.
+    /// Standard output, or a name that no spreadsheet opens: CSV for programs, where a list has it.
+    Plain,
+    /// CSV in the reader's language.
     Csv,
-    /// In the reader's language.
+    /// A workbook in the reader's language.
     Workbook,
 }
 
@@ -38,7 +41,8 @@ impl Format {
             Some(other @ ("ods" | "xls")) => Err(Failure::new(ErrorCode::Usage)
                 .detail("table_ending")
                 .with("value", format!(".{other}"))),
-            _ => Ok(Self::Csv),
+            Some("csv") => Ok(Self::Csv),
+            _ => Ok(Self::Plain),
         }
     }
 }
@@ -48,16 +52,13 @@ pub(crate) fn write_table<B: Backend>(
     session: &mut Session<'_, B>,
     file: Option<PathBuf>,
     source: Source,
-    csv: impl FnOnce() -> String,
-    sheet: impl FnOnce(Language) -> Sheet,
+    sheet: &Sheet,
 ) -> Result<u8, Failure> {
     let language = session.output.language;
     let (bytes, format) = match Format::of(file.as_deref())? {
-        Format::Csv => (csv().into_bytes(), "csv"),
+        Format::Plain | Format::Csv => (sheet.csv(language).into_bytes(), "csv"),
         Format::Workbook => (
-            sheet(language)
-                .workbook(language)
-                .map_err(Failure::internal)?,
+            workbook::bytes(sheet, language).map_err(Failure::internal)?,
             "xlsx",
         ),
     };
@@ -118,14 +119,11 @@ pub(crate) fn write<B: Backend>(
             key,
             &args!["file" => file, "size" => size(language, size_bytes)],
         );
-        if format != "csv" {
-            return told;
+        if format == "html" && !dry_run {
+            format!("{told}\n{}", language.say("paper-written"))
+        } else {
+            told
         }
-        let sheet = Path::new(file).with_extension("xlsx").display().to_string();
-        format!(
-            "{told}\n{}",
-            language.text("derived-sheet", &args!["file" => shell_word(&sheet)])
-        )
     })?;
     Ok(0)
 }
@@ -145,7 +143,7 @@ mod tests {
                 of("treffer").unwrap(),
                 Format::of(None).unwrap()
             ),
-            (Format::Csv, Format::Csv, Format::Csv)
+            (Format::Csv, Format::Plain, Format::Plain)
         );
         assert_eq!(
             of("treffer.ods").unwrap_err().context()["detail"],

@@ -1,4 +1,4 @@
-//! `show`: one entry in full.
+//! `show`: one entry.
 
 mod details;
 mod file;
@@ -29,8 +29,16 @@ pub(crate) async fn run<B: Backend>(
     let answer = open(session).await?.ask(request).await?;
     let screen = session.screen;
     session.output.answer(&answer, &session.global.fields, || {
-        render::show::text(&answer, screen)
-            + &details::text(&answer.data, screen, given.files, given.versions)
+        let entry = if given.diff {
+            render::show::changes(&answer, screen)
+        } else if given.all {
+            render::show::all(&answer, screen)
+        } else if given.files || given.versions {
+            render::show::heading(&answer.data, screen)
+        } else {
+            render::show::text(&answer, screen)
+        };
+        entry + &details::text(&answer.data, screen, given.files, given.versions)
     })?;
     Ok(0)
 }

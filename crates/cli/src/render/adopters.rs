@@ -1,12 +1,13 @@
 //! The counties that use an entry, one row each.
 
 use kreisnetz_api::i18n::{Language, args, day};
+use kreisnetz_api::wording::{adopters, costs};
 use kreisnetz_api::{AdopterItem, AdoptersData, Answer, Day};
 
-use super::layout::{hanging, said};
+use super::labels;
+use super::layout::{Fact, facts, next_commands};
 use super::screen::{Layout, Screen};
 use super::table::{Cell, Column, Table};
-use super::{effort, labels};
 
 /// Returns the counties and their counts.
 #[must_use]
@@ -18,11 +19,15 @@ pub fn text(answer: &Answer<AdoptersData>, screen: &Screen) -> String {
         Column::text(screen, "column-since"),
         Column::text(screen, "column-version"),
         Column::text(screen, "column-confirmed"),
-        Column::text(screen, "column-effort").aloud(),
+        Column::text(screen, "column-detail").aloud(),
     ];
     let mut table = Table::new(screen, columns);
     for item in &data.items {
-        table.row_over(row(item, screen), "", &[costs(item, screen)]);
+        table.row_over(
+            row(item, screen),
+            "",
+            &adopters::report(screen.language, &item.experience),
+        );
     }
     let mut text = table.text();
     if screen.form() == Layout::Pipe {
@@ -31,29 +36,22 @@ pub fn text(answer: &Answer<AdoptersData>, screen: &Screen) -> String {
     if screen.form() == Layout::Accessible && !text.is_empty() {
         text.push('\n');
     }
-    let counts = data.counts;
-    let told = args![
-        "operation" => counts.confirmed + counts.unconfirmed,
-        "unconfirmed" => counts.unconfirmed,
-        "way" => counts.on_the_way,
-        "ended" => counts.ended,
-    ];
-    text.push_str(&said(screen, "adopters-counts", &told));
-    for told in data
-        .stated
-        .iter()
-        .flat_map(|stated| effort::phrases(stated, screen.language))
-    {
-        text.push_str(&hanging(screen, "  ", 2, &told, None));
+    let mut summary = vec![Fact::new(
+        screen,
+        "heading-use",
+        adopters::in_use(screen.language, data.counts, &[]),
+    )];
+    let costs = costs::summary(screen.language, &data.costs).join("; ");
+    summary.extend((!costs.is_empty()).then(|| Fact::new(screen, "heading-costs", costs)));
+    text.push_str(&facts(screen, &summary));
+    if data.counts.ended > 0 && data.items.iter().all(|item| item.stage != "ended") {
+        text.push_str(&next_commands(
+            screen,
+            &["next-ended"],
+            &args!["ref" => &data.reference],
+        ));
     }
     text
-}
-
-fn costs(item: &AdopterItem, screen: &Screen) -> String {
-    item.cost
-        .as_ref()
-        .map(|cost| effort::of_one(cost, screen.language))
-        .unwrap_or_default()
 }
 
 fn row(item: &AdopterItem, screen: &Screen) -> Vec<Cell> {
@@ -67,7 +65,7 @@ fn row(item: &AdopterItem, screen: &Screen) -> Vec<Cell> {
                 .map_or("", |version| version.as_untrusted()),
         ),
         date(screen.language, item.confirmed),
-        Cell::same(costs(item, screen)),
+        Cell::same(adopters::report(screen.language, &item.experience).join("; ")),
     ]
 }
 

@@ -1,46 +1,77 @@
 //! Entries side by side: one row for each property, one column for each entry.
 
-use kreisnetz_api::i18n::{Language, args, whole};
-use kreisnetz_api::{Answer, CompareData, CompareRow, StatedRange, terminal};
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::sheet::comparison::plain;
+use kreisnetz_api::wording::text::joined;
+use kreisnetz_api::wording::{comparison, costs};
+use kreisnetz_api::{Answer, CompareData, Entry};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::vocabulary::TOPIC;
-use serde::Deserialize as _;
-use serde_json::Value;
 
-use super::layout::{said, sources};
+use super::layout::{next_commands, said, sources};
 use super::screen::{Layout, Screen};
-use super::sheet::{self, Sheet};
 use super::table::{Cell, Column, Table};
-use super::{effort, labels};
+
+/// Rows that a terminal leaves to `show` and spreadsheets, because their words take too much room.
+const TOO_WIDE: [&str; 3] = ["publisher", "used_by", "contact"];
+/// Entries of a paper at most.
+const PAPER_MAX: usize = 4;
 
 /// Returns the rows, and how many are equal.
 #[must_use]
 pub fn text(answer: &Answer<CompareData>, screen: &Screen) -> String {
-    let data = &answer.data;
+    let (data, language) = (&answer.data, screen.language);
+    let of_solutions = data.items.iter().all(Entry::is_solution);
     let mut columns = vec![Column::text(screen, "column-compared")];
     columns.extend(data.items.iter().map(|item| Column::named(&item.reference)));
     let mut table = Table::new(screen, columns);
-    for row in &data.rows {
-        let words = words(data, row, screen.language);
-        let cells = words
-            .iter()
-            .zip(&row.cells)
-            .map(|(words, cell)| Cell::of(words, plain(cell)));
-        table.row(
-            std::iter::once(Cell::of(name(data, row, screen.language), &row.key))
-                .chain(cells)
-                .collect(),
+    let rows: Vec<_> = match screen.form() {
+        Layout::Pipe => data.rows.iter().collect(),
+        Layout::Terminal if of_solutions => comparison::rows(data)
+            .filter(|row| !TOO_WIDE.contains(&row.key.as_str()))
+            .collect(),
+        _ => comparison::rows(data).collect(),
+    };
+    let mut common = Vec::new();
+    for row in rows {
+        if screen.form() != Layout::Pipe
+            && let Some(words) = comparison::common(language, data, row)
+        {
+            common.push(words);
+            continue;
+        }
+        let mut cells = vec![Cell::of(comparison::name(language, data, row), &row.key)];
+        let words = comparison::cells(language, data, row);
+        cells.extend(
+            words
+                .iter()
+                .zip(&row.cells)
+                .map(|(words, cell)| Cell::of(words, plain(cell))),
         );
+        table.row(cells);
     }
     let mut text = table.across();
     if screen.form() == Layout::Pipe {
         return text;
+    }
+    if !common.is_empty() {
+        text.push_str(&said(
+            screen,
+            "compared-common",
+            &args!["facts" => common.join("; ")],
+        ));
     }
     if data.equal > 0 {
         text.push_str(&said(
             screen,
             "compare_equal",
             &args!["count" => data.equal],
+        ));
+    }
+    if data.rows.iter().any(|row| row.key == "five_years_range") {
+        text.push_str(&said(
+            screen,
+            "cost-compared",
+            &args!["basis" => costs::basis(language, data.population)],
         ));
     }
     if data
@@ -50,147 +81,17 @@ pub fn text(answer: &Answer<CompareData>, screen: &Screen) -> String {
     {
         text.push_str(&sources(screen));
     }
-    text
-}
-
-/// Returns the rows in the reader's language, a column for each entry.
-#[must_use]
-pub fn sheet(answer: &Answer<CompareData>, language: Language) -> Sheet {
-    let data = &answer.data;
-    let headings = std::iter::once(language.say("column-compared")).chain(
-        data.items
+    if of_solutions {
+        let references = data
+            .items
             .iter()
-            .map(|item| terminal::line(&item.reference)),
-    );
-    let rows = data.rows.iter().map(|row| {
-        let cells = words(data, row, language)
-            .into_iter()
-            .zip(&row.cells)
-            .map(|(words, cell)| match cell.as_u64() {
-                Some(cents) if row.key.ends_with("_cents") => sheet::Cell::Cents(cents),
-                Some(number) if !is_by_field(data, row) => sheet::Cell::Number(number),
-                _ => sheet::Cell::text(words),
-            });
-        std::iter::once(sheet::Cell::text(name(data, row, language)))
-            .chain(cells)
-            .collect()
-    });
-    Sheet {
-        headings: headings.collect(),
-        rows: rows.collect(),
-    }
-}
-
-/// Returns the rows as CSV (RFC 4180) in the words of JSON; a list is one cell, its values apart by
-/// semicolons.
-#[must_use]
-pub fn csv(answer: &Answer<CompareData>) -> String {
-    let data = &answer.data;
-    let line = |cells: Vec<String>| {
-        cells
-            .iter()
-            .map(|cell| quoted(cell))
-            .collect::<Vec<_>>()
-            .join(",")
-            + "\r\n"
-    };
-    let heading = std::iter::once("row".to_owned())
-        .chain(data.items.iter().map(|item| item.reference.clone()));
-    let mut text = line(heading.collect());
-    for row in &data.rows {
-        text.push_str(&line(
-            std::iter::once(row.key.clone())
-                .chain(row.cells.iter().map(plain))
-                .collect(),
+            .take(PAPER_MAX)
+            .map(|item| item.reference.clone());
+        text.push_str(&next_commands(
+            screen,
+            &["next-paper"],
+            &args!["ref" => joined(references, " ")],
         ));
     }
     text
-}
-
-/// Returns what is compared in a row.
-fn name(data: &CompareData, row: &CompareRow, language: Language) -> String {
-    let name = is_by_field(data, row)
-        .then(|| super::body::name_of(kind(data), &row.key, language))
-        .flatten();
-    let name = name.or_else(|| {
-        TOPIC
-            .term(&row.key)
-            .map(|term| term.label(language.tag()).to_owned())
-    });
-    name.unwrap_or_else(|| {
-        language.text(
-            &format!("compare-{}", row.key),
-            &kreisnetz_api::i18n::Args::default(),
-        )
-    })
-}
-
-/// Returns the cells of a row for people.
-fn words(data: &CompareData, row: &CompareRow, language: Language) -> Vec<String> {
-    let words = |cell: &Value| {
-        let told = is_by_field(data, row) && !cell.is_null();
-        let words = told
-            .then(|| super::body::value_of(kind(data), &row.key, cell, language))
-            .flatten();
-        words.unwrap_or_else(|| shown(language, row, cell))
-    };
-    row.cells.iter().map(words).collect()
-}
-
-fn kind(data: &CompareData) -> &str {
-    data.items.first().map_or("", |item| item.kind.as_str())
-}
-
-fn is_by_field(data: &CompareData, row: &CompareRow) -> bool {
-    !has_rows_of_its_own(kind(data)) && !["state", "topics"].contains(&row.key.as_str())
-}
-
-/// Kinds whose rows are more than their fields; those of all others are the fields of the schema.
-fn has_rows_of_its_own(kind: &str) -> bool {
-    ["county", "asset", "service", "strategy", "programme"].contains(&kind)
-}
-
-/// A cell that a spreadsheet would take for a formula is made a text.
-pub(super) fn quoted(cell: &str) -> String {
-    let clean = terminal::line(cell);
-    let harmless = if clean.starts_with(['=', '+', '-', '@']) {
-        format!("'{clean}")
-    } else {
-        clean
-    };
-    if harmless.contains([',', '"', ';', '\'']) {
-        format!("\"{}\"", harmless.replace('"', "\"\""))
-    } else {
-        harmless
-    }
-}
-
-fn plain(cell: &Value) -> String {
-    match cell {
-        Value::Null => String::new(),
-        Value::String(text) => text.clone(),
-        Value::Array(items) => items.iter().map(plain).collect::<Vec<_>>().join("; "),
-        other => other.to_string(),
-    }
-}
-
-fn shown(language: Language, row: &CompareRow, cell: &Value) -> String {
-    match cell {
-        Value::Null => language.say("not-stated"),
-        Value::Number(number) => match (row.key.ends_with("_cents"), number.as_u64()) {
-            (true, Some(cents)) => labels::euros(language, cents),
-            (false, Some(number)) => whole(language, number),
-            _ => number.to_string(),
-        },
-        Value::Array(items) => items
-            .iter()
-            .map(|item| shown(language, row, item))
-            .collect::<Vec<_>>()
-            .join(", "),
-        Value::String(text) => labels::value(language, &row.key, text),
-        other => StatedRange::deserialize(other).map_or_else(
-            |_| other.to_string(),
-            |range| effort::cell(language, &row.key, range),
-        ),
-    }
 }

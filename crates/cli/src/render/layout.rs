@@ -160,6 +160,16 @@ pub(super) fn next(screen: &Screen, key: &str, args: &Args) -> String {
     }
 }
 
+/// Returns several things to do next, one command a line; nothing for a program.
+pub(super) fn next_commands(screen: &Screen, keys: &[&str], args: &Args) -> String {
+    if screen.form() == Layout::Pipe || keys.is_empty() {
+        return String::new();
+    }
+    let begin = screen.language.say("next-heading") + " ";
+    let commands: Vec<String> = keys.iter().map(|key| command(screen, key, args)).collect();
+    format!("{begin}{}", commands.join(&" ".repeat(begin.width())))
+}
+
 /// Returns the message `key` with a command in it; it is copied, so it is never broken.
 pub(super) fn command(screen: &Screen, key: &str, args: &Args) -> String {
     screen.language.text(key, args) + "\n"

@@ -6,7 +6,7 @@ use kreisnetz_api::{Answer, Foreign, Freshness, SearchData, SearchHit, terminal}
 use super::layout::{hanging, next, said};
 use super::screen::{Layout, Screen};
 use super::table::{Cell, Column, Table};
-use super::{effort, labels, mirror, narrowing, same};
+use super::{labels, mirror, narrowing, same};
 
 /// Others that the command for entries side by side names at most.
 const SIDE_BY_SIDE_MAX: usize = 3;
@@ -136,11 +136,7 @@ fn row(number: usize, hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
 
 /// Returns what those pay who use it; the days that they spent stand in the entry.
 fn costs(hit: &SearchHit, screen: &Screen) -> String {
-    let phrases = hit
-        .stated
-        .iter()
-        .flat_map(|stated| effort::phrases(stated, screen.language));
-    phrases.take(2).collect::<Vec<_>>().join("; ")
+    kreisnetz_api::wording::costs::brief(screen.language, &hit.usage.costs)
 }
 
 fn summary(data: &SearchData, screen: &Screen) -> String {

@@ -1,459 +1,253 @@
-//! One entry in full.
+//! One entry: on one screen, in full, or what changed in it.
 
-use kreisnetz_api::i18n::{Args, Language, args, day_of, size};
-use kreisnetz_api::{
-    Admission, Answer, ContactNote, Entry, Freshness, JudgementNote, ShowData, SimilarCounty,
-    terminal,
-};
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::wording::text::{joined, line, shortened};
+use kreisnetz_api::wording::{self, adopters, difference, entry};
+use kreisnetz_api::{Admission, Answer, Freshness, ShowData, terminal};
 use unicode_width::UnicodeWidthStr;
 
-use super::layout::{Fact, facts, hanging, marked, next, paragraphs, said, sources};
+use super::layout::{Fact, facts, hanging, next_commands, paragraphs, said, sources};
 use super::screen::{Layout, Mark, Screen};
-use super::{effort, labels, same};
 
-/// Returns the entry with its facts and what to do with it.
+/// Rows that the overview counts on, one of them for the prompt.
+const ROWS_MIN: usize = 24;
+/// Lines that the overview gives up for warnings at most.
+const NOTE_LINES_MAX: usize = 4;
+/// Columns below which the overview grows longer rather than saying less.
+const COLUMNS_MIN: usize = 80;
+/// Findings, measures and matches of an overview at most.
+const ITEMS_MAX: usize = 6;
+/// Characters to which facts are shortened: at the utmost, and at first.
+const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
+
+/// Returns the first answers and what to do next, on one screen of a terminal.
 #[must_use]
 pub fn text(answer: &Answer<ShowData>, screen: &Screen) -> String {
     let data = &answer.data;
-    let mut text = heading(&data.entry, screen);
-    text.push_str(&facts(screen, &all_facts(data, screen)));
-    if !data.similar_list.is_empty() {
-        text.push_str(&sources(screen));
-    }
-    text.push_str(&remarks(data, screen));
-    text.push_str(&differences(data, screen));
-    text.push_str(&measures(data, screen));
-    text.push_str(&matches(data, screen));
-    text.push_str(&judgements(data, screen));
-    if let Some(words) = &data.description {
-        text.push('\n');
-        text.push_str(&paragraphs(screen, words.as_untrusted()));
-    }
-    let entry = &data.entry;
-    let is_for_others = entry.publisher.admission != Admission::Own
-        && matches!(entry.kind.as_str(), "asset" | "service");
-    if is_for_others && !matches!(entry.freshness, Freshness::Withdrawn | Freshness::Frozen) {
-        let key = if entry.files.is_some_and(|files| files.count > 0) {
-            "show-next-files"
-        } else {
-            "show-next"
-        };
-        text.push_str(&next(screen, key, &args!["ref" => &entry.reference]));
-    }
-    text
-}
-
-fn heading(entry: &Entry, screen: &Screen) -> String {
-    let mut name = terminal::line(&entry.reference);
-    if let Some(version) = &entry.version {
-        name.push(' ');
-        name.push_str(&terminal::line(version.as_untrusted()));
-    }
-    let mut title = terminal::line(entry.title.as_untrusted());
-    if entry.lang != screen.language.tag() {
-        title.push_str(&format!(" ({})", terminal::line(&entry.lang)));
-    }
-    let mut text = match screen.form() {
-        Layout::Accessible => format!("{name}\n{title}\n"),
-        Layout::Terminal | Layout::Pipe => {
-            let begin = name.width() + 3;
-            if begin + title.width() <= screen.columns() {
-                format!("{}   {title}\n", screen.strong(&name))
-            } else {
-                format!(
-                    "{}\n{}",
-                    screen.strong(&name),
-                    hanging(screen, "  ", 2, &title, None)
-                )
-            }
-        }
+    let contacts = entry::contacts(screen.language, data);
+    let page = |overview: &[wording::Fact], screen: &Screen| {
+        [
+            heading(data, screen),
+            introduction(data, screen),
+            listed(screen, &[overview, &contacts].concat()),
+            credits(data, screen),
+            next_steps(data, screen, true),
+        ]
+        .concat()
     };
-    if let Some(summary) = &entry.summary {
-        text.push_str(&paragraphs(screen, summary.as_untrusted()));
-    }
-    text
+    let measured = Screen {
+        width: screen.width.max(COLUMNS_MIN),
+        color: false,
+        ..*screen
+    };
+    let rows = |line: &str| line.width().div_ceil(measured.width).max(1);
+    // Warnings go to standard error, but to the same screen.
+    let notes = answer.warnings.iter().map(|warning| {
+        rows(
+            &screen
+                .language
+                .text("note-line", &args!["text" => warning.text(screen.language)]),
+        )
+    });
+    let room = screen.height.unwrap_or_default().max(ROWS_MIN)
+        - 1
+        - notes.sum::<usize>().min(NOTE_LINES_MAX);
+    let fits = |overview: &[wording::Fact]| {
+        screen.form() != Layout::Terminal
+            || page(overview, &measured).lines().map(rows).sum::<usize>() <= room
+    };
+    page(&fitted(data, screen, fits), screen)
 }
 
-fn all_facts(data: &ShowData, screen: &Screen) -> Vec<Fact> {
-    let (entry, language) = (&data.entry, screen.language);
-    let mut facts = vec![Fact::new(screen, "show-kind", kind(entry, screen))];
-    if let Some(state) = &entry.state {
-        facts.push(Fact::new(
-            screen,
-            "show-state",
-            labels::state(language, state),
-        ));
+/// Returns as much of the overview as fits: first with fewer items, then with shorter texts, and
+/// at last without the facts at its end.
+fn fitted(
+    data: &ShowData,
+    screen: &Screen,
+    fits: impl Fn(&[wording::Fact]) -> bool,
+) -> Vec<wording::Fact> {
+    let overview = |items| entry::overview(screen.language, data, items);
+    if let Some(whole) = (1..=ITEMS_MAX)
+        .rev()
+        .map(overview)
+        .find(|facts| fits(facts))
+    {
+        return whole;
     }
-    if matches!(entry.kind.as_str(), "asset" | "service") {
-        facts.push(in_use(data, screen));
+    let mut facts = overview(1);
+    let costs = screen.language.say("heading-costs");
+    for most in FACT_CHARS.rev().step_by(10) {
+        // A figure is never parted from its sureness.
+        for fact in facts
+            .iter_mut()
+            .filter(|fact| !data.entry.is_solution() || fact.name != costs)
+        {
+            fact.text = shortened(&fact.text, most);
+        }
+        if fits(&facts) {
+            break;
+        }
     }
-    if let Some(evaluation) = data.evaluations_list.first() {
-        let told = language.text(
-            "show-evaluations",
-            &args!["count" => data.evaluations_list.len()],
-        );
-        let command = language.text("show-command", &args!["ref" => &evaluation.reference]);
-        facts.push(Fact::new(screen, "show-judged", told).see(command));
-    }
-    if !data.evidence.is_empty() {
-        let words = data
-            .evidence
-            .iter()
-            .map(|name| labels::value(language, "evidence", name))
-            .collect::<Vec<_>>();
-        facts.push(Fact::new(screen, "show-evidence", words.join(", ")));
-    }
-    facts.extend(super::body::facts(&entry.kind, &data.body, language));
-    let efforts = data
-        .stated
-        .iter()
-        .map(|stated| effort::phrases(stated, language).join("; "))
-        .filter(|told| !told.is_empty());
-    facts.extend(efforts.map(|told| Fact::new(screen, "show-effort", told)));
-    facts.extend(data.same_list.iter().map(|note| same::fact(note, screen)));
-    facts.extend(
-        data.similar_list
-            .iter()
-            .map(|county| similar(county, screen)),
-    );
-    if let Some(files) = entry.files.filter(|files| files.count > 0) {
-        let mut args = args!["count" => files.count, "size" => size(language, files.bytes)];
-        let key = match data.holders {
-            Some(holders) => {
-                args.set("holders", holders);
-                "show-files-held"
-            }
-            None => "show-files-known",
-        };
-        facts.push(Fact::new(screen, "show-files", language.text(key, &args)));
-    }
-    facts.extend(
-        data.contact
-            .as_ref()
-            .map(|contact| Fact::new(screen, "show-contact", office(contact))),
-    );
-    for link in &data.links {
-        facts.push(Fact::new(screen, "show-link", link.url.as_untrusted()));
-    }
-    facts.push(Fact::new(screen, "show-signed", signed(data, screen)));
+    // The answers about a solution are worth a line of scrolling.
+    while !data.entry.is_solution() && !fits(&facts) && facts.pop().is_some() {}
     facts
 }
 
-fn office(contact: &ContactNote) -> String {
-    let told = [
-        Some(&contact.role),
-        Some(&contact.email),
-        contact.phone.as_ref(),
-        contact.url.as_ref(),
-    ];
-    told.into_iter()
-        .flatten()
-        .map(|text| terminal::line(text.as_untrusted()))
-        .collect::<Vec<_>>()
-        .join(", ")
-}
-
-fn kind(entry: &Entry, screen: &Screen) -> String {
-    let language = screen.language;
-    let mut parts = vec![labels::kind(language, &entry.kind)];
-    parts.extend(
-        entry
-            .licence
-            .as_ref()
-            .map(|licence| terminal::line(licence.as_untrusted())),
-    );
-    parts.extend(
-        entry
-            .topics
-            .iter()
-            .map(|topic| labels::topic(language, topic)),
-    );
-    parts.join(" · ")
-}
-
-fn in_use(data: &ShowData, screen: &Screen) -> Fact {
-    let counts = data.entry.adopters;
-    let counties = counts.confirmed + counts.unconfirmed;
-    let rollout = data
-        .adopters_list
-        .iter()
-        .filter(|adopter| adopter.stage == "rollout")
-        .count() as u64;
-    let key = match (counts.on_the_way, counties) {
-        (0, 0) => {
-            return Fact::new(
-                screen,
-                "show-in-use",
-                screen.language.say("show-used-by-none"),
-            );
-        }
-        (0, _) => "show-used",
-        (way, _) if way == rollout => "show-used-rollout",
-        _ => "show-used-way",
-    };
-    let told = screen.language.text(
-        key,
-        &args!["count" => counties, "more" => counts.on_the_way],
-    );
-    Fact::new(screen, "show-in-use", told).see(format!(
-        "kreisnetz adopters {}",
-        terminal::line(&data.entry.reference)
-    ))
-}
-
-fn similar(county: &SimilarCounty, screen: &Screen) -> Fact {
-    let language = screen.language;
-    let two = |part: f64| {
-        let text = format!("{part:.2}");
-        if language == Language::German {
-            text.replace('.', ",")
-        } else {
-            text
-        }
-    };
-    let parts = county.parts;
-    let told = args![
-        "county" => labels::publisher(&county.publisher),
-        "distance" => two(county.distance),
-        "population" => two(parts.population),
-        "density" => two(parts.density),
-        "land" => two(parts.land),
-        "rural" => parts.rural_type.map_or_else(|| language.say("not-stated"), two),
-    ];
-    let mut text = language.text("show-similar-parts", &told);
-    if !county.adopted.is_empty() {
-        text.push_str(&language.text(
-            "show-similar-adopted",
-            &args!["refs" => county.adopted.join(", ")],
+/// Returns everything that is known about the entry.
+#[must_use]
+pub fn all(answer: &Answer<ShowData>, screen: &Screen) -> String {
+    let (data, language) = (&answer.data, screen.language);
+    let mut text = heading(data, screen) + &introduction(data, screen);
+    if let Some(description) = &data.description {
+        text.push_str(&format!(
+            "\n{}",
+            paragraphs(screen, description.as_untrusted())
         ));
     }
-    Fact::new(screen, "show-similar", text)
+    text.push_str(&format!(
+        "\n{}",
+        listed(screen, &entry::everything(language, data))
+    ));
+    for adopter in data.all_adopters() {
+        let name = language.text("heading-adopter", &args!["name" => &adopter.publisher.name]);
+        let report = adopters::report(language, &adopter.experience).join("\n");
+        text.push_str(&format!(
+            "\n{}\n{}",
+            screen.strong(&name),
+            paragraphs(screen, &report)
+        ));
+    }
+    text + &credits(data, screen) + &next_steps(data, screen, false)
 }
 
 /// Returns what changed since the version that this county adopted.
-fn differences(data: &ShowData, screen: &Screen) -> String {
-    let Some(differences) = &data.diff else {
-        return String::new();
-    };
-    if differences.is_empty() {
-        return said(screen, "show-diff-none", &Args::default());
-    }
-    let told = differences.iter().filter_map(|change| {
-        super::difference::change_text(&data.entry.kind, change, screen.language)
-    });
-    let lines: Vec<String> = told
-        .map(|told| hanging(screen, "  ~ ", 4, &told, None))
-        .collect();
-    said(screen, "show-diff", &args!["count" => lines.len()]) + &lines.concat()
-}
-
-/// Returns the measures of a strategy, each with what carries it out below.
-fn measures(data: &ShowData, screen: &Screen) -> String {
-    let language = screen.language;
-    let mut text = String::new();
-    for measure in &data.measures_list {
-        let state = labels::measure_state(language, &measure.state);
-        let mut told = format!(
-            "{} {} ({state})",
-            terminal::line(&measure.id),
-            terminal::line(measure.title.as_untrusted())
-        );
-        if let Some(cents) = measure.budget_cents {
-            told.push_str(&format!(", {}", labels::euros(language, cents)));
-        }
-        text.push_str(&hanging(screen, "  · ", 4, &told, None));
-        for to in &measure.refs {
-            let kind = to.kind.as_ref().map(|kind| labels::kind(language, kind));
-            let state = to
-                .state
-                .as_ref()
-                .map(|state| labels::state(language, state));
-            let title = to
-                .title
-                .as_ref()
-                .map(|title| terminal::line(title.as_untrusted()));
-            let told = [kind, title, state]
-                .into_iter()
-                .flatten()
-                .collect::<Vec<_>>()
-                .join(", ");
-            let command = language.text("show-command", &args!["ref" => &to.reference]);
-            text.push_str(&hanging(screen, "    ", 4, &told, Some(&command)));
-        }
-    }
-    text
-}
-
-/// Returns the offers that fit a request, or the requests that fit an offer.
-fn matches(data: &ShowData, screen: &Screen) -> String {
-    if !matches!(
-        data.entry.kind.as_str(),
-        "support-offer" | "support-request"
-    ) {
-        return String::new();
-    }
-    let language = screen.language;
-    let of_a_request = data.entry.kind == "support-request";
-    let count = args!["count" => data.matches_list.len()];
-    let mut text = said(
-        screen,
-        if of_a_request {
-            "show-offers"
-        } else {
-            "show-requests"
-        },
-        &count,
-    );
-    for found in &data.matches_list {
-        let mut parts = vec![
-            terminal::line(found.title.as_untrusted()),
-            labels::publisher(&found.publisher),
-        ];
-        parts.extend(
-            found
-                .forms
-                .iter()
-                .map(|form| labels::support_form(language, form)),
-        );
-        parts.extend(found.until.map(|until| {
-            language.text(
-                "show-until",
-                &args!["day" => kreisnetz_api::i18n::day(language, until)],
-            )
-        }));
-        let command = language.text("show-command", &args!["ref" => &found.reference]);
-        text.push_str(&hanging(
-            screen,
-            "  · ",
-            4,
-            &parts.join(", "),
-            Some(&command),
-        ));
-    }
-    text
-}
-
-/// Returns what others say of it, a line each, with the replies of its publisher below.
-fn judgements(data: &ShowData, screen: &Screen) -> String {
-    let mut text = String::new();
-    for note in &data.judgements_list {
-        let command = screen
-            .language
-            .text("show-command", &args!["ref" => &note.reference]);
-        text.push_str(&hanging(
-            screen,
-            "  · ",
-            4,
-            &judgement(note, screen),
-            Some(&command),
-        ));
-        for reply in &note.replies {
-            let told = args!["publisher" => labels::publisher(&reply.publisher), "text" => terminal::line(reply.text.as_untrusted())];
-            text.push_str(&hanging(
-                screen,
-                "    ",
-                6,
-                &screen.language.text("show-reply", &told),
-                None,
-            ));
-        }
-    }
-    text
-}
-
-fn judgement(note: &JudgementNote, screen: &Screen) -> String {
-    let language = screen.language;
-    let mut parts = vec![format!(
-        "{} ({})",
-        labels::kind(language, &note.kind),
-        labels::publisher(&note.publisher)
-    )];
-    parts.extend(
-        note.state
-            .as_ref()
-            .map(|state| labels::state(language, state)),
-    );
-    parts.extend(note.independent.map(|independent| {
-        language.say(if independent {
-            "show-independent"
-        } else {
-            "show-not-independent"
-        })
-    }));
-    parts.extend(
-        note.recommendation
-            .as_ref()
-            .map(|word| labels::recommendation(language, word)),
-    );
-    if let (Some(audience), Some(count)) = (&note.audience, note.responses) {
-        parts.push(language.text(
-            "show-responses",
-            &args!["count" => count, "audience" => labels::audience(language, audience)],
-        ));
-    }
-    parts.extend(
-        note.scores
-            .iter()
-            .map(|(name, score)| format!("{} {score}/5", labels::criterion(language, name))),
-    );
-    let mut text = parts.join(", ");
-    if let Some(words) = &note.text {
-        text.push_str(": ");
-        text.push_str(&terminal::line(words.as_untrusted()));
-    }
-    text
-}
-
-fn signed(data: &ShowData, screen: &Screen) -> String {
-    let (signed, language) = (&data.signed, screen.language);
-    let mut args = args!["name" => &data.entry.publisher.name, "seq" => signed.seq.to_string(), "day" => day_of(language, signed.issued)];
-    match signed.witnesses {
-        Some(witnesses) if witnesses > 0 => {
-            args.set("witnesses", witnesses);
-            language.text("show-signature-witnessed", &args)
-        }
-        _ => language.text("show-signature", &args),
-    }
-}
-
-fn remarks(data: &ShowData, screen: &Screen) -> String {
-    let freshness = match data.entry.freshness {
-        Freshness::Current => None,
-        Freshness::Stale => Some("show-stale"),
-        Freshness::Withdrawn if data.entry.recalled => Some("show-recalled"),
-        Freshness::Withdrawn => Some("show-withdrawn"),
-        Freshness::Frozen => Some("show-frozen"),
-    };
-    let altered = is_altered(data).then_some("show-altered");
-    let unproven = is_unproven(data).then_some("show-unproven");
-    let remark = |key| marked(screen, Mark::Warning, key, &Args::default());
-    freshness
-        .into_iter()
-        .chain(altered)
-        .chain(unproven)
-        .map(remark)
-        .collect()
-}
-
-/// Says whether nothing speaks for the state that an asset claims but its publisher's word.
-fn is_unproven(data: &ShowData) -> bool {
-    let claims = matches!(data.entry.state.as_deref(), Some("piloted" | "operation"));
-    data.entry.kind == "asset" && claims && data.evidence.is_empty()
-}
-
-/// Says whether something was removed from the texts before they were printed.
-fn is_altered(data: &ShowData) -> bool {
-    let entry = &data.entry;
-    let mut texts = vec![
-        Some(&entry.title),
-        entry.summary.as_ref(),
-        entry.version.as_ref(),
-        entry.licence.as_ref(),
-        data.description.as_ref(),
-    ];
-    texts.extend(data.links.iter().map(|link| Some(&link.url)));
-    texts
-        .into_iter()
+#[must_use]
+pub fn changes(answer: &Answer<ShowData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    let lines: Vec<String> = data
+        .diff
+        .iter()
         .flatten()
-        .any(|text| terminal::is_altered(text.as_untrusted()))
+        .filter_map(|change| difference::change_text(&data.entry.kind, change, screen.language))
+        .map(|change| hanging(screen, "  ~ ", 4, &change, None))
+        .collect();
+    let summary = match lines.len() {
+        0 => said(screen, "show-diff-none", &Args::default()),
+        count => said(screen, "show-diff", &args!["count" => count]),
+    };
+    heading(data, screen) + &summary + &lines.concat()
+}
+
+/// Returns the entry's name, and the warnings that no view of it may lack.
+#[must_use]
+pub fn heading(data: &ShowData, screen: &Screen) -> String {
+    let shown = &data.entry;
+    let name = joined(
+        [
+            Some(terminal::line(&shown.reference)),
+            shown.version.as_ref().map(line),
+        ],
+        " ",
+    );
+    let mut title = line(&shown.title);
+    if shown.lang != screen.language.tag() {
+        title.push_str(&format!(" ({})", terminal::line(&shown.lang)));
+    }
+    let mut text = if screen.form() == Layout::Accessible {
+        format!("{name}\n{title}\n")
+    } else if name.width() + 3 + title.width() <= screen.columns() {
+        format!("{}   {title}\n", screen.strong(&name))
+    } else {
+        format!("{}\n{}", screen.strong(&name), paragraphs(screen, &title))
+    };
+    for warning in entry::warnings(screen.language, data) {
+        text.push_str(&hanging(
+            screen,
+            &screen.mark(Mark::Warning),
+            2,
+            &warning,
+            None,
+        ));
+    }
+    text
+}
+
+fn introduction(data: &ShowData, screen: &Screen) -> String {
+    let lines = [
+        data.entry.summary.as_ref().map(line),
+        Some(entry::origin(screen.language, data)),
+    ];
+    paragraphs(screen, &joined(lines, "\n"))
+}
+
+/// Returns facts below one another. A terminal shows a repeated heading once.
+fn listed(screen: &Screen, worded: &[wording::Fact]) -> String {
+    let mut lines = Vec::new();
+    for group in worded.chunk_by(|a, b| a.name == b.name && screen.form() != Layout::Accessible) {
+        for (place, fact) in group.iter().enumerate() {
+            let line = Fact::named(if place == 0 { &fact.name } else { "" }, &fact.text);
+            lines.push(match &fact.see {
+                Some(reference) => line.see(
+                    screen
+                        .language
+                        .text("show-command", &args!["ref" => reference]),
+                ),
+                None => line,
+            });
+        }
+    }
+    facts(screen, &lines)
+}
+
+fn credits(data: &ShowData, screen: &Screen) -> String {
+    if data.similar_list.is_empty() {
+        String::new()
+    } else {
+        sources(screen)
+    }
+}
+
+fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
+    let shown = &data.entry;
+    let is_own = shown.publisher.admission == Admission::Own;
+    let is_offered = !is_own
+        && shown.is_adoptable()
+        && matches!(shown.freshness, Freshness::Current | Freshness::Stale);
+    let ours = data
+        .adopters_list
+        .iter()
+        .find(|adopter| adopter.publisher.admission == Admission::Own);
+    // What a service runs on, or what a report is about, has the costs and the files.
+    let subject = ["successor", "uses", "about"].iter().find_map(|field| {
+        let value = data.body.get(*field)?;
+        value.get(0).unwrap_or(value).get("ref")?.as_str()
+    });
+    let steps = [
+        ("next-all", is_overview),
+        (
+            "next-files",
+            !is_overview && shown.files.is_some_and(|files| files.count > 0),
+        ),
+        ("next-subject", subject.is_some()),
+        (
+            "next-adopters",
+            is_own && data.all_adopters().next().is_some(),
+        ),
+        (
+            "next-compare",
+            subject.is_none() && data.alternative.is_some(),
+        ),
+        ("next-paper", is_offered),
+        ("next-adopt", is_offered && ours.is_none()),
+        (
+            "next-diff",
+            ours.is_some_and(|ours| ours.version != shown.version),
+        ),
+    ];
+    let args = args!["ref" => &shown.reference, "other" => subject.or(data.alternative.as_deref()).unwrap_or_default()];
+    let keys: Vec<&str> = steps
+        .into_iter()
+        .filter_map(|(key, applies)| applies.then_some(key))
+        .collect();
+    next_commands(screen, &keys, &args)
 }

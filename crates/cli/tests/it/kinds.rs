@@ -461,7 +461,8 @@ fn every_kind_goes_from_its_template_to_another_countys_reader_and_into_an_expor
     for example in &EXAMPLES {
         let reference = format!("uelzen/{}", example.slug);
         wait_for(&format!("{reference} to be found"), || {
-            luechow.finds(example.word).contains(&reference)
+            let search = ["search", example.word, "--kind", example.kind];
+            luechow.run(&search).out.contains(&reference)
         });
         read_in_both_languages(luechow, &reference, example.label);
     }
@@ -477,6 +478,37 @@ fn every_kind_goes_from_its_template_to_another_countys_reader_and_into_an_expor
     });
     read_in_both_languages(luechow, vouch, ["Bürgschaft", "vouch"]);
     exported(luechow);
+    written_for_the_council(luechow);
+}
+
+fn written_for_the_council(node: &Node) {
+    let written = |command: &[&str], name: &str| {
+        let file = node.home.join(name);
+        node.run(&[command, &["--lang", "de", "-o", file.to_str().unwrap()]].concat());
+        std::fs::read_to_string(file).ok()
+    };
+    let paper = ["vorlage", "uelzen/rufbus", "uelzen/fahrtenheft"];
+    assert!(
+        written(&paper, "a.html")
+            .unwrap()
+            .contains("<h2>Beschlussvorschlag")
+    );
+    assert!(
+        written(&paper, "a.md")
+            .unwrap()
+            .contains("## Beschlussvorschlag")
+    );
+    assert_eq!(written(&paper, "a.docx"), None);
+    assert!(
+        written(&["suche", "Querformat"], "a.csv")
+            .unwrap()
+            .contains("Fahrtenheft;Uelzen;")
+    );
+    assert!(
+        written(&["adopters", "baukasten"], "b.csv")
+            .unwrap()
+            .contains("Uelzen;Interesse;10.01.2026;")
+    );
 }
 
 fn drafts_are_told_beside_what_is_published(node: &Node) {

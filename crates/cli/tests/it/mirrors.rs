@@ -112,6 +112,7 @@ fn a_mirror_is_marked_gives_way_to_the_maker_and_comes_back() {
     assert_eq!(shown["data"]["contact"], Value::Null);
     for (command, mark) in [
         (&["show", MIRROR][..], "maker did not sign"),
+        (&["paper", MIRROR], "mirrored from a public directory"),
         (&["search", "Rufbus"], "mirrored"),
         (&["export", "csv", "Rufbus"], "openCode"),
         (&["compare", MIRROR, "uelzen/kitaplatz"], "openCode"),

@@ -88,7 +88,7 @@ fn a_proof_is_written_by_a_node_or_its_store_and_checked_by_anyone() {
     assert_eq!(shown["data"]["signed"]["witnesses"], 1);
     assert!(
         luechow
-            .run(&["show", "uelzen/landraeume"])
+            .run(&["show", "uelzen/landraeume", "--all"])
             .ok()
             .out
             .contains("witnessed by 1 other county")

@@ -49,7 +49,7 @@ fn world() -> World {
 }
 
 #[test]
-fn what_two_counties_pay_is_told_as_a_range_with_their_number_wherever_it_is_told() {
+fn what_two_counties_pay_is_told_as_a_range_wherever_it_is_told() {
     let world = world();
     let (catalogs, now) = (world.catalogs(3), at(3));
     let screen = Screen {
@@ -61,8 +61,7 @@ fn what_two_counties_pay_is_told_as_a_range_with_their_number_wherever_it_is_tol
         accessible: false,
         now,
     };
-    let both = "3\u{a0}900–5\u{a0}100 EUR im Jahr, aus 2 Kreisen";
-    let once = "4\u{a0}000 EUR einmalig, aus 1 Kreis";
+    let both = "3\u{a0}900–5\u{a0}100\u{a0}€ im Jahr";
     let reference = "uelzen/kuubu".to_owned();
 
     let shown = catalogs
@@ -77,6 +76,7 @@ fn what_two_counties_pay_is_told_as_a_range_with_their_number_wherever_it_is_tol
         .adopters(&AdoptersRequest {
             reference: reference.clone(),
             all: false,
+            lang: None,
         })
         .unwrap();
     let texts = [
@@ -85,7 +85,7 @@ fn what_two_counties_pay_is_told_as_a_range_with_their_number_wherever_it_is_tol
         render::adopters::text(&adopters, &screen),
     ];
     for text in texts {
-        assert!(text.contains(both) && text.contains(once), "{text}");
+        assert!(text.contains(both), "{text}");
     }
     let stated = shown.data.stated.unwrap();
     assert_eq!(
@@ -129,7 +129,7 @@ fn what_two_counties_pay_is_told_as_a_range_with_their_number_wherever_it_is_tol
     );
     let text = render::compare::text(&compared, &screen);
     assert!(
-        text.contains("3\u{a0}900–5\u{a0}100 EUR, aus 2 Kreisen"),
+        text.contains("3\u{a0}900–5\u{a0}100\u{a0}€ (abgerechnet)"),
         "{text}"
     );
 }

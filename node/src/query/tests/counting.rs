@@ -12,6 +12,7 @@ fn counts(world: &World, days: u64) -> AdoptionCounts {
     let catalogs = world.catalogs(days);
     let list = catalogs
         .adopters(&AdoptersRequest {
+            lang: None,
             reference: format!("{}/kuubu", world.id(UELZEN)),
             all: true,
         })

@@ -194,6 +194,7 @@ fn an_adoption_that_a_frozen_county_signed_after_the_common_head_does_not_count(
         let request = AdoptersRequest {
             reference: "uelzen/kuubu".to_owned(),
             all: true,
+            lang: None,
         };
         world
             .catalogs(3)

@@ -175,7 +175,7 @@ fn a_service_that_its_publisher_runs_on_an_asset_speaks_for_it() {
         "neither the service of another nor a planned one does"
     );
     assert!(
-        text(&world).contains("Den Zustand nennt nur der Anbieter"),
+        text(&world).contains("sagt bisher nur der Anbieter"),
         "{}",
         text(&world)
     );
@@ -183,7 +183,7 @@ fn a_service_that_its_publisher_runs_on_an_asset_speaks_for_it() {
     world.publish(UELZEN, vec![service_on("hilfe", &kuubu, "operation")]);
     assert_eq!(show(&world, "uelzen/kuubu").evidence, ["own-operation"]);
     assert!(
-        text(&world).contains("beim Anbieter in Betrieb") && !text(&world).contains("nennt nur"),
+        text(&world).contains("beim Anbieter in Betrieb") && !text(&world).contains("bisher nur"),
         "{}",
         text(&world)
     );

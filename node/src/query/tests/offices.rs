@@ -30,7 +30,7 @@ fn text(answer: &Answer<ShowData>) -> String {
         accessible: false,
         now,
     };
-    kreisnetz_cli::render::show::text(answer, &screen)
+    kreisnetz_cli::render::show::all(answer, &screen)
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn a_profile_tells_people_how_large_its_county_is() {
         "Einwohner",
         "572",
         "31.12.2018",
-        "Fläche in km²",
+        " km²",
         "sehr ländlich",
         "Stabsstelle, digital@kreis.example",
     ] {
@@ -92,9 +92,8 @@ fn a_profile_tells_people_how_large_its_county_is() {
     }
     let asset = text(&show(&world, "uelzen/kuubu"));
     for words in [
-        "Betriebsmodelle",
-        "kommunaler IT-Dienstleister",
-        "Personenbezug",
+        "beim kommunalen IT-Dienstleister",
+        "verarbeitet personenbezogene Daten",
         "https://code.example/kuubu",
     ] {
         assert!(asset.contains(words), "{words} in {asset}");

@@ -612,7 +612,7 @@ fn programmes_stand_side_by_side_as_in_the_table_of_the_scheme() {
     );
     assert_eq!(row("max_cents")[4], Value::Null);
     let text = kreisnetz_cli::render::compare::text(&answer, &screen(Language::German));
-    assert!(text.contains("1\u{a0}000\u{a0}000 EUR"), "{text}");
+    assert!(text.contains("1\u{a0}000\u{a0}000\u{a0}€"), "{text}");
     assert!(text.contains("keine Angabe"), "{text}");
 }
 
@@ -666,7 +666,7 @@ fn kinds_are_shown_with_the_words_of_the_readers_language() {
         "geschlossen",
         "schriftliche Befragung",
         "Welche Wege fehlen?",
-        "01.03.2025 – 15.04.2025",
+        "vom 01.03.2025 bis 15.04.2025",
         "Der Weg zum Arzt.",
     ] {
         assert!(german.contains(words), "{words} in {german}");
@@ -677,13 +677,13 @@ fn kinds_are_shown_with_the_words_of_the_readers_language() {
         "closed",
         "paper survey",
         "Which ways are missing?",
-        "1 Mar 2025 – 15 Apr 2025",
+        "from 1 Mar 2025 to 15 Apr 2025",
         "1,412",
     ] {
         assert!(english.contains(words), "{words} in {english}");
     }
     let english = text("uelzen/slr", Language::English);
-    for words in ["1,000,000 EUR", "federal", "required", "euros at most"] {
+    for words in ["up to €1,000,000", "federal", "required"] {
         assert!(english.contains(words), "{words} in {english}");
     }
 }

@@ -29,6 +29,7 @@ fn adopters(catalogs: &QueryView, all: bool) -> kreisnetz_api::AdoptersData {
         .adopters(&AdoptersRequest {
             reference: "uelzen/kuubu".to_owned(),
             all,
+            lang: None,
         })
         .unwrap()
         .data

@@ -238,6 +238,7 @@ fn the_publisher_hears_of_adopters_evaluations_feedback_and_of_its_own_faults() 
         .adopters(&AdoptersRequest {
             reference: "kuubu".to_owned(),
             all: false,
+            lang: None,
         })
         .unwrap()
         .data;

@@ -54,17 +54,19 @@ fn compared(count: usize, width: usize) -> String {
             ],
         ),
     ];
-    compare::text(
+    let text = compare::text(
         &answer(CompareData {
             items,
             rows,
             equal: 0,
+            population: None,
         }),
         &Screen {
             width,
             ..screen(Language::German)
         },
-    )
+    );
+    text.split_once("Weiter:").unwrap().0.to_owned()
 }
 
 #[test]

@@ -40,6 +40,7 @@ fn found() -> Answer<SearchData> {
         rank,
         score: 1.0,
         snippet: None,
+        usage: Default::default(),
         stated: None,
         same_list: Vec::new(),
     };
@@ -100,7 +101,14 @@ fn kuubu(language: Language) -> Answer<ShowData> {
             stage: "rollout".into(),
             since: None,
             version: None,
+            distance: None,
+            experience: Default::default(),
         }],
+        ended_list: Vec::new(),
+        costs: Default::default(),
+        alternative: None,
+        size: None,
+        service_judgements_list: Vec::new(),
         evaluations_list: Vec::new(),
         judgements_list: Vec::new(),
         evidence: Vec::new(),
@@ -306,24 +314,31 @@ fn an_entry_is_shown_in_both_languages() {
         &show::text(&kuubu(Language::English), &screen(Language::English)),
         "\
 uelzen/kuubu 2.4.0   kuubu: a portal for sharing knowledge and skills
-  Kind      asset · EUPL-1.2 · community and volunteering
-  In use    4 counties, 1 more in rollout → kreisnetz adopters uelzen/kuubu
-  Files     3 files, 148 MB, held by 6 nodes
-  Signed    Uelzen, seq 21, 11 Nov 2026; witnessed by 38 other counties
-Next: kreisnetz show uelzen/kuubu --files · kreisnetz adopt uelzen/kuubu
+  asset by Uelzen, as of 11 Nov 2026
+  In use    4 counties use it, 1 county is on the way
+  Costs     not stated by anybody yet
+  Findings  no report of a pilot or evaluation yet
+Next: kreisnetz show uelzen/kuubu --all
+      kreisnetz paper uelzen/kuubu -o paper.html
+      kreisnetz adopt uelzen/kuubu
 ",
     );
     same(
         &show::text(&kuubu(Language::German), &screen(Language::German)),
         "\
 uelzen/kuubu 2.4.0   kuubu: Portal zur Vermittlung von Wissen und Fähigkeiten
-  Art        Baustein · EUPL-1.2 · Gemeinschaft und Ehrenamt
-  Nutzer     4 Kreise, 1 weiterer führt ein → kreisnetz adopters uelzen/kuubu
-  Dateien    3 Dateien, 148 MB, bei 6 Knoten vorhanden
-  Signiert   Uelzen, Nr. 21, 11.11.2026; bezeugt von 38 anderen Kreisen
-Weiter: kreisnetz zeige uelzen/kuubu --files · kreisnetz nachnutzen uelzen/kuubu
+  Baustein von Uelzen, Stand 11.11.2026
+  Nutzung    4 Kreise nutzen es, 1 Kreis ist auf dem Weg
+  Kosten     bisher von niemandem beziffert
+  Erfahrung  noch kein Bericht über eine Erprobung oder Evaluation
+Weiter: kreisnetz zeige uelzen/kuubu --all
+        kreisnetz vorlage uelzen/kuubu -o vorlage.html
+        kreisnetz nachnutzen uelzen/kuubu
 ",
     );
+    let all = show::all(&kuubu(Language::English), &screen(Language::English));
+    assert!(all.contains("3 files, 148 MB, held by 6 nodes"), "{all}");
+    assert!(all.contains("witnessed by 38 other counties"), "{all}");
 }
 
 #[test]
@@ -332,7 +347,7 @@ fn a_hostile_entry_cannot_steer_the_terminal_and_is_said_to_have_tried() {
     kuubu.data.entry.title = "a\u{1b}[2Jb\u{202e}c\nd".into();
     kuubu.data.entry.licence = Some(Foreign::from("MIT\u{9b}31m\u{2066}"));
     kuubu.data.description = Some("one\u{1b}]0;x\u{7}\n\ntwo\u{200b}".into());
-    let text = show::text(&kuubu, &screen(Language::English));
+    let text = show::all(&kuubu, &screen(Language::English));
     assert!(text.contains("   a[2Jbc d\n"), "{text}");
     assert!(text.contains("  one]0;x\n\n  two\n"), "{text}");
     assert!(
@@ -365,6 +380,7 @@ fn adopters_are_listed_in_both_languages() {
         version: Some("2.4.0".into()),
         confirmed: confirmed.map(|day| day.parse().unwrap()),
         cost: None,
+        experience: Default::default(),
     };
     let adopters = answer(AdoptersData {
         reference: "uelzen/kuubu".into(),
@@ -389,6 +405,7 @@ fn adopters_are_listed_in_both_languages() {
             ended: 2,
         },
         stated: None,
+        costs: Default::default(),
     });
     same(
         &adopters::text(&adopters, &screen(Language::English)),
@@ -396,7 +413,8 @@ fn adopters_are_listed_in_both_languages() {
 County    Stage      Since       Version  Confirmed
 coesfeld  operation  1 Mar 2025  2.4.0    1 Mar 2026
 loerrach  rollout                2.4.0
-1 in operation (0 of them unconfirmed), 1 on the way, 2 ended
+  In use    1 county uses it, 1 county is on the way, 2 counties have stopped
+Next: kreisnetz adopters uelzen/kuubu --all
 ",
     );
     same(
@@ -405,7 +423,8 @@ loerrach  rollout                2.4.0
 Kreis     Stufe       Seit        Version  Bestätigt
 coesfeld  Betrieb     01.03.2025  2.4.0    01.03.2026
 loerrach  Einführung              2.4.0
-1 in Betrieb (davon 0 unbestätigt), 1 auf dem Weg, 2 beendet
+  Nutzung    1 Kreis nutzt es, 1 Kreis ist auf dem Weg, 2 Kreise haben aufgehört
+Weiter: kreisnetz adopters uelzen/kuubu --all
 ",
     );
 }
@@ -493,7 +512,13 @@ fn a_comparison_names_its_rows_and_counts_those_that_are_equal() {
     };
     let rows = vec![
         row("kind", ["asset".into(), "service".into()]),
-        row("year_cents", [390_000.into(), serde_json::Value::Null]),
+        row(
+            "year",
+            [
+                serde_json::json!({ "cents": 390_000, "sureness": "offer", "at_least": false }),
+                serde_json::Value::Null,
+            ],
+        ),
         row(
             "topics",
             [
@@ -506,15 +531,17 @@ fn a_comparison_names_its_rows_and_counts_those_that_are_equal() {
         items: entries.to_vec(),
         rows,
         equal: 7,
+        population: None,
     });
     same(
         &compare::text(&data, &screen(Language::German)),
         "\
-Verglichen          uelzen/kuubu               coesfeld/hilfe
-Art                 Baustein                   Dienst
-Im Jahr (Anbieter)  3\u{a0}900 EUR                  keine Angabe
-Handlungsfeld       Gemeinschaft und Ehrenamt  Mobilität und Verkehr
+Verglichen      uelzen/kuubu               coesfeld/hilfe
+Art             Baustein                   Dienst
+Kosten im Jahr  3\u{a0}900\u{a0}€ (laut Angebot)     keine Angabe
+Handlungsfeld   Gemeinschaft und Ehrenamt  Mobilität und Verkehr
 7 weitere Zeilen sind gleich.
+Weiter: kreisnetz vorlage uelzen/kuubu coesfeld/hilfe -o vorlage.html
 ",
     );
 }

@@ -4,11 +4,13 @@ use std::io::Cursor;
 
 use calamine::{Data, Reader, Xlsx, open_workbook_from_rs};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{CompareData, CompareRow, SearchHit, Stated, StatedRange};
+use kreisnetz_api::{
+    CompareData, CompareRow, CostRange, SearchHit, Stated, StatedRange, Sureness, Usage,
+};
 
 use super::{answer, county, entry};
-use crate::render::sheet::Sheet;
-use crate::render::{compare, hits};
+use crate::render::workbook;
+use kreisnetz_api::sheet::{Sheet, comparison, hits};
 
 fn kuubu() -> SearchHit {
     let mut entry = entry(
@@ -35,12 +37,21 @@ fn kuubu() -> SearchHit {
         once_cents_range: None,
         year_cents_range: year,
     };
+    let mut usage = Usage::default();
+    usage.costs.year = Some(CostRange {
+        min_cents: 390_000,
+        max_cents: 510_050,
+        sureness: Sureness::Settled,
+        at_least: false,
+        sources: 2,
+    });
     SearchHit {
         why: kreisnetz_api::HitReason::default(),
         entry,
         rank: 1,
         score: 1.0,
         snippet: None,
+        usage,
         stated: Some(stated),
         same_list: Vec::new(),
     }
@@ -48,7 +59,7 @@ fn kuubu() -> SearchHit {
 
 /// Returns the cells below a heading.
 fn column(sheet: &Sheet, heading: &str) -> Vec<Data> {
-    let bytes = sheet.workbook(Language::German).unwrap();
+    let bytes = workbook::bytes(sheet, Language::German).unwrap();
     let mut workbook: Xlsx<_> = open_workbook_from_rs(Cursor::new(bytes)).unwrap();
     let range = workbook.worksheet_range_at(0).unwrap().unwrap();
     let mut rows = range.rows();
@@ -70,20 +81,17 @@ fn a_spreadsheet_keeps_keys_versions_and_what_looks_like_a_formula() {
     };
     assert_eq!(text("Amtlicher Schlüssel"), "03360");
     assert_eq!(text("Version"), "2.1.0");
-    assert_eq!(text("Titel"), "=HYPERLINK(\"https://boese.example\")");
+    assert_eq!(text("Lösung"), "=HYPERLINK(\"https://boese.example\")");
     assert_eq!(text("Zusammenfassung"), "Für Dörfer, Größe 1-2");
     assert_eq!(
         (text("Art").as_str(), text("Handlungsfeld").as_str()),
         ("Baustein", "Gemeinschaft und Ehrenamt")
     );
     assert_eq!(
-        column(&sheet, "Im Jahr, höchste Angabe (EUR)"),
+        column(&sheet, "Kosten im Jahr, bis (€)"),
         [Data::Float(5_100.5)]
     );
-    assert_eq!(
-        column(&sheet, "Einmalig, höchste Angabe (EUR)"),
-        [Data::Empty]
-    );
+    assert_eq!(column(&sheet, "In fünf Jahren, bis (€)"), [Data::Empty]);
     let Data::DateTime(updated) = &column(&sheet, "Stand")[0] else {
         panic!("a day can be sorted")
     };
@@ -99,11 +107,11 @@ fn a_comparison_keeps_its_texts_and_counts_with_its_numbers() {
     };
     let rows = vec![
         row("licence", ["EUPL-1.2".into(), "=MIT".into()]),
-        row("confirmed", [4.into(), 1_200.into()]),
+        row("evaluations", [4.into(), 1_200.into()]),
         row(
-            "adopters_year_cents",
+            "year",
             [
-                serde_json::json!({ "min": 390_000, "max": 510_000, "counties": 2 }),
+                serde_json::json!({ "cents": 390_000, "sureness": "offer", "at_least": true }),
                 serde_json::Value::Null,
             ],
         ),
@@ -119,21 +127,27 @@ fn a_comparison_keeps_its_texts_and_counts_with_its_numbers() {
         items: vec![kuubu().entry, other],
         rows,
         equal: 0,
+        population: None,
     });
-    let sheet = compare::sheet(&data, Language::German);
+    let sheet = comparison::sheet(&data.data, Language::German);
     assert_eq!(
         column(&sheet, "Verglichen"),
-        ["Lizenz", "Nutzer", "Im Jahr (Nutzer)"].map(|text| Data::String(text.into()))
+        ["Lizenz", "Evaluationen", "Kosten im Jahr", "Der Betrag ist"]
+            .map(|text| Data::String(text.into()))
     );
     let cells = [
         Data::String("=MIT".into()),
         Data::Float(1_200.0),
         Data::String("keine Angabe".into()),
+        Data::Empty,
     ];
     assert_eq!(column(&sheet, "coesfeld/hilfe"), cells);
     assert_eq!(
-        column(&sheet, "uelzen/kuubu")[2],
-        Data::String("3\u{a0}900–5\u{a0}100 EUR, aus 2 Kreisen".into())
+        column(&sheet, "uelzen/kuubu")[2..],
+        [
+            Data::Float(3_900.0),
+            Data::String("laut Angebot, unvollständig".into())
+        ]
     );
 }
 
@@ -141,5 +155,5 @@ fn a_comparison_keeps_its_texts_and_counts_with_its_numbers() {
 fn a_program_gets_the_same_csv_in_every_language() {
     let text = hits::csv(&[kuubu()]);
     assert!(text.starts_with("ref,kind,title,"), "{text}");
-    assert!(text.contains(",Uelzen,03360,,current,2026-11-11T09:00:00Z,2.1.0,EUPL-1.2,community,4,0,390000,510050,2,,,,,,,,\r\n"), "{text}");
+    assert!(text.contains(",Uelzen,03360,,current,2026-11-11T09:00:00Z,2.1.0,EUPL-1.2,community,4,0,390000,510050,2,,,,,,,,,390000,510050,,\r\n"), "{text}");
 }

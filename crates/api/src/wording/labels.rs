@@ -1,19 +1,19 @@
 //! The labels of vocabulary terms and publishers.
 
-use kreisnetz_api::i18n::{Args, Language, day, day_of, decimal_of, pointed, whole};
-use kreisnetz_api::{Admission, Entry, Freshness, Publisher, terminal};
+use crate::i18n::{Args, Language, args, day, day_of, decimal_of, pointed, whole};
+use crate::{Admission, ContactNote, Day, Entry, Freshness, Publisher, terminal};
 use kreisnetz_entries::county;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{
-    ACCESSIBILITY, ASSET_TYPE, AUDIENCE, CRITERION, DUTY, FUNDER_LEVEL, MEASURE_STATE,
-    OPERATING_MODEL, PRIVACY, RECOMMENDATION, RURAL_TYPE, STAGE, STATE, SUPPORT_FORM, TOPIC,
-    VOUCH_METHOD, Vocabulary, WITHDRAW_REASON,
+    ASSET_TYPE, AUDIENCE, DUTY, FUNDER_LEVEL, MEASURE_STATE, OPERATING_MODEL, RURAL_TYPE, STAGE,
+    STATE, SUPPORT_FORM, TOPIC, VOUCH_METHOD, Vocabulary, WITHDRAW_REASON,
 };
 
-use super::same;
+use super::text::{joined, line};
 
 /// Returns the word for a kind; a kind that this version does not know stays as it is.
-pub(super) fn kind(language: Language, value: &str) -> String {
+#[must_use]
+pub fn kind(language: Language, value: &str) -> String {
     value.parse::<Kind>().map_or_else(
         |_| terminal::line(value),
         |kind| kind.label(language.tag()).to_owned(),
@@ -21,17 +21,20 @@ pub(super) fn kind(language: Language, value: &str) -> String {
 }
 
 /// Returns the words for a field of action.
-pub(super) fn topic(language: Language, value: &str) -> String {
+#[must_use]
+pub fn topic(language: Language, value: &str) -> String {
     term(&TOPIC, language, value)
 }
 
 /// Returns the word for the stage of an adoption.
-pub(super) fn stage(language: Language, value: &str) -> String {
+#[must_use]
+pub fn stage(language: Language, value: &str) -> String {
     term(&STAGE, language, value)
 }
 
 /// Returns the word for the state of an entry; stages of adoptions are states too.
-pub(super) fn state(language: Language, value: &str) -> String {
+#[must_use]
+pub fn state(language: Language, value: &str) -> String {
     STATE.term(value).map_or_else(
         || stage(language, value),
         |term| term.label(language.tag()).to_owned(),
@@ -39,7 +42,8 @@ pub(super) fn state(language: Language, value: &str) -> String {
 }
 
 /// Returns the word for how this node regards a publisher.
-pub(super) fn admission(language: Language, admission: Admission) -> String {
+#[must_use]
+pub fn admission(language: Language, admission: Admission) -> String {
     language.say(match admission {
         Admission::Own => "admission-self",
         Admission::Founding => "admission-founding",
@@ -52,7 +56,8 @@ pub(super) fn admission(language: Language, admission: Admission) -> String {
 }
 
 /// Returns how JSON names the regard.
-pub(super) const fn admission_value(admission: Admission) -> &'static str {
+#[must_use]
+pub const fn admission_value(admission: Admission) -> &'static str {
     match admission {
         Admission::Own => "self",
         Admission::Founding => "founding",
@@ -65,7 +70,8 @@ pub(super) const fn admission_value(admission: Admission) -> &'static str {
 }
 
 /// Returns the word for how old an entry's statement is.
-pub(super) fn freshness(language: Language, entry: &Entry) -> String {
+#[must_use]
+pub fn freshness(language: Language, entry: &Entry) -> String {
     language.say(match entry.freshness {
         Freshness::Current => "freshness-current",
         Freshness::Stale => "freshness-stale",
@@ -76,7 +82,8 @@ pub(super) fn freshness(language: Language, entry: &Entry) -> String {
 }
 
 /// Returns name and official key.
-pub(super) fn publisher(publisher: &Publisher) -> String {
+#[must_use]
+pub fn publisher(publisher: &Publisher) -> String {
     let name = terminal::line(publisher.name.as_untrusted());
     match &publisher.ags {
         Some(ags) => format!("{name} ({})", terminal::line(ags)),
@@ -85,17 +92,20 @@ pub(super) fn publisher(publisher: &Publisher) -> String {
 }
 
 /// Returns the word for why an entry was withdrawn; another reason stays as it is.
-pub(super) fn withdrawal(language: Language, value: &str) -> String {
+#[must_use]
+pub fn withdrawal(language: Language, value: &str) -> String {
     term(&WITHDRAW_REASON, language, value)
 }
 
 /// Returns an amount of euros, without cents where there are none.
-pub(super) fn euros(language: Language, cents: u64) -> String {
-    format!("{} EUR", amount(language, cents))
+#[must_use]
+pub fn euros(language: Language, cents: u64) -> String {
+    language.text("money", &args!["amount" => amount(language, cents)])
 }
 
 /// Returns the same without the currency.
-pub(super) fn amount(language: Language, cents: u64) -> String {
+#[must_use]
+pub fn amount(language: Language, cents: u64) -> String {
     match (cents / 100, cents % 100) {
         (euros, 0) => whole(language, euros),
         (euros, rest) => pointed(language, euros, &format!("{rest:02}")),
@@ -104,7 +114,8 @@ pub(super) fn amount(language: Language, cents: u64) -> String {
 
 /// Returns the word for a value of the field that a comparison names so; where the field has no
 /// words, the value.
-pub(super) fn value(language: Language, field: &str, value: &str) -> String {
+#[must_use]
+pub fn value(language: Language, field: &str, value: &str) -> String {
     let vocabulary = match field {
         "kind" => return kind(language, value),
         "state" => return state(language, value),
@@ -118,18 +129,24 @@ pub(super) fn value(language: Language, field: &str, value: &str) -> String {
                 .parse()
                 .map_or_else(|_| terminal::line(value), |at| day_of(language, at));
         }
-        "maintained_until" | "latest_adoption" | "population_date" => {
+        "population_date" => {
             return value
                 .parse()
                 .map_or_else(|_| terminal::line(value), |on| day(language, on));
         }
         "area_km2" | "density" | "feedback" => return terminal::line(&decimal_of(language, value)),
-        "same" => return same::cell(language, value),
+        "same" => {
+            // A whole reference would leave the other columns no room.
+            let (why, reference) = value.split_once(':').unwrap_or(("source", value));
+            return sameness(
+                language,
+                why,
+                reference.split('/').next().unwrap_or(reference),
+            );
+        }
         "topics" => &TOPIC,
         "type" => &ASSET_TYPE,
         "operating_models" => &OPERATING_MODEL,
-        "privacy" => &PRIVACY,
-        "accessibility" => &ACCESSIBILITY,
         "rural_type" => &RURAL_TYPE,
         "funder_level" => &FUNDER_LEVEL,
         "transfer" | "open_source" => &DUTY,
@@ -147,18 +164,22 @@ pub(super) fn value(language: Language, field: &str, value: &str) -> String {
 
 /// Returns an interval of two days, `from/until`, as people write it; an open end is left out.
 fn interval(language: Language, value: &str) -> String {
-    let end = |text: &str| {
-        if text == ".." {
-            String::new()
-        } else {
-            text.parse()
-                .map_or_else(|_| terminal::line(text), |on| day(language, on))
-        }
+    let (from, until) = value.split_once('/').unwrap_or_default();
+    period(language, from.parse().ok(), until.parse().ok())
+}
+
+/// Returns "vom 01.03.2025 bis 15.04.2025", "ab …" or "bis …"; empty without any day.
+#[must_use]
+pub fn period(language: Language, from: Option<Day>, until: Option<Day>) -> String {
+    let key = match (from, until) {
+        (Some(_), Some(_)) => "period-between",
+        (Some(_), None) => "period-from",
+        (None, Some(_)) => "period-until",
+        (None, None) => return String::new(),
     };
-    value.split_once('/').map_or_else(
-        || terminal::line(value),
-        |(from, until)| format!("{} – {}", end(from), end(until)).trim().to_owned(),
-    )
+    let [from, until] =
+        [from, until].map(|end| end.map(|end| day(language, end)).unwrap_or_default());
+    language.text(key, &args!["from" => from, "until" => until])
 }
 
 /// Returns the count of goals, or of measures in a state, that a strategy has in a field of action:
@@ -180,17 +201,20 @@ fn counted(language: Language, value: &str) -> String {
 }
 
 /// Returns the word for how far a measure is.
-pub(super) fn measure_state(language: Language, value: &str) -> String {
+#[must_use]
+pub fn measure_state(language: Language, value: &str) -> String {
     term(&MEASURE_STATE, language, value)
 }
 
 /// Returns the words for how check digits were compared.
-pub(super) fn vouch_method(language: Language, value: &str) -> String {
+#[must_use]
+pub fn vouch_method(language: Language, value: &str) -> String {
     term(&VOUCH_METHOD, language, value)
 }
 
 /// Returns the name of the Land that two digits mean.
-pub(super) fn land(code: &str) -> String {
+#[must_use]
+pub fn land(code: &str) -> String {
     let found = county::all()
         .iter()
         .find(|county| county.ags().land() == code);
@@ -198,29 +222,52 @@ pub(super) fn land(code: &str) -> String {
 }
 
 /// Returns the word for a form of support.
-pub(super) fn support_form(language: Language, value: &str) -> String {
+#[must_use]
+pub fn support_form(language: Language, value: &str) -> String {
     term(&SUPPORT_FORM, language, value)
 }
 
-/// Returns the word for a criterion.
-pub(super) fn criterion(language: Language, value: &str) -> String {
-    term(&CRITERION, language, value)
-}
-
-/// Returns the word for what a pilot recommends.
-pub(super) fn recommendation(language: Language, value: &str) -> String {
-    term(&RECOMMENDATION, language, value)
-}
-
 /// Returns the word for those whose answers feedback sums up.
-pub(super) fn audience(language: Language, value: &str) -> String {
+#[must_use]
+pub fn audience(language: Language, value: &str) -> String {
     term(&AUDIENCE, language, value)
 }
 
 /// Returns the word for a value of a vocabulary; another value stays as it is.
-pub(super) fn term(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
+#[must_use]
+pub fn term(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
     vocabulary.term(value).map_or_else(
         || terminal::line(value),
         |term| term.label(language.tag()).to_owned(),
     )
+}
+
+/// Returns a value of a vocabulary as it is said in a sentence: "telefonisch" for "Telefon".
+#[must_use]
+pub fn spoken(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
+    language
+        .try_text(
+            &format!("spoken-{}-{value}", vocabulary.name),
+            &Args::default(),
+        )
+        .unwrap_or_else(|| term(vocabulary, language, value))
+}
+
+/// Returns an office with its mailbox and telephone number.
+#[must_use]
+pub fn office(contact: &ContactNote) -> String {
+    joined(
+        [&contact.role, &contact.email]
+            .into_iter()
+            .chain(&contact.phone)
+            .map(line),
+        ", ",
+    )
+}
+
+/// Returns an entry or an address with why it is the same thing, by the name that
+/// [`SameNote::why`](crate::SameNote::why) gives.
+#[must_use]
+pub fn sameness(language: Language, why: &str, what: &str) -> String {
+    language.text(&format!("same-{why}"), &args!["what" => what])
 }

@@ -1,16 +1,19 @@
 //! A changed field in the words of its schema: `costs[0].eur` becomes a name and an amount of
 //! euros.
 
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{Difference, Foreign, terminal};
+use crate::i18n::Language;
+use crate::{Difference, Foreign, terminal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Field, Shape};
 use serde_json::Value;
 
-use super::{body, labels};
+use super::text::joined;
+use super::{fields, labels};
 
 /// What names the version of a reference in bytes; people are told its name and number.
 const OF_REFERENCES: [&str; 3] = ["publisher", "slug", "digest"];
+/// Unchanged words that are shown on each side of a change.
+const CONTEXT_WORDS: usize = 5;
 /// Items of a list are apart by this.
 const APART: &str = ", ";
 
@@ -22,7 +25,13 @@ struct NamedField {
 
 /// Returns `name: before → after`, or nothing for a change that another one tells; a path that no
 /// schema has stays as it is.
-pub(super) fn change_text(kind: &str, change: &Difference, language: Language) -> Option<String> {
+#[must_use]
+pub fn change_text(kind: &str, change: &Difference, language: Language) -> Option<String> {
+    match change.field.as_str() {
+        "manifest.digest" => return Some(language.say("change-files")),
+        "manifest.bytes" | "manifest.files" => return None,
+        _ => {}
+    }
     let (path, last) = change.field.rsplit_once('.').unwrap_or(("", &change.field));
     let is_reference =
         |place: NamedField| matches!(place.shape, Shape::Ref(_) | Shape::RefOrUrl(_) | Shape::Org);
@@ -31,11 +40,23 @@ pub(super) fn change_text(kind: &str, change: &Difference, language: Language) -
     }
     let place = place(kind, &change.field, language);
     let worded = |text: &Foreign| match &place {
+        Some(NamedField {
+            shape: Shape::Uint { .. },
+            ..
+        }) if path.is_empty() => {
+            let number = text
+                .as_untrusted()
+                .parse()
+                .unwrap_or_else(|_| Value::from(text.as_untrusted()));
+            fields::one(language, kind, last, &number)
+                .map_or_else(|| number.to_string(), |fact| fact.text)
+        }
         Some(place) => value(&place.shape, text.as_untrusted(), language),
         None => text.as_untrusted().to_owned(),
     };
     let [before, after] = [&change.before, &change.after]
         .map(|text| text.as_ref().map_or_else(|| "–".to_owned(), worded));
+    let [before, after] = passages([before, after]);
     let name = place.as_ref().map_or(&change.field, |place| &place.name);
     // The keys of a path are as foreign as its values.
     Some(terminal::line(&format!("{name}: {before} → {after}")))
@@ -52,15 +73,16 @@ fn place(kind: &str, path: &str, language: Language) -> Option<NamedField> {
         .iter()
         .chain(&envelope)
         .find(|field| field.name == key)?;
-    steps.try_fold(entered(field, first, language)?, |place, step| {
-        within(place, step, language)
-    })
+    steps.try_fold(
+        entered(field, first, fields::label(language, kind, field))?,
+        |place, step| within(place, step, language),
+    )
 }
 
 /// Returns the place of a field, or of the item of its list that the step names.
-fn entered(field: &Field, step: &str, language: Language) -> Option<NamedField> {
+fn entered(field: &Field, step: &str, name: String) -> Option<NamedField> {
     let mut place = NamedField {
-        name: body::name(field, language).to_owned(),
+        name,
         shape: field.shape,
     };
     for number in step.split('[').skip(1) {
@@ -81,11 +103,8 @@ fn within(place: NamedField, step: &str, language: Language) -> Option<NamedFiel
     let (name, shape) = match place.shape {
         Shape::Table(fields) => {
             let key = step.split('[').next()?;
-            let inner = entered(
-                fields.iter().find(|field| field.name == key)?,
-                step,
-                language,
-            )?;
+            let field = fields.iter().find(|field| field.name == key)?;
+            let inner = entered(field, step, fields::name(field, language).to_owned())?;
             (inner.name, inner.shape)
         }
         Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => {
@@ -121,13 +140,44 @@ fn value(shape: &Shape, text: &str, language: Language) -> String {
             .map(|item| value(of, item, language))
             .collect::<Vec<_>>()
             .join(APART),
-        Shape::Uint { .. } | Shape::Euro | Shape::Bool => body::value(
+        Shape::Uint { .. } | Shape::Euro | Shape::Bool => fields::value(
+            language,
+            "",
             shape,
             &serde_json::from_str(text).unwrap_or_else(|_| Value::from(text)),
-            language,
         ),
-        shape => body::value(shape, &Value::from(text), language),
+        shape => fields::value(language, "", shape, &Value::from(text)),
     }
+}
+
+/// Leaves out the words that two texts begin and end with alike, but for a few.
+fn passages(texts: [String; 2]) -> [String; 2] {
+    let [before, after] = texts
+        .each_ref()
+        .map(|text| text.split(' ').collect::<Vec<_>>());
+    let start = before
+        .iter()
+        .zip(&after)
+        .take_while(|(a, b)| a == b)
+        .count();
+    let end = before[start..]
+        .iter()
+        .rev()
+        .zip(after[start..].iter().rev())
+        .take_while(|(a, b)| a == b)
+        .count();
+    let [start, end] = [start, end].map(|same| same.saturating_sub(CONTEXT_WORDS));
+    [before, after].map(|words| {
+        let gap = |left_out: usize| (left_out > 0).then(|| "…".to_owned());
+        joined(
+            [
+                gap(start),
+                Some(words[start..words.len() - end].join(" ")),
+                gap(end),
+            ],
+            " ",
+        )
+    })
 }
 
 #[cfg(test)]
@@ -149,13 +199,28 @@ mod tests {
     }
 
     #[test]
+    fn of_a_long_text_only_the_changed_passage_is_shown() {
+        let text = |word| format!("a b c d e f g {word} h i j k l m n");
+        assert_eq!(
+            told_of(
+                "asset",
+                "description.de",
+                Some(&text("alt")),
+                Some(&text("neu"))
+            )
+            .as_deref(),
+            Some("Beschreibung (de): … c d e f g alt h i j k l … → … c d e f g neu h i j k l …")
+        );
+    }
+
+    #[test]
     fn uelzens_new_price_is_told_in_euros_and_its_new_state_in_words() {
         let cases = [
             (
                 "costs[0].eur",
                 "480000",
                 "520000",
-                ": 4\u{a0}800 EUR → 5\u{a0}200 EUR",
+                ": 4\u{a0}800\u{a0}€ → 5\u{a0}200\u{a0}€",
             ),
             ("costs[0].year", "2025", "2026", ": 2025 → 2026"),
             (

@@ -1,0 +1,71 @@
+//! `kreisnetz.paper/1`: the facts of a paper for the council. [`crate::paper`] puts them in words.
+
+use serde::{Deserialize, Serialize};
+
+use super::Document;
+use crate::{Day, Foreign, ShowData};
+
+/// The facts of a paper for the council.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct PaperData {
+    /// Full name of the county whose paper it is.
+    pub county: Foreign,
+    /// The day on which the entries were read.
+    pub day: Day,
+    /// One to four solutions, in the order in which they were named.
+    pub items: Vec<PaperItem>,
+}
+
+/// A solution in a paper.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct PaperItem {
+    /// The entry with its costs, adopters and findings.
+    #[serde(flatten)]
+    pub shown: ShowData,
+    /// What must be settled before a decision.
+    pub open_points: Vec<OpenPoint>,
+}
+
+/// Something to settle before a decision, the gravest first.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
+#[serde(rename_all = "snake_case", tag = "what", content = "day")]
+pub enum OpenPoint {
+    /// Its publisher recalled it.
+    Recalled,
+    /// Its publisher signed contradicting catalogs.
+    Frozen,
+    /// Its publisher discontinued or suspended it.
+    Discontinued,
+    /// The entry is mirrored, so its maker did not sign it.
+    Mirrored,
+    /// The entry is outdated.
+    Stale,
+    /// It is still being planned or developed.
+    Unfinished,
+    /// No other county runs it.
+    Unused,
+    /// Nobody states what it costs.
+    CostsUnknown,
+    /// Nobody states all parts of the costs.
+    CostsIncomplete,
+    /// Costs are estimated, at least in part.
+    CostsEstimated,
+    /// Nobody maintains it.
+    Unmaintained,
+    /// Maintenance ends on this day, less than 24 months from now.
+    MaintenanceEnds(Day),
+    /// Nothing is stated on accessibility.
+    AccessibilityUnknown,
+    /// It is not fully accessible.
+    AccessibilityLacking,
+    /// It processes special categories of personal data.
+    SpecialData,
+    /// It processes personal data.
+    PersonalData,
+    /// Nothing is stated on personal data.
+    PrivacyUnknown,
+}
+
+impl Document for PaperData {
+    const SCHEMA: &'static str = "kreisnetz.paper/1";
+}

@@ -1,0 +1,61 @@
+//! A paper as Markdown, with a table in GitHub's dialect.
+
+use super::{Block, Paper, TableCell};
+
+impl Paper {
+    /// Returns the paper as Markdown. Text of entries cannot add markup to it.
+    #[must_use]
+    pub fn markdown(&self) -> String {
+        let mut parts = vec![
+            escaped(&self.letterhead),
+            format!("# {}", escaped(&self.title)),
+        ];
+        for section in &self.sections {
+            parts.push(format!("## {}", escaped(&section.heading)));
+            parts.extend(section.blocks.iter().map(|block| lines(block).join("\n")));
+        }
+        parts.join("\n\n") + "\n"
+    }
+}
+
+fn lines(block: &Block) -> Vec<String> {
+    match block {
+        Block::Paragraph(text) | Block::Note(text) => vec![escaped(text)],
+        Block::List(items) => items
+            .iter()
+            .map(|item| format!("- {}", escaped(item)))
+            .collect(),
+        Block::Table(headings, rows) => {
+            let row = |cells: Vec<String>| format!("| {} |", cells.join(" | "));
+            let mut lines = vec![
+                row(headings.iter().map(|text| escaped(text)).collect()),
+                row(vec!["---".to_owned(); headings.len()]),
+            ];
+            lines.extend(
+                rows.iter()
+                    .map(|cells| row(cells.iter().map(cell).collect())),
+            );
+            lines
+        }
+    }
+}
+
+fn cell(TableCell { text, note }: &TableCell) -> String {
+    escaped(&if text.is_empty() || note.is_empty() {
+        format!("{text}{note}")
+    } else {
+        format!("{text} ({note})")
+    })
+}
+
+/// Square brackets stay readable: they make a link only with a parenthesis or colon behind them.
+fn escaped(text: &str) -> String {
+    let mut safe = String::with_capacity(text.len());
+    for letter in text.chars() {
+        if "\\`*_<>|&#~".contains(letter) || ("(:".contains(letter) && safe.ends_with(']')) {
+            safe.push('\\');
+        }
+        safe.push(letter);
+    }
+    safe
+}

@@ -1,0 +1,51 @@
+//! The entries that this county uses as a table.
+
+use super::{Cell, Sheet};
+use crate::AdoptionsData;
+use crate::i18n::Language;
+use crate::wording::labels;
+use crate::wording::text::line;
+
+/// Returns a row for each adoption.
+#[must_use]
+pub fn sheet(data: &AdoptionsData, language: Language) -> Sheet {
+    Sheet::of(
+        language,
+        &data.items,
+        &[
+            ("compare-title", &|item| Cell::text(&item.reference)),
+            ("column-county", &|item| {
+                Cell::text(line(&item.publisher.name))
+            }),
+            ("column-stage", &|item| {
+                Cell::text(labels::stage(language, &item.stage))
+            }),
+            ("column-since", &|item| {
+                item.since.map_or(Cell::Empty, Cell::Day)
+            }),
+            ("sheet-year", &|item| {
+                item.cost.year_cents.map_or(Cell::Empty, Cell::Cents)
+            }),
+            ("sheet-once", &|item| {
+                item.cost.once_cents.map_or(Cell::Empty, Cell::Cents)
+            }),
+            ("sheet-days", &|item| {
+                item.cost.effort_days.map_or(Cell::Empty, Cell::Number)
+            }),
+            ("column-version", &|item| {
+                Cell::optional(item.version.as_ref().map(line))
+            }),
+            (
+                "sheet-latest",
+                &|item| match item.provider_state.as_deref() {
+                    Some("recalled") => Cell::text(language.say("freshness-recalled")),
+                    Some("withdrawn") => Cell::text(language.say("freshness-withdrawn")),
+                    _ => Cell::optional(item.latest_version.as_ref().map(line)),
+                },
+            ),
+            ("column-confirm-by", &|item| {
+                item.confirm_by.map_or(Cell::Empty, Cell::Day)
+            }),
+        ],
+    )
+}

@@ -1,0 +1,85 @@
+//! A comparison as a table, with a column for each entry.
+
+use std::iter::once;
+
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::{Cell, Sheet, csv};
+use crate::i18n::Language;
+use crate::wording::{comparison, costs};
+use crate::{Amount, CompareData, terminal};
+
+/// Returns the comparison for people. Amounts are numbers, with their sureness in the row below.
+#[must_use]
+pub fn sheet(data: &CompareData, language: Language) -> Sheet {
+    let references = data
+        .items
+        .iter()
+        .map(|item| terminal::line(&item.reference));
+    let mut rows = Vec::new();
+    for row in comparison::rows(data) {
+        let amounts: Vec<_> = row
+            .cells
+            .iter()
+            .map(|cell| Amount::deserialize(cell).ok())
+            .collect();
+        let cells = row
+            .cells
+            .iter()
+            .zip(&amounts)
+            .zip(comparison::cells(language, data, row))
+            .map(|((cell, amount), words)| match (amount, cell.as_u64()) {
+                (Some(amount), _) => Cell::Cents(amount.cents),
+                (_, Some(cents)) if row.key.ends_with("_cents") => Cell::Cents(cents),
+                (_, Some(number)) if !row.key.contains("days") => Cell::Number(number),
+                _ => Cell::text(words),
+            });
+        rows.push(
+            once(Cell::text(comparison::name(language, data, row)))
+                .chain(cells)
+                .collect(),
+        );
+        if amounts.iter().any(Option::is_some) {
+            let caveats = amounts
+                .iter()
+                .map(|amount| Cell::optional(amount.map(|amount| costs::caveat(language, amount))));
+            rows.push(
+                once(Cell::text(language.say("sheet-sureness")))
+                    .chain(caveats)
+                    .collect(),
+            );
+        }
+    }
+    Sheet {
+        headings: once(language.say("column-compared"))
+            .chain(references)
+            .collect(),
+        rows,
+    }
+}
+
+/// Returns all rows for programs.
+#[must_use]
+pub fn csv(data: &CompareData) -> String {
+    let references = data.items.iter().map(|item| item.reference.clone());
+    let mut text = csv::line(once("row".to_owned()).chain(references), ",");
+    for row in &data.rows {
+        text.push_str(&csv::line(
+            once(row.key.clone()).chain(row.cells.iter().map(plain)),
+            ",",
+        ));
+    }
+    text
+}
+
+/// Returns a cell for programs; the values of a list are apart by semicolons.
+#[must_use]
+pub fn plain(cell: &Value) -> String {
+    match cell {
+        Value::Null => String::new(),
+        Value::String(text) => text.clone(),
+        Value::Array(items) => items.iter().map(plain).collect::<Vec<_>>().join("; "),
+        other => other.to_string(),
+    }
+}

@@ -1,0 +1,18 @@
+//! Puts the facts of answers in words, the same for a terminal, a web page and a paper.
+//!
+//! All functions return plain text without control characters. It contains what others wrote, so it
+//! must still be escaped for HTML.
+
+pub mod adopters;
+pub mod comparison;
+pub mod costs;
+pub mod difference;
+pub mod entry;
+mod fact;
+pub mod fields;
+pub mod findings;
+pub mod labels;
+pub mod related;
+pub mod text;
+
+pub use fact::Fact;

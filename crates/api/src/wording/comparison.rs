@@ -1,0 +1,121 @@
+//! The rows of a comparison.
+
+use kreisnetz_entries::vocabulary::{STATE, TOPIC};
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::text::joined;
+use super::{adopters, costs, fields, labels};
+use crate::i18n::{Language, whole};
+use crate::{AdoptionCounts, Amount, CompareData, CompareRow, CostRange, StatedRange, UnitPrice};
+
+/// Rows of solutions that programs get, and that people find in other rows.
+const FOR_PROGRAMS: [&str; 11] = [
+    "confirmed",
+    "unconfirmed",
+    "on_the_way",
+    "ended",
+    "latest_adoption",
+    "year_cents",
+    "effort_days",
+    "adopters_year_cents",
+    "adopters_once_cents",
+    "adopters_effort_days",
+    "maintained_until",
+];
+
+/// Returns the rows that people read.
+pub fn rows(data: &CompareData) -> impl Iterator<Item = &CompareRow> {
+    let of_solutions = data.items.iter().all(crate::Entry::is_solution);
+    data.rows
+        .iter()
+        .filter(move |row| !(of_solutions && FOR_PROGRAMS.contains(&row.key.as_str())))
+}
+
+/// Returns what all solutions have in common in a row, if that is understood without the row's name.
+#[must_use]
+pub fn common(language: Language, data: &CompareData, row: &CompareRow) -> Option<String> {
+    let value = row
+        .cells
+        .first()
+        .filter(|value| !row.differs && *value != "unknown")?;
+    match row.key.as_str() {
+        _ if !data.items.iter().all(crate::Entry::is_solution) => None,
+        "state" => Some(labels::spoken(&STATE, language, value.as_str()?)),
+        "kind" | "type" | "topics" | "evidence" | "licence" | "privacy" | "accessibility" => {
+            Some(cell(language, data, row, value))
+        }
+        _ => None,
+    }
+}
+
+/// Returns what is compared in a row.
+#[must_use]
+pub fn name(language: Language, data: &CompareData, row: &CompareRow) -> String {
+    schema_of(data, row)
+        .and_then(|kind| Some(fields::one(language, kind, &row.key, &Value::Null)?.name))
+        .or_else(|| Some(TOPIC.term(&row.key)?.label(language.tag()).to_owned()))
+        .unwrap_or_else(|| language.say(&format!("compare-{}", row.key)))
+}
+
+/// Returns the cells of a row in words.
+#[must_use]
+pub fn cells(language: Language, data: &CompareData, row: &CompareRow) -> Vec<String> {
+    let worded = |(column, value)| match data.items.get(column) {
+        Some(entry) if row.key == "maintenance" => {
+            cell(language, data, row, &fields::maintenance(entry, value))
+        }
+        _ => cell(language, data, row, value),
+    };
+    row.cells.iter().enumerate().map(worded).collect()
+}
+
+fn cell(language: Language, data: &CompareData, row: &CompareRow, cell: &Value) -> String {
+    if cell.is_null() {
+        return language.say(if row.key == "used_by" {
+            "use-nobody"
+        } else {
+            "not-stated"
+        });
+    }
+    schema_of(data, row)
+        .and_then(|kind| Some(fields::one(language, kind, &row.key, cell)?.text))
+        .or_else(|| figure(language, &row.key, cell))
+        .unwrap_or_else(|| plain(language, &row.key, cell))
+}
+
+/// Returns the kind in whose schema a row is a field.
+fn schema_of<'a>(data: &'a CompareData, row: &CompareRow) -> Option<&'a str> {
+    match (data.items.first()?.kind.as_str(), row.key.as_str()) {
+        ("asset" | "service", "maintenance" | "privacy" | "accessibility") => Some("asset"),
+        ("asset" | "service" | "county" | "strategy" | "programme", _) => None,
+        (kind, _) => Some(kind),
+    }
+}
+
+fn figure(language: Language, key: &str, cell: &Value) -> Option<String> {
+    Some(match key {
+        "five_years" | "once" | "year" => {
+            costs::qualified(language, Amount::deserialize(cell).ok()?)
+        }
+        "five_years_range" | "year_range" => {
+            costs::qualified(language, CostRange::deserialize(cell).ok()?)
+        }
+        "unit_prices" => costs::unit_prices(language, &Vec::<UnitPrice>::deserialize(cell).ok()?),
+        "effort_days_range" => costs::days(language, StatedRange::deserialize(cell).ok()?),
+        "in_use" => adopters::in_use(language, AdoptionCounts::deserialize(cell).ok()?, &[]),
+        _ => return None,
+    })
+}
+
+fn plain(language: Language, key: &str, cell: &Value) -> String {
+    match (cell, cell.as_u64()) {
+        (_, Some(cents)) if key.ends_with("_cents") => labels::euros(language, cents),
+        (_, Some(number)) => whole(language, number),
+        (Value::Array(items), _) => {
+            joined(items.iter().map(|item| plain(language, key, item)), ", ")
+        }
+        (Value::String(text), _) => labels::value(language, key, text),
+        (other, _) => crate::terminal::line(&other.to_string()),
+    }
+}

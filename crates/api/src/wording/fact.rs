@@ -1,0 +1,29 @@
+//! A statement under a short heading.
+
+use crate::i18n::Language;
+
+/// A statement under a short heading, such as "Wartung: durch den Kreis, bis 31.12.2027".
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Fact {
+    /// The heading. Facts that follow each other may have the same one.
+    pub name: String,
+    /// The statement, on one line.
+    pub text: String,
+    /// `county/slug` of an entry that says more.
+    pub see: Option<String>,
+}
+
+impl Fact {
+    pub(super) fn new(language: Language, key: &str, text: String) -> Self {
+        Self {
+            name: language.say(key),
+            text,
+            see: None,
+        }
+    }
+
+    pub(super) fn see(mut self, reference: &str) -> Self {
+        self.see = Some(reference.to_owned());
+        self
+    }
+}

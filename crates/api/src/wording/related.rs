@@ -1,0 +1,134 @@
+//! What an entry is related to: measures, matching support, twins and similar counties.
+
+use super::text::{joined, line};
+use super::{Fact, labels};
+use crate::i18n::{Language, args, decimal};
+use crate::{CountySize, Foreign, ShowData};
+
+/// Returns the measures of a strategy; with `refs`, each is followed by what carries it out.
+#[must_use]
+pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
+    let fact = |text| Fact::new(language, "heading-measures", text);
+    let mut facts = Vec::new();
+    for measure in &data.measures_list {
+        let notes = [
+            refs.then(|| crate::terminal::line(&measure.id)),
+            Some(labels::measure_state(language, &measure.state)),
+            measure
+                .budget_cents
+                .map(|cents| labels::euros(language, cents)),
+        ];
+        facts.push(fact(format!(
+            "{} ({})",
+            line(&measure.title),
+            joined(notes, ", ")
+        )));
+        for to in measure.refs.iter().filter(|_| refs) {
+            let parts = [
+                to.kind.as_ref().map(|kind| labels::kind(language, kind)),
+                to.title.as_ref().map(line),
+                to.state
+                    .as_ref()
+                    .map(|state| labels::state(language, state)),
+            ];
+            facts.push(fact(format!("– {}", joined(parts, ", "))).see(&to.reference));
+        }
+    }
+    facts
+}
+
+/// Returns the offers that fit a request, or the requests that fit an offer.
+#[must_use]
+pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
+    let none = match data.entry.kind.as_str() {
+        "support-request" => "match-no-offer",
+        "support-offer" => "match-no-request",
+        _ => return Vec::new(),
+    };
+    let fact = |text| Fact::new(language, "heading-matches", text);
+    if data.matches_list.is_empty() {
+        return vec![fact(language.say(none))];
+    }
+    data.matches_list
+        .iter()
+        .map(|found| {
+            let mut parts = vec![format!(
+                "{} ({})",
+                line(&found.title),
+                line(&found.publisher.name)
+            )];
+            parts.extend(
+                found
+                    .forms
+                    .iter()
+                    .map(|form| labels::support_form(language, form)),
+            );
+            parts.push(labels::period(language, None, found.until));
+            fact(joined(parts, ", ")).see(&found.reference)
+        })
+        .collect()
+}
+
+/// Returns the entries and addresses that are the same thing, each with the reason.
+#[must_use]
+pub fn twins(language: Language, data: &ShowData) -> Vec<Fact> {
+    data.same_list
+        .iter()
+        .map(|note| {
+            let what = note
+                .reference
+                .as_deref()
+                .or(note.url.as_ref().map(Foreign::as_untrusted))
+                .unwrap_or_default();
+            Fact {
+                see: note.reference.clone(),
+                ..Fact::new(
+                    language,
+                    "show-same",
+                    labels::sameness(language, note.why(), what),
+                )
+            }
+        })
+        .collect()
+}
+
+/// Returns the counties that are like the one shown, with what they use.
+#[must_use]
+pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
+    data.similar_list
+        .iter()
+        .map(|county| {
+            let parts = [
+                Some(line(&county.publisher.name)),
+                county.size.map(|its| format!("({})", size(language, its))),
+                (!county.adopted.is_empty()).then(|| {
+                    language.text("similar-uses", &args!["refs" => county.adopted.join(", ")])
+                }),
+            ];
+            Fact::new(language, "heading-similar", joined(parts, " "))
+        })
+        .collect()
+}
+
+/// Returns "1,9-mal so viele Einwohner, 62 % der Dichte"; within a tenth, "fast gleich viele".
+#[must_use]
+pub fn size(language: Language, size: CountySize) -> String {
+    let compared = |(what, percent): (&str, u64)| {
+        let how = match percent {
+            ..90 => "less",
+            90..=110 => "same",
+            _ => "more",
+        };
+        let times = decimal(language, percent.saturating_add(5) / 10);
+        language.text(
+            &format!("ratio-{what}-{how}"),
+            &args!["percent" => percent, "times" => times],
+        )
+    };
+    [
+        ("population", size.population_percent),
+        ("density", size.density_percent),
+    ]
+    .map(compared)
+    .join(", ")
+}
