@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsStr;
 use std::io::{self, BufRead, BufReader};
+use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{ChildStdout, Command, Stdio};
 use std::sync::mpsc;
@@ -16,6 +17,7 @@ use crate::terminal::Terminal;
 
 /// A binary to use as it is, instead of a build.
 pub(crate) const BINARY_VARIABLE: &str = "KREISNETZ_BIN";
+const OPTIMISED_VARIABLE: &str = "TESTNET_OPTIMISED";
 const PACKAGE: &str = "kreisnetz";
 
 /// Why there is no binary.
@@ -74,6 +76,30 @@ pub(crate) fn of_commit(terminal: Terminal, commit: &str) -> Result<PathBuf, Bui
         }
     }
     build(terminal, &tree)
+}
+
+/// Says whether cargo runs this launcher as built by `cargo testnet`.
+pub(crate) fn is_unoptimised() -> bool {
+    let is_set = |name| std::env::var_os(name).is_some();
+    cfg!(debug_assertions) && is_set("CARGO") && !is_set(OPTIMISED_VARIABLE)
+}
+
+/// Replaces this process by an optimised build of itself, and returns only if that fails. The
+/// simulator needs one, and the first demo is not to wait for it.
+pub(crate) fn run_optimised() -> BuildError {
+    let mut cargo = cargo();
+    cargo.args([
+        "run",
+        "--profile",
+        "test",
+        "--package",
+        env!("CARGO_PKG_NAME"),
+        "--",
+    ]);
+    cargo
+        .args(std::env::args_os().skip(1))
+        .env(OPTIMISED_VARIABLE, "1");
+    BuildError::Cargo(cargo.exec())
 }
 
 fn given(path: PathBuf) -> Result<PathBuf, BuildError> {

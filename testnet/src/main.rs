@@ -61,6 +61,7 @@ fn run(cli: &Cli, terminal: Terminal) -> Result<(), Failure> {
     }
     match &cli.command {
         Command::Exec(exec) => return commands::exec(exec),
+        Command::Sim(_) if binary::is_unoptimised() => return Err(binary::run_optimised().into()),
         _ => interrupt::watch().map_err(Failure::Signals)?,
     }
     match &cli.command {
