@@ -72,6 +72,12 @@ pub(crate) fn page(
                 updated,
                 query.now,
             );
+            // Use says little for an entry that may be about something else.
+            let lift = if found.tier == Tier::Approximate {
+                lift.sqrt()
+            } else {
+                lift
+            };
             let key = SortKey {
                 chosen: match query.sort {
                     Sort::Relevance => 0,

@@ -103,7 +103,11 @@ search-narrow = Eingrenzen, in Klammern die Treffer:
 search-more = { $shown } von { $total } stehen hier; weiter mit --offset { $offset }
 search-next = Weiter: kreisnetz zeige { $ref }
 search-next-none = Weiter: einen Filter weglassen, oder --all für veraltete Einträge
-search-next-other = Weiter: ein anderes Wort versuchen oder es weglassen
+search-next-word = Treffer gibt es mit: kreisnetz suche { $word }
+search-next-request =
+    Mit einem Hilfegesuch fragen Sie alle Kreise:
+      kreisnetz entwurf neu Hilfegesuch { $slug } --title "{ $words }"
+search-why = Hinweis
 
 show-command = kreisnetz zeige { $ref }
 show-files = Dateien

@@ -109,7 +109,11 @@ search-narrow = To narrow, hits in brackets:
 search-more = { $shown } of { $total } are listed; to go on: --offset { $offset }
 search-next = Next: kreisnetz show { $ref }
 search-next-none = Next: leave out a filter, or add --all for outdated entries
-search-next-other = Next: try another word, or leave it out
+search-next-word = This finds something: kreisnetz search { $word }
+search-next-request =
+    A support request asks all counties:
+      kreisnetz draft new support-request { $slug } --title "{ $words }"
+search-why = Note
 
 show-command = kreisnetz show { $ref }
 show-files = Files

@@ -16,6 +16,9 @@ pub(crate) async fn run<B: Backend>(
 ) -> Result<u8, Failure> {
     session.start("search")?;
     let fail_empty = given.fail_empty;
+    // Whoever names a limit gets that many hits, however low the window is.
+    let mut screen = *session.screen;
+    screen.height = screen.height.filter(|_| given.limit.is_none());
     let request = request(session, given);
     let answer = open(session).await?.ask(request).await?;
     if fail_empty && answer.data.total == 0 {
@@ -30,9 +33,9 @@ pub(crate) async fn run<B: Backend>(
             .iter()
             .map(|hit| hit.entry.reference.clone()),
     );
-    let screen = session.screen;
+
     session.output.answer(&answer, &session.global.fields, || {
-        render::search::text(&answer, screen)
+        render::search::text(&answer, &screen)
     })?;
     Ok(0)
 }

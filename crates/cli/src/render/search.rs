@@ -1,46 +1,148 @@
-//! The hits of a search, one row each.
+//! The hits of a search.
 
 use kreisnetz_api::i18n::{Args, ago, args};
-use kreisnetz_api::{Answer, Foreign, Freshness, SearchData, SearchHit, terminal};
+use kreisnetz_api::wording::adopters;
+use kreisnetz_api::wording::text::{joined, line};
+use kreisnetz_api::{
+    AdoptionCounts, Answer, Foreign, Freshness, SearchData, SearchHit, quoted_words, terminal,
+};
+use kreisnetz_entries::text::slug_of;
+use unicode_width::UnicodeWidthStr;
 
-use super::layout::{hanging, next, said};
+use super::layout::{command, hanging, next, said};
 use super::screen::{Layout, Screen};
-use super::table::{Cell, Column, Table};
+use super::table::{Cell, Column, Table, cut};
 use super::{labels, mirror, narrowing, same};
 
 /// Others that the command for entries side by side names at most.
 const SIDE_BY_SIDE_MAX: usize = 3;
 
-/// Returns the hits, what was looked for, and what to do with them.
+/// Rows from which on a window has room for facets below the hits.
+const NARROWING_ROWS_MIN: usize = 36;
+
+/// Hits that are listed however low the window is.
+const HITS_MIN: usize = 3;
+
+/// Returns the hits, what was looked for, and what to do with them. A terminal gets as many hits
+/// as fit its window, so that the best one stays in sight.
 #[must_use]
 pub fn text(answer: &Answer<SearchData>, screen: &Screen) -> String {
     let data = &answer.data;
-    let mut text = table(data, screen);
-    if screen.form() == Layout::Pipe {
+    let all = data.items.len();
+    match screen.form() {
+        Layout::Pipe => table(data, screen),
+        _ if all == 0 => nothing(data, screen),
+        Layout::Accessible => table(data, screen) + "\n" + &footer(data, all, screen),
+        Layout::Terminal => {
+            let blocks: Vec<_> = (1..)
+                .zip(&data.items)
+                .map(|(number, hit)| block(number, hit, screen))
+                .collect();
+            let page =
+                |shown: usize| blocks[..shown].concat() + "\n" + &footer(data, shown, screen);
+            let rows = |line: &str| line.width().div_ceil(screen.width.max(1)).max(1);
+            let fits = |page: &String| {
+                screen
+                    .height
+                    .is_none_or(|height| page.lines().map(rows).sum::<usize>() < height)
+            };
+            (HITS_MIN..=all)
+                .rev()
+                .map(page)
+                .find(fits)
+                .unwrap_or_else(|| page(all.min(HITS_MIN)))
+        }
+    }
+}
+
+/// Says that nothing was found, and what to do instead.
+fn nothing(data: &SearchData, screen: &Screen) -> String {
+    let mut text = summary(data, screen);
+    if data.total > 0 {
         return text;
     }
-    if screen.form() == Layout::Accessible && !text.is_empty() {
-        text.push('\n');
+    if !data.filters.is_empty() || data.hidden_stale > 0 {
+        text += &said(screen, "search-next-none", &Args::default());
     }
-    text.push_str(&summary(data, screen));
-    if !data.not_found.is_empty() {
-        let words = quoted(data.not_found.iter().map(String::as_str), screen);
-        text.push_str(&said(screen, "search-not-found", &args!["words" => words]));
+    for word in &data.suggestions {
+        text += &command(
+            screen,
+            "search-next-word",
+            &args!["word" => shell_safe(word.as_untrusted())],
+        );
     }
-    let Some(first) = data.items.first() else {
-        let key = if data.not_found.is_empty() {
-            "search-next-none"
-        } else {
-            "search-next-other"
-        };
-        text.push_str(&next(screen, key, &Args::default()));
-        return text;
-    };
-    text.push_str(&narrowing::text(data, screen));
-    let shown = first.rank.saturating_sub(1) + data.items.len() as u64;
+    let words = shell_safe(&data.query);
+    if !words.is_empty() {
+        let topic = data.not_found.first().unwrap_or(&words);
+        let slug: String = slug_of(&format!("gesuch {topic}"))
+            .chars()
+            .take(40)
+            .collect();
+        text += &command(
+            screen,
+            "search-next-request",
+            &args!["slug" => slug.trim_end_matches('-'), "words" => &words],
+        );
+    }
+    text
+}
+
+/// Keeps only what a shell takes literally: the words become part of a command that people copy.
+fn shell_safe(text: &str) -> String {
+    let words = text.split(|sign: char| !sign.is_alphanumeric() && !"-,.".contains(sign));
+    joined(words.map(str::to_owned), " ")
+}
+
+fn block(number: usize, hit: &SearchHit, screen: &Screen) -> String {
+    let (entry, language) = (&hit.entry, screen.language);
+    let is_outdated = matches!(entry.freshness, Freshness::Stale | Freshness::Withdrawn);
+    let is_adopted = entry.adopters != AdoptionCounts::default();
+    let facts = [
+        Some(terminal::line(&entry.reference)),
+        Some(labels::kind(language, &entry.kind)),
+        is_outdated.then(|| labels::freshness(language, entry)),
+        is_adopted.then(|| adopters::in_use(language, entry.adopters, &[])),
+        Some(costs(hit, screen)),
+    ];
+    let room = screen.width.saturating_sub(4);
+    let lines = [
+        entry
+            .summary
+            .as_ref()
+            .map(|summary| cut(&line(summary), room))
+            .unwrap_or_default(),
+        joined(facts, " · "),
+        mirror::mark(entry, language),
+        same::publishers(&hit.same_list, screen),
+        hit.why.text(language),
+    ];
+    let mut text = format!(
+        "{number:<3} {}\n",
+        screen.strong(&cut(&line(&entry.title), room))
+    );
+    text.extend(
+        lines
+            .iter()
+            .filter(|line| !line.is_empty())
+            .map(|line| hanging(screen, "    ", 4, line, None)),
+    );
+    text
+}
+
+/// Returns what follows the first `listed` hits.
+fn footer(data: &SearchData, listed: usize, screen: &Screen) -> String {
+    let first = &data.items[0];
+    let mut text = summary(data, screen);
+    if screen
+        .height
+        .is_none_or(|height| height >= NARROWING_ROWS_MIN)
+    {
+        text.push_str(&narrowing::text(data, screen));
+    }
+    let shown = first.rank.saturating_sub(1) + listed as u64;
     if shown < data.total {
-        let more = args!["shown" => data.items.len(), "total" => data.total, "offset" => shown.to_string()];
-        text.push_str(&next(screen, "search-more", &more));
+        let more = args!["shown" => listed, "total" => data.total, "offset" => shown.to_string()];
+        text.push_str(&said(screen, "search-more", &more));
     }
     if let Some(hit) = data.items.iter().find(|hit| !hit.same_list.is_empty()) {
         let refs = hit
@@ -63,45 +165,28 @@ pub fn text(answer: &Answer<SearchData>, screen: &Screen) -> String {
     text + &next(screen, "search-next", &args!["ref" => entry])
 }
 
+/// The hits for programs and screen readers.
 fn table(data: &SearchData, screen: &Screen) -> String {
-    let standing = Column::text(screen, "column-standing");
-    // Only members are searched: their class is worth a column to nobody who looks for a bus.
-    let is_telling = data
-        .items
-        .iter()
-        .any(|hit| matches!(hit.entry.freshness, Freshness::Stale | Freshness::Withdrawn));
     let columns = vec![
-        Column::row_number(),
         Column::reference(screen, "column-entry"),
         Column::text(screen, "column-kind"),
-        Column::number(screen, "column-in-use"),
+        Column::text(screen, "heading-use"),
         Column::text(screen, "column-updated"),
-        if is_telling {
-            standing
-        } else {
-            standing.beyond_terminal()
-        },
-        Column::text(screen, "column-title").beyond_terminal(),
+        Column::text(screen, "column-standing"),
+        Column::text(screen, "column-title"),
         Column::text(screen, "column-effort").aloud(),
         Column::text(screen, "show-same").aloud(),
         Column::text(screen, "mirror-column").aloud(),
+        Column::text(screen, "search-why").aloud(),
     ];
     let mut table = Table::new(screen, columns);
-    for (index, hit) in data.items.iter().enumerate() {
-        table.row_over(
-            row(index + 1, hit, screen),
-            hit.entry.title.as_untrusted(),
-            &[
-                mirror::mark(&hit.entry, screen.language),
-                costs(hit, screen),
-                same::publishers(&hit.same_list, screen),
-            ],
-        );
+    for hit in &data.items {
+        table.row(row(hit, screen));
     }
     table.text()
 }
 
-fn row(number: usize, hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
+fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
     let (entry, language) = (&hit.entry, screen.language);
     let in_use = entry.adopters.confirmed;
     let standing = match entry.freshness {
@@ -111,11 +196,10 @@ fn row(number: usize, hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
         Freshness::Stale | Freshness::Withdrawn => labels::freshness(language, entry),
     };
     vec![
-        Cell::same(number.to_string()),
         Cell::same(&entry.reference),
         Cell::of(labels::kind(language, &entry.kind), &entry.kind),
         Cell::of(
-            kreisnetz_api::i18n::whole(language, in_use),
+            adopters::in_use(language, entry.adopters, &[]),
             in_use.to_string(),
         ),
         Cell::of(
@@ -131,6 +215,7 @@ fn row(number: usize, hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
         Cell::same(costs(hit, screen)),
         Cell::same(same::publishers(&hit.same_list, screen)),
         Cell::same(mirror::mark(entry, language)),
+        Cell::same(hit.why.text(language)),
     ]
 }
 
@@ -141,7 +226,7 @@ fn costs(hit: &SearchHit, screen: &Screen) -> String {
 
 fn summary(data: &SearchData, screen: &Screen) -> String {
     let language = screen.language;
-    let words = quoted(data.words.iter().map(Foreign::as_untrusted), screen);
+    let words = quoted_words(language, data.words.iter().map(Foreign::as_untrusted));
     let args = args!["hits" => data.total, "catalogs" => data.catalogs, "ms" => data.took_ms, "words" => words];
     let found = language.text(
         if data.words.is_empty() {
@@ -151,21 +236,17 @@ fn summary(data: &SearchData, screen: &Screen) -> String {
         },
         &args,
     );
-    match data.hidden_stale {
+    let mut text = match data.hidden_stale {
         0 => hanging(screen, "", 0, &found, None),
         count => said(
             screen,
             "search-hidden",
             &args!["found" => found, "count" => count],
         ),
+    };
+    if !data.not_found.is_empty() {
+        let words = quoted_words(language, data.not_found.iter().map(String::as_str));
+        text.push_str(&said(screen, "search-not-found", &args!["words" => words]));
     }
-}
-
-fn quoted<'a>(words: impl Iterator<Item = &'a str>, screen: &Screen) -> String {
-    let quoted = words.map(|word| {
-        screen
-            .language
-            .text("search-word", &args!["word" => terminal::line(word)])
-    });
-    quoted.collect::<Vec<_>>().join(", ")
+    text
 }

@@ -320,7 +320,7 @@ fn joined(columns: &[&Column], cells: &[&str], widths: &[usize]) -> String {
 }
 
 /// Returns the text with its end replaced by `…` where it is wider.
-fn cut(text: &str, width: usize) -> String {
+pub(super) fn cut(text: &str, width: usize) -> String {
     if text.width() <= width {
         return text.to_owned();
     }

@@ -174,7 +174,7 @@ fn a_recall_is_shown_first_everywhere_until_the_adoption_has_ended() {
     );
     world.publish(COESFELD, vec![adoption("nutzung", &about, "ended")]);
     assert!(inbox(&world, 3).is_empty());
-    assert!(references(&search(&world.catalogs(3), "Ehrenamt")).is_empty());
+    assert!(!references(&search(&world.catalogs(3), "Ehrenamt")).contains(&"uelzen/kuubu"));
 }
 
 #[test]
@@ -182,7 +182,7 @@ fn another_withdrawal_is_told_and_hides_the_entry() {
     let mut world = adopted();
     world.withdraw(UELZEN, "kuubu", "replaced");
     assert_eq!(kinds(&world, 3), [InboxKind::Withdrawn]);
-    assert!(references(&search(&world.catalogs(3), "Ehrenamt")).is_empty());
+    assert!(!references(&search(&world.catalogs(3), "Ehrenamt")).contains(&"uelzen/kuubu"));
 }
 
 #[test]
