@@ -27,6 +27,8 @@ const INHERITED: f32 = 0.9;
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
 pub(crate) struct Match {
     pub(crate) tier: Tier,
+    /// Whether a specific word of the query is missing, or only vaguely there.
+    pub(crate) is_partial: bool,
     pub(crate) score: f32,
     /// The document that has the words: this one, or one that belongs to it.
     pub(crate) source: u32,
@@ -208,7 +210,8 @@ impl Matches {
             }
             if halves >= halves_needed || (1..=noun_halves).contains(&noun_count) {
                 let share = halves as f32 / (2 * word_count) as f32;
-                self.set(document, Tier::Approximate, score * share.sqrt());
+                self.set(document, Tier::Approximate, score * share.sqrt())
+                    .is_partial = halves < 2 * word_count;
             }
         }
     }
@@ -234,12 +237,13 @@ impl Matches {
         Ok(())
     }
 
-    fn set(&mut self, document: usize, tier: Tier, score: f32) {
-        self.by_document[document] = Some(Match {
+    fn set(&mut self, document: usize, tier: Tier, score: f32) -> &mut Match {
+        self.by_document[document].insert(Match {
             tier,
+            is_partial: false,
             score,
             source: document as u32,
-        });
+        })
     }
 }
 

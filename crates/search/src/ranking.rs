@@ -73,11 +73,7 @@ pub(crate) fn page(
                 query.now,
             );
             // Use says little for an entry that may be about something else.
-            let lift = if found.tier == Tier::Approximate {
-                lift.sqrt()
-            } else {
-                lift
-            };
+            let lift = if found.is_partial { lift.sqrt() } else { lift };
             let key = SortKey {
                 chosen: match query.sort {
                     Sort::Relevance => 0,

@@ -208,8 +208,8 @@ impl<'a> Split<'_, 'a> {
             || (HEAD_AND_FRONT_TRUSTED.iter().any(is_long)
                 && is_plausible(self.front)
                 && !PREFIXES.contains(&self.front)
-// *Gemeinsam* is *ge* before a root, and has nothing of *einsam*.
-&& !(self.front.len() == 3 && self.front.starts_with("ge"))
+                // *Gemeinsam* is *ge* before a root, and has nothing of *einsam*.
+                && !(self.front.len() == 3 && self.front.starts_with("ge"))
                 && !self.is_made_of_others())
     }
 

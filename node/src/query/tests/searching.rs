@@ -131,6 +131,8 @@ fn the_most_used_solution_comes_first_unless_county_and_name_are_typed() {
     for (words, first) in [
         ("ehrenamtliche", "uelzen/kuubu"),
         ("Ehrenamtsbörse", "uelzen/kuubu"),
+        // kuubu lacks one of the words, so its use counts for less.
+        ("Senioren einsam", "loerrach/fit-fuer-die-zukunft"),
         ("was kostet kuubu?", "uelzen/kuubu"),
         (
             "wir brauchen etwas, damit Vereine Helfer finden",
