@@ -154,6 +154,9 @@ async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Res
     let policy = policy::read(&policy::path(&home, &loaded.config))?;
     let (mut storage, store_view) =
         patiently(|| storage::open(&home, &network, policy.clone(), clock))?;
+    store_view
+        .index()
+        .set_stale_after(loaded.config.search.stale_after.duration());
     let identity = Arc::clone(storage.identity());
     if let Some(record) = storage::boot_record(loaded.boot_folder(), &identity.publisher()) {
         storage = storage.with_boot_record(record);
@@ -306,7 +309,7 @@ async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Res
     parts.keep(Part::Disk, room, |(room, settings, net), stop| {
         disk::keep_room(room, settings, net, stop)
     });
-    let with = (settings, reload, (log, net));
+    let with = (settings, reload, (log, net, stored.store_view.clone()));
     parts.keep(Part::Settings, with, |(settings, reload, told), stop| {
         settings::follow(settings, reload, told, stop)
     });

@@ -115,7 +115,7 @@ impl Default for QuerySettings {
         Self {
             limit: 20,
             hide_stale: true,
-            stale_after_seconds: 365 * 24 * 60 * 60,
+            stale_after_seconds: crate::derived::mirrors::STALE_AFTER_SECONDS,
         }
     }
 }

@@ -10,6 +10,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::log::LogControl;
 use crate::config::{Loaded, Reloaded};
+use crate::storage::StoreView;
 
 /// The settings at one moment.
 #[derive(Clone, Debug)]
@@ -30,7 +31,7 @@ pub(super) fn begin(loaded: Loaded) -> InForce {
 pub(super) async fn follow(
     settings: InForce,
     asked: Arc<Notify>,
-    (log, net): (LogControl, NetworkHandle),
+    (log, net, store_view): (LogControl, NetworkHandle, StoreView),
     stop: CancellationToken,
 ) {
     loop {
@@ -49,6 +50,9 @@ pub(super) async fn follow(
                 changed,
                 waiting,
             }) => {
+                store_view
+                    .index()
+                    .set_stale_after(loaded.config.search.stale_after.duration());
                 let every = loaded.config.replication.reconcile_every.duration();
                 if net.reconcile_every(every).await.is_err() {
                     return;

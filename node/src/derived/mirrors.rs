@@ -12,14 +12,18 @@ use super::follow::conforming;
 use super::{Derived, MembershipView, Repository, Subject};
 use crate::system::clock::day_of;
 
+/// The default of the setting `search.stale_after`.
+pub(crate) const STALE_AFTER_SECONDS: u64 = 365 * 24 * 60 * 60;
+
 /// Returns the entry that takes the place of a mirrored one; of several, the one that was issued
-/// first. One that is faulty, cut off or in an expired catalog takes nobody's place.
+/// first. One that is faulty, cut off, or stale by the end of today takes nobody's place.
 pub(crate) fn superseded_by(
     mirror: &Entry,
     reader: &Reader,
     derived: &Derived,
     membership: &MembershipView,
     today: Date,
+    stale_after_seconds: u64,
 ) -> Result<Option<Subject>, Failure> {
     let Some(repository) = Repository::of(mirror) else {
         return Ok(None);
@@ -34,6 +38,8 @@ pub(crate) fn superseded_by(
                 .is_some_and(|head| day_of(head.expires) > today)
             && let Some((leaf, entry)) = conforming(known, &subject, reader)?
             && !known.is_cut_off(leaf.rev())
+            && let updated = known.updated(leaf.rev(), Some(&entry))
+            && day_of(updated.plus(stale_after_seconds)) > today
         {
             originals.push((entry.issued(), subject));
         }
@@ -49,9 +55,19 @@ pub(crate) fn is_retired(
     derived: &Derived,
     membership: &MembershipView,
     today: Date,
+    stale_after_seconds: u64,
 ) -> Result<bool, Failure> {
     let Some(mirror) = entry.mirror() else {
         return Ok(false);
     };
-    Ok(mirror.is_delisted() || superseded_by(entry, reader, derived, membership, today)?.is_some())
+    Ok(mirror.is_delisted()
+        || superseded_by(
+            entry,
+            reader,
+            derived,
+            membership,
+            today,
+            stale_after_seconds,
+        )?
+        .is_some())
 }

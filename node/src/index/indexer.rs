@@ -203,6 +203,7 @@ impl Indexer {
             derived: &derived,
             membership: &membership,
             today: self.clock.today(),
+            stale_after_seconds: self.backlog.stale_after_seconds(),
         })
     }
 }

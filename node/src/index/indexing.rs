@@ -152,6 +152,7 @@ pub(crate) struct Round<'a> {
     pub(crate) derived: &'a Derived,
     pub(crate) membership: &'a MembershipView,
     pub(crate) today: Date,
+    pub(crate) stale_after_seconds: u64,
 }
 
 impl Indexing {
@@ -452,6 +453,7 @@ pub(crate) fn index_in_memory(
     derived: &Derived,
     membership: &MembershipView,
     today: Date,
+    stale_after_seconds: u64,
 ) -> Result<Searcher, Failure> {
     let index = Index::in_memory().map_err(IndexingError::from)?;
     let writer = index.writer().map_err(IndexingError::from)?;
@@ -472,6 +474,7 @@ pub(crate) fn index_in_memory(
         derived,
         membership,
         today,
+        stale_after_seconds,
     };
     for publisher in derived.publishers.keys() {
         for leaf in reader.leaves(publisher).map_err(read_failure)? {
@@ -497,6 +500,7 @@ fn held(
                 round.derived,
                 round.membership,
                 round.today,
+                round.stale_after_seconds,
             )?;
             Ok((!is_retired).then_some((leaf, entry)))
         }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::time::Duration;
 
 use kreisnetz_identity::PublisherId;
 use kreisnetz_search::{Answer, PublisherKey, Query, SearchError, Searcher};
@@ -55,6 +56,13 @@ impl IndexView {
             searcher: Some(searcher),
             state: IndexState::Complete,
             backlog: None,
+        }
+    }
+
+    /// Passes the setting `search.stale_after` on to the index thread.
+    pub(crate) fn set_stale_after(&self, age: Duration) {
+        if let Some(backlog) = &self.backlog {
+            backlog.set_stale_after(age);
         }
     }
 

@@ -20,6 +20,7 @@ impl QueryView {
             &self.derived,
             &self.membership,
             self.today(),
+            self.settings.stale_after_seconds,
         )
         .unwrap_or_default();
         let repository = entry.asset().and_then(|asset| asset.repository());
@@ -40,6 +41,7 @@ impl QueryView {
             &self.derived,
             &self.membership,
             self.today(),
+            self.settings.stale_after_seconds,
         )
     }
 }

@@ -46,8 +46,14 @@ pub fn open_stopped(
     let membership = membership_of(own, network, policy, (&derived, &reader), day_of(now))?;
     let searcher = match held_index(&home.index(), &reader)? {
         Some(searcher) => searcher,
-        None => index_in_memory(&reader, &derived, &membership, day_of(now))?
-            .with_synonyms(synonyms(&home.index())),
+        None => index_in_memory(
+            &reader,
+            &derived,
+            &membership,
+            day_of(now),
+            settings.stale_after_seconds,
+        )?
+        .with_synonyms(synonyms(&home.index())),
     };
     let as_of = last_written(&home.store()).unwrap_or(moment_of(now));
     Ok(QueryView {

@@ -15,6 +15,7 @@ use tokio::sync::watch;
 use super::open_files::OpenFiles;
 use super::{Storage, StoreView};
 use crate::derived::follow::derive;
+use crate::derived::mirrors::STALE_AFTER_SECONDS;
 use crate::derived::{Derived, MembershipView};
 use crate::home::disk_space::{Room, is_full};
 use crate::home::failpoint::Failpoint;
@@ -87,6 +88,8 @@ pub(crate) fn open_lagging(
         derived: &derived,
         membership: &membership,
         today: clock.today(),
+        // The index thread looks at all mirrors again, with the setting in force.
+        stale_after_seconds: STALE_AFTER_SECONDS,
     };
     let backlog = backlog(&round)?;
     let indexing = match guarded(|| open_index(&home.index(), &round, lag_max)) {

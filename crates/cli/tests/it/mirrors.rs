@@ -167,6 +167,32 @@ fn a_mirror_is_marked_gives_way_to_the_maker_and_comes_back() {
 }
 
 #[test]
+fn a_mirror_is_found_while_its_makers_entry_is_hidden_as_stale() {
+    let mut town = Town::of(2);
+    let stale_after =
+        |node: &Node, age| node.run(&["config", "set", "search.stale_after", age]).ok();
+    town.nodes[1].draft("bus", ORIGINAL);
+    town.nodes[1].publish();
+    let original = format!("{}/bus", town.nodes[1].slug);
+    wait_finds(&town.nodes[0], "Rufbus", &[&original]);
+    stale_after(&town.nodes[0], "3d");
+    for node in &mut town.nodes {
+        node.stop();
+    }
+    town.pass_days(5);
+    town.nodes.iter_mut().for_each(Node::start);
+    let uelzen = &town.nodes[0];
+    uelzen.wait_ready();
+    Directory::with(&town, &["Rufbus"]).import(uelzen);
+    uelzen.publish();
+    wait_finds(uelzen, "Rufbus", &[MIRROR]);
+
+    stale_after(uelzen, "30d");
+    uelzen.signal("-HUP");
+    wait_finds(uelzen, "Rufbus", &[&original]);
+}
+
+#[test]
 fn a_renewal_follows_the_source_and_keeps_what_a_person_wrote() {
     let town = Town::of(2);
     let (uelzen, reader) = (&town.nodes[0], &town.nodes[1]);

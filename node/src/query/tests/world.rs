@@ -270,14 +270,22 @@ impl World {
         let reader = self.store.reader().clone();
         let membership = MembershipView::founded(self.id(self.own), &self.network);
         let derived = derive(&reader).unwrap();
-        let searcher = index_in_memory(&reader, &derived, &membership, day_of(now)).unwrap();
+        let settings = QuerySettings::default();
+        let searcher = index_in_memory(
+            &reader,
+            &derived,
+            &membership,
+            day_of(now),
+            settings.stale_after_seconds,
+        )
+        .unwrap();
         QueryView {
             reader,
             index: IndexView::of_stopped(searcher),
             blobs: self.home().blobs().into(),
             derived: Arc::new(derived),
             membership: Arc::new(membership),
-            settings: QuerySettings::default(),
+            settings,
             now,
             as_of: moment_of(now),
             source: Source::Node,
