@@ -45,7 +45,7 @@ pub use answer::bundle::{
 };
 pub use answer::compare::{CompareData, CompareRow};
 pub use answer::config::{ConfigData, ConfigKey, ConfigOrigin};
-pub use answer::costs::{Amount, CostRange, CostSummary, Costs, Sureness, UnitPrice};
+pub use answer::costs::{Amount, CostRange, CostSummary, Costs, MissingCosts, Sureness, UnitPrice};
 pub use answer::doctor::DoctorData;
 pub use answer::draft::{DraftData, DraftItem, DraftListData, DraftState, LintData};
 pub use answer::drill::{DrillData, DrillStep};

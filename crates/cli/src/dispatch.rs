@@ -24,6 +24,7 @@ use crate::commands::{
     network, paper, peers, pending, proof, publish, publisher, search, show, status, trust,
     version, vouch, watch, withdraw,
 };
+use crate::draft_paths::DraftPaths;
 use crate::output::is_closed;
 use crate::process::Process;
 use crate::runtime::runtime;
@@ -92,17 +93,18 @@ pub(super) fn run<B: Backend>(
         &global,
         style::language(process, global.lang, Some(&loaded.config)),
     );
-    let prepared = prepare(backend, process, &global, command, &loaded)
-        .map_err(|failure| home.explain(failure))?;
+    let paths = DraftPaths::new(&loaded, &global);
+    let explain = |failure| paths.complete_failure(home.explain(failure));
+    let prepared = prepare(backend, process, &global, command, &loaded).map_err(explain)?;
     let screen = style::screen(process, &global, &loaded.config);
     let mut session = Session::new(backend, &loaded, &global, &screen, process);
     match perform(&mut session, prepared) {
         Err(failure) if !is_closed(&failure) => {
-            let failure = home.explain(failure);
+            let failure = explain(failure);
             session.output.failure(&failure);
             Ok(failure.exit())
         }
-        done => done.map_err(|failure| home.explain(failure)),
+        done => done.map_err(explain),
     }
 }
 

@@ -17,6 +17,14 @@ pub(crate) fn lines(text: &str, width: usize) -> String {
     lines.join("\n")
 }
 
+/// Returns the rows that a text fills in a window, which wraps what [`lines`] leaves whole.
+pub(crate) fn rows(text: &str, width: usize) -> usize {
+    lines(text, width)
+        .lines()
+        .map(|line| columns(line).div_ceil(width.max(1)).max(1))
+        .sum()
+}
+
 /// As [`lines`], for help that was broken by hand: a paragraph or description that is too wide is
 /// joined first.
 pub(crate) fn paragraphs(text: &str, width: usize) -> String {
@@ -104,7 +112,7 @@ fn filled(begin: &str, text: &str, width: usize) -> String {
 fn pieces(mut text: &str) -> Vec<&str> {
     let mut pieces = Vec::new();
     while !text.is_empty() {
-        let is_command = ["→ ", "kreisnetz ", "sudo ", "chmod "]
+        let is_command = ["→ ", "kreisnetz ", "sudo ", "chmod ", "rm "]
             .iter()
             .any(|program| text.starts_with(program));
         let end = if is_command {

@@ -16,9 +16,11 @@
 mod args;
 mod backend;
 pub mod client;
+mod command_names;
 mod commands;
 mod connect;
 mod dispatch;
+mod draft_paths;
 mod fields;
 mod fit;
 mod help;

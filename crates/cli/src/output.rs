@@ -8,6 +8,7 @@ use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{
     Answer, Document, Event, Moment, Problem, ProblemLevel, Source, Warning, terminal,
 };
+use kreisnetz_entries::text::slug_of;
 use serde::Serialize;
 use serde_json::Value;
 
@@ -145,8 +146,9 @@ impl Output<'_> {
     /// Writes a line to stderr, unless only errors are wanted.
     pub(super) fn say(&mut self, text: &str) {
         if !self.quiet {
+            let text = fit::lines(&self.addressed(text), self.widths.stderr);
             // Nobody is left to be told where stderr is closed.
-            let _ = writeln!(self.stderr, "{}", fit::lines(text, self.widths.stderr));
+            let _ = writeln!(self.stderr, "{text}");
         }
     }
 
@@ -223,10 +225,10 @@ fn commands_for(text: &str, home: &str) -> String {
         let (before, command) = rest.split_at(place + PROGRAM.len());
         addressed.push_str(before);
         let word = command
-            .split(|letter: char| !letter.is_ascii_lowercase())
+            .split(|letter: char| !letter.is_lowercase())
             .next()
             .unwrap_or_default();
-        if command_named(word).is_some_and(|command| command != "help") {
+        if command_named(&slug_of(word)).is_some_and(|command| command != "help") {
             addressed.push_str(&format!("--home {home} "));
         }
         rest = command;

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_entries::county;
 use kreisnetz_node::home::{SECRET_MODE, read_text, replace};
 use serde::{Deserialize, Serialize};
 
@@ -18,6 +19,9 @@ const ROWS_MAX: usize = 1000;
 const GO_BETWEENS: [&str; 3] = ["sudo", "doas", "su"];
 /// Go-betweens that are looked through at most.
 const GO_BETWEENS_MAX: usize = 8;
+
+/// Words that people put between the entries that they list.
+const CONJUNCTIONS: [&str; 6] = ["und", "mit", "and", "with", "vs", "+"];
 
 #[derive(Deserialize, Serialize)]
 struct Rows {
@@ -46,6 +50,20 @@ pub(super) struct Meant {
     pub(super) reference: String,
     /// The command that printed the row.
     pub(super) list: Option<String>,
+}
+
+/// Returns the numbers and names in arguments such as `1,2` or `1 und 2`.
+pub(super) fn listed(words: &[String]) -> impl Iterator<Item = &str> {
+    words
+        .iter()
+        .flat_map(|word| {
+            // The name of a county may contain a comma.
+            let is_county = county::find(word).is_ok();
+            word.trim_end_matches(',')
+                .split(move |sign| sign == ',' && !is_county)
+        })
+        .map(str::trim)
+        .filter(|name| !name.is_empty() && !CONJUNCTIONS.contains(&name.to_lowercase().as_str()))
 }
 
 /// Returns the reference that is meant: the row of the last list where a number is given on a
@@ -140,6 +158,14 @@ fn forget_old(home: &Path) {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn rows_may_be_listed_with_commas_and_conjunctions() {
+        for typed in ["1 2", "1,2", "1, 2", "1 , 2", "1 und 2", "1 MIT 2"] {
+            let words: Vec<_> = typed.split(' ').map(str::to_owned).collect();
+            assert_eq!(listed(&words).collect::<Vec<_>>(), ["1", "2"], "{typed}");
+        }
+    }
 
     #[test]
     fn a_number_is_a_row_of_the_last_list_for_ten_minutes() {

@@ -12,7 +12,7 @@ use crate::client::Client;
 use crate::output::{Output, OutputFormat, shell_word};
 use crate::process::Process;
 use crate::render::screen::Screen;
-use crate::{row_numbers, style};
+use crate::{command_names, row_numbers, style};
 
 /// How long one answer of the node may take, unless `--timeout` says otherwise.
 const TIMEOUT: Duration = Duration::from_secs(30);
@@ -81,11 +81,18 @@ impl<B> Session<'_, B> {
         if let Some(list) = &meant.list {
             let note = self.output.language.text(
                 "note-row",
-                &args!["row" => text, "list" => list, "ref" => &meant.reference],
+                &args!["row" => text, "list" => command_names::translated(self.output.language, list), "ref" => &meant.reference],
             );
             self.output.say(&note);
         }
         Ok(meant.reference)
+    }
+
+    /// Resolves several references, which may be written as people list them: `1,2 und 3`.
+    pub(super) fn references(&mut self, words: &[String]) -> Result<Vec<String>, Failure> {
+        row_numbers::listed(words)
+            .map(|name| self.reference(name))
+            .collect()
     }
 
     /// Remembers the rows of a list that the command printed.

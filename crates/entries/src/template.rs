@@ -52,7 +52,7 @@ impl Template {
         // Writing into a text cannot fail.
         let _ = writeln!(
             text,
-            "# {de} „{slug}“: ! = Pflichtangabe; Zeilen mit # am Anfang gelten nicht. Prüfen: kreisnetz draft lint"
+            "# {de} „{slug}“: ! = Pflichtangabe; Zeilen mit # am Anfang gelten nicht. Prüfen: kreisnetz entwurf prüfen"
         );
         let _ = writeln!(
             text,

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use kreisnetz_api::{Amount, Costs, Sureness, UnitPrice};
+use kreisnetz_api::{Amount, Costs, MissingCosts, Sureness, UnitPrice};
 use kreisnetz_entries::entry::{AdoptionView, Cost};
 
 const ONE_OFF: &str = "one-off";
@@ -83,9 +83,14 @@ impl Effort {
             .map(|(price, people)| rounded(times(price, people), EURO));
         let lacks_units =
             per_user.or(per_site).is_some() || (per_inhabitant.is_some() && population.is_none());
-        let year = sum([self.year, scaled], lacks_units);
-        let lacks_part = self.once.is_none() || year.is_none();
-        let five_years = sum([self.once, year.map(|year| times(year, 5))], lacks_part);
+        let mut missing = MissingCosts {
+            units: lacks_units,
+            ..MissingCosts::default()
+        };
+        let year = sum([self.year, scaled], missing);
+        missing.once = self.once.is_none();
+        missing.year = year.is_none() && !lacks_units;
+        let five_years = sum([self.once, year.map(|year| times(year, 5))], missing);
         let unit_prices = PER_UNIT
             .into_iter()
             .zip(self.per_unit)
@@ -131,6 +136,7 @@ impl<'a> Line<'a> {
                 cents: cost.cents()?,
                 sureness,
                 at_least: false,
+                missing: MissingCosts::default(),
             },
         })
     }
@@ -143,9 +149,10 @@ impl<'a> Line<'a> {
     }
 }
 
-fn sum(parts: [Option<Amount>; 2], lacks_part: bool) -> Option<Amount> {
+fn sum(parts: [Option<Amount>; 2], missing: MissingCosts) -> Option<Amount> {
     let mut sum = parts.into_iter().flatten().reduce(plus)?;
-    sum.at_least |= lacks_part;
+    sum.missing = missing;
+    sum.at_least = missing != MissingCosts::default();
     Some(sum)
 }
 
@@ -154,6 +161,7 @@ fn plus(a: Amount, b: Amount) -> Amount {
         cents: a.cents.saturating_add(b.cents),
         sureness: a.sureness.and(b.sureness),
         at_least: a.at_least || b.at_least,
+        missing: a.missing.or(b.missing),
     }
 }
 

@@ -146,7 +146,16 @@ pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
         _ => ErrorCode::Internal,
     };
     match slug {
-        ErrorCode::NotFound => Failure::new(slug).hint("file").with("file", path.display()),
+        ErrorCode::NotFound => {
+            let failure = Failure::new(slug).hint("file").with("file", path.display());
+            match path
+                .parent()
+                .filter(|folder| *folder != Path::new("") && !folder.exists())
+            {
+                Some(folder) => failure.detail("no_folder").with("parent", folder.display()),
+                None => failure,
+            }
+        }
         ErrorCode::Internal => Failure::internal(format!("{}: {error}", path.display())),
         slug => Failure::new(slug).with("path", path.display()),
     }

@@ -29,36 +29,25 @@ impl QueryView {
     ///
     /// # Errors
     ///
-    /// `usage` for another number, or for kinds that cannot be compared with each other; those of
-    /// [`show`](Self::show).
+    /// `usage` for another number of different entries, or for kinds that cannot be compared with
+    /// each other; those of [`show`](Self::show).
     pub fn compare(&self, request: &CompareRequest) -> Result<Answer<CompareData>, Failure> {
         if !ENTRIES.contains(&request.references.len()) {
             return Err(Failure::new(ErrorCode::Usage)
                 .detail("compare_number")
                 .with("number", request.references.len()));
         }
-        let found = request
-            .references
-            .iter()
-            .map(|name| self.find(name))
-            .collect::<Result<Vec<_>, Failure>>()?;
-        let counties = found
-            .iter()
-            .filter(|found| found.entry.kind() == Some(Kind::County))
-            .count();
-        let others = found
-            .iter()
-            .filter(|found| matches!(found.entry.kind(), Some(Kind::Asset | Kind::Service)))
-            .count();
-        let is_one_kind = found.iter().all(|other| {
-            other.entry.kind().is_some() && other.entry.kind() == found[0].entry.kind()
-        });
-        if counties.max(others) != found.len() && !is_one_kind {
-            let kinds: Vec<&str> = found.iter().map(|found| found.entry.kind_name()).collect();
-            return Err(Failure::new(ErrorCode::Usage)
-                .detail("compare_kinds")
-                .with("kinds", kinds.join(", ")));
+        let mut found: Vec<Found<'_>> = Vec::new();
+        for name in &request.references {
+            let one = self.find(name)?;
+            let is_repeated = found.iter().any(|other| {
+                other.subject() == one.subject() && other.entry.digest() == one.entry.digest()
+            });
+            if !is_repeated {
+                found.push(one);
+            }
         }
+        check_comparable(&found)?;
         let lang = request.lang.as_deref();
         let mut columns = Vec::with_capacity(found.len());
         let mut items = Vec::with_capacity(found.len());
@@ -277,6 +266,7 @@ impl QueryView {
                 json!(Some(&usage.costs.unit_prices).filter(|prices| !prices.is_empty())),
             ),
             ("five_years_range", json!(usage.costs.five_years)),
+            ("once_range", json!(usage.costs.once)),
             ("year_range", json!(usage.costs.year)),
             ("effort_days_range", json!(usage.costs.effort_days)),
             (
@@ -363,6 +353,46 @@ impl Question for CompareRequest {
     fn answer(&self, context: &Context<'_>) -> Answered<CompareData> {
         context.catalogs.compare(self)
     }
+}
+
+/// Refuses a single entry, and mixed kinds. The refusal names the entries outside the largest group
+/// that can be compared.
+fn check_comparable(found: &[Found<'_>]) -> Result<(), Failure> {
+    let usage = |detail| Failure::new(ErrorCode::Usage).detail(detail);
+    if let [only] = found {
+        return Err(usage("compare_same").with("ref", only.reference()));
+    }
+    let group = |found: &Found<'_>| match found.entry.kind() {
+        Some(Kind::Service) => Some(Kind::Asset),
+        kind => kind,
+    };
+    let size = |kind| found.iter().filter(|one| group(one) == Some(kind)).count();
+    // Of equals `max_by_key` takes the last.
+    let largest = found
+        .iter()
+        .rev()
+        .filter_map(group)
+        .max_by_key(|kind| (size(*kind), *kind == Kind::Asset));
+    let (kept, odd): (Vec<_>, Vec<_>) = found
+        .iter()
+        .partition(|one| largest.is_some() && group(one) == largest);
+    if odd.is_empty() {
+        return Ok(());
+    }
+    let names = |some: &[&Found<'_>]| some.iter().map(|one| one.reference()).collect::<Vec<_>>();
+    let kinds: Vec<&str> = found.iter().map(|one| one.entry.kind_name()).collect();
+    let failure = usage("compare_kinds")
+        .with("kinds", kinds.join(", "))
+        .with("odd", names(&odd).join(", "));
+    Err(match kept[..] {
+        [] => failure,
+        [one] => failure
+            .hint("compare_replace")
+            .with("kind", one.entry.kind_name()),
+        _ => failure
+            .hint("compare_drop")
+            .with("refs", names(&kept).join(" ")),
+    })
 }
 
 /// Returns the average of all ratings, 1 to 5, with one decimal. Each county weighs the same,

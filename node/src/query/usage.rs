@@ -88,6 +88,7 @@ fn span(amounts: impl Iterator<Item = Amount>) -> Option<CostRange> {
         max_cents: a.max_cents.max(b.max_cents),
         sureness: a.sureness.and(b.sureness),
         at_least: a.at_least || b.at_least,
+        missing: a.missing.or(b.missing),
         sources: a.sources + b.sources,
     })
 }

@@ -18,7 +18,7 @@ vouch-left =
         [one] 1 von { $budget } Bürgschaften im Jahr ist
        *[other] { $left } von { $budget } Bürgschaften im Jahr sind
     } übrig.
-vouch-next = Weiter: kreisnetz publisher show { $id }
+vouch-next = Weiter: kreisnetz anbieter zeigen { $id }
 column-until = Bis
 column-counts = Zählt
 column-vouches = Bürgschaften

@@ -3,13 +3,13 @@
 failure-first = Fehler: { $text }
 failure-more = {"        "}{ $text }
 failure-hint = Tipp:  { $text }
-failure-help = Hilfe: kreisnetz help { $topic }
+failure-help = Hilfe: kreisnetz hilfe { $topic }
 failure-code = [{ $slug }, Code { $exit }]
 mark-error = Fehler
 mark-warning = Warnung
 mark-note = Hinweis
 
-note-row = Zeile { $row } aus „{ $list }“ ist { $ref }
+note-row = Nr. { $row } aus „{ $list }“: { $ref }
 note-store = Hinweis: Der Knoten läuft nicht; Stand der Daten: { $as_of }
 note-line = Hinweis: { $text }
 instant-today = heute, { $time }

@@ -115,14 +115,14 @@ doctor-reached-nowhere-hint =
         [yes] { $reason ->
             [certificate] der Webserver muss die ganze Kette seines Zertifikats senden, nicht nur das eigene
             [unknown_name] den Namen im öffentlichen DNS eintragen lassen
-            [no_node] der Webserver antwortet, gibt aber /kreisnetz/ nicht an network.https_listen weiter: kreisnetz help reachability
-           *[other] den Webserver für Port 443 von außen öffnen lassen: kreisnetz help reachability
+            [no_node] der Webserver antwortet, gibt aber /kreisnetz/ nicht an network.https_listen weiter: kreisnetz hilfe reachability
+           *[other] den Webserver für Port 443 von außen öffnen lassen: kreisnetz hilfe reachability
         }
        *[no] wenn andere Sie anwählen sollen, diesen Port in der Firewall öffnen lassen; nötig ist es nicht, ein Knoten ist auch ohne das volles Mitglied
     }
 doctor-reached-unnamed = dieser Knoten nennt anderen keine Adresse; er wählt sie selbst an und ist volles Mitglied
 doctor-reached-unknown = die verbundenen Kreise wissen noch nicht, wo dieser Knoten zu erreichen ist
-doctor-reached-unknown-hint = der Knoten teilt es mit, sobald Sie etwas veröffentlicht haben, spätestens nach zehn Minuten: kreisnetz publish
+doctor-reached-unknown-hint = der Knoten teilt es mit, sobald Sie etwas veröffentlicht haben, spätestens nach zehn Minuten: kreisnetz veröffentlichen
 doctor-reached-unasked = kein verbundener Kreis konnte sagen, ob er diesen Knoten erreicht
 doctor-reached-unasked-hint = später noch einmal, wenn kreisnetz peers Verbindungen zeigt
 

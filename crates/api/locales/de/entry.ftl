@@ -29,6 +29,14 @@ sureness-partly-estimated = zum Teil geschätzt
 sureness-estimated = geschätzt
 cost-at-least = mindestens { $amount }
 cost-incomplete = unvollständig
+cost-part-once = Einmalkosten
+cost-part-year = laufende Kosten
+cost-part-units = mengenabhängige Kosten
+cost-missing =
+    { $parts } { $sources ->
+        [one] fehlen
+       *[other] fehlen teils
+    }
 cost-plain = { $amount }
 cost-year = { $amount } im Jahr
 cost-once = { $amount } einmalig
@@ -43,7 +51,7 @@ cost-basis = brutto, ohne eigenes Personal
 cost-basis-for = brutto, ohne eigenes Personal, für { $count } Einwohner
 cost-unknown = bisher von niemandem beziffert
 cost-see-asset = für den Dienst nicht beziffert; siehe den Baustein dazu
-cost-compared = Kosten laut Anbieter, { $basis }. Die Spannen schließen die Angaben aller nachnutzenden Kreise ein.
+cost-compared = Kosten { $basis }. Spannen umfassen die Angaben des Anbieters und aller nachnutzenden Kreise.
 
 use-none = von keinem anderen Kreis nachgenutzt
 use-nobody = keinem anderen Kreis
@@ -55,9 +63,9 @@ use-running =
 use-unconfirmed = { $count } davon seit über einem Jahr unbestätigt
 use-on-the-way =
     { $count ->
-        [one] 1 Kreis ist
-       *[other] { $count } Kreise sind
-    } auf dem Weg
+        [one] 1 Kreis prüft es oder führt
+       *[other] { $count } Kreise prüfen es oder führen
+    } es ein
 use-ended =
     { $count ->
         [one] 1 Kreis hat
@@ -100,24 +108,32 @@ next-all = kreisnetz zeige { $ref } --all
 next-files = kreisnetz zeige { $ref } --files
 next-diff = kreisnetz zeige { $ref } --diff
 next-subject = kreisnetz zeige { $other }
-next-adopters = kreisnetz adopters { $ref }
-next-ended = kreisnetz adopters { $ref } --all
+next-adopters = kreisnetz nachnutzer { $ref }
+next-ended = kreisnetz nachnutzer { $ref } --all
 next-compare = kreisnetz vergleiche { $ref } { $other }
 next-paper = kreisnetz vorlage { $ref } -o vorlage.html
 next-adopt = kreisnetz nachnutzen { $ref }
 
 compared-common = Überall gleich: { $facts }.
+compared-counties =
+    { $count ->
+        [0] kein Kreis
+        [one] 1 Kreis
+       *[other] { $count } Kreise
+    }
+compared-shortened = Gekürzt; alle Zeilen mit --all.
 compare-title = Lösung
 compare-publisher = Kreis
 compare-in_use = Nutzung
 compare-used_by = Genutzt von
-compare-like_mine = Kreise wie wir
-compare-five_years = In fünf Jahren
-compare-once = Einmalig
-compare-year = Kosten im Jahr
+compare-like_mine = Uns ähnliche Nutzer
+compare-five_years = In fünf Jahren laut Anbieter
+compare-once = Einmalig laut Anbieter
+compare-year = Kosten im Jahr laut Anbieter
 compare-unit_prices = Preis je Einheit
-compare-five_years_range = Spanne, 5 Jahre
-compare-year_range = Spanne im Jahr
+compare-five_years_range = In fünf Jahren
+compare-once_range = Einmalig
+compare-year_range = Kosten im Jahr
 compare-effort_days_range = Einführung
 compare-contact = Kontakt
 

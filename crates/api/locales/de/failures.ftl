@@ -1,8 +1,8 @@
-# Was ein Fehler bedeutet, für `kreisnetz help <Kennung>`.
+# Was ein Fehler bedeutet, für `kreisnetz hilfe <Kennung>`.
 help-slug-internal = Im Programm ist ein unerwarteter Fehler aufgetreten. Unvollständige Daten wurden nicht signiert. Näheres steht im Protokoll des Knotens.
 help-slug-not_ready = Der Knoten läuft, aber eine Prüfung ist fehlgeschlagen, etwa wegen einer beschädigten Datenbank oder eines vollen Datenträgers. Näheres zeigt `kreisnetz status`.
 help-slug-usage = Eine Option oder Angabe fehlt, ist unbekannt oder ungültig. Es wurde nichts geändert.
-help-slug-unknown_command = Befehle können Sie auf Englisch oder Deutsch eingeben, etwa search oder suchen, publish oder veröffentlichen. Eine Übersicht zeigt `kreisnetz help`.
+help-slug-unknown_command = Befehle können Sie auf Englisch oder Deutsch eingeben, etwa search oder suchen, publish oder veröffentlichen. Eine Übersicht zeigt `kreisnetz hilfe`.
 help-slug-unknown_field = Ein mit --fields genanntes Feld oder ein Parameter der Anfrage kommt in dieser Antwort nicht vor. Die Meldung zählt die vorhandenen auf.
 help-slug-missing_input = Mit --no-input oder ohne Terminal wird nichts gefragt. Jede Frage hat eine Option, die sie beantwortet.
 help-slug-ambiguous = In 22 Fällen heißen ein Landkreis und eine Stadt gleich. Ihre Kurznamen enden auf -land und -stadt; der AGS ist immer eindeutig.

@@ -19,7 +19,7 @@ check-key_expired-hint = den Knoten anhalten, dann: kreisnetz key delegate --roo
 check-key_not_begun = der Signierschlüssel gilt erst ab { $from }; vorher können Sie nichts veröffentlichen
 check-key_not_begun-hint = kreisnetz key
 check-own_head_voided = der neueste eigene Stand zählt nicht mehr, denn die Wurzelschlüssel haben seinen Schlüssel widerrufen oder seine Epoche geschlossen; andere sehen vom Katalog nichts
-check-own_head_voided-hint = kreisnetz publish; vorher, falls noch kein neuer Schlüssel bevollmächtigt ist: kreisnetz key delegate --new-epoch --root-dir ORDNER
+check-own_head_voided-hint = kreisnetz veröffentlichen; vorher, falls noch kein neuer Schlüssel bevollmächtigt ist: kreisnetz key delegate --new-epoch --root-dir ORDNER
 check-own_head_unconfirmed =
     { $waits ->
         [ahead] ein anderer Kreis hat einen neueren Stand des eigenen Katalogs; er wird geholt, und vorher wird nichts signiert
@@ -27,7 +27,7 @@ check-own_head_unconfirmed =
         [soon] die verbundenen Kreise werden noch nach dem eigenen Stand gefragt; das dauert wenige Sekunden, und vorher wird nichts signiert
        *[answers] { $answered } von { $needed } Kreisen haben den eigenen Stand seit dem Start bestätigt; vorher wird nichts signiert, ab { $until } genügt ein Kreis
     }
-check-own_head_unconfirmed-hint = kreisnetz peers, kreisnetz help own_head_unconfirmed
+check-own_head_unconfirmed-hint = kreisnetz peers, kreisnetz hilfe own_head_unconfirmed
 check-second_process = ein zweiter Prozess signiert für diesen Kreis; solange er aktiv ist und zehn Minuten danach wird hier nichts signiert
 check-second_process-hint = { hint-own_head_unconfirmed-second_process }
 check-clock_off = die Uhr dieses Rechners zeigt { $own }, bei den anderen Kreisen ist es { $others }
@@ -61,7 +61,7 @@ check-lag-hint = kreisnetz peers
 check-recovery_claimed = für diesen Kreis wurden neue Wurzelschlüssel beantragt; sie können ab { $from } in Kraft treten
 check-recovery_claimed-hint = falls der Antrag nicht von Ihnen stammt: kreisnetz key recover --veto --root-dir ORDNER
 check-root_keys_here = Wurzelschlüssel liegen auf dem Knoten selbst, in { $folders }; wer dort eindringt, kann die Identität Ihres Kreises übernehmen
-check-root_keys_here-hint = jeder Person einen eigenen Stick geben: kreisnetz help officers
+check-root_keys_here-hint = jeder Person einen eigenen Stick geben: kreisnetz hilfe officers
 check-key_expiring = der Signierschlüssel gilt noch bis { $until }
 check-key_expiring-hint = kreisnetz key
 check-disk_low = auf dem Datenträger sind nur noch { $free } frei, { $wanted } sind vorgesehen
@@ -77,13 +77,13 @@ check-reload_needed-hint = sudo systemctl reload kreisnetz
 check-restart_needed = diese geänderten Einstellungen gelten erst nach einem Neustart: { $keys }
 check-restart_needed-hint = sudo systemctl restart kreisnetz
 check-not_admitted = das Netz kennt diesen Anbieter noch nicht; andere sehen den Katalog nicht
-check-not_admitted-hint = kreisnetz help admission; ein Gründer übernimmt die Netzdatei: kreisnetz network take DATEI
+check-not_admitted-hint = kreisnetz hilfe admission; ein Gründer übernimmt die Netzdatei: kreisnetz network take DATEI
 check-vouches_expiring = in spätestens { $days } Tagen laufen Bürgschaften ab, die dieser Kreis für seine Mitgliedschaft braucht
-check-vouches_expiring-hint = andere Kreise bitten, erneut zu bürgen: kreisnetz publisher show self
+check-vouches_expiring-hint = andere Kreise bitten, erneut zu bürgen: kreisnetz anbieter zeigen self
 check-recalled = vom Anbieter zurückgerufen und bei Ihnen im Einsatz: { $names }
-check-recalled-hint = kreisnetz show { $first }
+check-recalled-hint = kreisnetz zeige { $first }
 check-frozen = eingefroren, weil sie einander widersprechende Stände signiert haben: { $names }
-check-frozen-hint = kreisnetz publisher show { $first }
+check-frozen-hint = kreisnetz anbieter zeigen { $first }
 
 # Teile des Knotens, wie ein ausgefallener genannt wird.
 part-storage = die Datenbank
@@ -99,8 +99,8 @@ part-disk = der Speicherplatz
 part-settings = die Einstellungen
 part-log = das Protokoll
 check-files_lost = der Knoten läuft, aber diese Dateien liegen nicht mehr an ihrem Platz oder wurden ausgetauscht: { $files }; er arbeitet nur noch zum Teil, und der nächste Start scheitert
-check-files_lost-hint = die Dateien wiederherstellen und den Knoten neu starten; wenn es sie nicht mehr gibt: kreisnetz help backup
+check-files_lost-hint = die Dateien wiederherstellen und den Knoten neu starten; wenn es sie nicht mehr gibt: kreisnetz hilfe backup
 check-key_other = bevollmächtigt ist ein anderer Signierschlüssel als der unter keys/signing.key, wie nach dem Zurückspielen einer älteren Kopie; Sie können nichts veröffentlichen
 check-key_other-hint = den Knoten anhalten, dann: kreisnetz key delegate --new-epoch --root-dir ORDNER
 check-own_head_expired = der eigene Katalog galt bis { $until }; andere finden seine Einträge nicht mehr
-check-own_head_expired-hint = der Knoten erneuert ihn binnen einer Minute, nachdem andere Kreise den eigenen Stand bestätigt haben; sonst: kreisnetz publish
+check-own_head_expired-hint = der Knoten erneuert ihn binnen einer Minute, nachdem andere Kreise den eigenen Stand bestätigt haben; sonst: kreisnetz veröffentlichen

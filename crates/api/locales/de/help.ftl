@@ -1,4 +1,4 @@
-# Die Texte von `kreisnetz help`. Jede Option steht im Text ihres Befehls; ein Test sieht nach.
+# Die Texte von `kreisnetz hilfe`. Jede Option steht im Text ihres Befehls; ein Test sieht nach.
 
 help-top =
     Aufruf: kreisnetz BEFEHL [Angaben] [Optionen]
@@ -19,9 +19,9 @@ help-top =
       proof · verify               einen Nachweis erstellen · prüfen
     Für die IT
       init · run · status · doctor · peers · config · key · backup
-      export · import · version · completions
+      export · import · version · completions · help
 
-    Mehr: kreisnetz help BEFEHL, auch zu einem Fehler oder zu flags, environment,
+    Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern oder zu flags, environment,
     exit-codes, formats, accessibility, admission, officers, reachability, recovery
 
 help-global =
@@ -50,7 +50,7 @@ help-command-init =
       --partner NAME       ein Verband, ein Unternehmen: kein Kreis, kein AGS
       --contact MAIL       Funktionspostfach, nie das einer Person
       --officer ORDNER     wohin der Wurzelschlüssel einer Person kommt, auf einen
-                           eigenen Stick; einmal für jede: kreisnetz help officers
+                           eigenen Stick; einmal für jede: kreisnetz hilfe officers
       --next-dir ORDNER    wohin die Folgeschlüssel kommen: für ein anderes Gebäude
       --root-dir ORDNER    alle Schlüssel in einen Ordner, zum Ausprobieren
       --passphrase-dir ORDNER   je Person eine Datei mit ihrem Kennwort, statt es
@@ -97,7 +97,7 @@ help-command-doctor =
     Codes: 0 alles in Ordnung, 3 Warnungen, 1 Fehler.
 
 help-command-publish =
-    kreisnetz publish [NAME…]: signiert und veröffentlicht Ihre Entwürfe
+    kreisnetz veröffentlichen [NAME…]: signiert und veröffentlicht Ihre Entwürfe
 
       --expect NR          nur, wenn der Katalog bei dieser Nr. steht
       --wait N             warten, bis N andere Knoten den Stand haben
@@ -107,10 +107,10 @@ help-command-publish =
                            eingefroren, bis die Wurzelschlüssel eine neue Epoche
                            eröffnen
 
-    Ohne NAME bleibt, was `adopt` oder `withdraw` seither geändert haben.
+    Ohne NAME bleibt, was `nachnutzen` oder `zurückziehen` seither geändert haben.
 
 help-command-withdraw =
-    kreisnetz withdraw NAME: zieht einen Eintrag zurück
+    kreisnetz zurückziehen NAME: zieht einen Eintrag zurück
 
     Ein Vermerk mit Grund bleibt sichtbar.
 
@@ -119,15 +119,15 @@ help-command-withdraw =
       --expect NR          nur, wenn der Katalog bei dieser Nr. steht
 
 help-command-draft =
-    kreisnetz draft: eine TOML-Datei je Eintrag, unter drafts/ im Datenordner
+    kreisnetz entwurf: eine TOML-Datei je Eintrag, unter drafts/ im Datenordner
 
-      draft list           alle Entwürfe, und ob sie veröffentlicht sind
-      draft new ART NAME   einen Entwurf anlegen: Dienst, Baustein, Hilfegesuch …
+      liste, list          alle Entwürfe, und ob sie veröffentlicht sind
+      neu, new ART NAME    einen Entwurf anlegen: Dienst, Baustein, Hilfegesuch …
         --title "TEXT"     der Titel; beim Hilfegesuch: was Sie suchen
         --topic FELD       das Handlungsfeld, etwa Ehrenamt oder Verkehr
-      draft lint [PFAD…]   Entwürfe prüfen; nennt Fehler mit Datei und Zeile
-      draft import DATEI   eine publiccode.yml (oder - für Standardeingabe)
-      draft import ORDNER --source QUELLE
+      prüfen, lint [PFAD]  Entwürfe prüfen; nennt Fehler mit Datei und Zeile
+      import DATEI         eine publiccode.yml (oder - für Standardeingabe)
+      import ORDNER --source QUELLE
                            spiegelt alle publiccode.yml eines Ordners oder
                            Archivs (tar, tar.gz, zip), etwa aus openCode;
                            mit derselben QUELLE wird der Stand aktualisiert
@@ -260,6 +260,7 @@ help-command-compare =
     Kreise mit Kreisen, Bausteine und Dienste miteinander. Kosten im Jahr gelten
     für den eigenen Kreis, soweit der Eintrag sie nennt.
 
+      --all                alle Zeilen, auch wenn sie nicht ins Fenster passen
       --only-diff          nur Zeilen, die sich unterscheiden
       -o vergleich.xlsx    für Excel und LibreOffice, auch als .csv
       --csv                nach stdout mit Kommas (RFC 4180), für Programme
@@ -276,7 +277,7 @@ help-command-inbox =
       inbox clear          alle als gelesen markieren
 
 help-command-watch =
-    kreisnetz watch: zeigt laufend Änderungen an Einträgen; Ende mit Strg+C
+    kreisnetz beobachten: zeigt laufend Änderungen an Einträgen; Ende mit Strg+C
 
       --ref EINTRAG        nur dieser Eintrag und was sich auf ihn bezieht
       --publisher KREIS    nur dieser Kreis
@@ -286,23 +287,24 @@ help-command-watch =
       --count N            nach so vielen aufhören
 
 help-command-adoptions =
-    kreisnetz adoptions: was Ihr Kreis nachnutzt
+    kreisnetz nachnutzungen: was Ihr Kreis nachnutzt
 
       -o liste.xlsx        für Excel und LibreOffice, auch als .csv
       --newer              nur, wo es eine neuere Version gibt
       --stage STUFE        nur auf dieser Stufe
 
 help-command-adopters =
-    kreisnetz adopters EINTRAG: wer ihn nutzt, und auf welcher Stufe
+    kreisnetz nachnutzer EINTRAG: wer ihn nutzt, und auf welcher Stufe
 
       -o liste.xlsx        für Excel und LibreOffice, auch als .csv
       --all                auch, wer es beendet hat
 
 help-command-publisher =
-    kreisnetz publisher show KREIS: Identität, Katalogstände und Auffälligkeiten
+    kreisnetz anbieter zeigen KREIS: Identität, Katalogstände, Auffälligkeiten
 
     KREIS ist ein Kürzel, ein AGS, ein Name oder eine Id; self ist der eigene.
     Beweise eines Widerspruchs: GET /v1/publishers/KREIS/equivocations.
+    Auf Englisch heißt der Befehl publisher show.
 
 help-command-peers =
     kreisnetz peers: Verbindungen zu anderen Knoten
@@ -327,7 +329,7 @@ help-command-completions =
     kreisnetz completions SHELL: Befehlsvervollständigung für bash, zsh oder fish
 
 help-command-help =
-    kreisnetz help [THEMA]: Hilfe zu einem Befehl, Thema oder Fehler
+    kreisnetz hilfe [THEMA]: Hilfe zu einem Befehl, Thema oder Fehler
 
 help-topic-environment =
     Umgebung

@@ -1,13 +1,13 @@
 # Was hilft, nach Kennung: eine bis drei Zeilen, je ein Befehl oder eine Handlung.
 hint-internal = kreisnetz status
 hint-not_ready = kreisnetz status
-hint-usage = kreisnetz help
+hint-usage = kreisnetz hilfe
 hint-usage-nearest = meinten Sie „{ $nearest }“?
-hint-usage-command = kreisnetz help { $command }
-hint-usage-not_built = alle Befehle: kreisnetz help
-hint-usage-row = die Liste noch einmal ausführen oder den Eintrag nennen
+hint-usage-command = kreisnetz hilfe { $command }
+hint-usage-not_built = alle Befehle: kreisnetz hilfe
+hint-usage-row = suchen Sie erneut (die Nummern gelten zehn Minuten), oder nennen Sie den Eintrag als kreis/name
 hint-usage-wrong_proxy = zum Beispiel --proxy http://proxy.intern:3128; möglich sind auch env und none
-hint-unknown_command = kreisnetz help
+hint-unknown_command = kreisnetz hilfe
 hint-unknown_command-nearest = meinten Sie „{ $nearest }“?
 hint-unknown_field = wählen Sie aus den genannten Feldern
 hint-missing_input = geben Sie den Wert mit seiner Option an
@@ -26,16 +26,16 @@ hint-not_found-file = den Pfad prüfen; Ordner, die es nicht gibt, werden nicht 
 hint-not_found-county = geben Sie Kurznamen, AGS oder amtlichen Namen an: uelzen, 03360, Uelzen
 hint-not_found-no_catalog = der Kreis nimmt noch nicht teil, oder sein Katalog wurde noch nicht übertragen: kreisnetz peers
 hint-not_found-own_head = die letzten Stände anzeigen: kreisnetz key revoke
-hint-not_found-signing_key = die Prüfziffern stehen in: kreisnetz publisher show self
+hint-not_found-signing_key = die Prüfziffern stehen in: kreisnetz anbieter zeigen self
 hint-not_found-key = kreisnetz config show
-hint-not_found-topic = kreisnetz help
-hint-not_found-draft = kreisnetz draft list
+hint-not_found-topic = kreisnetz hilfe
+hint-not_found-draft = kreisnetz entwurf liste
 hint-not_found-nearest = meinten Sie „{ $nearest }“?
 hint-withdrawn = kreisnetz suche WORT
 hint-no_hits = einen Filter weglassen oder mit --all auch Veraltetes suchen
-hint-expectation_failed = kreisnetz publish --dry-run
+hint-expectation_failed = kreisnetz veröffentlichen --dry-run
 hint-expectation_failed-shown = rufen Sie den Befehl noch einmal auf und sehen Sie sich die Änderungen an
-hint-expectation_failed-voided = kreisnetz publish
+hint-expectation_failed-voided = kreisnetz veröffentlichen
 hint-expectation_failed-event = auf dem Knoten neu entwerfen: kreisnetz key delegate --to DATEI
 hint-expectation_failed-signed_before =
     wenden Sie das zuerst signierte an; zwei davon frieren den Katalog überall ein
@@ -56,8 +56,8 @@ hint-recalled =
     trotzdem nachnutzen: --despite-recall
 hint-declined = den Befehl wiederholen und mit „ja“ bestätigen, oder --yes angeben
 hint-draft_invalid =
-    kreisnetz draft lint
-    nur einen fertigen Entwurf veröffentlichen: kreisnetz publish NAME
+    kreisnetz entwurf prüfen
+    nur einen fertigen Entwurf veröffentlichen: kreisnetz veröffentlichen NAME
 hint-import_invalid = korrigieren Sie die Datei an der genannten Stelle
 hint-import_invalid-not_a_file = aus Pipes, Geräten und Ordnern wird nicht gelesen; speichern Sie den Inhalt als Datei
 hint-import_invalid-not_text = speichern Sie die Datei als UTF-8
@@ -66,8 +66,8 @@ hint-too_large-file = prüfen Sie, ob es die richtige Datei ist
 hint-too_large = kürzen; große Texte gehören in eine Datei eines Bausteins
 hint-not_initialised = 
     kreisnetz init
-    einen verlorenen Datenordner wiederherstellen: kreisnetz help backup
-hint-node_not_running-broken_off = nach dem Neustart den Stand prüfen: kreisnetz publisher show self
+    einen verlorenen Datenordner wiederherstellen: kreisnetz hilfe backup
+hint-node_not_running-broken_off = nach dem Neustart den Stand prüfen: kreisnetz anbieter zeigen self
 hint-node_not_running =
     sudo systemctl start kreisnetz
     kreisnetz run
@@ -101,20 +101,20 @@ hint-signature_invalid-missing = kreisnetz key delegate --sign DATEI --root-dir 
 hint-hash_mismatch = später wiederholen, wenn mehr Knoten erreichbar sind
 hint-proof_invalid = beim Anbieter einen neuen anfordern
 hint-encoding_invalid = aus anderer Quelle noch einmal holen
-hint-not_admitted = kreisnetz help admission
+hint-not_admitted = kreisnetz hilfe admission
 hint-blocked = sehen Sie in der Regeldatei policy.toml dieses Knotens nach
 hint-equivocation = den Knoten anhalten und nach einer zweiten Kopie suchen
 hint-equivocation-own =
     den Knoten anhalten und nach einer zweiten Kopie suchen
-    kreisnetz publisher show self
+    kreisnetz anbieter zeigen self
 hint-frozen = falls es Ihr Katalog ist: kreisnetz key delegate --new-epoch --root-dir ORDNER
-hint-frozen-cut_off = den Grund anzeigen: kreisnetz publisher show { $publisher }
-hint-frozen-own = die Ereignisse anzeigen: kreisnetz publisher show self
+hint-frozen-cut_off = den Grund anzeigen: kreisnetz anbieter zeigen { $publisher }
+hint-frozen-own = die Ereignisse anzeigen: kreisnetz anbieter zeigen self
 hint-frozen-succeeded = kreisnetz key rotate, falls die Nachfolge ein Irrtum war
 hint-own_head_unconfirmed = kreisnetz status --wait
 hint-own_head_unconfirmed-waits =
     kreisnetz peers
-    wenn für diesen Kreis sicher nie etwas Neueres als Nr. { $last } veröffentlicht wurde, auch nicht von einem anderen Rechner: kreisnetz publish --last-head { $last }
+    wenn für diesen Kreis sicher nie etwas Neueres als Nr. { $last } veröffentlicht wurde, auch nicht von einem anderen Rechner: kreisnetz veröffentlichen --last-head { $last }
 hint-own_head_unconfirmed-second_process = die zweite Kopie dieses Knotens anhalten
 hint-own_head_unconfirmed-set_back =
     den neuesten Datenordner zurückspielen oder warten, bis ein anderer Kreis das Fehlende bringt: kreisnetz peers
@@ -131,10 +131,10 @@ hint-key_revoked = ein neuer Schlüssel, von den Wurzelschlüsseln bevollmächti
 hint-clock_wrong = die Uhr nach einem Zeitserver stellen: sudo timedatectl set-ntp true
 hint-no_peers =
     kreisnetz peers
-    kreisnetz help reachability
+    kreisnetz hilfe reachability
 hint-no_holder = später wiederholen, wenn mehr Knoten erreichbar sind
-hint-proxy_refused = kreisnetz help reachability
-hint-proxy_auth = kreisnetz help reachability
+hint-proxy_refused = kreisnetz hilfe reachability
+hint-proxy_auth = kreisnetz hilfe reachability
 hint-timeout =
     mehr Zeit geben: --timeout 2min
     kreisnetz status
@@ -142,7 +142,7 @@ hint-timeout-held_by = kreisnetz peers
 hint-disk_full = Platz schaffen, dann wiederholen
 hint-quota = kreisnetz config show
 hint-store_damaged = den Knoten anhalten und den Ordner zur Prüfung aufheben
-hint-store_damaged-lost = die Datei wiederherstellen und den Knoten neu starten; sonst: kreisnetz help backup
+hint-store_damaged-lost = die Datei wiederherstellen und den Knoten neu starten; sonst: kreisnetz hilfe backup
 hint-store_damaged-missing = die Datei wiederherstellen, oder eine Sicherung einspielen: kreisnetz backup restore --replace DATEI
 hint-store_newer = das neuere kreisnetz wieder installieren
 hint-migration_needed = mit der Programmversion starten, von der die Datenbank stammt

@@ -5,7 +5,7 @@ mirror-column = Herkunft
 compare-mirrored_from = Gespiegelt aus
 warning-mirrored = Dieser Eintrag ist aus { $where } gespiegelt. Der Hersteller hat ihn nicht signiert.
 warning-mirror_delisted = Diese Software wird bei { $where } nicht mehr geführt.
-warning-mirror_superseded = Ein Mitglied veröffentlicht diese Software inzwischen selbst: kreisnetz show { $where }
+warning-mirror_superseded = Ein Mitglied veröffentlicht diese Software inzwischen selbst: kreisnetz zeige { $where }
 error-usage-publiccode_mirrored = { $ref } ist nur gespiegelt und hat keine eigene publiccode.yml
 hint-usage-publiccode_mirrored = die Datei des Herstellers finden Sie unter { $repository }
 
@@ -47,7 +47,7 @@ problem-mirror_duplicate = beschreibt dieselbe Software wie die bereits übernom
 problem-mirror_other_source = wird bereits als { $slug } aus { $source } gespiegelt
 error-missing_input-mirror_source = Ordner und Archive werden gespiegelt; dafür fehlt die Angabe der Quelle
 hint-missing_input-mirror_source =
-    nennen Sie die Quelle, zum Beispiel: kreisnetz draft import { $file } --source openCode
+    nennen Sie die Quelle, zum Beispiel: kreisnetz entwurf import { $file } --source openCode
     für eigene Software geben Sie den Pfad der publiccode.yml an
 error-usage-mirror_source = --source erwartet einen Namen oder eine Adresse mit 1 bis { $limit } Zeichen
 error-import_invalid-collection_format = { $file } ist weder ein Ordner noch ein Archiv im Format tar, tar.gz oder zip

@@ -27,7 +27,7 @@ error-expectation_failed-founded = Die Datei von { $name } nennt ihre Gründer s
 hint-usage-founder_address = zum Beispiel: --address uelzen=/ip4/198.51.100.7/udp/4480/quic-v1/p2p/12D3KooW…
 hint-usage-founders_few = weitere Kreise bitten, mitzugründen: Jeder führt kreisnetz init --network DATEI aus und gibt Ihnen seine identity.cbor
 hint-usage-founder_other =
-    wenn jene Identität Ihre ist: ihren Ordner wiederherstellen, kreisnetz help backup
+    wenn jene Identität Ihre ist: ihren Ordner wiederherstellen, kreisnetz hilfe backup
     wenn nicht: Wer die Datei gemacht hat, wurde getäuscht; verwenden Sie sie nicht
 hint-expectation_failed-founded = beginnen Sie mit der Datei, die kreisnetz network new geschrieben hat
 

@@ -23,7 +23,6 @@ freshness-withdrawn = zurückgezogen
 
 column-entry = Eintrag
 column-kind = Art
-column-in-use = Nutzer
 column-updated = Stand
 column-standing = Status
 column-publisher = Anbieter
@@ -269,7 +268,7 @@ adopt-files =
        *[other] { $count } Dateien
     }, { $size } geprüft; dieser Knoten hält sie nun auch bereit
 adopt-signed = Nachnutzung signiert, Nr. { $seq }; alle Angaben sind öffentlich, auch Kosten, Aufwand und Bemerkung
-adopt-next = Weiter: kreisnetz adoptions
+adopt-next = Weiter: kreisnetz nachnutzungen
 file-written = { $path }, { $size }: geprüft und nach { $to } geschrieben
 file-next = Weiter: kreisnetz nachnutzen { $ref }
 file-would-held = { $path }, { $size }: bereits vorhanden.
@@ -386,21 +385,21 @@ publish-files =
         [one] Mit { $slug } wird 1 Datei veröffentlicht:
        *[other] Mit { $slug } werden { $count } Dateien veröffentlicht:
     }
-publish-files-more = … und { $count } weitere, alle mit: kreisnetz publish { $slug } -n --json
+publish-files-more = … und { $count } weitere, alle mit: kreisnetz veröffentlichen { $slug } -n --json
 publish-files-folder =
     { $folder }  { $count ->
         [one] 1 Datei
        *[other] { $count } Dateien
     }, { $size }
-publish-how = Es wurde nichts gespeichert. Veröffentlichen: kreisnetz publish { $slugs }--expect { $before }
+publish-how = Es wurde nichts gespeichert. Weiter: kreisnetz veröffentlichen { $slugs }--expect { $before }
 publish-how-withdraw =
     Es wurde nichts gespeichert.
-    Zurückziehen: kreisnetz withdraw { $slug } --reason GRUND --expect { $before }
+    Weiter: kreisnetz zurückziehen { $slug } --reason GRUND --expect { $before }
 
 drafts-none = Es gibt keine Entwürfe.
-drafts-next-none = Weiter: kreisnetz draft new ART NAME
-drafts-next-lint = Weiter: kreisnetz draft lint
-drafts-next = Weiter: kreisnetz publish --dry-run
+drafts-next-none = Weiter: kreisnetz entwurf neu ART NAME
+drafts-next-lint = Weiter: kreisnetz entwurf prüfen
+drafts-next = Weiter: kreisnetz veröffentlichen --dry-run
 draft-updated = Entwurf auf den Stand der Datei gebracht ({ $kind }): { $path }
 draft-would-update = Vorschau: Der Entwurf wird aktualisiert ({ $kind }): { $path }
 draft-changes = Geändert:
@@ -416,7 +415,7 @@ draft-would = Vorschau: neuer Entwurf ({ $kind }): { $path }
 draft-origin = Aus
 draft-files = Behalten
 draft-open = Noch auszufüllen
-draft-next = Weiter: { $path } bearbeiten, dann kreisnetz draft lint
+draft-next = Weiter: { $path } bearbeiten, dann kreisnetz entwurf prüfen
 draft-state-new = neu
 draft-state-changed = geändert
 draft-state-published = veröffentlicht
@@ -453,9 +452,9 @@ version-plain = kreisnetz { $version } ({ $target }), Format { $format }, Landkr
 version-revision = kreisnetz { $version } ({ $revision }, { $target }), Format { $format }, Landkreise Stand { $counties }, { $licence }
 origin-default = eingebaut
 
-warning-keys_together = neue Schlüssel liegen zusammen auf einem Datenträger oder auf dem dieses Knotens: { $where }. Trennen Sie sie vor dem Betrieb: kreisnetz help officers
+warning-keys_together = neue Schlüssel liegen zusammen auf einem Datenträger oder auf dem dieses Knotens: { $where }. Trennen Sie sie vor dem Betrieb: kreisnetz hilfe officers
 warning-setting_removed = Diese Einstellung ist entfallen und kann entfernt werden: { $where }
-warning-drafts_not_noted = Welche Entwürfe veröffentlicht sind, ließ sich nicht notieren ({ $where }); das nächste `publish` könnte rückgängig machen, was `adopt` und `withdraw` ändern
+warning-drafts_not_noted = Welche Entwürfe veröffentlicht sind, ließ sich nicht notieren ({ $where }); das nächste `veröffentlichen` könnte rückgängig machen, was `nachnutzen` und `zurückziehen` ändern
 warning-held_by_too_few = Weniger Knoten als gewünscht haben den neuen Katalog bisher; er verbreitet sich weiter
 warning-unknown_kind = { $where }: eine Art, die diese Version nicht kennt
 warning-newer_version = { $where }: für eine neuere Version des Formats geschrieben
@@ -464,7 +463,7 @@ warning-entry_broken-why = { $ref } verletzt eine Regel für Einträge dieser Ar
 
 not-stated = keine Angabe
 freshness-recalled = zurückgerufen
-evidence-own-operation = beim Anbieter in Betrieb
+evidence-own-operation = vom Anbieter selbst eingesetzt
 evidence-piloted = erprobt
 evidence-adopted = nachgenutzt
 evidence-evaluated = unabhängig evaluiert
@@ -510,8 +509,7 @@ inbox-count =
        *[other] { $unread } Nachrichten sind ungelesen
     }
 inbox-next = Weiter: { $command }
-inbox-next-show = Weiter: kreisnetz zeige { $ref }
-inbox-read = Gelesen: kreisnetz posteingang read { $id }
+inbox-read = Gelesen: kreisnetz posteingang gelesen { $id }
 inbox-what-recall = RÜCKRUF
 inbox-what-refused = nicht auffindbar
 inbox-what-withdrawn = zurückgezogen

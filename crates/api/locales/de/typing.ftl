@@ -7,7 +7,7 @@ error-usage-choice =
     }. Zur Auswahl stehen: { TERM($allowed, $vocabulary) }
 error-usage-amount = „{ $value }“ ist kein gültiger Betrag für { $flag }; schreiben Sie etwa 3500 oder 3.500,00
 hint-missing_input-choice = zur Auswahl stehen: { TERM($allowed, $vocabulary) }
-hint-unknown_command-actions = kreisnetz help { $parent }
+hint-unknown_command-actions = kreisnetz hilfe { $parent }
 hint-unknown_command-search =
     danach suchen: kreisnetz suche { $command }
     alle Befehle: kreisnetz hilfe
@@ -21,7 +21,7 @@ error-not_found-bare = Ihr Katalog hat keinen Eintrag „{ $typed }“; Einträg
 hint-not_found-words = danach suchen: kreisnetz suche { $words }
 hint-usage-words = danach suchen: kreisnetz suche { $words }
 problem-ref_nearest = Einen Eintrag „{ $actual }“ gibt es nicht; meinten Sie „{ $nearest }“?
-draft-next-complete = Weiter: den Entwurf durchlesen, dann kreisnetz publish { $slug }
+draft-next-complete = Weiter: den Entwurf durchlesen, dann kreisnetz veröffentlichen { $slug }
 greeting =
     Willkommen bei kreisnetz. Hier teilen Landkreise ihre digitalen Lösungen.
 
@@ -35,4 +35,20 @@ greeting =
       kreisnetz entwurf neu Baustein NAME
 
     Alle Befehle, auch zum Einrichten: kreisnetz hilfe
-help-global-see = Optionen aller Befehle: kreisnetz help flags
+help-global-see = Optionen aller Befehle: kreisnetz hilfe flags
+error-usage-compare_same = Sie haben nur einen Eintrag genannt, diesen aber mehrmals: { $ref }
+hint-usage-compare_same = nennen Sie verschiedene Einträge, nach einer Suche etwa: kreisnetz vergleiche 1 2
+hint-usage-compare_drop = lassen Sie { $odd } weg: kreisnetz vergleiche { $refs }
+hint-usage-compare_replace = nehmen Sie statt { $odd } einen Eintrag der Art { TERM($kind, of: "kind") }
+hint-usage-table_ending = nehmen Sie -o tabelle.xlsx; Excel und LibreOffice speichern sie auch als PDF
+error-usage-show_output = -o speichert hier nur eine Datei, die dem Eintrag beiliegt und die Sie mit --file nennen
+error-not_found-no_folder = Den Ordner { $parent } gibt es nicht
+search-past-end = --offset überspringt alle Treffer. Wählen Sie eine kleinere Zahl oder lassen Sie es weg.
+warning-topic_assumed = Als Handlungsfeld ist „{ TERM($where, of: "topic") }“ eingetragen; ein anderes wählen Sie mit --topic oder im Entwurf.
+hint-exists-draft =
+    bearbeiten Sie diese Datei, oder wählen Sie einen anderen Namen
+    um neu anzufangen, löschen Sie die Datei und wiederholen den Befehl
+draft-discard = Zum Verwerfen oder vor einem neuen Versuch: rm { $path }
+hint-usage-show_output =
+    ein Blatt über eine Lösung: kreisnetz vorlage { $ref } -o vorlage.html
+    die beiliegenden Dateien: kreisnetz zeige { $ref } --files

@@ -29,6 +29,14 @@ sureness-partly-estimated = partly estimated
 sureness-estimated = estimated
 cost-at-least = at least { $amount }
 cost-incomplete = incomplete
+cost-part-once = one-off costs
+cost-part-year = running costs
+cost-part-units = costs by unit
+cost-missing =
+    { $parts } { $sources ->
+        [one] missing
+       *[other] partly missing
+    }
 cost-plain = { $amount }
 cost-year = { $amount } a year
 cost-once = { $amount } one-off
@@ -43,7 +51,7 @@ cost-basis = gross, without own staff
 cost-basis-for = gross, without own staff, for { $count } inhabitants
 cost-unknown = not stated by anybody yet
 cost-see-asset = not stated for the service; see the asset that it runs on
-cost-compared = Costs as the publishers state them, { $basis }. Ranges include the figures of all adopters.
+cost-compared = Costs are { $basis }. Ranges cover the figures of the publisher and all adopters.
 
 use-none = not adopted by any other county
 use-nobody = no other county
@@ -107,17 +115,25 @@ next-paper = kreisnetz paper { $ref } -o paper.html
 next-adopt = kreisnetz adopt { $ref }
 
 compared-common = The same everywhere: { $facts }.
+compared-counties =
+    { $count ->
+        [0] no county
+        [one] 1 county
+       *[other] { $count } counties
+    }
+compared-shortened = Shortened; --all shows every row.
 compare-title = Solution
 compare-publisher = County
 compare-in_use = In use
 compare-used_by = Used by
-compare-like_mine = Counties like us
-compare-five_years = In five years
-compare-once = One-off
-compare-year = Cost a year
+compare-like_mine = Users similar to us
+compare-five_years = In five years (publisher)
+compare-once = One-off (publisher)
+compare-year = Cost a year (publisher)
 compare-unit_prices = Price by unit
-compare-five_years_range = Range, 5 years
-compare-year_range = Range a year
+compare-five_years_range = In five years
+compare-once_range = One-off
+compare-year_range = Cost a year
 compare-effort_days_range = Introduction
 compare-contact = Contact
 

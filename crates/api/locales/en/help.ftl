@@ -248,6 +248,7 @@ help-command-compare =
     Counties with counties, assets and services with each other. Costs a year
     are those for your own county, as far as the entry states them.
 
+      --all                every row, even if they do not fit the window
       --only-diff          only rows that differ
       -o comparison.xlsx   for Excel and LibreOffice, also as .csv
       --csv                to stdout with commas (RFC 4180), for programs

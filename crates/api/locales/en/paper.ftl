@@ -27,6 +27,7 @@ paper-open = To be settled first
 paper-all = All solutions
 paper-decision = Proposed decision
 paper-decision-text = The [county council] instructs the administration to introduce { $name } once the open points are settled. A one-off sum of up to { $once } and up to { $year } a year are provided under [budget item].
+paper-budget = This is based on the highest sum reported for five years: { $sum } ({ $name }).
 paper-amount = [amount]
 paper-sources = Sources
 paper-retrieved = Signed entries in kreisnetz, retrieved on { $day }: { $sources }.

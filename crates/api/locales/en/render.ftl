@@ -23,7 +23,6 @@ freshness-withdrawn = withdrawn
 
 column-entry = Entry
 column-kind = Kind
-column-in-use = In use
 column-updated = Updated
 column-standing = Status
 column-publisher = Publisher
@@ -525,7 +524,6 @@ inbox-count =
        *[other] { $unread } messages are unread
     }
 inbox-next = Next: { $command }
-inbox-next-show = Next: kreisnetz show { $ref }
 inbox-read = Read: kreisnetz inbox read { $id }
 inbox-what-recall = RECALLED
 inbox-what-refused = not searched

@@ -33,3 +33,19 @@ greeting =
     All commands, including setup: kreisnetz help
     Auf Deutsch: kreisnetz --lang de
 help-global-see = Flags of every command: kreisnetz help flags
+error-usage-compare_same = the same entry is named each time: { $ref }
+hint-usage-compare_same = name different entries, after a search for example: kreisnetz compare 1 2
+hint-usage-compare_drop = leave out { $odd }: kreisnetz compare { $refs }
+hint-usage-compare_replace = replace { $odd } with an entry of the kind { TERM($kind, of: "kind") }
+hint-usage-table_ending = use -o table.xlsx; Excel and LibreOffice can save it as PDF
+error-usage-show_output = here -o only saves a file that comes with the entry, named by --file
+error-not_found-no_folder = there is no folder { $parent }
+search-past-end = --offset skips all hits. Choose a smaller number or leave it out.
+warning-topic_assumed = the field of action is set to "{ TERM($where, of: "topic") }"; choose another with --topic or in the draft
+hint-exists-draft =
+    edit this file, or choose another name
+    to start again, delete the file and repeat the command
+draft-discard = To discard it, or before you start again: rm { $path }
+hint-usage-show_output =
+    a sheet about a solution: kreisnetz paper { $ref } -o paper.html
+    the files that come with it: kreisnetz show { $ref } --files

@@ -28,8 +28,9 @@ pub struct CompareRow {
     /// where nothing is stated. Texts of entries are text of others.
     ///
     /// The rows `five_years`, `once` and `year` hold an [`Amount`](crate::Amount) of the publisher,
-    /// `five_years_range` and `year_range` a [`CostRange`](crate::CostRange), `unit_prices` a list of
-    /// [`UnitPrice`](crate::UnitPrice), and `in_use` [`AdoptionCounts`](crate::AdoptionCounts).
+    /// `five_years_range`, `once_range` and `year_range` a [`CostRange`](crate::CostRange) over the
+    /// publisher and all adopters, `unit_prices` a list of [`UnitPrice`](crate::UnitPrice), and
+    /// `in_use` [`AdoptionCounts`](crate::AdoptionCounts).
     pub cells: Vec<Value>,
     /// Whether the cells differ.
     pub differs: bool,

@@ -30,6 +30,29 @@ impl Sureness {
     }
 }
 
+/// The parts that a sum lacks.
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+pub struct MissingCosts {
+    /// No one-off costs are stated.
+    pub once: bool,
+    /// No yearly costs are stated.
+    pub year: bool,
+    /// A price by unit cannot be added, because the number of units is unknown.
+    pub units: bool,
+}
+
+impl MissingCosts {
+    /// Returns what either of two sums lacks.
+    #[must_use]
+    pub const fn or(self, other: Self) -> Self {
+        Self {
+            once: self.once || other.once,
+            year: self.year || other.year,
+            units: self.units || other.units,
+        }
+    }
+}
+
 /// An amount of money.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Amount {
@@ -39,6 +62,9 @@ pub struct Amount {
     pub sureness: Sureness,
     /// Whether a part is not stated or cannot be added, so that the real amount may be higher.
     pub at_least: bool,
+    /// The parts that are missing if `at_least` is set.
+    #[serde(default)]
+    pub missing: MissingCosts,
 }
 
 /// A yearly price for each inhabitant, user or site.
@@ -76,6 +102,9 @@ pub struct CostRange {
     pub sureness: Sureness,
     /// Whether one of the amounts lacks a part.
     pub at_least: bool,
+    /// The parts that are missing if `at_least` is set.
+    #[serde(default)]
+    pub missing: MissingCosts,
     /// Number of amounts, at least 1.
     pub sources: u64,
 }
@@ -87,6 +116,7 @@ impl From<Amount> for CostRange {
             max_cents: amount.cents,
             sureness: amount.sureness,
             at_least: amount.at_least,
+            missing: amount.missing,
             sources: 1,
         }
     }

@@ -6,7 +6,7 @@ use super::experience;
 use crate::i18n::{Language, args, day, day_of};
 use crate::wording::text::{joined, line, listed, shortened};
 use crate::wording::{adopters, costs, labels};
-use crate::{CostRange, Entry, Foreign, OpenPoint, PaperData, ShowData};
+use crate::{Amount, CostRange, Costs, Entry, Foreign, OpenPoint, PaperData, ShowData};
 
 /// Characters of a solution's name where it is repeated.
 const NAME_CHARS: usize = 40;
@@ -87,7 +87,7 @@ impl Paper {
                 "paper-open",
                 vec![Block::List(open_points(language, data, &names))],
             ),
-            ("paper-decision", vec![Block::Paragraph(decision)]),
+            ("paper-decision", decision),
             ("paper-sources", vec![Block::Note(sources)]),
         ];
         Self {
@@ -145,13 +145,20 @@ fn origin(entry: &Entry) -> &Foreign {
         .map_or(&entry.publisher.name, |mirror| &mirror.source)
 }
 
-fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (String, String) {
-    // A budget needs the highest figure, and one that lacks no part.
-    let highest = |range: Option<CostRange>| match range {
-        Some(range) if !range.at_least => labels::euros(language, range.max_cents),
-        _ => language.say("paper-amount"),
-    };
-    let (title, name, once, year) = if let [(_, shown)] = solutions {
+/// Returns who states the upper end of the costs in five years, and their figures. The highest
+/// one-off and yearly costs of different counties would add up to more than the table says.
+fn dearest(shown: &ShowData) -> Option<(&Foreign, &Costs)> {
+    let highest = shown.costs.five_years?.max_cents;
+    shown
+        .all_adopters()
+        .map(|adopter| (&adopter.publisher.name, &adopter.experience.costs))
+        .chain([(origin(&shown.entry), &shown.costs.publisher)])
+        .filter(|(_, costs)| costs.five_years.is_some_and(|sum| sum.cents == highest))
+        .min_by_key(|(_, costs)| costs.five_years.map(|sum| sum.at_least))
+}
+
+fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (String, Vec<Block>) {
+    let (title, name, budget) = if let [(_, shown)] = solutions {
         let name = language.text(
             "paper-name",
             &args!["title" => &shown.entry.title, "publisher" => origin(&shown.entry)],
@@ -159,8 +166,7 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
         (
             language.text("paper-title-one", &args!["name" => &name]),
             name,
-            shown.costs.once,
-            shown.costs.year,
+            dearest(shown),
         )
     } else {
         let names: Vec<&str> = solutions.iter().map(|(name, _)| *name).collect();
@@ -168,16 +174,27 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
             language.say("paper-title"),
             format!("[{}]", names.join(" / ")),
             None,
-            None,
         )
     };
-    (
-        title,
-        language.text(
-            "paper-decision-text",
-            &args!["name" => name, "once" => highest(once), "year" => highest(year)],
-        ),
-    )
+    // A budget needs figures that lack no part.
+    let figure = |amount: Option<Amount>| match amount {
+        Some(amount) if !amount.at_least => labels::euros(language, amount.cents),
+        _ => language.say("paper-amount"),
+    };
+    let (once, year) = budget.map_or((None, None), |(_, costs)| (costs.once, costs.year));
+    let mut blocks = vec![Block::Paragraph(language.text(
+        "paper-decision-text",
+        &args!["name" => name, "once" => figure(once), "year" => figure(year)],
+    ))];
+    if let Some((source, figures)) = budget
+        && let Some(sum) = figures.five_years
+    {
+        blocks.push(Block::Note(language.text(
+            "paper-budget",
+            &args!["name" => source, "sum" => costs::money(language, sum)],
+        )));
+    }
+    (title, blocks)
 }
 
 fn overview(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {

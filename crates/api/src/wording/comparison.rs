@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::text::joined;
 use super::{adopters, costs, fields, labels};
-use crate::i18n::{Language, whole};
+use crate::i18n::{Language, args, whole};
 use crate::{AdoptionCounts, Amount, CompareData, CompareRow, CostRange, StatedRange, UnitPrice};
 
 /// Rows of solutions that programs get, and that people find in other rows.
@@ -98,11 +98,12 @@ fn figure(language: Language, key: &str, cell: &Value) -> Option<String> {
         "five_years" | "once" | "year" => {
             costs::qualified(language, Amount::deserialize(cell).ok()?)
         }
-        "five_years_range" | "year_range" => {
+        "five_years_range" | "once_range" | "year_range" => {
             costs::qualified(language, CostRange::deserialize(cell).ok()?)
         }
         "unit_prices" => costs::unit_prices(language, &Vec::<UnitPrice>::deserialize(cell).ok()?),
         "effort_days_range" => costs::days(language, StatedRange::deserialize(cell).ok()?),
+        "like_mine" => language.text("compared-counties", &args!["count" => cell.as_u64()?]),
         "in_use" => adopters::in_use(language, AdoptionCounts::deserialize(cell).ok()?, &[]),
         _ => return None,
     })

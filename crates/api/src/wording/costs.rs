@@ -3,7 +3,7 @@
 use kreisnetz_entries::vocabulary::COST_BASIS;
 
 use super::labels;
-use super::text::joined;
+use super::text::{joined, listed};
 use crate::i18n::{Language, args, whole};
 use crate::{CostRange, CostSummary, Costs, StatedRange, Sureness, UnitPrice};
 
@@ -33,16 +33,35 @@ pub fn sureness(language: Language, sureness: Sureness) -> String {
     })
 }
 
-/// Returns the sureness of a figure, and says so if it lacks a part.
+/// Returns the sureness of a figure, and the parts that it lacks.
 pub fn caveat(language: Language, range: impl Into<CostRange>) -> String {
     let range = range.into();
     joined(
         [
             Some(sureness(language, range.sureness)),
-            range.at_least.then(|| language.say("cost-incomplete")),
+            range.at_least.then(|| missing(language, range)),
         ],
         ", ",
     )
+}
+
+fn missing(language: Language, range: CostRange) -> String {
+    let parts = [
+        (range.missing.once, "cost-part-once"),
+        (range.missing.year, "cost-part-year"),
+        (range.missing.units, "cost-part-units"),
+    ];
+    let names = parts
+        .into_iter()
+        .filter(|(is_missing, _)| *is_missing)
+        .map(|(_, key)| language.say(key));
+    match listed(language, names, usize::MAX).as_str() {
+        "" => language.say("cost-incomplete"),
+        parts => language.text(
+            "cost-missing",
+            &args!["parts" => parts, "sources" => range.sources],
+        ),
+    }
 }
 
 /// Returns "27 500 € (zum Teil geschätzt)".

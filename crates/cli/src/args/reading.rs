@@ -80,7 +80,7 @@ pub(crate) struct ShowArgs {
     pub(crate) diff: bool,
     #[arg(long, value_name = "PATH", conflicts_with_all = ["files", "versions", "diff"])]
     pub(crate) file: Option<String>,
-    #[arg(short = 'o', value_name = "FILE", requires = "file")]
+    #[arg(short = 'o', value_name = "FILE")]
     pub(crate) output: Option<PathBuf>,
 }
 
@@ -90,6 +90,8 @@ pub(crate) struct CompareArgs {
     pub(crate) references: Vec<String>,
     #[arg(long)]
     pub(crate) only_diff: bool,
+    #[arg(long)]
+    pub(crate) all: bool,
     #[arg(long, conflicts_with_all = ["json", "jsonl"])]
     pub(crate) csv: bool,
     #[arg(short = 'o', value_name = "FILE", conflicts_with = "csv")]

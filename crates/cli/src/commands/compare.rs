@@ -21,11 +21,7 @@ pub(crate) async fn run<B: Backend>(
 ) -> Result<u8, Failure> {
     let format = Format::of(given.file.as_deref())?;
     session.start("compare")?;
-    let references = given
-        .references
-        .iter()
-        .map(|name| session.reference(name))
-        .collect::<Result<Vec<_>, Failure>>()?;
+    let references = session.references(&given.references)?;
     let are_counties = references
         .iter()
         .all(|name| !name.contains('/') && county::find(name).is_ok());
@@ -51,12 +47,13 @@ pub(crate) async fn run<B: Backend>(
         let bytes = comparison::csv(&answer.data).into_bytes();
         return output_file::write(session, given.file, bytes, "csv", (answer.source, None));
     }
-    let screen = session.screen;
+    let mut screen = *session.screen;
+    screen.height = screen.height.filter(|_| !given.all);
     session.output.answer(&answer, &session.global.fields, || {
         if given.csv {
             comparison::csv(&answer.data)
         } else {
-            render::compare::text(&answer, screen)
+            render::compare::text(&answer, &screen)
         }
     })?;
     Ok(0)

@@ -20,6 +20,7 @@ use crate::args::{DraftAction, DraftArgs, Global};
 use crate::backend::Backend;
 use crate::commands::published_drafts::read_drafts;
 use crate::connect::open;
+use crate::draft_paths::DraftPaths;
 use crate::node_backend::place;
 use crate::process::Process;
 use crate::prompts::confirm;
@@ -96,6 +97,7 @@ pub(crate) fn run<B: Backend>(
         &session.global.fields,
         session.global.dry_run,
     );
+    let paths = DraftPaths::new(session.loaded, session.global);
     match input {
         DraftInput::List => {
             let mut answer = session.backend.draft_list(session.loaded)?;
@@ -105,20 +107,23 @@ pub(crate) fn run<B: Backend>(
                 .answer(&answer, fields, || render::draft::list(&answer, screen))?;
         }
         DraftInput::New(request) => {
-            let answer = session.backend.draft_new(session.loaded, &request)?;
+            let mut answer = session.backend.draft_new(session.loaded, &request)?;
+            paths.complete_draft(&mut answer.data);
             session
                 .output
                 .answer(&answer, fields, || text_of(&answer, screen, dry_run))?;
         }
         DraftInput::Import(request) => {
-            let answer = session.backend.draft_import(session.loaded, &request)?;
+            let mut answer = session.backend.draft_import(session.loaded, &request)?;
+            paths.complete_draft(&mut answer.data);
             session
                 .output
                 .answer(&answer, fields, || text_of(&answer, screen, dry_run))?;
         }
         DraftInput::Mirror { path, source } => import_mirror(session, &path, &source)?,
         DraftInput::Lint(request) => {
-            let answer = session.backend.draft_lint(session.loaded, &request)?;
+            let mut answer = session.backend.draft_lint(session.loaded, &request)?;
+            paths.complete_problems(&mut answer.data.problems);
             session
                 .output
                 .answer(&answer, fields, || render::draft::lint(&answer, screen))?;

@@ -17,7 +17,7 @@ use crate::session::Session;
 /// The format of a table.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Format {
-    /// Standard output, or a name that no spreadsheet opens: CSV for programs, where a list has it.
+    /// Standard output, `.txt` or no ending: CSV for programs, where a list has it.
     Plain,
     /// CSV in the reader's language.
     Csv,
@@ -30,19 +30,18 @@ impl Format {
     ///
     /// # Errors
     ///
-    /// `usage` for the endings of other workbooks, which are not written: a spreadsheet would
-    /// refuse CSV under such a name.
+    /// `usage` for any other ending: the program that opens such files would refuse CSV.
     pub(crate) fn of(file: Option<&Path>) -> Result<Self, Failure> {
         let ending = file
             .and_then(Path::extension)
             .map(|ending| ending.to_string_lossy().to_ascii_lowercase());
         match ending.as_deref() {
             Some("xlsx") => Ok(Self::Workbook),
-            Some(other @ ("ods" | "xls")) => Err(Failure::new(ErrorCode::Usage)
+            Some("csv") => Ok(Self::Csv),
+            None | Some("txt") => Ok(Self::Plain),
+            Some(other) => Err(Failure::new(ErrorCode::Usage)
                 .detail("table_ending")
                 .with("value", format!(".{other}"))),
-            Some("csv") => Ok(Self::Csv),
-            _ => Ok(Self::Plain),
         }
     }
 }
@@ -145,9 +144,8 @@ mod tests {
             ),
             (Format::Csv, Format::Plain, Format::Plain)
         );
-        assert_eq!(
-            of("treffer.ods").unwrap_err().context()["detail"],
-            "table_ending"
-        );
+        for name in ["treffer.ods", "treffer.pdf", "treffer.html"] {
+            assert_eq!(of(name).unwrap_err().context()["detail"], "table_ending");
+        }
     }
 }

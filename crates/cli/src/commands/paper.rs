@@ -21,11 +21,7 @@ pub(crate) async fn run<B: Backend>(
     let file = given.file.filter(|file| file != Path::new(DASH));
     let is_html = file.as_deref().map_or(Ok(false), is_html)?;
     session.start("paper")?;
-    let references = given
-        .references
-        .iter()
-        .map(|name| session.reference(name))
-        .collect::<Result<_, _>>()?;
+    let references = session.references(&given.references)?;
     let request = PaperRequest {
         references,
         lang: session.lang(),

@@ -14,6 +14,7 @@ use crate::args::{Global, PublishArgs};
 use crate::backend::Backend;
 use crate::commands::published_drafts::{Published, read_drafts};
 use crate::connect::{node, node_of};
+use crate::draft_paths::DraftPaths;
 use crate::process::Process;
 use crate::runtime::runtime;
 use crate::session::Session;
@@ -57,7 +58,8 @@ pub(crate) fn confirm<B: Backend>(
         shown: None,
         dry_run: true,
     };
-    let plan = runtime.block_on(client()?.publish(&plan))?;
+    let mut plan = runtime.block_on(client()?.publish(&plan))?;
+    DraftPaths::new(loaded, global).complete_problems(&mut plan.data.problems);
     if !plan.data.changes.is_empty() {
         prompts::confirm_shown(
             process,
@@ -124,7 +126,8 @@ pub(crate) async fn run<B: Backend>(
             )
         });
     }
-    let (answer, screen) = (published?, session.screen);
+    let (mut answer, screen) = (published?, session.screen);
+    DraftPaths::new(session.loaded, session.global).complete_problems(&mut answer.data.problems);
     session.output.answer(&answer, &session.global.fields, || {
         render::publish::text(&answer, screen)
     })?;

@@ -7,6 +7,7 @@ use kreisnetz_node::service::Reading;
 use crate::args::{SearchArgs, word};
 use crate::backend::Backend;
 use crate::connect::open;
+use crate::output::OutputFormat;
 use crate::render;
 use crate::session::Session;
 
@@ -37,6 +38,10 @@ pub(crate) async fn run<B: Backend>(
     session.output.answer(&answer, &session.global.fields, || {
         render::search::text(&answer, &screen)
     })?;
+    let advice = render::search::advice(&answer.data, &screen);
+    if session.output.form == OutputFormat::Text && !advice.is_empty() {
+        session.output.say(advice.trim_end());
+    }
     Ok(0)
 }
 

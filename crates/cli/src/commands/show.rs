@@ -4,12 +4,13 @@ mod details;
 mod file;
 
 use kreisnetz_api::ShowRequest;
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_node::service::Reading;
 
 use crate::args::ShowArgs;
 use crate::backend::Backend;
 use crate::connect::open;
+use crate::output::shell_word;
 use crate::render;
 use crate::session::Session;
 
@@ -20,6 +21,11 @@ pub(crate) async fn run<B: Backend>(
     session.start("show")?;
     if let Some(path) = given.file.clone() {
         return file::run(session, &given, &path).await;
+    }
+    if given.output.is_some() {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("show_output")
+            .with("ref", shell_word(&given.reference)));
     }
     let request = ShowRequest {
         reference: session.reference(&given.reference)?,

@@ -10,6 +10,7 @@ use super::labels;
 use super::layout::{Fact, command, facts, marked, next, said, undo};
 use super::screen::{Layout, Mark, Screen};
 use super::table::{Cell, Column, Table};
+use crate::command_names::translated;
 
 /// Returns the vouch that was or would be given, or the own vouches.
 #[must_use]
@@ -222,7 +223,13 @@ fn pending_one(item: &PendingNote, screen: &Screen) -> String {
     rows.push(Fact::new(screen, "publisher-id", &item.id));
     text.push_str(&facts(screen, &rows));
     match &item.next {
-        Some(next) => text + &command(screen, "pending-next", &args!["command" => next]),
+        Some(next) => {
+            text + &command(
+                screen,
+                "pending-next",
+                &args!["command" => translated(screen.language, next)],
+            )
+        }
         None => text,
     }
 }

@@ -1,10 +1,10 @@
 //! Entries side by side: one row for each property, one column for each entry.
 
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::sheet::comparison::plain;
 use kreisnetz_api::wording::text::joined;
 use kreisnetz_api::wording::{comparison, costs};
-use kreisnetz_api::{Answer, CompareData, Entry};
+use kreisnetz_api::{Answer, CompareData, CompareRow, Entry};
 use kreisnetz_entries::kind::Kind;
 
 use super::layout::{next_commands, said, sources};
@@ -16,21 +16,60 @@ const TOO_WIDE: [&str; 3] = ["publisher", "used_by", "contact"];
 /// Entries of a paper at most.
 const PAPER_MAX: usize = 4;
 
-/// Returns the rows, and how many are equal.
+/// The rows of solutions that stay longest in a low window, the most important first.
+const IMPORTANT: [&str; 13] = [
+    "mirrored_from",
+    "title",
+    "in_use",
+    "year_range",
+    "once_range",
+    "unit_prices",
+    "five_years_range",
+    "state",
+    "effort_days_range",
+    "licence",
+    "maintenance",
+    "privacy",
+    "accessibility",
+];
+/// The rows that go first, because the ranges include their figures.
+const OF_PUBLISHER: [&str; 3] = ["five_years", "once", "year"];
+/// Rows that are shown however low the window is.
+const ROWS_MIN: usize = 4;
+
+/// Returns the rows, and how many are equal. A terminal gets as many rows as fit its window, so that
+/// the headings stay in sight.
 #[must_use]
 pub fn text(answer: &Answer<CompareData>, screen: &Screen) -> String {
-    let (data, language) = (&answer.data, screen.language);
+    let data = &answer.data;
     let of_solutions = data.items.iter().all(Entry::is_solution);
-    let mut columns = vec![Column::text(screen, "column-compared")];
-    columns.extend(data.items.iter().map(|item| Column::named(&item.reference)));
-    let mut table = Table::new(screen, columns);
-    let rows: Vec<_> = match screen.form() {
+    let mut rows: Vec<_> = match screen.form() {
         Layout::Pipe => data.rows.iter().collect(),
         Layout::Terminal if of_solutions => comparison::rows(data)
             .filter(|row| !TOO_WIDE.contains(&row.key.as_str()))
             .collect(),
         _ => comparison::rows(data).collect(),
     };
+    let mut text = page(data, &rows, false, screen);
+    while screen.form() == Layout::Terminal && rows.len() > ROWS_MIN && !screen.fits(&text) {
+        let least = (0..rows.len()).max_by_key(|place| rank(&rows[*place].key));
+        rows.remove(least.unwrap_or_default());
+        text = page(data, &rows, true, screen);
+    }
+    text
+}
+
+/// Rows of a higher rank are left out first.
+fn rank(key: &str) -> (bool, usize) {
+    let place = IMPORTANT.iter().position(|important| *important == key);
+    (OF_PUBLISHER.contains(&key), place.unwrap_or(usize::MAX))
+}
+
+fn page(data: &CompareData, rows: &[&CompareRow], is_shortened: bool, screen: &Screen) -> String {
+    let language = screen.language;
+    let mut columns = vec![Column::text(screen, "column-compared")];
+    columns.extend(data.items.iter().map(|item| Column::named(&item.reference)));
+    let mut table = Table::new(screen, columns);
     let mut common = Vec::new();
     for row in rows {
         if screen.form() != Layout::Pipe
@@ -81,7 +120,10 @@ pub fn text(answer: &Answer<CompareData>, screen: &Screen) -> String {
     {
         text.push_str(&sources(screen));
     }
-    if of_solutions {
+    if is_shortened {
+        text.push_str(&said(screen, "compared-shortened", &Args::default()));
+    }
+    if data.items.iter().all(Entry::is_solution) {
         let references = data
             .items
             .iter()

@@ -9,6 +9,7 @@ use super::layout::{Fact, facts, hanging, marked, next, said};
 use super::screen::{Layout, Mark, Screen};
 use super::table::{Cell, Column, Table};
 use super::{difference, labels, problem};
+use crate::output::shell_word;
 
 /// Returns all drafts, a row each.
 #[must_use]
@@ -61,7 +62,14 @@ pub fn text(answer: &Answer<DraftData>, screen: &Screen) -> String {
         (Some(_), None) => "draft-imported",
         (None, None) => "draft-made",
     };
-    let text = marked(screen, Mark::Good, key, &told) + &details(data, screen);
+    let mut text = marked(screen, Mark::Good, key, &told) + &details(data, screen);
+    if data.origin.is_none() {
+        text += &next(
+            screen,
+            "draft-discard",
+            &args!["path" => shell_word(&data.path)],
+        );
+    }
     if data.origin.is_none() && data.open.is_empty() {
         return text + &next(screen, "draft-next-complete", &args!["slug" => &data.slug]);
     }

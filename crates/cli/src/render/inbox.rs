@@ -7,9 +7,7 @@ use super::labels;
 use super::layout::{command, said};
 use super::screen::{Layout, Screen};
 use super::table::{Cell, Column, Table};
-
-/// A command that has a name in each language.
-const SHOW: &str = "kreisnetz show ";
+use crate::command_names::translated;
 
 /// Returns the messages and what to do about the first.
 #[must_use]
@@ -51,10 +49,8 @@ pub fn text(answer: &Answer<InboxData>, screen: &Screen) -> String {
         "inbox-count",
         &args!["unread" => data.unread],
     ));
-    text.push_str(&match first.next.strip_prefix(SHOW) {
-        Some(entry) => command(screen, "inbox-next-show", &args!["ref" => entry]),
-        None => command(screen, "inbox-next", &args!["command" => &first.next]),
-    });
+    let next = translated(screen.language, &first.next);
+    text.push_str(&command(screen, "inbox-next", &args!["command" => next]));
     text + &command(screen, "inbox-read", &args!["id" => &first.id])
 }
 

@@ -6,6 +6,7 @@ use kreisnetz_api::{Admission, Answer, InitData};
 use super::labels;
 use super::layout::{Fact, facts, hanging, marked, next, said};
 use super::screen::{Mark, Screen};
+use crate::command_names::in_a_row;
 
 /// Hex digits shown of a network's digest, at each end.
 const DIGEST_PART: usize = 4;
@@ -46,7 +47,7 @@ pub fn text(answer: &Answer<InitData>, screen: &Screen) -> String {
     text + &next(
         screen,
         "init-next",
-        &args!["commands" => data.next.join(" · ")],
+        &args!["commands" => in_a_row(screen.language, &data.next)],
     )
 }
 

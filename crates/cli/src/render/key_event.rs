@@ -5,6 +5,7 @@ use kreisnetz_api::{Answer, KeyClaim, KeyEventData, KeyStep};
 
 use super::layout::{Fact, facts, marked, next, said};
 use super::screen::{Mark, Screen};
+use crate::command_names::translated;
 
 /// Returns what will be signed, what others see of it, and how it is taken back.
 #[must_use]
@@ -102,7 +103,13 @@ pub fn text(answer: &Answer<KeyEventData>, screen: &Screen) -> String {
     }
     text.push_str(&facts(screen, &about(data, screen)));
     match data.next.first() {
-        Some(command) => text + &next(screen, "key-next-command", &args!["command" => command]),
+        Some(command) => {
+            text + &next(
+                screen,
+                "key-next-command",
+                &args!["command" => translated(screen.language, command)],
+            )
+        }
         None => text + &next(screen, "key-next-run", &Args::default()),
     }
 }
@@ -116,7 +123,13 @@ fn listed(data: &KeyEventData, screen: &Screen) -> String {
     };
     text.push_str(&facts(screen, &about(data, screen)));
     match data.next.first() {
-        Some(command) => text + &next(screen, "key-next-command", &args!["command" => command]),
+        Some(command) => {
+            text + &next(
+                screen,
+                "key-next-command",
+                &args!["command" => translated(screen.language, command)],
+            )
+        }
         None => text,
     }
 }

@@ -6,6 +6,7 @@ use kreisnetz_entries::county;
 use unicode_width::UnicodeWidthStr;
 
 use super::screen::{Layout, Mark, Screen};
+use crate::command_names::translated;
 
 /// Columns before the names of facts.
 const INDENT: usize = 2;
@@ -97,9 +98,10 @@ pub(super) fn hanging(
     text: &str,
     see: Option<&str>,
 ) -> String {
+    let see = see.map(|see| translated(screen.language, see));
     let room = screen.columns().saturating_sub(indent);
     let mut lines = wrapped(text, room);
-    if let (Layout::Accessible, Some(see)) = (screen.form(), see) {
+    if let (Layout::Accessible, Some(see)) = (screen.form(), &see) {
         lines.push(screen.language.text("layout-see", &args!["command" => see]));
     } else if let Some(see) = see {
         let see = format!("→ {see}");
@@ -200,7 +202,8 @@ pub(super) fn sources(screen: &Screen) -> String {
 
 /// Returns the line with the command that takes something back.
 pub(super) fn undo(screen: &Screen, undo: Option<&str>) -> String {
-    undo.map(|undo| command(screen, "undo", &args!["command" => undo]))
+    undo.map(|undo| translated(screen.language, undo))
+        .map(|undo| command(screen, "undo", &args!["command" => undo]))
         .unwrap_or_default()
 }
 

@@ -6,6 +6,7 @@ use kreisnetz_api::{Answer, FounderNote, NetworkFileData};
 use super::layout::{Fact, facts, marked, next, said};
 use super::screen::{Mark, Screen};
 use super::table::{Cell, Column, Table};
+use crate::command_names::in_a_row;
 
 /// Returns what the file says, and what was done with it.
 #[must_use]
@@ -32,7 +33,7 @@ pub fn text(answer: &Answer<NetworkFileData>, screen: &Screen) -> String {
     text + &next(
         screen,
         "network-next",
-        &args!["commands" => data.next.join(" · ")],
+        &args!["commands" => in_a_row(screen.language, &data.next)],
     )
 }
 

@@ -83,6 +83,12 @@ impl Screen {
         }
     }
 
+    /// Says whether a text and the next prompt fit the window.
+    pub(super) fn fits(&self, text: &str) -> bool {
+        self.height
+            .is_none_or(|height| crate::fit::rows(text, self.width) < height)
+    }
+
     fn painted(&self, text: &str, code: &str) -> String {
         if self.color && !self.accessible {
             format!("\u{1b}[{code}m{text}\u{1b}[0m")

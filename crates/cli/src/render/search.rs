@@ -7,7 +7,6 @@ use kreisnetz_api::{
     AdoptionCounts, Answer, Foreign, Freshness, SearchData, SearchHit, quoted_words, terminal,
 };
 use kreisnetz_entries::text::slug_of;
-use unicode_width::UnicodeWidthStr;
 
 use super::layout::{command, hanging, next, said};
 use super::screen::{Layout, Screen};
@@ -40,18 +39,22 @@ pub fn text(answer: &Answer<SearchData>, screen: &Screen) -> String {
                 .collect();
             let page =
                 |shown: usize| blocks[..shown].concat() + "\n" + &footer(data, shown, screen);
-            let rows = |line: &str| line.width().div_ceil(screen.width.max(1)).max(1);
-            let fits = |page: &String| {
-                screen
-                    .height
-                    .is_none_or(|height| page.lines().map(rows).sum::<usize>() < height)
-            };
             (HITS_MIN..=all)
                 .rev()
                 .map(page)
-                .find(fits)
+                .find(|page| screen.fits(page))
                 .unwrap_or_else(|| page(all.min(HITS_MIN)))
         }
+    }
+}
+
+/// Returns what a pipe leaves out although a person should read it; it belongs on standard error.
+#[must_use]
+pub fn advice(data: &SearchData, screen: &Screen) -> String {
+    match screen.form() {
+        Layout::Pipe if data.items.is_empty() => nothing(data, screen),
+        Layout::Pipe => not_found(data, screen),
+        Layout::Terminal | Layout::Accessible => String::new(),
     }
 }
 
@@ -59,7 +62,7 @@ pub fn text(answer: &Answer<SearchData>, screen: &Screen) -> String {
 fn nothing(data: &SearchData, screen: &Screen) -> String {
     let mut text = summary(data, screen);
     if data.total > 0 {
-        return text;
+        return text + &said(screen, "search-past-end", &Args::default());
     }
     if !data.filters.is_empty() || data.hidden_stale > 0 {
         text += &said(screen, "search-next-none", &Args::default());
@@ -90,7 +93,11 @@ fn nothing(data: &SearchData, screen: &Screen) -> String {
 /// Keeps only what a shell takes literally: the words become part of a command that people copy.
 fn shell_safe(text: &str) -> String {
     let words = text.split(|sign: char| !sign.is_alphanumeric() && !"-,.".contains(sign));
-    joined(words.map(str::to_owned), " ")
+    // A leading hyphen would make a flag of a word.
+    joined(
+        words.map(|word| word.trim_start_matches('-').to_owned()),
+        " ",
+    )
 }
 
 fn block(number: usize, hit: &SearchHit, screen: &Screen) -> String {
@@ -236,7 +243,7 @@ fn summary(data: &SearchData, screen: &Screen) -> String {
         },
         &args,
     );
-    let mut text = match data.hidden_stale {
+    let text = match data.hidden_stale {
         0 => hanging(screen, "", 0, &found, None),
         count => said(
             screen,
@@ -244,9 +251,13 @@ fn summary(data: &SearchData, screen: &Screen) -> String {
             &args!["found" => found, "count" => count],
         ),
     };
-    if !data.not_found.is_empty() {
-        let words = quoted_words(language, data.not_found.iter().map(String::as_str));
-        text.push_str(&said(screen, "search-not-found", &args!["words" => words]));
+    text + &not_found(data, screen)
+}
+
+fn not_found(data: &SearchData, screen: &Screen) -> String {
+    if data.not_found.is_empty() {
+        return String::new();
     }
-    text
+    let words = quoted_words(screen.language, data.not_found.iter().map(String::as_str));
+    said(screen, "search-not-found", &args!["words" => words])
 }

@@ -1,7 +1,7 @@
 //! Drafts that a county writes about what it needs and uses.
 
 use crate::assets::write_asset;
-use crate::town::{Town, wait_for};
+use crate::town::{Ran, Town, through, wait_for};
 
 #[test]
 fn a_support_request_with_title_and_topic_is_published_without_an_edit() {
@@ -16,12 +16,46 @@ fn a_support_request_with_title_and_topic_is_published_without_an_edit() {
     let long = "Wer \"hilft\" uns?\n".repeat(20);
     assert_eq!(
         new(&["lang", "--title", &long])["data"]["open"],
-        serde_json::json!(["topics"])
+        serde_json::json!([])
     );
     new(&["drohnen", "--title", "Drohnen", "--topic", "Verkehr"]);
     uelzen.run(&["publish", "drohnen", "--yes"]).ok();
     wait_for("the request", || {
         town.nodes[1].finds("Drohnen") == ["uelzen/drohnen"]
+    });
+}
+
+#[test]
+fn the_advice_after_a_fruitless_search_leads_to_a_published_request() {
+    let town = Town::of(2);
+    let uelzen = &town.nodes[0];
+    for (language, query, topic) in [
+        ("de", "Hundesteuer", "Querschnitt"),
+        ("en", "-Zwölfender \"$(exit)\" it's", "cross-cutting"),
+        ("de", "QX", "Querschnitt"),
+    ] {
+        let searched = uelzen
+            .run(&["search", "--lang", language, "--", query])
+            .ok();
+        assert_eq!(searched.out, "");
+        let (_, advice) = searched.err.rsplit_once("kreisnetz ").unwrap();
+        let script = format!("\"$@\" {advice}");
+        let mut pasted = through(
+            &["sh", "-c", &script, "sh"],
+            &uelzen.command(&["--lang", language]),
+        );
+        let made = Ran::from(pasted.output().unwrap()).ok();
+        let path = format!("{}/drafts/gesuch-", uelzen.home.display());
+        assert!(
+            made.out.contains(&path) && made.err.contains(topic),
+            "{made:?}"
+        );
+        let again = Ran::from(pasted.output().unwrap());
+        assert!(again.err.contains(&path), "{again:?}");
+    }
+    uelzen.publish();
+    wait_for("the request", || {
+        town.nodes[1].finds("Hundesteuer") == ["uelzen/gesuch-hundesteuer"]
     });
 }
 

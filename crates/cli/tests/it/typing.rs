@@ -64,3 +64,24 @@ fn a_draft_is_told_where_quotes_are_missing_and_no_amount_is_guessed() {
         assert_eq!(told.matches(advice).count(), 1, "{told}");
     }
 }
+
+#[test]
+fn a_slip_is_answered_with_what_to_change() {
+    let town = Town::of(2);
+    let uelzen = &town.nodes[0];
+    uelzen.draft("raeume", &service("Landräume"));
+    uelzen.publish();
+    uelzen.draft("leer", "");
+    let draft = uelzen.home.join("drafts/leer.toml");
+    for (line, advice) in [
+        ("show raeume -o z.html", "raeume -o paper.html"),
+        ("paper raeume -o nix/v.html", "no folder nix"),
+        ("compare raeume,raeume", "different entries"),
+        ("search Landräume --offset 999", "skips all hits"),
+        ("search Landräume Quxolibrax", "Quxolibrax"),
+        ("publish --yes", draft.to_str().unwrap()),
+    ] {
+        let ran = uelzen.run(&line.split(' ').collect::<Vec<_>>());
+        assert!(ran.err.contains(advice), "{line}: {ran:?}");
+    }
+}

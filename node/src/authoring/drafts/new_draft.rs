@@ -15,10 +15,14 @@ use super::{DraftsFolder, lint};
 use crate::home::{FOLDER_MODE, PLAIN_MODE, create_folder, write_new};
 use crate::system::clock::moment_of;
 
+/// Characters of a title at least.
+const TITLE_MIN: usize = 3;
 /// Characters of a title at most.
 const TITLE_MAX: usize = 100;
 /// Months for which a new support request is open, unless its author changes that.
 const REQUEST_MONTHS: i64 = 3;
+/// The field of action of a support request that names none.
+const REQUEST_TOPIC: &str = "cross-cutting";
 
 /// Writes the template of a kind; nothing is overwritten.
 ///
@@ -48,9 +52,16 @@ pub fn create(
     let path = place.drafts().join(format!("{slug}.toml"));
     let shown = place.home().display_path(&path);
     if path.symlink_metadata().is_ok() {
-        return Err(Failure::new(ErrorCode::Exists).with("path", &shown));
+        return Err(Failure::new(ErrorCode::Exists)
+            .hint("draft")
+            .with("path", &shown));
     }
-    let text = filled(kind, request, place.clock.today())?.render(&slug);
+    let mut template = filled(kind, request, place.clock.today())?;
+    let assumes_topic = kind == Kind::SupportRequest && request.topics.is_empty();
+    if assumes_topic {
+        template = template.with("topics", &format!("[\"{REQUEST_TOPIC}\"]"));
+    }
+    let text = template.render(&slug);
     if !request.dry_run {
         create_folder(&place.drafts(), FOLDER_MODE)?;
         write_new(&path, PLAIN_MODE, text.as_bytes())?;
@@ -71,11 +82,12 @@ pub fn create(
         kept: Vec::new(),
         problems: Vec::new(),
     };
-    Ok(Answer::new(
-        data,
-        moment_of(place.clock.now()),
-        Source::Files,
-    ))
+    let answer = Answer::new(data, moment_of(place.clock.now()), Source::Files);
+    Ok(if assumes_topic {
+        answer.warn("topic_assumed", Some(REQUEST_TOPIC.to_owned()))
+    } else {
+        answer
+    })
 }
 
 /// Returns the template with what the request says. With a title and a topic, a support request is
@@ -109,6 +121,9 @@ fn filled(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<Template
         return Ok(template);
     }
     // Entries of counties need German texts, whatever language the author reads.
+    if title.chars().count() < TITLE_MIN {
+        template = template.with_text("title", &format!("Gesucht: {title}"));
+    }
     Ok(template
         .with_text(
             "summary",

@@ -4,13 +4,17 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::paper::Paper;
 use kreisnetz_api::wording::{costs, related};
-use kreisnetz_api::{Answer, OpenPoint, PaperData, PaperRequest, ShowData, ShowRequest, sheet};
+use kreisnetz_api::{
+    Answer, CompareRequest, OpenPoint, PaperData, PaperRequest, ShowData, ShowRequest, sheet,
+};
 use kreisnetz_catalog::Change;
 use kreisnetz_cli::render::screen::Screen;
-use kreisnetz_cli::render::show;
+use kreisnetz_cli::render::{compare, show};
 use serde_json::{Value, json};
 
-use super::entries::{adoption, asset, county, evaluation, kuubu, service_on, tree, with_field};
+use super::entries::{
+    adoption, asset, county, evaluation, kuubu, service_on, tree, with_field, with_keywords,
+};
 use super::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World, at, search};
 
 const NEUSTADT: &str = "09374";
@@ -42,8 +46,8 @@ fn world() -> World {
         UELZEN,
         vec![
             county(UELZEN, 92_572, "very-rural-weak"),
-            offered,
-            asset("hilfe", "Hilfe im Alltag", "1"),
+            with_keywords(offered, &["Ehrenamt", "Nachbarschaft"]),
+            with_keywords(asset("hilfe", "Hilfe im Alltag", "1"), &["nachbarschaft"]),
         ],
     );
     let about = world.pin(UELZEN, "kuubu");
@@ -211,7 +215,7 @@ fn the_first_screen_answers_however_much_others_have_written() {
             "2 Kreise nutzen es",
             "1 Kreis hat aufgehört",
             "3 900–7 200 € im Jahr (abgerechnet)",
-            "23 500–36 000 € in fünf Jahren (zum Teil geschätzt, unvollständig)",
+            "23 500–36 000 € in fünf Jahren (zum Teil geschätzt, Einmalkosten fehlen teils)",
             "Erfahrung 1/4",
             "Grenzen: Zwei Kreise.",
             "Waldnaab (uns am ähnlichsten)",
@@ -260,6 +264,54 @@ fn a_finding_about_a_service_is_shown_with_the_asset_that_it_runs_on() {
             ("coesfeld/studie", Some(true)),
             ("uelzen/blick", Some(false))
         ]
+    );
+}
+
+#[test]
+fn a_solution_without_a_common_keyword_is_no_alternative() {
+    let mut world = world();
+    let rooms = asset("hilfe", "Räume in der Nachbarschaft", "2");
+    world.publish(UELZEN, vec![with_keywords(rooms, &["Raumbuchung"])]);
+    assert_eq!(shown(&world, "uelzen/kuubu", false).data.alternative, None);
+}
+
+#[test]
+fn a_comparison_fits_the_window_and_has_the_costs_that_show_has() {
+    let request = CompareRequest {
+        references: vec!["uelzen/kuubu".into(), "uelzen/hilfe".into()],
+        only_diff: false,
+        lang: None,
+    };
+    let answer = world().catalogs(9).compare(&request).unwrap();
+    let mut screen = screen(Language::German);
+    let text = compare::text(&answer, &screen);
+    assert!(text.lines().count() < 24, "{text}");
+    says(&text, &["Einmalig 1 000–4 000 €", "--all"]);
+    screen.height = None;
+    says(&compare::text(&answer, &screen), &["laut Anbieter 3 500 €"]);
+}
+
+#[test]
+fn the_proposed_budget_adds_up_to_the_highest_sum_in_the_table() {
+    let mut world = world();
+    let text = |world: &World| {
+        Paper::new(&paper(world, &["uelzen/kuubu"]).unwrap(), Language::German).markdown()
+    };
+    says(
+        &text(&world),
+        &[
+            "[Betrag] und jährlich bis zu 7 200 €",
+            "mindestens 36 000 € (Lörrach)",
+        ],
+    );
+    world.withdraw(LOERRACH, "nutzung", "mistake");
+    says(
+        &text(&world),
+        &[
+            "23 500–27 500 €",
+            "3 500 € und jährlich bis zu 4 800 €",
+            "27 500 € (Uelzen)",
+        ],
     );
 }
 

@@ -213,6 +213,18 @@ pub(super) fn with_field(change: Change, key: &str, value: Tree) -> Change {
     put_tree(slug.as_str(), root)
 }
 
+pub(super) fn with_keywords(change: Change, keywords: &[&str]) -> Change {
+    let Change::Put { slug, entry, .. } = change else {
+        unreachable!()
+    };
+    let mut root = kreisnetz_entries::entry::Entry::parse(&entry)
+        .unwrap()
+        .root()
+        .clone();
+    root.insert("keywords", tree(&json!(keywords)));
+    put_tree(slug.as_str(), root)
+}
+
 /// A service that runs on an asset.
 pub(super) fn service_on(slug: &str, asset: &EntryRef, state: &str) -> Change {
     let description =

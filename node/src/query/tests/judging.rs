@@ -183,7 +183,8 @@ fn a_service_that_its_publisher_runs_on_an_asset_speaks_for_it() {
     world.publish(UELZEN, vec![service_on("hilfe", &kuubu, "operation")]);
     assert_eq!(show(&world, "uelzen/kuubu").evidence, ["own-operation"]);
     assert!(
-        text(&world).contains("beim Anbieter in Betrieb") && !text(&world).contains("bisher nur"),
+        text(&world).contains("vom Anbieter selbst eingesetzt")
+            && !text(&world).contains("bisher nur"),
         "{}",
         text(&world)
     );
@@ -310,6 +311,20 @@ fn two_assets_are_compared_row_by_row_and_equal_rows_are_counted() {
             .context()["detail"],
         "compare_kinds"
     );
+    let hints = |names: &[&str]| {
+        compare(names, false)
+            .unwrap_err()
+            .hints(kreisnetz_api::i18n::Language::English)
+    };
+    assert_eq!(
+        hints(&["coesfeld/nutzung", "uelzen/kuubu", "coesfeld/hilfe"]),
+        ["leave out coesfeld/nutzung: kreisnetz compare uelzen/kuubu coesfeld/hilfe"]
+    );
+    assert_eq!(
+        hints(&["coesfeld/nutzung", "uelzen/kuubu"]),
+        ["replace coesfeld/nutzung with an entry of the kind asset"]
+    );
+    assert!(hints(&["uelzen/kuubu", "03360/kuubu"])[0].contains("different entries"));
 }
 
 #[test]

@@ -128,13 +128,13 @@ fn a_search_lists_its_hits_in_both_languages() {
     same(
         &search::text(&found(), &screen(Language::English)),
         "\
-#  Entry                           Kind     In use  Updated
-1  uelzen/kuubu                    asset         4  12 days ago
-   kuubu
-2  vorpommern-greifswald/kuubu     asset         2  5 months ago
-   kuubu
-3  bernkastel-wittlich/landraeume  service       3  3 weeks ago
-   landraeume
+1   kuubu
+    uelzen/kuubu · asset · 4 counties use it
+2   kuubu
+    vorpommern-greifswald/kuubu · asset · 2 counties use it
+3   landraeume
+    bernkastel-wittlich/landraeume · service · 3 counties use it
+
 3 hits in 41 catalogs, 4 ms (searched: \"ehrenamtlich\"). 2 outdated hidden: --all
 Next: kreisnetz show 1
 ",
@@ -142,13 +142,13 @@ Next: kreisnetz show 1
     same(
         &search::text(&found(), &screen(Language::German)),
         "\
-#  Eintrag                         Art       Nutzer  Stand
-1  uelzen/kuubu                    Baustein       4  vor 12 Tagen
-   kuubu
-2  vorpommern-greifswald/kuubu     Baustein       2  vor 5 Monaten
-   kuubu
-3  bernkastel-wittlich/landraeume  Dienst         3  vor 3 Wochen
-   landraeume
+1   kuubu
+    uelzen/kuubu · Baustein · 4 Kreise nutzen es
+2   kuubu
+    vorpommern-greifswald/kuubu · Baustein · 2 Kreise nutzen es
+3   landraeume
+    bernkastel-wittlich/landraeume · Dienst · 3 Kreise nutzen es
+
 3 Treffer, 41 Kataloge, 4 ms (gesucht: „ehrenamtlich“). 2 veraltete: --all
 Weiter: kreisnetz zeige 1
 ",
@@ -184,7 +184,7 @@ fn a_screen_reader_gets_a_line_for_each_value() {
         "\
 Entry: uelzen/kuubu
 Kind: asset
-In use: 4
+In use: 4 counties use it
 Updated: 12 days ago
 Status: founding
 Title: kuubu
@@ -276,6 +276,26 @@ Weiter: kreisnetz zeige 1
 }
 
 #[test]
+fn as_many_hits_are_listed_as_fit_the_window_with_or_without_colour() {
+    let mut found = found();
+    found.data.items[0].entry.title = "Ehrenamt ".repeat(10).into();
+    found.data.items = vec![found.data.items[0].clone(); 20];
+    found.data.total = 20;
+    for (height, listed) in [(5, 3), (24, 9), (25, 10), (40, 17)] {
+        for color in [false, true] {
+            let screen = Screen {
+                height: Some(height),
+                color,
+                ..screen(Language::German)
+            };
+            let text = search::text(&found, &screen);
+            assert_eq!(text.lines().count(), 2 * listed + 4, "{text}");
+            assert!(text.contains(&format!("--offset {listed}\n")), "{text}");
+        }
+    }
+}
+
+#[test]
 fn a_word_that_nobody_has_is_named() {
     let mut found = found();
     found.data.not_found = vec!["Quxolibrax".into()];
@@ -292,6 +312,8 @@ fn no_hit_is_said_with_what_helps() {
     found.data.total = 0;
     found.data.hidden_stale = 0;
     found.data.words.clear();
+    found.data.query.clear();
+    found.data.filters = [("kind".to_owned(), serde_json::json!(["asset"]))].into();
     same(
         &search::text(&found, &screen(Language::English)),
         "0 hits in 41 catalogs, 4 ms\nNext: leave out a filter, or add --all for outdated entries\n",
@@ -328,7 +350,7 @@ Next: kreisnetz show uelzen/kuubu --all
         "\
 uelzen/kuubu 2.4.0   kuubu: Portal zur Vermittlung von Wissen und Fähigkeiten
   Baustein von Uelzen, Stand 11.11.2026
-  Nutzung    4 Kreise nutzen es, 1 Kreis ist auf dem Weg
+  Nutzung    4 Kreise nutzen es, 1 Kreis prüft es oder führt es ein
   Kosten     bisher von niemandem beziffert
   Erfahrung  noch kein Bericht über eine Erprobung oder Evaluation
 Weiter: kreisnetz zeige uelzen/kuubu --all
@@ -423,8 +445,9 @@ Next: kreisnetz adopters uelzen/kuubu --all
 Kreis     Stufe       Seit        Version  Bestätigt
 coesfeld  Betrieb     01.03.2025  2.4.0    01.03.2026
 loerrach  Einführung              2.4.0
-  Nutzung    1 Kreis nutzt es, 1 Kreis ist auf dem Weg, 2 Kreise haben aufgehört
-Weiter: kreisnetz adopters uelzen/kuubu --all
+  Nutzung    1 Kreis nutzt es, 1 Kreis prüft es oder führt es ein, 2 Kreise
+             haben aufgehört
+Weiter: kreisnetz nachnutzer uelzen/kuubu --all
 ",
     );
 }
@@ -536,10 +559,10 @@ fn a_comparison_names_its_rows_and_counts_those_that_are_equal() {
     same(
         &compare::text(&data, &screen(Language::German)),
         "\
-Verglichen      uelzen/kuubu               coesfeld/hilfe
-Art             Baustein                   Dienst
-Kosten im Jahr  3\u{a0}900\u{a0}€ (laut Angebot)     keine Angabe
-Handlungsfeld   Gemeinschaft und Ehrenamt  Mobilität und Verkehr
+Verglichen                    uelzen/kuubu               coesfeld/hilfe
+Art                           Baustein                   Dienst
+Kosten im Jahr laut Anbieter  3\u{a0}900\u{a0}€ (laut Angebot)     keine Angabe
+Handlungsfeld                 Gemeinschaft und Ehrenamt  Mobilität und Verkehr
 7 weitere Zeilen sind gleich.
 Weiter: kreisnetz vorlage uelzen/kuubu coesfeld/hilfe -o vorlage.html
 ",

@@ -105,7 +105,7 @@ Health
         "\
 eingeschränkt   Lüchow-Dannenberg (03354)   kreisnetz 1.0.0, seit 3 Tagen
   Netz        9 Knoten (6 direkt, 3 über Relais); von außen erreichbar: nein
-              → kreisnetz help reachability
+              → kreisnetz hilfe reachability
   Katalog     Epoche 1, Nr. 17, 12 Einträge, gültig bis 16.12.2026
   Aktuell     auf 9 anderen Knoten
   Bestand     1\u{a0}284 Einträge von 41 Anbietern, abgeglichen vor 42 s
@@ -131,7 +131,7 @@ Status: eingeschränkt
 Kreis: Lüchow-Dannenberg (03354)
 Programm: kreisnetz 1.0.0, seit 3 Tagen
 Netz: 9 Knoten (6 direkt, 3 über Relais); von außen erreichbar: nein
-Siehe: kreisnetz help reachability
+Siehe: kreisnetz hilfe reachability
 Katalog: Epoche 1, Nr. 17, 12 Einträge, gültig bis 16.12.2026
 Aktuell: auf 9 anderen Knoten
 Bestand: 1\u{a0}284 Einträge von 41 Anbietern, abgeglichen vor 42 s

@@ -43,6 +43,7 @@ fn kuubu() -> SearchHit {
         max_cents: 510_050,
         sureness: Sureness::Settled,
         at_least: false,
+        missing: Default::default(),
         sources: 2,
     });
     SearchHit {
@@ -132,8 +133,13 @@ fn a_comparison_keeps_its_texts_and_counts_with_its_numbers() {
     let sheet = comparison::sheet(&data.data, Language::German);
     assert_eq!(
         column(&sheet, "Verglichen"),
-        ["Lizenz", "Evaluationen", "Kosten im Jahr", "Der Betrag ist"]
-            .map(|text| Data::String(text.into()))
+        [
+            "Lizenz",
+            "Evaluationen",
+            "Kosten im Jahr laut Anbieter",
+            "Der Betrag ist"
+        ]
+        .map(|text| Data::String(text.into()))
     );
     let cells = [
         Data::String("=MIT".into()),

@@ -117,7 +117,7 @@ Vorschau: Katalog von Uelzen, Nr. 22 (bisher 21):
   ~ kuubu           Baustein  2.4.0 → 2.5.0  148 MB
   ! drafts/kuubu.toml:14: licence: „EUPL“ ist nicht erlaubt; meinten Sie
     „EUPL-1.2“?
-Es wurde nichts gespeichert. Veröffentlichen: kreisnetz publish ehrenamtskarte kuubu --expect 21
+Es wurde nichts gespeichert. Weiter: kreisnetz veröffentlichen ehrenamtskarte kuubu --expect 21
 ",
     );
 }
@@ -210,8 +210,8 @@ Next: kreisnetz adoptions
 ✓ 1 Datei, 148 MB geprüft; dieser Knoten hält sie nun auch bereit
 ✓ Nachnutzung signiert, Nr. 18; alle Angaben sind öffentlich, auch Kosten,
   Aufwand und Bemerkung
-Rückgängig: kreisnetz withdraw nachnutzung-kuubu --reason mistake
-Weiter: kreisnetz adoptions
+Rückgängig: kreisnetz zurückziehen nachnutzung-kuubu --reason mistake
+Weiter: kreisnetz nachnutzungen
 ",
     );
 }
@@ -270,7 +270,8 @@ Nothing was written. To do it, run the command without --dry-run.
         "\
 ✓ Entwurf angelegt (Baustein): drafts/kuubu.toml
   Noch auszufüllen  title, licence
-Weiter: drafts/kuubu.toml bearbeiten, dann kreisnetz draft lint
+Zum Verwerfen oder vor einem neuen Versuch: rm drafts/kuubu.toml
+Weiter: drafts/kuubu.toml bearbeiten, dann kreisnetz entwurf prüfen
 ",
     );
 }

@@ -1,0 +1,71 @@
+//! Translates the commands that the node suggests, which it always writes in English.
+
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::wording::text::joined;
+
+/// The commands for county staff, each action before its command. Those for the IT department keep
+/// the English names under which the manuals describe them.
+const GERMAN: &[(&str, &str)] = &[
+    ("draft lint", "entwurf prüfen"),
+    ("draft list", "entwurf liste"),
+    ("draft new", "entwurf neu"),
+    ("draft", "entwurf"),
+    ("publisher show", "anbieter zeigen"),
+    ("publish", "veröffentlichen"),
+    ("withdraw", "zurückziehen"),
+    ("search", "suche"),
+    ("show", "zeige"),
+    ("compare", "vergleiche"),
+    ("paper", "vorlage"),
+    ("adopt", "nachnutzen"),
+    ("adopters", "nachnutzer"),
+    ("adoptions", "nachnutzungen"),
+    ("inbox", "posteingang"),
+    ("watch", "beobachten"),
+    ("help", "hilfe"),
+];
+
+/// Translates a command line, with or without the program's name; its arguments stay as they are.
+pub(crate) fn translated(language: Language, line: &str) -> String {
+    let command = line.strip_prefix("kreisnetz ").unwrap_or(line);
+    let program = &line[..line.len() - command.len()];
+    let names = match language {
+        Language::German => GERMAN,
+        Language::English => &[],
+    };
+    names
+        .iter()
+        .find_map(|(english, german)| {
+            let rest = command.strip_prefix(english)?;
+            (rest.is_empty() || rest.starts_with(' ')).then(|| format!("{program}{german}{rest}"))
+        })
+        .unwrap_or_else(|| line.to_owned())
+}
+
+/// Translates several command lines and puts them in a row.
+pub(crate) fn in_a_row(language: Language, lines: &[String]) -> String {
+    joined(lines.iter().map(|line| translated(language, line)), " · ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::args::Call;
+
+    #[test]
+    fn a_translated_command_means_the_same() {
+        let read = |line: &str| {
+            let words: Vec<_> = line.split(' ').map(str::to_owned).collect();
+            format!("{:?}", Call::read(&words).map_err(|error| error.kind()))
+        };
+        for (english, german) in GERMAN {
+            assert_eq!(translated(Language::German, english), *german);
+            for rest in ["", " kuubu"] {
+                assert_eq!(
+                    read(&format!("{english}{rest}")),
+                    read(&format!("{german}{rest}"))
+                );
+            }
+        }
+    }
+}

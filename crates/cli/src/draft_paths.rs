@@ -1,0 +1,63 @@
+//! Gives people the full paths of drafts. JSON documents keep them relative to the home.
+
+use std::path::{Path, absolute};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{DraftData, Problem};
+use kreisnetz_node::config::Loaded;
+
+use crate::args::Global;
+
+/// Completes the paths in an answer if it is written as text.
+pub(crate) struct DraftPaths<'a> {
+    loaded: &'a Loaded,
+    is_text: bool,
+}
+
+impl<'a> DraftPaths<'a> {
+    pub(crate) fn new(loaded: &'a Loaded, global: &Global) -> Self {
+        Self {
+            loaded,
+            is_text: !global.json && !global.jsonl && global.fields.is_empty(),
+        }
+    }
+
+    pub(crate) fn complete_draft(&self, draft: &mut DraftData) {
+        for path in draft.files.iter_mut().chain([&mut draft.path]) {
+            self.complete(path);
+        }
+        self.complete_problems(&mut draft.problems);
+    }
+
+    pub(crate) fn complete_problems(&self, problems: &mut [Problem]) {
+        for problem in problems {
+            // A problem may be in a file that was named relative to the working directory.
+            if self.loaded.home().join(&problem.file).exists() {
+                self.complete(&mut problem.file);
+            }
+        }
+    }
+
+    pub(crate) fn complete_failure(&self, mut failure: Failure) -> Failure {
+        if failure.slug() == ErrorCode::Exists
+            && let Some(mut path) = failure.context().get("path").cloned()
+        {
+            self.complete(&mut path);
+            failure = failure.with("path", path);
+        }
+        let mut problems = failure.problems().to_vec();
+        self.complete_problems(&mut problems);
+        failure.with_problems(problems)
+    }
+
+    fn complete(&self, path: &mut String) {
+        let home = self.loaded.home();
+        let full = home.join(Path::new(path));
+        if self.is_text
+            && full.starts_with(home.join(&self.loaded.config.node.drafts))
+            && let Ok(full) = absolute(full)
+        {
+            *path = full.display().to_string();
+        }
+    }
+}
