@@ -32,6 +32,7 @@ mod judging;
 mod matching;
 mod measures;
 mod mirrors;
+mod overview;
 pub(crate) mod page;
 mod paper;
 mod peers;
@@ -53,6 +54,7 @@ mod supporting;
 #[cfg(test)]
 mod tests;
 mod usage;
+mod web;
 mod witnesses;
 
 pub(crate) use admission::vouch_notes;

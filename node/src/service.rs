@@ -81,6 +81,12 @@ pub trait Service: Reading + 'static {
         &self,
         id: String,
     ) -> impl Future<Output = Result<Option<PublisherItem>, Failure>> + Send;
+    /// Returns a page for the staff.
+    fn page(
+        &self,
+        request: kreisnetz_web::Request,
+    ) -> impl Future<Output = Result<kreisnetz_web::Response, Failure>> + Send;
+
     /// Plans or publishes drafts.
     fn publish(
         &self,

@@ -21,6 +21,7 @@ pub(super) mod init;
 pub(super) mod key;
 pub(super) mod mirror;
 pub(super) mod network;
+pub(super) mod overview;
 pub(super) mod paper;
 pub(super) mod peers;
 pub(super) mod proof;

@@ -56,6 +56,7 @@ pub use answer::init::{InitData, InitFile, InitNetwork};
 pub use answer::key::{KeyClaim, KeyData, KeyEventData, KeyHead, KeyStep, SigningKey, SigningNote};
 pub use answer::mirror::{MirrorImportData, MirrorItem, MirrorOutcome, MirrorsData};
 pub use answer::network::{FounderNote, NetworkFileData};
+pub use answer::overview::OverviewData;
 pub use answer::paper::{OpenPoint, PaperData, PaperItem};
 pub use answer::peers::{PeerItem, PeerPath, PeerState, PeerTransport, PeersData, Unreached};
 pub use answer::proof::{
@@ -92,8 +93,8 @@ pub use query::{Query, path_of_entry};
 pub use request::{
     AdoptRequest, AdoptersRequest, AdoptionsRequest, CatalogueRequest, CompareRequest, DialRequest,
     DraftImportRequest, DraftNewRequest, DraftText, EventsRequest, ExportRequest, FetchRequest,
-    ImportRequest, InboxRequest, LintRequest, MirrorsRequest, PaperRequest, PeersRequest,
-    PendingRequest, PubliccodeRequest, PublishRequest, PublisherRequest, ReadRequest,
+    ImportRequest, InboxRequest, LintRequest, MirrorsRequest, OverviewRequest, PaperRequest,
+    PeersRequest, PendingRequest, PubliccodeRequest, PublishRequest, PublisherRequest, ReadRequest,
     SearchRequest, ShowRequest, StatusRequest, TrustRequest, VouchRequest, VouchesRequest,
     WithdrawRequest,
 };

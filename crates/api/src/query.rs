@@ -6,9 +6,9 @@ use serde_json::{Map, Value};
 
 use super::{
     AdoptersRequest, AdoptionsRequest, CatalogueRequest, CompareRequest, EventsRequest,
-    ExportRequest, ImportRequest, InboxRequest, MirrorsRequest, PaperRequest, PeersRequest,
-    PendingRequest, PubliccodeRequest, PublisherRequest, SearchRequest, ShowRequest, StatusRequest,
-    TrustRequest, VouchesRequest,
+    ExportRequest, ImportRequest, InboxRequest, MirrorsRequest, OverviewRequest, PaperRequest,
+    PeersRequest, PendingRequest, PubliccodeRequest, PublisherRequest, SearchRequest, ShowRequest,
+    StatusRequest, TrustRequest, VouchesRequest,
 };
 use crate::failure::{ErrorCode, Failure};
 
@@ -145,6 +145,7 @@ fn read<Q: Query>(fields: Map<String, Value>) -> Result<Q, Failure> {
         .map_err(|_| Failure::new(ErrorCode::Usage).detail("query"))
 }
 
+impl Query for OverviewRequest {}
 impl Query for SearchRequest {}
 impl Query for ShowRequest {}
 impl Query for StatusRequest {}

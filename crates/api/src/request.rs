@@ -86,6 +86,14 @@ pub struct PaperRequest {
     pub lang: Option<String>,
 }
 
+/// `GET /v1/overview`.
+#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct OverviewRequest {
+    /// Language for titles, `de` or `en`.
+    pub lang: Option<String>,
+}
+
 /// `GET /v1/inbox`.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]

@@ -12,7 +12,9 @@ mod fact;
 pub mod fields;
 pub mod findings;
 pub mod labels;
+mod praise;
 pub mod related;
 pub mod text;
 
 pub use fact::Fact;
+pub use praise::praise;

@@ -103,6 +103,24 @@ pub(super) struct NodeState {
 }
 
 impl Node {
+    /// Reads from one snapshot, on a thread that may block.
+    async fn with_context<T: Send + 'static>(
+        &self,
+        read: impl FnOnce(&Context<'_>) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let node = self.clone();
+        let config = &self.settings().loaded.config;
+        let home = HomeView::new(&self.home, Arc::clone(&self.network), config);
+        self.read(move |catalogs| {
+            read(&Context {
+                catalogs,
+                home: &home,
+                node: Some(&*node),
+            })
+        })
+        .await
+    }
+
     pub(super) fn new(
         settings: InForce,
         home: Home,
@@ -399,17 +417,8 @@ impl Reading for Node {
         if let Some(publisher) = question.sought() {
             self.seek(publisher).await;
         }
-        let node = self.clone();
-        let config = &self.settings().loaded.config;
-        let home = HomeView::new(&self.home, Arc::clone(&self.network), config);
-        self.read(move |catalogs| {
-            question.answer(&Context {
-                catalogs,
-                home: &home,
-                node: Some(&*node),
-            })
-        })
-        .await
+        self.with_context(move |context| question.answer(context))
+            .await
     }
 
     async fn catalogue(&self, request: CatalogueRequest) -> Result<Rdf, Failure> {
@@ -444,6 +453,23 @@ impl Reading for Node {
 }
 
 impl Service for Node {
+    async fn page(
+        &self,
+        request: kreisnetz_web::Request,
+    ) -> Result<kreisnetz_web::Response, Failure> {
+        let config = &self.settings().loaded.config;
+        let feedback = [&config.web.feedback, &config.node.contact]
+            .into_iter()
+            .find(|address| !address.is_empty());
+        let settings = kreisnetz_web::Settings {
+            language: config.web.lang.parse().ok(),
+            feedback: feedback.cloned().unwrap_or_default(),
+            notices: kreisnetz_search::THESAURUS_NOTICE,
+        };
+        self.with_context(move |context| kreisnetz_web::respond(context, &settings, &request))
+            .await
+    }
+
     async fn signed_bytes(&self, county: String, which: SignedBytes) -> Result<Vec<u8>, Failure> {
         self.read(move |catalogs| catalogs.signed_bytes(&county, which))
             .await

@@ -5,6 +5,7 @@
 //! it knows. It serves nothing but what is searched here, in the formats of other catalogues.
 
 mod hosts;
+mod pages;
 mod rdf;
 mod software;
 
@@ -83,7 +84,8 @@ fn routes<S: Service>(shared: Arc<Shared<S>>) -> Router {
         .route("/dcat/{document}", get(rdf::catalogue::<S>))
         .route("/dcat/entry/{document}", get(rdf::entry::<S>))
         .route("/dcat/entry/{slug}/files/{*path}", get(rdf::file::<S>))
-        .fallback(unknown)
+        .route("/api/{*rest}", get(unknown))
+        .fallback(get(pages::page::<S>))
         .method_not_allowed_fallback(unknown)
         .layer(middleware::from_fn_with_state(
             Arc::clone(&shared),

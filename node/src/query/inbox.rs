@@ -82,7 +82,7 @@ impl QueryView {
     }
 
     /// Returns all messages by urgency, the latest first, and how many of them were read.
-    fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
+    pub(super) fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
         let own = self.own()?;
         let mut items = Vec::new();
         for (subject, adoption) in self.derived.ledger.by(self.membership.own) {

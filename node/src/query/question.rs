@@ -3,8 +3,8 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     AdoptersRequest, AdoptionsRequest, Answer, CompareRequest, Document, InboxRequest,
-    MirrorsRequest, PaperRequest, PeersRequest, PendingRequest, PublisherRequest, Query,
-    SearchRequest, ShowRequest, StatusRequest, TrustRequest, VouchesRequest,
+    MirrorsRequest, OverviewRequest, PaperRequest, PeersRequest, PendingRequest, PublisherRequest,
+    Query, SearchRequest, ShowRequest, StatusRequest, TrustRequest, VouchesRequest,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -59,6 +59,7 @@ pub trait Visitor {
 /// Shows a visitor every question: the control API has a route for each.
 pub fn each(visitor: &mut impl Visitor) {
     visitor.visit::<StatusRequest>();
+    visitor.visit::<OverviewRequest>();
     visitor.visit::<SearchRequest>();
     visitor.visit::<ShowRequest>();
     visitor.visit::<AdoptersRequest>();

@@ -83,6 +83,12 @@ pub enum InboxKind {
 }
 
 impl InboxKind {
+    /// Says whether the county has to do something about it.
+    #[must_use]
+    pub fn needs_decision(self) -> bool {
+        self <= Self::NewVersion
+    }
+
     /// Returns the name that JSON has.
     #[must_use]
     pub const fn name(self) -> &'static str {

@@ -82,15 +82,24 @@ fn sources() -> String {
             let path = entry.unwrap().path();
             if path.is_dir() {
                 read(&path, text);
-            } else if path.extension().is_some_and(|end| end == "rs") {
+            } else if path
+                .extension()
+                .is_some_and(|end| end == "rs" || end == "html")
+            {
                 text.push_str(&fs::read_to_string(path).unwrap());
             }
         }
     }
     let mut text = String::new();
-    for package in ["../api", "../cli", "../../node"] {
+    for package in [
+        "src",
+        "../cli/src",
+        "../../node/src",
+        "../web/src",
+        "../web/templates",
+    ] {
         let package = Path::new(env!("CARGO_MANIFEST_DIR")).join(package);
-        read(&package.join("src"), &mut text);
+        read(&package, &mut text);
     }
     text
 }

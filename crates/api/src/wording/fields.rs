@@ -80,7 +80,8 @@ pub fn one(language: Language, kind: &str, name: &str, given: &Value) -> Option<
 
 /// Returns the field `maintenance` of an entry for wording: "internal" means "by the county" only
 /// where a county made the asset.
-pub(super) fn maintenance(entry: &Entry, given: &Value) -> Value {
+#[must_use]
+pub fn maintenance(entry: &Entry, given: &Value) -> Value {
     let is_countys = entry.publisher.kind == PublisherKind::County && entry.mirror.is_none();
     let mut field = given.clone();
     if !is_countys && given["type"] == "internal" && given["by"].is_null() {

@@ -113,6 +113,12 @@ pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
 /// Returns "1,9-mal so viele Einwohner, 62 % der Dichte"; within a tenth, "fast gleich viele".
 #[must_use]
 pub fn size(language: Language, size: CountySize) -> String {
+    ratios(language, size).join(", ")
+}
+
+/// Compares the population and the density with another county's.
+#[must_use]
+pub fn ratios(language: Language, size: CountySize) -> [String; 2] {
     let compared = |(what, percent): (&str, u64)| {
         let how = match percent {
             ..90 => "less",
@@ -130,5 +136,4 @@ pub fn size(language: Language, size: CountySize) -> String {
         ("density", size.density_percent),
     ]
     .map(compared)
-    .join(", ")
 }

@@ -1,0 +1,384 @@
+## Head and foot
+
+web-language = English
+web-skip = Skip to content
+web-menu = Main menu
+web-search = Search
+web-news = New for us
+web-counties = Counties
+web-contribute = Contribute
+web-messages = messages
+web-foot =
+    As of { $when }: { $entries ->
+        [one] 1 entry
+       *[other] { $entries } entries
+    } from { $catalogs ->
+        [one] 1 catalog
+       *[other] { $catalogs } catalogs
+    }, stored on our own premises. No account, no cookies.
+web-starting =
+    This node is just getting to know the network. { $held } of { $all } catalogs { $held ->
+        [one] has
+       *[other] have
+    } arrived so far.
+web-outdated =
+    Not compared with other counties for { $days ->
+        [one] a day
+       *[other] { $days } days
+    }. You see the state of { $day }.
+
+## Start
+
+web-start = What other counties have already solved
+web-start-examples = For example
+web-start-hint = Places and whole questions work too.
+web-start-empty = No county has published a solution yet.
+web-start-members =
+    { $value ->
+        [one] 1 member
+       *[other] { $value } members
+    } in the network
+web-start-proven = Proven in counties like ours
+web-start-fresh = Recently published
+web-by-topic = By field of action
+web-all-entries = All entries
+
+## Search
+
+web-search-label = What are you looking for?
+web-search-unknown = No entry mentions { $value }. These are the hits for the other words.
+web-search-stale =
+    Also show { $value ->
+        [one] one outdated entry
+       *[other] { $value } outdated entries
+    }
+web-search-place = You are looking for a place:
+web-search-profile = Profile of { $value }
+web-search-map = { $value } on the map
+web-only-from = All entries from { $value }
+web-hits =
+    { $value ->
+        [one] 1 hit
+       *[other] { $value } hits
+    }
+web-hits-word = hits
+web-kind = Kind of entry
+web-everything = Everything
+web-kinds-county = Counties
+web-kinds-service = Services
+web-kinds-asset = Assets
+web-kinds-strategy = Strategies
+web-kinds-training = Training
+web-kinds-actor = Actors
+web-kinds-participation = Participation
+web-kinds-feedback = Feedback
+web-kinds-pilot = Pilots
+web-kinds-evaluation = Evaluations
+web-kinds-adoption = Adoptions
+web-kinds-support-offer = Support offers
+web-kinds-support-request = Support requests
+web-kinds-programme = Funding programmes
+web-sorted = First:
+web-order-relevance = best match
+web-order-adopters = most used
+web-order-similar = used in similar counties
+web-order-fresh = newest
+web-narrow = Narrow down
+web-remove = remove
+web-all-values = All { $value }
+web-facet-topic = Field of action
+web-facet-proven = Proven
+web-facet-publisher = County
+web-facet-land = Land
+web-facet-model = Operation
+web-facet-audience = Audience
+web-proven-by =
+    Adopted by at least { $value ->
+        [one] one county
+       *[other] { $value } counties
+    }
+web-proven-piloted = Piloted
+web-proven-evaluated = Independently evaluated
+web-pick = Compare
+web-compare-picked = Compare ticked entries
+web-previous = Previous page
+web-next = Next page
+web-csv = As a table (CSV)
+web-csv-first = The first { $value } as a table (CSV)
+web-nothing = No county has published anything on “{ $value }” yet
+web-nothing-chosen = There are no hits for this selection
+web-nothing-broader = Search more broadly
+web-nothing-words = There are hits for
+web-nothing-topic = Search for the subject instead of the service, or browse:
+web-nothing-ask = Ask other counties
+web-nothing-request = All counties in the network see a support request.
+web-nothing-draft = Draft a request
+
+## Entry
+
+web-recalled = Recalled by its publisher. Please ask there before you go on using it.
+web-conflict = { $value } signed two catalogs that contradict each other. You see their last common state.
+web-frozen = Newer statements by { $value } cannot be attributed reliably at present. You see the last reliable state.
+web-superseded = A member now publishes this software itself:
+web-newer = A new version has appeared since we adopted it.
+web-changes = What has changed
+web-runs-on = Costs and files for adopting it are with the asset that this service runs on:
+web-by = By
+web-version = Version { $value }
+web-days =
+    { $range } { $count ->
+        [one] day
+       *[other] days
+    }
+web-figure-counties =
+    { $value ->
+        [0] No county yet
+        [one] 1 county
+       *[other] { $value } counties
+    }
+web-figure-use =
+    { $value ->
+        [0] uses
+        [one] uses
+       *[other] use
+    } it besides its publisher
+web-figure-costs = cost to us in five years
+web-figure-effort = our own work until it runs
+web-figure-reports =
+    { $value ->
+        [0] No report yet
+        [one] 1 report
+       *[other] { $value } reports
+    }
+web-figure-judged = from pilots and evaluations
+web-figure-independent =
+    { $value ->
+        [0] no independent assessment
+        [one] one is independent
+       *[other] { $value } are independent
+    }
+web-what = What it is
+web-needs = What a county needs for it
+web-key-data = Key data
+web-adopters = Who uses it
+web-adopters-caption = Each county says so itself, with its signature. Thin bar: interest and agreement; half: rollout; full: operation.
+web-on-map = On the map
+web-county = County
+web-away =
+    { $value ->
+        [0] our county
+        [one] next door
+       *[other] about { $value } km from us
+    }
+web-stage = Stage
+web-course = Course { $value }
+web-ask = Whom to ask
+web-costs = What it costs
+web-costs-caption = All amounts are { $value }. Five years are the one-off costs and five times the yearly ones.
+web-costs-source = Stated by
+web-costs-once = One-off
+web-costs-year = A year
+web-costs-effort = Introduction
+web-costs-five = In five years
+web-findings = What others found out
+web-steps = How to take it over
+web-step-talk = Talk
+web-step-closest = { $value } is most like us:
+web-step-paper = Write the paper
+web-step-paper-text = Costs, experience and open questions are already in it.
+web-step-adopt = Adopt
+web-step-adopt-text = IT fetches the verified files and declares the adoption:
+web-command-adopt = kreisnetz adopt { $value }
+web-command-update = kreisnetz adopt { $value } --update
+web-files-and-proof = Files and verification
+web-files =
+    { $count ->
+        [one] 1 file
+       *[other] { $count } files
+    }, { $size }
+web-files-absent = The files are not here yet. IT can fetch them.
+web-verify = How to check that this is true
+web-signature = { $name } signed the catalog with this entry on { $day } (number { $seq }). Our node has verified the signature. A signature does not say whether the content is right; ask a county that uses it.
+web-check-digits = Check digits
+web-check-digits-use = to compare by telephone, at the number on the official website
+web-proof = Download a proof that can be checked offline
+web-json = All data as JSON
+web-links = Links of the publisher
+
+## Comparison and paper
+
+web-compare = Comparison
+web-compare-basis = As stated by publishers and adopters. Costs are { $value }.
+web-compare-caption = Properties in rows, entries in columns
+web-compare-property = Property
+web-compare-proof = Track record
+web-compare-costs = Costs for us
+web-compare-operation = Operation and law
+web-compare-most = the most
+web-compare-least = the least
+web-compare-common = The same for all:
+web-compare-sources = Where the data come from
+web-compare-source = { $ref }, signed by { $name } on { $day }, digest { $digest }
+web-paper = Paper for the council
+web-paper-hint = A draft from the data in the network. Print it, or copy it into your council software. Fill in what stands in square brackets.
+web-paper-download = Download for Word or LibreOffice
+web-file-paper = paper
+web-file-comparison = comparison
+web-file-hits = hits
+web-file-counties = counties
+
+## Counties and map
+
+web-inhabitants = Inhabitants
+web-density = per km²
+web-entries = Entries
+web-since = since { $value }
+web-county-ratio = compared with us, { $value }
+web-county-adopted = adopted from others
+web-county-offers = What { $value } offers
+web-county-uses = What { $value } has adopted
+web-county-key = Official key
+web-county-vouchers = vouched for by { $value }
+web-county-similar = Similar counties
+web-county-similar-caption = By population, density and Land; the most similar first.
+web-county-compared = In comparison
+web-county-from-others = Uses from others
+web-map-all = All counties in the network
+web-map-who = Who uses { $value }?
+web-map-topic = Who has something on “{ $value }”?
+web-map-shows = What the map shows
+web-map-same = The table has the same data.
+web-map-caption = Distance from our county as the crow flies
+web-map-distance = Distance
+web-map-provider = Publisher
+web-map-running = In operation
+web-map-preparing = In preparation
+web-map-ended = Ended
+web-map-own = Our county
+web-map-member = In the network
+web-map-unused = does not use it
+web-map-nobody = No county here takes part yet.
+web-map-zoom = Another area:
+web-map-germany = All of Germany
+
+## News
+
+web-news-lead = What has happened to the things that our county uses, offers or looks for.
+web-news-all = All messages
+web-news-urgent = Please decide
+web-news-other = Good to know
+web-news-none = There is nothing to decide at present.
+web-news-key = The key with which our county signs is valid only until { $value }. Please have IT renew it.
+web-news-command = Command for IT
+web-news-privacy = This page does not remember who has read what. Messages stay for 90 days, open decisions until they are made.
+web-news-feed = Subscribe to the feed
+web-news-label-recall = Recall
+web-news-text-recall = { $name } has recalled something that we adopted. Please ask there before using it further.
+web-news-label-refused = Faulty
+web-news-text-refused = This entry of ours has faults, so searches do not find it.
+web-news-label-withdrawn = Withdrawn
+web-news-text-withdrawn = { $name } no longer offers something that we adopted.
+web-news-label-confirm_due = Confirmation due
+web-news-text-confirm_due = Do we still run it? That has to be confirmed once a year.
+web-news-label-vouch_ending = Vouch ending
+web-news-text-vouch_ending = Our county's vouch for another member is running out.
+web-news-label-new_version = New version
+web-news-text-new_version = { $name } has revised something that we adopted.
+web-news-label-support = A match for us
+web-news-text-support = This entry by { $name } matches a request or an offer of ours.
+web-news-label-adoption = Adoption
+web-news-text-adoption = { $name } reports the stage “{ $stage }” for our solution.
+web-news-label-evaluation = Evaluation
+web-news-text-evaluation = { $name } has examined something that we use or offer.
+web-news-label-pilot = Pilot
+web-news-text-pilot = { $name } reports on a pilot of something that we use or offer.
+web-news-label-feedback = Feedback
+web-news-text-feedback = { $name } has published feedback on our solution.
+web-news-label-reply = Reply
+web-news-text-reply = { $name } has replied to our assessment.
+
+## Status and errors
+
+web-status = State of the node
+web-status-verdict =
+    The node is the program that serves this page on our premises. { $value ->
+        [0] All its checks are fine.
+        [one] One check needs the attention of IT.
+       *[other] { $value } checks need the attention of IT.
+    }
+web-status-members = Members of the network
+web-status-peers = Connections to others
+web-status-compared = Last compared
+web-status-never = not yet
+web-status-checks = For IT: “kreisnetz status” has the details
+web-status-network = Network
+web-status-valid = Our catalog is valid until
+web-status-version = Version of the program
+web-error-meant = You may be looking for
+web-error-title-missing = There is no such page
+web-error-text-missing = The address may be incomplete or out of date. Try a search.
+web-error-title-withdrawn = This entry was withdrawn
+web-error-text-withdrawn = A search may find a replacement.
+web-error-title-failed = The page cannot be shown at the moment
+web-error-text-failed = Please try again in a minute. If it stays that way, ask IT.
+web-error-title-compare = What would you like to compare?
+web-error-text-compare = Tick two to four entries of the same kind in the list of hits.
+web-error-title-paper = What do you need a paper on?
+web-error-text-paper = A paper covers one to four solutions. The page of a solution and the comparison lead to it.
+web-error-title-query = The query is too long
+web-error-text-query = Please keep to the most important words.
+web-error-title-address = There is no such selection
+web-error-text-address = The address contains an unknown value. Please search again.
+
+## Pages of text: one paragraph a line, and "# " before a heading
+
+web-licences = Sources and licences of font, map and thesaurus
+web-info-title-contribute = Pass something on
+web-info-text-contribute =
+    Has our county made something that is useful to others? Do we use another county's solution, or do we need help?
+    Write in a few sentences what it is, what it costs and which office answers questions. The office that looks after kreisnetz here will make an entry of it.
+web-info-title-about = How kreisnetz works
+web-info-text-about =
+    Many counties face the same tasks. Here you see what others have already solved, whether it has proven itself, what it costs and whom you can ask.
+    # What you find here
+    An asset is something that our county can take over: software, a guide, a model contract. A service is something that a county runs locally. Pilots and evaluations report how it went.
+    # Where the data come from
+    Each county keeps its own catalog and signs it electronically. The counties exchange their catalogs; there is no central operator. A county that uses a solution, or has stopped using it, says so itself.
+    A signature proves who made a statement. Whether it is true is best learned from a county that uses the solution.
+    # How costs are worked out
+    Five years are the one-off costs and five times the yearly ones, gross and without our own staff. Prices per inhabitant are converted for our county.
+    # What is stored about you
+    kreisnetz does not store what you search for or read, and sets no cookies. Your search does not leave our premises.
+    # Questions and suggestions
+    Ask the office that looks after kreisnetz here.
+web-info-title-accessibility = Accessibility
+web-info-text-accessibility =
+    These pages are meant to be usable by all staff. The standard is EN 301 549 (WCAG 2.1, level AA).
+    # Compliance
+    The pages can be operated by keyboard and enlarged to 400 per cent. What maps and bars show is also given in tables.
+    This statement of December 2026 rests on a self-assessment with automatic checks. A BITV test and a test with screen readers have not been done yet.
+    # Content that is not accessible
+    Texts and files of other counties are shown unchanged and may contain barriers. There are no explanations in sign language.
+    # Reporting barriers
+    Please tell us what you cannot use. If the answer does not satisfy you, you can turn to the representative of disabled staff or to the arbitration body of the Land.
+web-info-title-easy = Easy language
+web-info-text-easy =
+    This site is called kreisnetz.
+    Many counties have good ideas.
+    For example: a bus for small villages.
+    The counties show their ideas here.
+    Our county can use the ideas too.
+    # How to search
+    Click on Search at the top.
+    Write a word in the field.
+    Press the button next to it.
+    Then you see a list.
+    Click on a heading.
+    There you read: Who uses the idea? And what does it cost?
+    # What is at the top of the page
+    New for us: here are messages.
+    Counties: here is a map.
+    Contribute: here you can suggest an idea.
+    # Do you need help?
+    Is there something you cannot read or use?
+    Then write us an email.

@@ -1,0 +1,61 @@
+//! Links, and the rules for addresses that others wrote.
+
+use kreisnetz_api::encode_path;
+
+/// A link in a menu or a list.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Link {
+    pub(crate) text: String,
+    pub(crate) href: String,
+    /// A count, a size or a host beside the text.
+    pub(crate) note: String,
+    pub(crate) is_current: bool,
+}
+
+impl Link {
+    pub(crate) fn new(text: impl Into<String>, href: String) -> Self {
+        Self {
+            text: text.into(),
+            href,
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn note(self, note: impl Into<String>) -> Self {
+        Self {
+            note: note.into(),
+            ..self
+        }
+    }
+
+    pub(crate) fn current(self, is_current: bool) -> Self {
+        Self { is_current, ..self }
+    }
+}
+
+/// Returns the host of an address from a catalog if it may be a link: only `https:`, and only with
+/// a host that is what it looks like.
+pub(crate) fn external_host(url: &str) -> Option<&str> {
+    let host = url
+        .strip_prefix("https://")?
+        .split(['/', '?', '#'])
+        .next()?;
+    let is_plain = host
+        .bytes()
+        .all(|byte| byte.is_ascii_alphanumeric() || b".-:".contains(&byte));
+    (is_plain && !host.is_empty() && !kreisnetz_api::terminal::is_altered(url)).then_some(host)
+}
+
+/// Returns a link to one mailbox, to which nothing can add recipients or a text (RFC 6068, 2).
+pub(crate) fn mailto(address: &str) -> String {
+    let (name, domain) = address.rsplit_once('@').unwrap_or((address, ""));
+    format!("mailto:{}@{}", encode_path(name), encode_path(domain))
+}
+
+/// Percent-encodes each segment of a path.
+pub(crate) fn segments(path: &str) -> String {
+    path.split('/')
+        .map(encode_path)
+        .collect::<Vec<_>>()
+        .join("/")
+}

@@ -1,0 +1,13 @@
+//! One module for each page.
+
+pub(crate) mod compare;
+pub(crate) mod entry;
+pub(crate) mod error;
+pub(crate) mod info;
+pub(crate) mod map;
+pub(crate) mod news;
+pub(crate) mod paper;
+pub(crate) mod publisher;
+pub(crate) mod search;
+pub(crate) mod start;
+pub(crate) mod status;

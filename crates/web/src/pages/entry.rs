@@ -1,0 +1,273 @@
+//! One entry: what it is, who uses it, what it costs, and how to take it over.
+
+mod fields;
+mod usage;
+
+use askama::Template;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{args, day_of, size};
+use kreisnetz_api::wording::text::{capital, joined, line, quoted};
+use kreisnetz_api::wording::{self, findings, labels};
+use kreisnetz_api::{Admission, Answer, Freshness, InboxKind, PublisherRequest, ShowData};
+use kreisnetz_entries::vocabulary::{ASSET_TYPE, REL};
+
+use crate::exchange::Response;
+use crate::links::{Link, external_host, segments};
+use crate::rich_text::{self, Block};
+use crate::table::{Detail, Figure, Table};
+use crate::ui::{Ui, full_name};
+
+/// Findings and files that are listed at most.
+const LISTED_MAX: usize = 50;
+
+#[derive(Template)]
+#[template(path = "entry.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    data: &'a ShowData,
+    notices: Vec<Notice>,
+    kicker: String,
+    publisher: Link,
+    meta: Vec<String>,
+    figures: Vec<Figure>,
+    description: Vec<Block>,
+    fields: fields::Fields,
+    adopters: Table,
+    costs: Table,
+    findings: Vec<Finding>,
+    /// Whom to talk to; `None` if this county cannot take it over.
+    talk_to: Option<Vec<Detail>>,
+    files_summary: Option<String>,
+    files: Vec<Link>,
+    links: Vec<Link>,
+    signature: String,
+    check_digits: String,
+}
+
+struct Notice {
+    /// The class of the style sheet.
+    level: &'static str,
+    text: String,
+    link: Option<Link>,
+}
+
+struct Finding {
+    text: String,
+    source: Link,
+    /// Its limits, and the publisher's replies.
+    notes: Vec<String>,
+}
+
+impl Page<'_> {
+    /// Returns a link to another page about this entry.
+    fn about(&self, path: &str) -> String {
+        self.ui
+            .address(path, [("ref", self.data.entry.reference.as_str())])
+    }
+}
+
+pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
+    let answer = ui.show(reference)?;
+    let (data, language) = (&answer.data, ui.language);
+    let entry = &data.entry;
+    // Whoever knows the id of a stranger could otherwise link to its text under the county's name.
+    if !ui
+        .overview
+        .members
+        .iter()
+        .any(|member| member.id == entry.publisher.id)
+    {
+        return Err(Failure::new(ErrorCode::NotAdmitted));
+    }
+    let asset_type = data
+        .body
+        .get("type")
+        .and_then(|value| ASSET_TYPE.term(value.as_str()?));
+    let kinds = [
+        Some(labels::kind(language, &entry.kind)),
+        asset_type.map(|term| term.label(language.tag()).to_owned()),
+    ];
+    let topics = entry
+        .topics
+        .iter()
+        .map(|topic| Some(labels::topic(language, topic)));
+    let meta = [
+        entry
+            .version
+            .as_ref()
+            .map(|version| ui.fill("web-version", version)),
+        entry
+            .state
+            .as_ref()
+            .map(|state| labels::state(language, state)),
+        Some(ui.text(
+            "origin-updated",
+            &args!["day" => day_of(language, entry.updated)],
+        )),
+    ];
+    let is_offered = entry.is_adoptable()
+        && entry.publisher.admission != Admission::Own
+        && matches!(entry.freshness, Freshness::Current | Freshness::Stale);
+    let identity = ui
+        .source
+        .publisher(&PublisherRequest {
+            county: entry.publisher.id.clone(),
+        })?
+        .data;
+    Response::html(&Page {
+        ui,
+        data,
+        notices: notices(ui, &answer),
+        kicker: joined(kinds.into_iter().chain(topics), " · "),
+        publisher: Link::new(full_name(&entry.publisher), ui.publisher_href(&entry.publisher)),
+        meta: meta.into_iter().flatten().collect(),
+        figures: usage::figures(ui, data),
+        description: data.description.iter().flat_map(|text| rich_text::blocks(text.as_untrusted())).collect(),
+        fields: fields::Fields::new(ui, data),
+        adopters: usage::adopter_table(ui, data),
+        costs: usage::cost_table(ui, data),
+        findings: found_out(ui, data),
+        talk_to: is_offered.then(|| talk_to(ui, data).into_iter().collect()),
+        files_summary: entry.files.filter(|files| files.count > 0).map(|files| ui.text("web-files", &args!["count" => files.count, "size" => size(language, files.bytes)])),
+        files: files(ui, data),
+        links: links(ui, data),
+        signature: ui.text("web-signature", &args!["name" => &entry.publisher.name, "day" => day_of(language, data.signed.issued), "seq" => data.signed.seq]),
+        check_digits: identity.check_digits,
+    })
+}
+
+pub(crate) fn proof(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
+    let bytes = ui.source.proof(reference)?;
+    Ok(Response::new("application/cbor", bytes).saved_as(proof_name(reference)))
+}
+
+fn proof_name(reference: &str) -> String {
+    format!("{}.proof", segments(reference).replace('/', "-"))
+}
+
+fn notices(ui: &Ui<'_>, answer: &Answer<ShowData>) -> Vec<Notice> {
+    let (data, entry) = (&answer.data, &answer.data.entry);
+    let mut notices = Vec::new();
+    let mut add = |level, text, link| notices.push(Notice { level, text, link });
+    match entry.freshness {
+        Freshness::Withdrawn => add("bad", ui.say("web-recalled"), None),
+        Freshness::Frozen => add("bad", capital(&ui.say("show-frozen")), None),
+        _ if entry.publisher.admission == Admission::Frozen => {
+            add("warn", ui.fill("web-frozen", &entry.publisher.name), None)
+        }
+        Freshness::Stale => add("warn", capital(&ui.say("show-stale")), None),
+        Freshness::Current => {}
+    }
+    for warning in answer.warnings.iter().take(3) {
+        match (warning.slug.as_str(), &warning.place) {
+            ("recalled", _) => {}
+            ("mirror_superseded", Some(original)) => {
+                add("warn", ui.say("web-superseded"), ui.entry_link(original))
+            }
+            _ => add("warn", warning.text(ui.language), None),
+        }
+    }
+    if ui
+        .overview
+        .news
+        .iter()
+        .any(|item| item.what == InboxKind::NewVersion && item.reference == entry.reference)
+    {
+        add(
+            "plain",
+            ui.say("web-newer"),
+            Some(Link::new(ui.say("web-changes"), ui.to("/new"))),
+        );
+    }
+    if let Some(asset) = data
+        .body
+        .get("uses")
+        .and_then(|uses| ui.entry_link(uses[0]["ref"].as_str()?))
+    {
+        add("plain", ui.say("web-runs-on"), Some(asset));
+    }
+    notices
+}
+
+fn found_out(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
+    const CHARS_MAX: usize = 600;
+    let judged = data.findings().into_iter().map(|note| {
+        let replies = note.replies.iter().map(|reply| {
+            ui.text(
+                "show-reply",
+                &args!["publisher" => &reply.publisher.name, "text" => &reply.text],
+            )
+        });
+        Finding {
+            text: capital(&findings::finding(ui.language, note, CHARS_MAX)),
+            source: Link::new(line(&note.title), ui.entry_href(&note.reference)),
+            notes: findings::limits(ui.language, note, CHARS_MAX)
+                .into_iter()
+                .chain(replies)
+                .collect(),
+        }
+    });
+    let learned = data.all_adopters().filter_map(|adopter| {
+        Some(Finding {
+            text: quoted(ui.language, adopter.experience.lessons.as_ref()?, CHARS_MAX),
+            source: Link::new(
+                line(&adopter.publisher.name),
+                ui.entry_href(&adopter.experience.adoption_ref),
+            ),
+            notes: vec![wording::adopters::stage(
+                ui.language,
+                &adopter.stage,
+                adopter.since,
+                true,
+            )],
+        })
+    });
+    judged.chain(learned).take(LISTED_MAX).collect()
+}
+
+/// The adopter that is most like this county, else the publisher.
+fn talk_to(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
+    let adopter = data.closest_adopter().and_then(|adopter| {
+        Some(Detail::contact(
+            ui.fill("web-step-closest", &adopter.publisher.name),
+            adopter.experience.contact.as_ref()?,
+        ))
+    });
+    adopter.or_else(|| {
+        Some(Detail::contact(
+            full_name(&data.entry.publisher),
+            data.contact.as_ref()?,
+        ))
+    })
+}
+
+fn files(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
+    let held = data
+        .files
+        .iter()
+        .filter(|file| file.held_bytes == file.size_bytes);
+    held.take(LISTED_MAX)
+        .map(|file| {
+            let href = format!(
+                "/entries/{}/files/{}",
+                data.entry.reference,
+                segments(file.path.as_untrusted())
+            );
+            Link::new(line(&file.path), href).note(size(ui.language, file.size_bytes))
+        })
+        .collect()
+}
+
+fn links(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
+    data.links
+        .iter()
+        .filter_map(|link| {
+            let url = link.url.as_untrusted();
+            let text = link
+                .label
+                .as_ref()
+                .map_or_else(|| labels::term(&REL, ui.language, &link.rel), line);
+            Some(Link::new(text, url.to_owned()).note(external_host(url)?))
+        })
+        .collect()
+}

@@ -1,0 +1,115 @@
+//! The fields of an entry's kind, with links where they name other entries.
+
+use kreisnetz_api::ShowData;
+use kreisnetz_api::wording::{Fact, fields, related};
+use serde_json::Value;
+
+use crate::links::external_host;
+use crate::rich_text::{self, Block, Span};
+use crate::table::Detail;
+use crate::ui::Ui;
+
+/// References that are looked up for one page at most.
+const LOOKUPS_MAX: usize = 64;
+
+pub(super) struct Fields {
+    /// Each with its language.
+    pub(super) features: Vec<(String, String)>,
+    pub(super) requirements: Option<(String, Vec<Block>)>,
+    /// Below the description.
+    pub(super) main: Vec<Detail>,
+    /// Beside it.
+    pub(super) aside: Vec<Detail>,
+}
+
+impl Fields {
+    pub(super) fn new(ui: &Ui<'_>, data: &ShowData) -> Self {
+        let (entry, language) = (&data.entry, ui.language);
+        let mut body = data.body.clone();
+        body.entry("maintenance")
+            .and_modify(|given| *given = fields::maintenance(entry, given));
+        let [features, requirements, ..] = ["features", "requirements", "costs", "effort_days"]
+            .map(|name| {
+                (entry.kind == "asset")
+                    .then(|| body.remove(name))
+                    .flatten()
+                    .unwrap_or_default()
+            });
+        let own = fields::all(language, &entry.kind, &body);
+        let (beside, mut below) = if entry.is_solution() {
+            (own, Vec::new())
+        } else {
+            (Vec::new(), own)
+        };
+        below.extend(
+            [
+                related::measures(language, data, true),
+                related::matches(language, data),
+                related::twins(language, data),
+            ]
+            .concat(),
+        );
+        let mut aside = details(ui, &beside);
+        aside.extend(
+            data.contact
+                .iter()
+                .map(|contact| Detail::contact(ui.say("heading-contact"), contact)),
+        );
+        let features = features
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter_map(|feature| translated(ui, feature));
+        Self {
+            features: features
+                .map(|(lang, text)| (lang, Span::plain(text).text))
+                .collect(),
+            requirements: translated(ui, &requirements)
+                .map(|(lang, text)| (lang, rich_text::blocks(text))),
+            main: details(ui, &below),
+            aside,
+        }
+    }
+}
+
+/// Returns the language and the text that a reader gets of a text in several languages.
+fn translated<'a>(ui: &Ui<'_>, texts: &'a Value) -> Option<(String, &'a str)> {
+    let (lang, text) = texts
+        .as_object()?
+        .iter()
+        .max_by_key(|(lang, _)| (*lang == ui.language.tag(), *lang == "de"))?;
+    Some((Span::plain(lang).text, text.as_str()?))
+}
+
+fn details(ui: &Ui<'_>, facts: &[Fact]) -> Vec<Detail> {
+    let mut lookups = 0..LOOKUPS_MAX;
+    let mut linked = |fact: &Fact| {
+        let see = fact.see.as_ref().filter(|see| !fact.text.contains(*see));
+        let text = see.map_or_else(|| fact.text.clone(), |see| format!("{} → {see}", fact.text));
+        let mut spans = Vec::new();
+        for piece in text.split_inclusive([' ', '(']) {
+            let word = piece.trim_end_matches([' ', ',', ';', ':', ')']);
+            let link = match external_host(word) {
+                Some(_) => Some(Span::link(word, word.to_owned())),
+                None if word.contains('/') && lookups.next().is_some() => word
+                    .split('#')
+                    .next()
+                    .and_then(|reference| ui.entry_link(reference))
+                    .map(|link| Span::link(&link.text, link.href)),
+                None => None,
+            };
+            spans.extend([
+                link.unwrap_or_else(|| Span::plain(word)),
+                Span::plain(&piece[word.len()..]),
+            ]);
+        }
+        spans
+    };
+    let groups = facts.chunk_by(|a, b| a.name == b.name);
+    groups
+        .map(|group| Detail {
+            name: group[0].name.clone(),
+            lines: group.iter().map(&mut linked).collect(),
+        })
+        .collect()
+}

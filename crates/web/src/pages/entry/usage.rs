@@ -1,0 +1,224 @@
+//! Who uses an entry and what it costs: the four figures and the two tables.
+
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::wording::text::{joined, line};
+use kreisnetz_api::wording::{adopters, costs};
+use kreisnetz_api::{Admission, AdoptionCounts, Amount, Costs, Day, Experience, ShowData};
+
+use crate::links::mailto;
+use crate::pages::map::kilometres;
+use crate::table::{Bar, Cell, Figure, Row, Table};
+use crate::ui::Ui;
+
+/// Years that the course of an adoption shows, the present one included.
+const YEARS: i16 = 6;
+
+pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
+    let (counts, language, stated) = (data.entry.adopters, ui.language, &data.costs);
+    if data.entry.kind != "asset" && counts == AdoptionCounts::default() {
+        return Vec::new();
+    }
+    let figure = |value: Option<String>, label, note| Figure {
+        value: value.unwrap_or_else(|| ui.say("not-stated")),
+        label,
+        note,
+    };
+    let running = counts.confirmed + counts.unconfirmed;
+    let others = [
+        ("use-unconfirmed", counts.unconfirmed),
+        ("use-on-the-way", counts.on_the_way),
+        ("use-ended", counts.ended),
+    ]
+    .map(|(key, count)| (count > 0).then(|| ui.text(key, &args!["count" => count])));
+    let findings = data.findings();
+    let independent = findings
+        .iter()
+        .filter(|note| note.independent == Some(true))
+        .count();
+    let days = stated.effort_days.map(|days| {
+        let range = joined(
+            [
+                (days.min < days.max).then(|| ui.number(days.min)),
+                Some(ui.number(days.max)),
+            ],
+            "–",
+        );
+        ui.text("web-days", &args!["range" => range, "count" => days.max])
+    });
+    let yearly = joined(
+        [
+            Some(costs::brief(language, stated)),
+            stated.five_years.map(|sum| costs::caveat(language, sum)),
+        ],
+        "; ",
+    );
+    vec![
+        figure(
+            Some(ui.fill("web-figure-counties", running)),
+            ui.fill("web-figure-use", running),
+            joined(others, ", "),
+        ),
+        figure(
+            stated.five_years.map(|sum| costs::money(language, sum)),
+            ui.say("web-figure-costs"),
+            yearly,
+        ),
+        figure(days, ui.say("web-figure-effort"), String::new()),
+        figure(
+            Some(ui.fill("web-figure-reports", findings.len())),
+            ui.say("web-figure-judged"),
+            ui.fill("web-figure-independent", independent),
+        ),
+    ]
+}
+
+pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
+    let today = ui.now.day();
+    let rows = data.all_adopters().map(|adopter| {
+        let experience = &adopter.experience;
+        let distance =
+            kilometres(&ui.overview.own, &adopter.publisher).map(|km| ui.fill("web-away", km));
+        let began = experience
+            .stages
+            .first()
+            .filter(|first| first.stage != adopter.stage)
+            .map(|first| adopters::stage(ui.language, &first.stage, Some(first.day), false));
+        let contact = experience.contact.as_ref().map(|contact| {
+            let ways = joined(
+                [Some(line(&contact.email)), contact.phone.as_ref().map(line)],
+                ", ",
+            );
+            Cell::new(line(&contact.role))
+                .link(mailto(contact.email.as_untrusted()))
+                .note(ways)
+        });
+        let cells = vec![
+            ui.publisher_cell(&adopter.publisher)
+                .note(distance.unwrap_or_default()),
+            Cell::new(adopters::stage(
+                ui.language,
+                &adopter.stage,
+                adopter.since,
+                true,
+            ))
+            .note(adopters::ending(ui.language, experience)),
+            Cell {
+                bars: course(experience, today),
+                ..Cell::default()
+            }
+            .note(began.unwrap_or_default()),
+            Cell::new(adopters::operated(ui.language, experience).unwrap_or_default()),
+            contact.unwrap_or_default(),
+        ];
+        Row::new(cells, adopter.publisher.admission == Admission::Own)
+    });
+    let year = today.date().year();
+    let course = Cell::new(ui.fill("web-course", format!("{}–{year}", year - YEARS + 1)));
+    Table {
+        caption: ui.say("web-adopters-caption"),
+        headings: vec![
+            ui.heading("web-county"),
+            ui.heading("web-stage"),
+            course,
+            ui.heading("web-facet-model"),
+            ui.heading("web-ask"),
+        ],
+        rows: rows.collect(),
+    }
+}
+
+/// Draws the stages on a grid of years: thin before the rollout, half during it, full in operation.
+fn course(experience: &Experience, today: Day) -> Vec<Bar> {
+    let year_width = 99.0 / f64::from(YEARS);
+    let place = |day: Day| {
+        let years = day.date().year() - today.date().year() + YEARS - 1;
+        ((f64::from(years) + f64::from(day.date().day_of_year()) / 366.0) * year_width)
+            .clamp(0.0, 99.0)
+    };
+    let grid = (0..=YEARS).map(|year| Bar {
+        class: "grid",
+        from: f64::from(year) * year_width,
+        width: 0.5,
+        height: 16.0,
+    });
+    let ends = experience
+        .stages
+        .iter()
+        .skip(1)
+        .map(|next| next.day)
+        .chain([today]);
+    let stages = experience.stages.iter().zip(ends).map(|(stage, end)| {
+        let from = place(stage.day);
+        let length = (place(end) - from).max(1.0);
+        let (class, width, height) = match stage.stage.as_str() {
+            "operation" => ("full", length, 14.0),
+            "rollout" => ("early", length, 8.0),
+            "ended" => ("end", 1.0, 16.0),
+            _ => ("early", length, 2.0),
+        };
+        Bar {
+            class,
+            from,
+            width,
+            height,
+        }
+    });
+    grid.chain(stages).collect()
+}
+
+pub(super) fn cost_table(ui: &Ui<'_>, data: &ShowData) -> Table {
+    let language = ui.language;
+    let mut sources = vec![(
+        &data.entry.publisher,
+        &data.costs.publisher,
+        ui.say("web-map-provider"),
+    )];
+    sources.extend(
+        data.all_adopters()
+            .map(|adopter| (&adopter.publisher, &adopter.experience.costs, String::new())),
+    );
+    sources.retain(|(_, stated, _)| data.entry.is_adoptable() && **stated != Costs::default());
+    let highest = sources
+        .iter()
+        .filter_map(|(_, stated, _)| Some(stated.five_years?.cents))
+        .max()
+        .unwrap_or_default();
+    let money = |amount: Option<Amount>| match amount {
+        Some(amount) => Cell::new(costs::money(language, amount))
+            .note(costs::sureness(language, amount.sureness)),
+        None => ui.heading("not-stated"),
+    };
+    let rows = sources.into_iter().map(|(publisher, stated, role)| {
+        let days = stated
+            .effort_days
+            .map(|days| ui.text("web-days", &args!["range" => days, "count" => days]));
+        let cells = vec![
+            Cell::new(line(&publisher.name)).note(joined(
+                [role, costs::unit_prices(language, &stated.unit_prices)],
+                "; ",
+            )),
+            money(stated.once),
+            money(stated.year),
+            days.map_or_else(|| money(None), Cell::new),
+            stated.five_years.map_or_else(
+                || money(None),
+                |sum| money(Some(sum)).share(sum.cents, highest),
+            ),
+        ];
+        Row::new(cells, publisher.admission == Admission::Own)
+    });
+    Table {
+        caption: ui.fill(
+            "web-costs-caption",
+            costs::basis(language, data.costs.population),
+        ),
+        headings: vec![
+            ui.heading("web-costs-source"),
+            ui.heading("web-costs-once").numeric(),
+            ui.heading("web-costs-year").numeric(),
+            ui.heading("web-costs-effort").numeric(),
+            ui.heading("web-costs-five"),
+        ],
+        rows: rows.collect(),
+    }
+}

@@ -1,0 +1,58 @@
+//! The page in place of one that does not exist or cannot be made.
+
+use askama::Template;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+
+use crate::exchange::Response;
+use crate::links::Link;
+use crate::ui::Ui;
+
+#[derive(Template)]
+#[template(path = "error.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    title: String,
+    text: String,
+    /// What the search field is filled with.
+    words: &'a str,
+    suggestions: Vec<Link>,
+}
+
+pub(crate) fn status(failure: &Failure) -> u16 {
+    match failure.slug() {
+        ErrorCode::Withdrawn => 410,
+        ErrorCode::Ambiguous | ErrorCode::NotAdmitted => 404,
+        _ => failure.http_status(),
+    }
+}
+
+/// The messages of failures name flags and files, so most are replaced by one for readers.
+pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> {
+    let context = |name| failure.context().get(name).map_or("", String::as_str);
+    let case = match status(failure) {
+        404 => "missing",
+        410 => "withdrawn",
+        500.. => "failed",
+        _ if ui.path.starts_with("/compare") => "compare",
+        _ if ui.path.starts_with("/paper") => "paper",
+        _ if context("detail").starts_with("query_") => "query",
+        _ => "address",
+    };
+    let mut text = ui.say(&format!("web-error-text-{case}"));
+    if case == "withdrawn" {
+        text = format!("{}. {text}", failure.message(ui.language));
+    }
+    let named = ui.all("ref");
+    Response::html(&Page {
+        ui,
+        title: ui.say(&format!("web-error-title-{case}")),
+        text,
+        words: ui.parameter("q").unwrap_or(context("words")),
+        suggestions: failure
+            .suggestions()
+            .iter()
+            .chain(&named)
+            .filter_map(|reference| ui.entry_link(reference))
+            .collect(),
+    })
+}

@@ -1,0 +1,31 @@
+//! Pages of plain text: how it works, accessibility, Leichte Sprache.
+
+use askama::Template;
+use kreisnetz_api::failure::Failure;
+
+use crate::exchange::Response;
+use crate::links::{Link, mailto};
+use crate::ui::Ui;
+
+#[derive(Template)]
+#[template(path = "info.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    name: &'a str,
+    title: String,
+    /// One paragraph a line; a heading begins with `# `.
+    body: String,
+    mailbox: Option<Link>,
+}
+
+pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
+    Response::html(&Page {
+        ui,
+        name,
+        title: ui.say(&format!("web-info-title-{name}")),
+        body: ui.say(&format!("web-info-text-{name}")),
+        mailbox: ui
+            .feedback()
+            .map(|address| Link::new(&address, mailto(&address))),
+    })
+}

@@ -1,0 +1,374 @@
+//! The map of members, of an entry's adopters or of a topic, with the same facts as a table.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use askama::Template;
+use kreisnetz_api::facets::Facet;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::sheet::{self, Sheet};
+use kreisnetz_api::wording::text::line;
+use kreisnetz_api::wording::{adopters, labels};
+use kreisnetz_api::{Admission, Publisher, SearchRequest};
+
+use crate::exchange::Response;
+use crate::geometry::{Geometry, MAPS, Shape};
+use crate::links::Link;
+use crate::table::{Cell, Row, Table};
+use crate::ui::{Ui, county_of};
+
+/// Up to so many counties carry their numbers; among more, only the own one does.
+const NUMBERED_MAX: usize = 12;
+
+const KILOMETRES_PER_DEGREE: f64 = 111.2;
+
+#[derive(Template)]
+#[template(path = "map.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    view: &'a View,
+    /// The counties without a row, as one path.
+    ground: String,
+    /// Counties with their style, the most important last, where nothing covers it.
+    areas: Vec<(&'static Shape, &'static str)>,
+    numbers: Vec<(usize, &'static Shape)>,
+    /// Styles with their meaning.
+    key: Vec<(&'static str, String)>,
+    table: Table,
+    zoom: Vec<Link>,
+}
+
+/// What a county is shown as, in the order of the table.
+#[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
+enum Role {
+    Provider,
+    Running,
+    Preparing,
+    Ended,
+    Own,
+    Member,
+}
+
+struct Place {
+    publisher: Publisher,
+    role: Role,
+    fact: String,
+    kilometres: Option<u64>,
+}
+
+struct View {
+    title: String,
+    geometry: &'static Geometry,
+    tabs: Vec<Link>,
+    topics: Vec<Link>,
+    /// The entry whose adopters are shown.
+    entry: Option<Link>,
+    places: Vec<Place>,
+}
+
+impl Role {
+    /// Returns the class of the style sheet, which also ends the name of its message.
+    fn name(self) -> &'static str {
+        match self {
+            Self::Provider => "provider",
+            Self::Running => "running",
+            Self::Preparing => "preparing",
+            Self::Ended => "ended",
+            Self::Own => "own",
+            Self::Member => "member",
+        }
+    }
+}
+
+pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let view = &View::new(ui)?;
+    let drawn: Vec<_> = (1..)
+        .zip(&view.places)
+        .filter_map(|(number, place)| {
+            Some((
+                number,
+                place,
+                view.geometry.shape(place.publisher.ags.as_ref()?)?,
+            ))
+        })
+        .collect();
+    let marked: BTreeSet<_> = drawn.iter().map(|(.., shape)| shape.ags).collect();
+    let roles: BTreeSet<_> = drawn.iter().map(|(_, place, _)| place.role).collect();
+    let is_numbered = |place: &Place| {
+        view.places.len() <= NUMBERED_MAX || place.publisher.admission == Admission::Own
+    };
+    let rows = (1..).zip(&view.places).map(|(number, place)| {
+        let [name, land, fact, distance] = place.texts(ui);
+        let name = if is_numbered(place) {
+            format!("{number}. {name}")
+        } else {
+            name
+        };
+        Row::new(
+            vec![
+                Cell::new(name)
+                    .link(ui.publisher_href(&place.publisher))
+                    .note(land),
+                Cell::new(fact),
+                Cell::new(distance),
+            ],
+            place.publisher.admission == Admission::Own,
+        )
+    });
+    let [name, _, fact, distance] = view.headings(ui).map(Cell::new);
+    let laender: BTreeSet<_> = marked.iter().map(|ags| &ags[..2]).collect();
+    Response::html(&Page {
+        ui,
+        view,
+        ground: view
+            .geometry
+            .shapes
+            .iter()
+            .filter(|shape| !marked.contains(shape.ags))
+            .map(|shape| shape.path)
+            .collect(),
+        areas: drawn
+            .iter()
+            .rev()
+            .map(|(_, place, shape)| (*shape, place.role.name()))
+            .collect(),
+        numbers: drawn
+            .iter()
+            .filter(|(_, place, _)| is_numbered(place))
+            .map(|(number, _, shape)| (*number, *shape))
+            .collect(),
+        key: roles
+            .into_iter()
+            .map(|role| (role.name(), ui.say(&format!("web-map-{}", role.name()))))
+            .collect(),
+        table: Table {
+            caption: ui.say("web-map-caption"),
+            headings: vec![name, fact, distance.numeric()],
+            rows: rows.collect(),
+        },
+        zoom: match view.geometry.land {
+            "" => laender
+                .into_iter()
+                .map(|land| Link::new(labels::land(land), ui.with("land", land)))
+                .collect(),
+            _ => vec![Link::new(ui.say("web-map-germany"), ui.with("land", ""))],
+        },
+    })
+}
+
+pub(crate) fn csv(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let view = View::new(ui)?;
+    let rows = view
+        .places
+        .iter()
+        .map(|place| place.texts(ui).map(sheet::Cell::Text).into());
+    let sheet = Sheet {
+        headings: view.headings(ui).into(),
+        rows: rows.collect(),
+    };
+    Ok(Response::csv(
+        &ui.say("web-file-counties"),
+        sheet.csv(ui.language),
+    ))
+}
+
+impl View {
+    fn new(ui: &Ui<'_>) -> Result<Self, Failure> {
+        let land = ui
+            .parameter("land")
+            .map_or(Ok(String::new()), |land| value_of("land", land))?;
+        let show = ui
+            .parameter("show")
+            .unwrap_or(if ui.parameter("ref").is_some() {
+                "adopters"
+            } else {
+                "publishers"
+            });
+        let tab = |key, value| {
+            Link::new(
+                ui.say(key),
+                ui.address("/map", [("show", value), ("land", land.as_str())]),
+            )
+            .current(show == value)
+        };
+        let mut view = Self {
+            title: ui.say("web-map-all"),
+            geometry: MAPS.iter().find(|map| map.land == land).unwrap_or(&MAPS[0]),
+            tabs: vec![
+                tab("web-map-all", "publishers"),
+                tab("web-by-topic", "topic"),
+            ],
+            topics: Vec::new(),
+            entry: None,
+            places: Vec::new(),
+        };
+        match (show, ui.parameter("ref")) {
+            ("publishers", _) => view.add_members(ui, None)?,
+            ("topic", topic) => view.add_topic(ui, topic)?,
+            ("adopters", Some(reference)) => view.add_adopters(ui, reference)?,
+            _ => return Err(Failure::new(ErrorCode::Usage)),
+        }
+        if !land.is_empty() {
+            view.title = format!("{}: {}", labels::land(&land), view.title);
+            view.places
+                .retain(|place| place.publisher.land.as_ref() == Some(&land));
+        }
+        view.places
+            .sort_by_key(|place| (place.role, place.kilometres.unwrap_or(u64::MAX)));
+        Ok(view)
+    }
+
+    fn add_members(&mut self, ui: &Ui<'_>, topic: Option<&String>) -> Result<(), Failure> {
+        let request = SearchRequest {
+            topic: topic.into_iter().cloned().collect(),
+            ..ui.search_request(0)
+        };
+        let counts = ui
+            .source
+            .search(&request)?
+            .data
+            .facets
+            .remove("publisher")
+            .unwrap_or_default();
+        let counts: BTreeMap<_, _> = counts.into_iter().map(|of| (of.value, of.count)).collect();
+        for member in &ui.overview.members {
+            let count = counts.get(&member.slug).copied().unwrap_or_default();
+            if count > 0 || topic.is_none() {
+                let role = if member.admission == Admission::Own {
+                    Role::Own
+                } else {
+                    Role::Member
+                };
+                self.places
+                    .push(Place::new(ui, member, role, ui.number(count)));
+            }
+        }
+        Ok(())
+    }
+
+    fn add_topic(&mut self, ui: &Ui<'_>, chosen: Option<&str>) -> Result<(), Failure> {
+        let topics = ui
+            .source
+            .search(&ui.search_request(0))?
+            .data
+            .facets
+            .remove("topic")
+            .unwrap_or_default();
+        let Some(chosen) = chosen.or(topics.first().map(|topic| topic.value.as_str())) else {
+            return Ok(());
+        };
+        let chosen = value_of("topic", chosen)?;
+        self.title = ui.fill("web-map-topic", labels::topic(ui.language, &chosen));
+        self.topics = topics
+            .iter()
+            .map(|topic| {
+                Link::new(
+                    labels::topic(ui.language, &topic.value),
+                    ui.with("ref", &topic.value),
+                )
+                .current(topic.value == chosen)
+            })
+            .collect();
+        self.add_members(ui, Some(&chosen))
+    }
+
+    fn add_adopters(&mut self, ui: &Ui<'_>, reference: &str) -> Result<(), Failure> {
+        let shown = ui.show(reference)?.data;
+        self.title = ui.fill("web-map-who", &shown.entry.title);
+        self.tabs
+            .push(Link::new(ui.say("web-adopters"), ui.same_at("/map")).current(true));
+        self.entry = Some(Link::new(
+            line(&shown.entry.title),
+            ui.entry_href(&shown.entry.reference),
+        ));
+        self.places.push(Place::new(
+            ui,
+            &shown.entry.publisher,
+            Role::Provider,
+            ui.say("web-map-provider"),
+        ));
+        for adopter in shown.all_adopters() {
+            let role = match adopter.stage.as_str() {
+                "operation" => Role::Running,
+                "ended" => Role::Ended,
+                _ => Role::Preparing,
+            };
+            self.places.push(Place::new(
+                ui,
+                &adopter.publisher,
+                role,
+                adopters::stage(ui.language, &adopter.stage, adopter.since, true),
+            ));
+        }
+        if self
+            .places
+            .iter()
+            .all(|place| place.publisher.id != ui.overview.own.id)
+        {
+            self.places.push(Place::new(
+                ui,
+                &ui.overview.own,
+                Role::Own,
+                ui.say("web-map-unused"),
+            ));
+        }
+        Ok(())
+    }
+
+    fn headings(&self, ui: &Ui<'_>) -> [String; 4] {
+        let fact = if self.entry.is_some() {
+            "web-stage"
+        } else {
+            "web-entries"
+        };
+        ["web-county", "web-facet-land", fact, "web-map-distance"].map(|key| ui.say(key))
+    }
+}
+
+impl Place {
+    fn new(ui: &Ui<'_>, publisher: &Publisher, role: Role, fact: String) -> Self {
+        Self {
+            publisher: publisher.clone(),
+            role,
+            fact,
+            kilometres: kilometres(&ui.overview.own, publisher),
+        }
+    }
+
+    fn texts(&self, ui: &Ui<'_>) -> [String; 4] {
+        let distance = self
+            .kilometres
+            .filter(|km| *km > 0)
+            .map(|km| format!("{} km", ui.number(km)));
+        [
+            line(&self.publisher.name),
+            self.publisher
+                .land
+                .as_deref()
+                .map(labels::land)
+                .unwrap_or_default(),
+            self.fact.clone(),
+            distance.unwrap_or_default(),
+        ]
+    }
+}
+
+/// Returns the distance between the middles of two counties, rounded up to 10 km.
+pub(super) fn kilometres(one: &Publisher, other: &Publisher) -> Option<u64> {
+    let position = |publisher| {
+        let (latitude, longitude) = county_of(publisher)?.position();
+        Some((
+            latitude.parse::<f64>().ok()?,
+            longitude.parse::<f64>().ok()?,
+        ))
+    };
+    let (one, other) = (position(one)?, position(other)?);
+    let degrees =
+        (one.0 - other.0).hypot((one.1 - other.1) * one.0.midpoint(other.0).to_radians().cos());
+    Some(((degrees * KILOMETRES_PER_DEGREE) as u64).next_multiple_of(10))
+}
+
+fn value_of(facet: &str, word: &str) -> Result<String, Failure> {
+    Facet::named(facet)
+        .and_then(|facet| facet.value(word))
+        .ok_or(Failure::new(ErrorCode::NotFound))
+}

@@ -1,0 +1,136 @@
+//! What concerns the own county, as a page and as a feed.
+
+use askama::Template;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{args, day_of};
+use kreisnetz_api::wording::text::line;
+use kreisnetz_api::wording::{difference, labels};
+use kreisnetz_api::{InboxItem, InboxKind, Moment, ShowRequest};
+
+use crate::exchange::Response;
+use crate::table::Detail;
+use crate::ui::Ui;
+
+/// Messages on the page at most, and those of them that come with details.
+const MESSAGES_MAX: usize = 100;
+const DETAILED_MAX: usize = 10;
+
+#[derive(Template)]
+#[template(path = "news.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    key_ending: Option<String>,
+    urgent: Vec<Message>,
+    other: Vec<Message>,
+}
+
+/// Atom, RFC 4287. Its links are relative, because the node does not know its name in the intranet.
+#[derive(Template)]
+#[template(path = "news.xml")]
+struct Feed<'a> {
+    ui: &'a Ui<'a>,
+    updated: Moment,
+    messages: Vec<Message>,
+}
+
+pub(super) struct Message {
+    id: String,
+    at: Moment,
+    day: String,
+    pub(super) label: String,
+    pub(super) is_recall: bool,
+    pub(super) title: String,
+    pub(super) href: String,
+    pub(super) text: String,
+    details: Vec<Detail>,
+}
+
+impl Message {
+    pub(super) fn new(ui: &Ui<'_>, item: &InboxItem) -> Self {
+        let what = item.what.name();
+        let args = args![
+            "name" => item.publisher.as_ref().map(|publisher| line(&publisher.name)).unwrap_or_default(),
+            "stage" => labels::stage(ui.language, item.stage.as_deref().unwrap_or_default()),
+        ];
+        let title = item
+            .title
+            .clone()
+            .or_else(|| ui.source.title(&item.reference, ui.language));
+        Self {
+            id: item.id.clone(),
+            at: item.at,
+            day: day_of(ui.language, item.at),
+            label: ui.say(&format!("web-news-label-{what}")),
+            is_recall: item.what == InboxKind::Recall,
+            title: title.as_ref().map_or_else(|| item.reference.clone(), line),
+            href: ui.entry_href(&item.reference),
+            text: ui.text(&format!("web-news-text-{what}"), &args),
+            details: Vec::new(),
+        }
+    }
+}
+
+pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let (mut urgent, mut other) = (Vec::new(), Vec::new());
+    for item in ui.overview.news.iter().take(MESSAGES_MAX) {
+        let mut message = Message::new(ui, item);
+        if !item.what.needs_decision() {
+            other.push(message);
+            continue;
+        }
+        if urgent.len() < DETAILED_MAX {
+            message.details = details(ui, item).unwrap_or_default();
+        }
+        urgent.push(message);
+    }
+    let key_ending = ui
+        .overview
+        .key_ends
+        .map(|at| ui.fill("web-news-key", day_of(ui.language, at)));
+    Response::html(&Page {
+        ui,
+        key_ending,
+        urgent,
+        other,
+    })
+}
+
+pub(crate) fn feed(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let news = ui.overview.news.iter().take(MESSAGES_MAX);
+    let feed = Feed {
+        ui,
+        updated: news.clone().map(|item| item.at).max().unwrap_or(ui.now),
+        messages: news.map(|item| Message::new(ui, item)).collect(),
+    };
+    Ok(Response::new(
+        "application/atom+xml; charset=utf-8",
+        feed.render().map_err(Failure::internal)?,
+    ))
+}
+
+fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
+    let command = |key| Detail::new(ui.say("web-news-command"), [ui.fill(key, &item.reference)]);
+    match item.what {
+        InboxKind::Recall => {
+            let contact = ui.show(&item.reference).ok()?.data.contact?;
+            Some(vec![Detail::contact(ui.say("web-ask"), &contact)])
+        }
+        InboxKind::NewVersion => {
+            let request = ShowRequest {
+                reference: item.reference.clone(),
+                diff: true,
+                lang: ui.lang(),
+            };
+            let shown = ui.source.show(&request).ok()?.data;
+            let changes = shown.diff.iter().flatten().filter_map(|change| {
+                difference::change_text(&shown.entry.kind, change, ui.language)
+            });
+            Some(vec![
+                Detail::new(ui.say("web-changes"), changes),
+                command("web-command-update"),
+            ])
+        }
+        InboxKind::ConfirmDue => Some(vec![command("web-command-adopt")]),
+        _ => None,
+    }
+}

@@ -1,0 +1,219 @@
+//! The profile of a county or another publisher.
+
+use askama::Template;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{args, day, day_of};
+use kreisnetz_api::wording::text::{capital, joined, line, listed};
+use kreisnetz_api::wording::{labels, related};
+use kreisnetz_api::{
+    Admission, FrozenCause, PublisherData, PublisherRequest, SearchRequest, ShowData,
+};
+
+use crate::exchange::Response;
+use crate::links::Link;
+use crate::table::{Cell, Detail, Figure, Row, Table};
+use crate::teaser::Teaser;
+use crate::ui::{Ui, county_of, full_name};
+
+/// Entries of each list at most.
+const ROWS: u64 = 8;
+
+#[derive(Template)]
+#[template(path = "publisher.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    kicker: String,
+    name: String,
+    /// Its language and its text.
+    summary: Option<(&'a str, String)>,
+    warning: Option<String>,
+    figures: Vec<Figure>,
+    /// Headings with their entries.
+    lists: [(String, Vec<Teaser>); 2],
+    everything: Link,
+    details: Vec<Detail>,
+    similar: Table,
+}
+
+pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
+    let data = ui
+        .source
+        .publisher(&PublisherRequest {
+            county: name.to_owned(),
+        })?
+        .data;
+    let (publisher, language) = (&data.publisher, ui.language);
+    if !ui
+        .overview
+        .members
+        .iter()
+        .any(|member| member.id == publisher.id)
+    {
+        return Err(Failure::new(ErrorCode::NotAdmitted));
+    }
+    let profile = ui
+        .show(&format!("{}/county", publisher.id))
+        .ok()
+        .map(|answer| answer.data);
+    let by_use = SearchRequest {
+        sort: Some("adopters".to_owned()),
+        ..ui.search_request(ROWS)
+    };
+    let mut offered = ui
+        .source
+        .search(&SearchRequest {
+            publisher: vec![publisher.id.clone()],
+            ..by_use.clone()
+        })?
+        .data;
+    offered
+        .items
+        .retain(|hit| !["county", "adoption"].contains(&hit.entry.kind.as_str()));
+    let adopted = ui
+        .source
+        .search(&SearchRequest {
+            adopted_by: Some(publisher.id.clone()),
+            ..by_use
+        })?
+        .data;
+
+    let figure = |value, key, note| Figure {
+        value: ui.number(value),
+        label: ui.say(key),
+        note,
+    };
+    let mut figures = Vec::new();
+    if let Some(size) = profile.as_ref().and_then(|profile| profile.size) {
+        let [people, density] = related::ratios(language, size);
+        figures.push(figure(
+            size.population,
+            "web-inhabitants",
+            ui.fill("web-county-ratio", people),
+        ));
+        figures.push(figure(size.density.round() as u64, "web-density", density));
+    } else if let Some(county) = county_of(publisher) {
+        figures.push(figure(
+            county.population(),
+            "web-inhabitants",
+            String::new(),
+        ));
+    }
+    let signed = data.heads.iter().map(|head| head.issued).max();
+    figures.push(figure(
+        offered.total,
+        "web-entries",
+        signed
+            .map(|at| ui.text("origin-updated", &args!["day" => day_of(language, at)]))
+            .unwrap_or_default(),
+    ));
+    figures.push(figure(adopted.total, "web-county-adopted", String::new()));
+
+    Response::html(&Page {
+        ui,
+        kicker: joined(
+            [
+                publisher.land.as_deref().map(labels::land),
+                Some(labels::admission(language, publisher.admission)),
+            ],
+            " · ",
+        ),
+        name: full_name(publisher),
+        summary: profile.as_ref().and_then(|profile| {
+            Some((
+                profile.entry.lang.as_str(),
+                line(profile.entry.summary.as_ref()?),
+            ))
+        }),
+        warning: data.frozen.as_ref().map(|frozen| {
+            let key = if frozen.cause == FrozenCause::Heads {
+                "web-conflict"
+            } else {
+                "web-frozen"
+            };
+            ui.fill(key, &publisher.name)
+        }),
+        figures,
+        lists: [
+            ("web-county-offers", &offered),
+            ("web-county-uses", &adopted),
+        ]
+        .map(|(key, found)| {
+            (
+                ui.fill(key, &publisher.name),
+                Teaser::list(ui, &found.items),
+            )
+        }),
+        everything: Link::new(
+            ui.fill("web-only-from", &publisher.name),
+            ui.address("/entries", [("publisher", publisher.slug.as_str())]),
+        ),
+        details: details(ui, &data, profile.as_ref()),
+        similar: profile
+            .as_ref()
+            .map(|profile| similar(ui, profile))
+            .unwrap_or_default(),
+    })
+}
+
+fn details(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec<Detail> {
+    let vouchers = listed(
+        ui.language,
+        data.path.vouchers.iter().map(|voucher| line(&voucher.name)),
+        5,
+    );
+    let admission = [
+        Some(labels::admission(ui.language, data.publisher.admission)),
+        data.path
+            .since
+            .map(|since| ui.fill("web-since", day(ui.language, since))),
+        (!vouchers.is_empty()).then(|| ui.fill("web-county-vouchers", vouchers)),
+    ];
+    let contact = profile.and_then(|profile| {
+        Some(Detail::contact(
+            ui.say("heading-contact"),
+            profile.contact.as_ref()?,
+        ))
+    });
+    contact
+        .into_iter()
+        .chain([
+            Detail::new(ui.say("web-county-key"), data.publisher.ags.clone()),
+            Detail::new(ui.say("web-map-member"), admission.into_iter().flatten()),
+            Detail::new(
+                ui.say("web-check-digits"),
+                [data.check_digits.clone(), ui.say("web-check-digits-use")],
+            ),
+        ])
+        .collect()
+}
+
+fn similar(ui: &Ui<'_>, profile: &ShowData) -> Table {
+    let rows = profile.similar_list.iter().filter_map(|other| {
+        let size = other.size?;
+        let adopted = other
+            .adopted
+            .iter()
+            .take(ROWS as usize)
+            .map(|reference| Some(ui.entry_link(reference)?.text));
+        let cells = vec![
+            ui.publisher_cell(&other.publisher)
+                .note(labels::land(other.publisher.land.as_ref()?)),
+            Cell::new(ui.number(size.population)),
+            Cell::new(ui.number(size.density.round() as u64)),
+            Cell::new(capital(&related::size(ui.language, size))),
+            Cell::new(joined(adopted, ", ")),
+        ];
+        Some(Row::new(cells, other.publisher.admission == Admission::Own))
+    });
+    Table {
+        caption: ui.say("web-county-similar-caption"),
+        headings: vec![
+            ui.heading("web-county"),
+            ui.heading("web-inhabitants").numeric(),
+            ui.heading("web-density").numeric(),
+            ui.heading("web-county-compared"),
+            ui.heading("web-county-from-others"),
+        ],
+        rows: rows.collect(),
+    }
+}

@@ -1,0 +1,223 @@
+//! Search results, with kinds as tabs and facets as links.
+
+mod facets;
+
+use askama::Template;
+use kreisnetz_api::facets::Facet;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::wording::labels;
+use kreisnetz_api::wording::text::{joined, line};
+use kreisnetz_api::{SearchData, SearchRequest, quoted_words, sheet};
+use kreisnetz_entries::county;
+
+use crate::exchange::Response;
+use crate::links::Link;
+use crate::teaser::Teaser;
+use crate::ui::{Ui, full_name};
+
+const PAGE_HITS: u64 = 20;
+/// Rows of a table at most: as many as one search returns.
+const CSV_HITS: u64 = 1_000;
+/// The last page that a search reaches.
+const PAGES_MAX: u64 = 500;
+
+#[derive(Template)]
+#[template(path = "search.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    words: &'a str,
+    title: String,
+    count: String,
+    notes: Vec<String>,
+    /// Where to go if the words are the name of a county or Land.
+    places: Vec<Link>,
+    tabs: Vec<Link>,
+    orders: Vec<Link>,
+    chosen: Vec<Link>,
+    hits: Vec<Teaser>,
+    /// Other pages, and the outdated hits.
+    more: Vec<Link>,
+    csv: Link,
+    facets: Vec<facets::Group>,
+    suggestions: Vec<Link>,
+    request_href: String,
+}
+
+pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let request = request(ui);
+    let answer = ui.source.search(&request)?;
+    let (data, words) = (&answer.data, request.q.as_str());
+    let mut notes: Vec<_> = answer
+        .warnings
+        .iter()
+        .map(|warning| warning.text(ui.language))
+        .collect();
+    if !data.not_found.is_empty() && data.total > 0 {
+        notes.push(ui.fill(
+            "web-search-unknown",
+            quoted_words(ui.language, data.not_found.iter().map(String::as_str)),
+        ));
+    }
+    let orders = ["relevance", "adopters", "similar", "fresh"].map(|order| {
+        Link::new(
+            ui.say(&format!("web-order-{order}")),
+            ui.with("sort", order),
+        )
+        .current(ui.parameter("sort").unwrap_or("relevance") == order)
+    });
+    let (count, chosen) = (ui.fill("web-hits", data.total), facets::chosen(ui));
+    let title = [count.clone(), words.to_owned()]
+        .into_iter()
+        .chain(chosen.iter().map(|filter| filter.text.clone()));
+    Response::html(&Page {
+        ui,
+        words,
+        title: joined(title, " – "),
+        count,
+        notes,
+        places: places(ui, words),
+        tabs: tabs(ui, &request, data)?,
+        orders: orders.into(),
+        chosen,
+        hits: Teaser::list(ui, &data.items),
+        more: more(ui, data),
+        csv: Link::new(
+            if data.total > CSV_HITS {
+                ui.fill("web-csv-first", CSV_HITS)
+            } else {
+                ui.say("web-csv")
+            },
+            ui.same_at("/entries.csv"),
+        ),
+        facets: facets::groups(ui, data),
+        suggestions: data
+            .suggestions
+            .iter()
+            .map(|word| Link::new(line(word), ui.with("q", word.as_untrusted())))
+            .collect(),
+        request_href: ui.address("/contribute/request", [("title", words)]),
+    })
+}
+
+pub(crate) fn csv(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let request = SearchRequest {
+        limit: Some(CSV_HITS),
+        offset: 0,
+        ..request(ui)
+    };
+    let sheet = sheet::hits::sheet(&ui.source.search(&request)?.data.items, ui.language);
+    Ok(Response::csv(
+        &ui.say("web-file-hits"),
+        sheet.csv(ui.language),
+    ))
+}
+
+pub(crate) fn json(ui: &Ui<'_>) -> Result<Response, Failure> {
+    Response::json(&ui.source.search(&request(ui))?)
+}
+
+fn request(ui: &Ui<'_>) -> SearchRequest {
+    let request = SearchRequest {
+        q: ui.parameter("q").unwrap_or_default().to_owned(),
+        all: ui.parameter("all").is_some(),
+        sort: ui.parameter("sort").map(str::to_owned),
+        offset: (page_number(ui) - 1) * PAGE_HITS,
+        ..ui.search_request(PAGE_HITS)
+    };
+    facets::narrowed(ui, request)
+}
+
+fn page_number(ui: &Ui<'_>) -> u64 {
+    ui.parameter("page")
+        .and_then(|page| page.parse().ok())
+        .unwrap_or(1)
+        .clamp(1, PAGES_MAX)
+}
+
+fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<Link>, Failure> {
+    let (chosen, listed) = (ui.parameter("kind"), ui.search_request(0).kind);
+    // The counts of kinds do not add up to this: a solution stands for its services.
+    let total = match chosen {
+        Some(_) => {
+            ui.source
+                .search(&SearchRequest {
+                    kind: listed.clone(),
+                    limit: Some(0),
+                    sort: None,
+                    ..request.clone()
+                })?
+                .data
+                .total
+        }
+        None => data.total,
+    };
+    let mut tabs = vec![
+        Link::new(ui.say("web-everything"), ui.with("kind", ""))
+            .note(ui.number(total))
+            .current(chosen.is_none()),
+    ];
+    for kind in data
+        .facets
+        .get("kind")
+        .into_iter()
+        .flatten()
+        .filter(|kind| listed.contains(&kind.value))
+    {
+        let link = Link::new(
+            ui.say(&format!("web-kinds-{}", kind.value)),
+            ui.with("kind", &kind.value),
+        );
+        tabs.push(
+            link.note(ui.number(kind.count))
+                .current(chosen == Some(&kind.value)),
+        );
+    }
+    Ok(tabs)
+}
+
+fn more(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
+    let (page, last) = (
+        page_number(ui),
+        data.total.div_ceil(PAGE_HITS).min(PAGES_MAX),
+    );
+    let to = |key, page: u64| Link::new(ui.say(key), ui.with("page", &page.to_string()));
+    let links = [
+        (page > 1).then(|| to("web-previous", last.min(page - 1))),
+        (page < last).then(|| to("web-next", page + 1)),
+        (data.hidden_stale > 0).then(|| {
+            Link::new(
+                ui.fill("web-search-stale", data.hidden_stale),
+                ui.with("all", "yes"),
+            )
+        }),
+    ];
+    links.into_iter().flatten().collect()
+}
+
+fn places(ui: &Ui<'_>, words: &str) -> Vec<Link> {
+    let mut links = Vec::new();
+    if words.is_empty() {
+        return links;
+    }
+    if let Some(member) = county::find(words)
+        .ok()
+        .and_then(|county| ui.member(county.slug()))
+    {
+        links.push(Link::new(
+            ui.fill("web-search-profile", full_name(member)),
+            ui.publisher_href(member),
+        ));
+        links.push(Link::new(
+            ui.fill("web-only-from", &member.name),
+            ui.address("/entries", [("publisher", member.slug.as_str())]),
+        ));
+    } else if let Some(land) = Facet::named("land").and_then(|facet| facet.value(words)) {
+        for (key, path) in [("web-search-map", "/map"), ("web-only-from", "/entries")] {
+            links.push(Link::new(
+                ui.fill(key, labels::land(&land)),
+                ui.address(path, [("land", land.as_str())]),
+            ));
+        }
+    }
+    links
+}

@@ -1,0 +1,106 @@
+//! The filters of a search: their parameters, their words, and the links that set and remove them.
+
+use kreisnetz_api::facets::{Facet, MIN_ADOPTERS};
+use kreisnetz_api::wording::text::{capital, line};
+use kreisnetz_api::{FacetValue, SearchData, SearchRequest};
+
+use crate::links::Link;
+use crate::ui::Ui;
+
+/// Values that a facet shows before it is opened.
+const VALUES_SHOWN: usize = 6;
+
+/// Takes a number of adopters, or a kind of evidence.
+const PROVEN: &str = "proven";
+
+/// Parameters with the facets of the index that they filter by.
+const FACETS: [(&str, &str); 6] = [
+    ("topic", "topic"),
+    (PROVEN, "evidence"),
+    ("publisher", "publisher"),
+    ("land", "land"),
+    ("model", "operating_model"),
+    ("audience", "audience"),
+];
+
+pub(super) struct Group {
+    pub(super) name: String,
+    pub(super) first: Vec<Link>,
+    pub(super) rest: Vec<Link>,
+}
+
+/// Adds the filters of the address to a request.
+pub(super) fn narrowed(ui: &Ui<'_>, mut request: SearchRequest) -> SearchRequest {
+    if ui.parameter("kind").is_some() {
+        request.kind = ui.all("kind");
+    }
+    for (parameter, facet) in FACETS {
+        for value in ui.all(parameter) {
+            match value.parse() {
+                Ok(count) if parameter == PROVEN => request.min_adopters = Some(count),
+                _ => request.facet.push(format!("{facet}={value}")),
+            }
+        }
+    }
+    request
+}
+
+/// Returns the filters that are set, each as the link that removes it.
+pub(super) fn chosen(ui: &Ui<'_>) -> Vec<Link> {
+    let filters = [("kind", "kind")].into_iter().chain(FACETS);
+    filters
+        .filter_map(|(parameter, facet)| {
+            let labels: Vec<_> = ui
+                .all(parameter)
+                .iter()
+                .map(|value| label(ui, facet, value))
+                .collect();
+            (!labels.is_empty()).then(|| Link::new(labels.join(", "), ui.with(parameter, "")))
+        })
+        .collect()
+}
+
+/// Returns the facets that are not set yet. A value that all hits share is no choice.
+pub(super) fn groups(ui: &Ui<'_>, data: &SearchData) -> Vec<Group> {
+    let values = |facet| data.facets.get(facet).into_iter().flatten();
+    let open = FACETS
+        .into_iter()
+        .filter(|(parameter, _)| ui.parameter(parameter).is_none());
+    open.filter_map(|(parameter, facet)| {
+        let mut offered: Vec<&FacetValue> = values(facet).collect();
+        if parameter == PROVEN {
+            offered.splice(..0, values(MIN_ADOPTERS));
+            offered
+                .retain(|of| ["1", "3", "10", "piloted", "evaluated"].contains(&of.value.as_str()));
+        }
+        let mut links = offered
+            .into_iter()
+            .filter(|of| of.count != data.total)
+            .map(|of| {
+                Link::new(label(ui, facet, &of.value), ui.with(parameter, &of.value))
+                    .note(ui.number(of.count))
+            });
+        let first: Vec<_> = links.by_ref().take(VALUES_SHOWN).collect();
+        (!first.is_empty()).then(|| Group {
+            name: ui.say(&format!("web-facet-{parameter}")),
+            first,
+            rest: links.collect(),
+        })
+    })
+    .collect()
+}
+
+fn label(ui: &Ui<'_>, facet: &str, value: &str) -> String {
+    let known = match (facet, value) {
+        ("publisher", _) => ui.member(value).map(|member| line(&member.name)),
+        ("evidence", "piloted" | "evaluated") => Some(ui.say(&format!("web-proven-{value}"))),
+        ("evidence", _) => value
+            .parse::<u64>()
+            .ok()
+            .map(|count| ui.fill("web-proven-by", count)),
+        _ => Facet::named(facet)
+            .and_then(|facet| facet.label(ui.language.tag(), value))
+            .map(capital),
+    };
+    known.unwrap_or_else(|| value.to_owned())
+}

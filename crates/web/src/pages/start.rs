@@ -1,0 +1,92 @@
+//! The start page.
+
+use askama::Template;
+use kreisnetz_api::SearchRequest;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::wording::labels;
+
+use super::news::Message;
+use crate::exchange::Response;
+use crate::geometry::{Geometry, MAPS, Shape};
+use crate::links::Link;
+use crate::teaser::Teaser;
+use crate::ui::Ui;
+
+/// Rows of each list.
+const ROWS: usize = 3;
+
+#[derive(Template)]
+#[template(path = "start.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    examples: Vec<Link>,
+    germany: &'static Geometry,
+    members: Vec<&'static Shape>,
+    news: Vec<Message>,
+    topics: Vec<Link>,
+    /// Headings with their entries.
+    lists: [(String, Vec<Teaser>); 2],
+}
+
+pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let facets = ui.source.search(&ui.search_request(0))?.data.facets;
+    let topics = facets.get("topic").map_or(&[][..], Vec::as_slice);
+    let list = |key, request: SearchRequest| {
+        Ok::<_, Failure>((
+            ui.say(key),
+            Teaser::list(ui, &ui.source.search(&request)?.data.items),
+        ))
+    };
+    let solutions = SearchRequest {
+        kind: ["asset", "service", "training"].map(str::to_owned).into(),
+        ..ui.search_request(ROWS as u64)
+    };
+    let proven = SearchRequest {
+        sort: Some("similar".to_owned()),
+        min_adopters: Some(1),
+        ..solutions.clone()
+    };
+    let fresh = SearchRequest {
+        sort: Some("fresh".to_owned()),
+        ..solutions
+    };
+    // Entries are found by the names of their topics, so these words surely have hits.
+    let examples = topics.iter().take(4).filter_map(|topic| {
+        let label = labels::topic(ui.language, &topic.value);
+        let word = label.rsplit(' ').next()?;
+        Some(Link::new(word, ui.address("/entries", [("q", word)])))
+    });
+    let germany = &MAPS[0];
+    Response::html(&Page {
+        ui,
+        examples: examples.collect(),
+        germany,
+        members: ui
+            .overview
+            .members
+            .iter()
+            .filter_map(|member| germany.shape(member.ags.as_ref()?))
+            .collect(),
+        news: ui
+            .overview
+            .news
+            .iter()
+            .take(ROWS)
+            .map(|item| Message::new(ui, item))
+            .collect(),
+        topics: topics
+            .iter()
+            .map(|topic| {
+                Link::new(
+                    labels::topic(ui.language, &topic.value),
+                    ui.address("/entries", [("topic", topic.value.as_str())]),
+                )
+                .note(ui.number(topic.count))
+            })
+            .collect(),
+        lists: [
+            list("web-start-proven", proven)?,
+            list("web-start-fresh", fresh)?,
+        ],
+    })
+}

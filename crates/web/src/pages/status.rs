@@ -1,0 +1,60 @@
+//! The state of the node. Everybody in the house can read it, so it names no address and no path.
+
+use askama::Template;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{ago, day_of};
+use kreisnetz_api::{Level, StatusRequest};
+
+use crate::exchange::Response;
+use crate::table::{Detail, Figure};
+use crate::ui::Ui;
+
+#[derive(Template)]
+#[template(path = "status.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    verdict: String,
+    figures: Vec<Figure>,
+    details: Vec<Detail>,
+}
+
+pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let status = ui.source.status(&StatusRequest { lang: ui.lang() })?.data;
+    let failed: Vec<_> = status
+        .checks
+        .into_iter()
+        .filter(|check| check.level != Level::Ok)
+        .map(|check| check.id)
+        .collect();
+    let compared = status.replica.reconciled_at.map_or_else(
+        || ui.say("web-status-never"),
+        |at| ago(ui.language, at, ui.now),
+    );
+    let figures = [
+        (ui.number(status.members.admitted), "web-status-members"),
+        (ui.number(status.peers.connected), "web-status-peers"),
+        (ui.number(ui.overview.entries), "web-entries"),
+        (compared, "web-status-compared"),
+    ];
+    Response::html(&Page {
+        ui,
+        verdict: ui.fill("web-status-verdict", failed.len()),
+        figures: figures
+            .map(|(value, key)| Figure {
+                value,
+                label: ui.say(key),
+                note: String::new(),
+            })
+            .into(),
+        details: vec![
+            Detail::new(ui.say("web-status-checks"), failed),
+            Detail::new(ui.say("web-status-network"), [status.network.name]),
+            Detail::new(
+                ui.say("web-status-valid"),
+                status.catalog.expires.map(|at| day_of(ui.language, at)),
+            ),
+            Detail::new(ui.say("web-status-version"), [status.version]),
+            Detail::new(ui.say("heading-contact"), ui.feedback()),
+        ],
+    })
+}

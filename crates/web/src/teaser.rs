@@ -1,0 +1,83 @@
+//! An entry as lists show it.
+
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::wording::text::line;
+use kreisnetz_api::wording::{adopters, costs, labels};
+use kreisnetz_api::{AdoptionCounts, Freshness, SearchHit};
+
+use crate::rich_text::Span;
+use crate::ui::Ui;
+
+pub(crate) struct Teaser {
+    pub(crate) reference: String,
+    pub(crate) href: String,
+    /// The language of title and summary.
+    pub(crate) lang: String,
+    pub(crate) title: String,
+    pub(crate) summary: String,
+    /// Where the words were found, unless that is the summary.
+    pub(crate) passage: Vec<Span>,
+    pub(crate) why: String,
+    pub(crate) facts: Vec<Span>,
+    pub(crate) is_comparable: bool,
+}
+
+impl Teaser {
+    pub(crate) fn list(ui: &Ui<'_>, hits: &[SearchHit]) -> Vec<Self> {
+        hits.iter().map(|hit| Self::new(ui, hit)).collect()
+    }
+
+    fn new(ui: &Ui<'_>, hit: &SearchHit) -> Self {
+        let (entry, language) = (&hit.entry, ui.language);
+        let strong = |text: String| Span {
+            is_strong: true,
+            ..Span::plain(&text)
+        };
+        let mut facts = vec![
+            Span::plain(&labels::kind(language, &entry.kind)),
+            Span::plain(entry.publisher.name.as_untrusted()),
+        ];
+        if entry.freshness != Freshness::Current {
+            facts.push(strong(labels::freshness(language, entry)));
+        }
+        if entry.adopters != AdoptionCounts::default() {
+            facts.push(strong(adopters::in_use(language, entry.adopters, &[])));
+        }
+        facts.push(Span::plain(&costs::brief(language, &hit.usage.costs)));
+        if let Some(mirror) = &entry.mirror {
+            facts.push(Span::plain(
+                &ui.text("mirror-mark", &args!["source" => &mirror.source]),
+            ));
+        }
+        facts.retain(|fact| !fact.text.is_empty());
+        Self {
+            reference: entry.reference.clone(),
+            href: ui.entry_href(&entry.reference),
+            lang: entry.lang.clone(),
+            title: line(&entry.title),
+            summary: entry.summary.as_ref().map(line).unwrap_or_default(),
+            passage: passage(hit).unwrap_or_default(),
+            why: hit.why.text(language),
+            facts,
+            is_comparable: entry.is_solution() || ui.all("kind").len() == 1,
+        }
+    }
+}
+
+fn passage(hit: &SearchHit) -> Option<Vec<Span>> {
+    if hit.why.marks.is_empty() || hit.snippet == hit.entry.summary {
+        return None;
+    }
+    let text = hit.snippet.as_ref()?.as_untrusted();
+    let (mut spans, mut done) = (Vec::new(), 0);
+    for mark in &hit.why.marks {
+        spans.push(Span::plain(text.get(done..mark.start)?));
+        spans.push(Span {
+            is_strong: true,
+            ..Span::plain(text.get(mark.clone())?)
+        });
+        done = mark.end;
+    }
+    spans.push(Span::plain(text.get(done..)?));
+    Some(spans)
+}

@@ -1,0 +1,321 @@
+//! What every page has: its language, its parameters, its head and foot, and the way to ask.
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Args, Language, Value, args, day_of, instant, whole};
+use kreisnetz_api::wording::text::line;
+use kreisnetz_api::{
+    Answer, Moment, OverviewData, OverviewRequest, Publisher, PublisherKind, SearchRequest,
+    ShowData, ShowRequest,
+};
+use kreisnetz_entries::county::{self, County};
+use kreisnetz_entries::kind::Kind;
+
+use crate::assets;
+use crate::exchange::{Request, Settings, Source};
+use crate::links::{Link, segments};
+use crate::table::Cell;
+
+/// Parameters of an address that are read at most, and the bytes of one. Links repeat them.
+const PARAMETERS_MAX: usize = 32;
+const PARAMETER_BYTES_MAX: usize = 600;
+
+const DAY_SECONDS: i64 = 86_400;
+
+/// One request with everything that its page shares with all others.
+pub(crate) struct Ui<'a> {
+    pub(crate) source: &'a dyn Source,
+    pub(crate) settings: &'a Settings,
+    pub(crate) language: Language,
+    pub(crate) overview: OverviewData,
+    pub(crate) now: Moment,
+    pub(crate) path: String,
+    /// Whether the address names the language. There is no cookie, so links pass it on.
+    pub(crate) is_language_chosen: bool,
+    /// All but `lang`, without empty ones.
+    pub(crate) parameters: Vec<(String, String)>,
+}
+
+impl<'a> Ui<'a> {
+    pub(crate) fn new(
+        source: &'a dyn Source,
+        settings: &'a Settings,
+        request: &Request,
+    ) -> Result<Self, Failure> {
+        let shortened = |text: &str| {
+            kreisnetz_api::terminal::line(&text[..text.floor_char_boundary(PARAMETER_BYTES_MAX)])
+                .trim()
+                .to_owned()
+        };
+        let (chosen, parameters): (Vec<_>, Vec<_>) =
+            form_urlencoded::parse(request.query.as_bytes())
+                .take(PARAMETERS_MAX)
+                .map(|(name, value)| (shortened(&name), shortened(&value)))
+                .filter(|(_, value)| !value.is_empty())
+                .partition(|(name, _)| name == "lang");
+        let chosen = chosen.first().and_then(|(_, tag)| tag.parse().ok());
+        let language = chosen
+            .or(settings.language)
+            .unwrap_or_else(|| preferred(&request.accept_language));
+        let overview = source.overview(&OverviewRequest {
+            lang: Some(language.tag().to_owned()),
+        })?;
+        Ok(Self {
+            source,
+            settings,
+            language,
+            overview: overview.data,
+            now: overview.as_of,
+            // A link that begins with two slashes would lead to another host.
+            path: format!("/{}", request.path.trim_matches(['/', '\\'])),
+            is_language_chosen: chosen.is_some(),
+            parameters,
+        })
+    }
+
+    /// Returns a message without arguments.
+    pub(crate) fn say(&self, key: &str) -> String {
+        self.language.say(key)
+    }
+
+    /// Returns a message whose only argument is `$value`.
+    pub(crate) fn fill(&self, key: &str, value: impl Into<Value>) -> String {
+        self.text(key, &args!["value" => value])
+    }
+
+    pub(crate) fn text(&self, key: &str, args: &Args) -> String {
+        self.language.text(key, args)
+    }
+
+    pub(crate) fn number(&self, number: u64) -> String {
+        whole(self.language, number)
+    }
+
+    pub(crate) fn heading(&self, key: &str) -> Cell {
+        Cell::new(self.say(key))
+    }
+
+    pub(crate) fn parameter(&self, name: &str) -> Option<&str> {
+        self.parameters
+            .iter()
+            .find(|(given, _)| given == name)
+            .map(|(_, value)| value.as_str())
+    }
+
+    /// Returns the distinct values of a parameter.
+    pub(crate) fn all(&self, name: &str) -> Vec<String> {
+        let mut values = Vec::new();
+        for (given, value) in &self.parameters {
+            if given == name && !values.contains(value) {
+                values.push(value.clone());
+            }
+        }
+        values
+    }
+
+    pub(crate) fn to(&self, path: &str) -> String {
+        self.address(path, [])
+    }
+
+    /// Returns a link within the site; parameters without a value are left out.
+    pub(crate) fn address<'p>(
+        &self,
+        path: &str,
+        parameters: impl IntoIterator<Item = (&'p str, &'p str)>,
+    ) -> String {
+        address(
+            path,
+            parameters,
+            self.is_language_chosen.then_some(self.language),
+        )
+    }
+
+    /// Returns a link to the first page of the same list, with one parameter changed or removed.
+    pub(crate) fn with(&self, name: &str, value: &str) -> String {
+        let others = self
+            .pairs()
+            .filter(|(other, _)| ![name, "page"].contains(other));
+        self.address(&self.path, others.chain([(name, value)]))
+    }
+
+    /// Returns a link to another path with the same parameters.
+    pub(crate) fn same_at(&self, path: &str) -> String {
+        self.address(path, self.pairs())
+    }
+
+    pub(crate) fn entry_href(&self, reference: &str) -> String {
+        self.to(&format!("/entries/{}", segments(reference)))
+    }
+
+    pub(crate) fn publisher_href(&self, publisher: &Publisher) -> String {
+        self.to(&format!("/publishers/{}", segments(&publisher.slug)))
+    }
+
+    pub(crate) fn publisher_cell(&self, publisher: &Publisher) -> Cell {
+        Cell::new(line(&publisher.name)).link(self.publisher_href(publisher))
+    }
+
+    /// Returns the title of an entry with a link to it, if it is held.
+    pub(crate) fn entry_link(&self, reference: &str) -> Option<Link> {
+        let title = self.source.title(reference, self.language)?;
+        Some(Link::new(line(&title), self.entry_href(reference)))
+    }
+
+    pub(crate) fn member(&self, slug: &str) -> Option<&Publisher> {
+        self.overview
+            .members
+            .iter()
+            .find(|member| member.slug == slug)
+    }
+
+    /// The language as requests name it.
+    pub(crate) fn lang(&self) -> Option<String> {
+        Some(self.language.tag().to_owned())
+    }
+
+    /// Returns a search among all entries but those that only administrators care about.
+    pub(crate) fn search_request(&self, limit: u64) -> SearchRequest {
+        let kinds = Kind::ALL
+            .iter()
+            .filter(|kind| !matches!(kind, Kind::Node | Kind::Vouch));
+        SearchRequest {
+            kind: kinds.map(|kind| kind.name().to_owned()).collect(),
+            limit: Some(limit),
+            lang: self.lang(),
+            ..SearchRequest::default()
+        }
+    }
+
+    pub(crate) fn show(&self, reference: &str) -> Result<Answer<ShowData>, Failure> {
+        self.source.show(&ShowRequest {
+            reference: reference.to_owned(),
+            diff: false,
+            lang: self.lang(),
+        })
+    }
+
+    /// Returns the mailbox of those who look after this node.
+    pub(crate) fn feedback(&self) -> Option<String> {
+        let of_profile = || Some(line(&self.show("county").ok()?.data.contact?.email));
+        Some(self.settings.feedback.clone())
+            .filter(|address| !address.is_empty())
+            .or_else(of_profile)
+    }
+
+    fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.parameters
+            .iter()
+            .map(|(name, value)| (name.as_str(), value.as_str()))
+    }
+}
+
+/// The head and foot of `base.html`.
+impl Ui<'_> {
+    pub(crate) fn asset(&self, name: &str) -> String {
+        format!("{}{name}", *assets::FOLDER)
+    }
+
+    pub(crate) fn own_name(&self) -> String {
+        full_name(&self.overview.own)
+    }
+
+    pub(crate) fn menu(&self) -> [Link; 4] {
+        let item = |key, path| Link::new(self.say(key), self.to(path)).current(self.path == path);
+        let news = Some(self.overview.news.len() as u64).filter(|count| *count > 0);
+        [
+            item("web-search", "/entries"),
+            item("web-news", "/new").note(news.map(|count| self.number(count)).unwrap_or_default()),
+            item("web-counties", "/map"),
+            item("web-contribute", "/contribute/asset")
+                .current(self.path.starts_with("/contribute")),
+        ]
+    }
+
+    /// Returns the link to this page in the other language, whose tag is the note.
+    pub(crate) fn translation(&self) -> Link {
+        let other = match self.language {
+            Language::German => Language::English,
+            Language::English => Language::German,
+        };
+        Link::new(
+            other.say("web-language"),
+            address(&self.path, self.pairs(), Some(other)),
+        )
+        .note(other.tag())
+    }
+
+    /// Says so if the node has just started, or its data are older than a day.
+    pub(crate) fn notice(&self) -> Option<String> {
+        let OverviewData {
+            catalogs,
+            expected_catalogs,
+            compared_at,
+            is_starting,
+            ..
+        } = self.overview;
+        if is_starting {
+            return Some(self.text(
+                "web-starting",
+                &args!["held" => catalogs, "all" => expected_catalogs],
+            ));
+        }
+        let days = u64::try_from((self.now.unix() - compared_at?.unix()) / DAY_SECONDS)
+            .ok()
+            .filter(|days| *days > 0)?;
+        Some(self.text(
+            "web-outdated",
+            &args!["days" => days, "day" => day_of(self.language, compared_at?)],
+        ))
+    }
+
+    pub(crate) fn foot(&self) -> String {
+        let when = instant(
+            self.language,
+            self.overview.compared_at.unwrap_or(self.now),
+            self.now,
+        );
+        self.text("web-foot", &args!["when" => when, "entries" => self.overview.entries, "catalogs" => self.overview.catalogs])
+    }
+}
+
+/// Returns the official data of a publisher that is a county.
+pub(crate) fn county_of(publisher: &Publisher) -> Option<&'static County> {
+    let ags = publisher
+        .ags
+        .as_ref()
+        .filter(|_| publisher.kind == PublisherKind::County)?;
+    county::by_ags(ags.parse().ok()?)
+}
+
+/// Returns "Landkreis Uelzen".
+pub(crate) fn full_name(publisher: &Publisher) -> String {
+    county_of(publisher).map_or_else(|| line(&publisher.name), County::full_name)
+}
+
+fn address<'p>(
+    path: &str,
+    parameters: impl IntoIterator<Item = (&'p str, &'p str)>,
+    language: Option<Language>,
+) -> String {
+    let mut query = form_urlencoded::Serializer::new(String::new());
+    query.extend_pairs(
+        parameters
+            .into_iter()
+            .filter(|(_, value)| !value.is_empty()),
+    );
+    query.extend_pairs(language.map(|language| ("lang", language.tag())));
+    format!("{path}?{}", query.finish())
+        .trim_end_matches('?')
+        .to_owned()
+}
+
+/// Returns the language with the highest weight, the first of equals; German without any.
+fn preferred(accept_language: &str) -> Language {
+    let weighted = accept_language.rsplit(',').filter_map(|range| {
+        let (tag, weight) = range.split_once(';').unwrap_or((range, "q=1"));
+        let weight: f32 = weight.trim().strip_prefix("q=")?.parse().ok()?;
+        Some((Language::from_locale(tag.trim())?, weight)).filter(|_| weight > 0.0)
+    });
+    weighted
+        .max_by(|a, b| a.1.total_cmp(&b.1))
+        .map_or(Language::German, |(language, _)| language)
+}

@@ -1,0 +1,63 @@
+//! Answers `overview`: members, the age of the data, and news.
+
+use kreisnetz_api::{OverviewData, OverviewRequest};
+
+use super::{Answered, Context, Question, RunningNode};
+use crate::home::store::read_failure;
+use crate::system::clock::moment_of;
+
+/// How long a message that needs no decision is news.
+const NEWS_SECONDS: i64 = 90 * 24 * 60 * 60;
+
+/// After this time, a catalog that is still missing is that of a member whose node does not run.
+const STARTING_SECONDS: u64 = 10 * 60;
+
+impl Question for OverviewRequest {
+    const PATH: &'static str = "/v1/overview";
+    type Data = OverviewData;
+
+    fn answer(&self, context: &Context<'_>) -> Answered<OverviewData> {
+        let view = context.catalogs;
+        let (own, node) = (
+            view.own()?,
+            context.node.map(RunningNode::status).transpose()?,
+        );
+        let mut members: Vec<_> = view
+            .searched()
+            .map(|(_, known)| view.membership.publisher(known))
+            .collect();
+        members.sort_by(|a, b| a.slug.cmp(&b.slug));
+        let catalogs = view
+            .searched()
+            .filter(|(_, known)| known.head.is_some())
+            .count() as u64;
+        let expected_catalogs = members
+            .len()
+            .max(view.membership.admission.members().count())
+            as u64;
+        let compared_at = node
+            .as_ref()
+            .and_then(|node| node.reconciled_at)
+            .or_else(|| view.derived.last_signed_by_others(&view.membership.own));
+        let is_young = compared_at.is_none()
+            || node.is_some_and(|node| node.uptime_seconds < STARTING_SECONDS);
+        let key_ends = own.log.delegation().map(|delegation| delegation.not_after);
+        let (mut news, _) = view.messages(self.lang.as_deref().unwrap_or("en"))?;
+        news.retain(|item| {
+            item.what.needs_decision() || view.as_of.unix() - item.at.unix() <= NEWS_SECONDS
+        });
+        Ok(view.answer(OverviewData {
+            own: view.membership.publisher(own),
+            members,
+            catalogs,
+            expected_catalogs,
+            is_starting: is_young && catalogs + u64::from(own.head.is_none()) < expected_catalogs,
+            entries: view.reader.figures().map_err(read_failure)?.entries,
+            compared_at: compared_at.map(moment_of),
+            key_ends: key_ends
+                .filter(|end| *end <= view.now.plus(context.home.thresholds.key_warn_seconds))
+                .map(moment_of),
+            news,
+        }))
+    }
+}
