@@ -1,6 +1,8 @@
-//! How long a person waits for an answer at the command line: from the start of the process to its
-//! end, of a running node that holds the catalogs of a whole country.
+//! How long a person waits for a running node that holds the catalogs of a whole country: for a
+//! command from the start of its process to the end, for a page from connecting to the last byte.
 
+use std::io::{Read, Write};
+use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, ensure};
@@ -9,7 +11,7 @@ use serde::Serialize;
 
 use crate::args::Common;
 use crate::catalogs::Sizes;
-use crate::node::Node;
+use crate::node::{Node, free_port};
 use crate::{beside, home};
 
 /// Whose node is asked.
@@ -67,6 +69,9 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
     let mut node = Node::at(folder.path().join(COUNTY))?;
     let listen = format!("[\"/ip4/127.0.0.1/tcp/{}\"]", node.port);
     node.call(&["config", "set", "network.listen", &listen])?;
+    let web = format!("127.0.0.1:{}", free_port()?);
+    node.call(&["config", "set", "web.listen", &web])?;
+    node.call(&["config", "set", "web.enabled", "true"])?;
     let begun = Instant::now();
     node.start()?;
     // A search of a node that does not answer yet would read the store itself, and keep the node
@@ -122,11 +127,30 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
             );
         }
     }
-    let rows: Vec<Row> = commands
+    let mut rows: Vec<Row> = commands
         .iter()
         .zip(times)
         .map(|(arguments, times)| row(arguments, times))
         .collect();
+    let (county, _) = one.split_once('/').context("a reference")?;
+    for path in [
+        "/",
+        "/entries",
+        "/entries?q=baustein",
+        "/entries?q=baustein&kind=asset&topic=administration&sort=similar",
+        &format!("/entries?q={word}"),
+        &format!("/entries/{one}"),
+        &format!("/compare?ref={one}&ref={other}"),
+        &format!("/paper?ref={one}&ref={other}"),
+        &format!("/publishers/{county}"),
+        "/new",
+        "/status",
+        "/map",
+        "/map?show=topic",
+    ] {
+        let times = (0..given.times).map(|_| load_page(&web, path));
+        rows.push(row(&["GET", path], times.collect::<Result<_, _>>()?));
+    }
     if given.common.json {
         println!("{}", serde_json::to_string_pretty(&rows)?);
         return Ok(());
@@ -145,6 +169,22 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
         println!("{command:60} p50 {p50_ms:6.1} ms   p99 {p99_ms:6.1} ms");
     }
     Ok(())
+}
+
+fn load_page(host: &str, path: &str) -> anyhow::Result<Duration> {
+    let request = format!(
+        "GET {path} HTTP/1.1\r\nHost: {host}\r\nAccept-Encoding: gzip\r\nConnection: close\r\n\r\n"
+    );
+    let (begun, mut response) = (Instant::now(), Vec::new());
+    let mut stream = TcpStream::connect(host)?;
+    stream.write_all(request.as_bytes())?;
+    stream.read_to_end(&mut response)?;
+    ensure!(
+        response.starts_with(b"HTTP/1.1 200"),
+        "{path}: {:.12}",
+        String::from_utf8_lossy(&response)
+    );
+    Ok(begun.elapsed())
 }
 
 fn row(arguments: &[&str], mut times: Vec<Duration>) -> Row {

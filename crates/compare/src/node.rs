@@ -110,7 +110,7 @@ pub(crate) fn answer(mut command: Command) -> anyhow::Result<Value> {
 }
 
 /// Returns a port that is free for TCP and UDP now.
-fn free_port() -> anyhow::Result<u16> {
+pub(crate) fn free_port() -> anyhow::Result<u16> {
     loop {
         let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
         if UdpSocket::bind(("127.0.0.1", port)).is_ok() {

@@ -15,6 +15,7 @@ use tantivy::{DocId, InvertedIndexReader, SegmentReader};
 use crate::analysis::{Language, Word, compound, stem};
 use crate::compound_cache::CompoundPlace;
 use crate::limits::COMPOUNDS_MAX;
+use crate::positions::positions;
 use crate::schema::{ClassMask, Fields};
 use crate::segment_words::for_each_line_with;
 use crate::snapshot::Snapshot;
@@ -197,9 +198,9 @@ impl<'a> Marks<'a> {
     }
 
     fn documents(self) -> Vec<(DocId, ClassMask)> {
-        let marked = (0..).zip(self.by_document);
-        marked
-            .filter(|(_, mask)| *mask != ClassMask::default())
+        positions(&self.by_document, |mask| *mask != ClassMask::default())
+            .into_iter()
+            .map(|document| (document as DocId, self.by_document[document]))
             .collect()
     }
 }

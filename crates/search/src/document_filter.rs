@@ -43,25 +43,26 @@ pub(crate) fn ages(
     query: &Query,
     matches: impl Fn(usize) -> bool,
 ) -> tantivy::Result<Vec<Option<Age>>> {
-    let mut ages = vec![None; snapshot.len()];
+    let [since, stale_before, now] =
+        [query.updated_since, query.stale_before, query.now].map(|time| time.unwrap_or(i64::MIN));
+    let mut ages = Vec::with_capacity(snapshot.len());
     for (first, segment) in snapshot.segments() {
-        let in_expired_catalog = published_by(segment, &query.stale_publishers)?;
-        let updated = segment.fast_fields().i64(column::UPDATED)?;
-        let expires = segment.fast_fields().i64(column::EXPIRES)?;
-        for document in (0..segment.max_doc()).filter(|at| matches(first + *at as usize)) {
-            let updated = updated.first(document);
-            if updated < query.updated_since {
-                continue;
-            }
-            let is_hidden = query.hide_stale
-                && (updated < query.stale_before
-                    || in_expired_catalog[document as usize]
-                    || expires
-                        .first(document)
-                        .is_some_and(|last| Some(last) < query.now));
-            ages[first + document as usize] =
-                Some(if is_hidden { Age::Hidden } else { Age::Shown });
-        }
+        let rows = snapshot.rows()?[first..]
+            .iter()
+            .zip(published_by(segment, &query.stale_publishers)?);
+        ages.extend(
+            rows.enumerate()
+                .map(|(document, (row, in_expired_catalog))| {
+                    let is_stale =
+                        in_expired_catalog | (row.updated < stale_before) | (row.expires < now);
+                    let age = if query.hide_stale & is_stale {
+                        Age::Hidden
+                    } else {
+                        Age::Shown
+                    };
+                    (matches(first + document) & (row.updated >= since)).then_some(age)
+                }),
+        );
     }
     Ok(ages)
 }

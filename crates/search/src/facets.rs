@@ -21,6 +21,8 @@ pub(crate) struct FacetTable {
     /// Where the values of each document begin, and where the last ones end.
     starts: Vec<u32>,
     values: Vec<u32>,
+    /// For each value, how many documents have it.
+    totals: Vec<u64>,
 }
 
 impl FacetTable {
@@ -51,7 +53,10 @@ impl FacetTable {
             }
         }
         values.shrink_to_fit();
+        let mut totals = vec![0; numbers.len()];
+        values.iter().for_each(|value| totals[*value as usize] += 1);
         Ok(Self {
+            totals,
             numbers,
             starts,
             values,
@@ -61,12 +66,7 @@ impl FacetTable {
     /// Counts the hits that each value would leave as a filter. A document that is `folded` into a
     /// solution reappears where the filter removes that solution.
     pub(crate) fn count(&self, shown: &[usize], folded: &[Member]) -> FacetCounts {
-        let mut counts = vec![0; self.numbers.len()];
-        for document in shown {
-            for value in self.of(*document) {
-                counts[*value as usize] += 1;
-            }
-        }
+        let mut counts = self.among(shown);
         for member in folded {
             for value in self.of(member.document) {
                 counts[*value as usize] += u64::from(!self.of(member.solution).contains(value));
@@ -89,6 +89,27 @@ impl FacetTable {
             values.truncate(FACET_VALUES_MAX);
         }
         facets
+    }
+
+    /// Counts each value among ascending documents. If they are the majority, the rest is subtracted.
+    fn among(&self, documents: &[usize]) -> Vec<u64> {
+        let all = self.starts.len() - 1;
+        if documents.len() <= all / 2 {
+            let mut counts = vec![0; self.totals.len()];
+            documents
+                .iter()
+                .flat_map(|document| self.of(*document))
+                .for_each(|value| counts[*value as usize] += 1);
+            return counts;
+        }
+        let (mut counts, mut next) = (self.totals.clone(), 0);
+        for document in documents.iter().copied().chain([all]) {
+            for value in &self.values[self.starts[next] as usize..self.starts[document] as usize] {
+                counts[*value as usize] -= 1;
+            }
+            next = document + 1;
+        }
+        counts
     }
 
     fn of(&self, document: usize) -> &[u32] {

@@ -27,6 +27,7 @@
 //! ```
 
 mod analysis;
+mod columns;
 mod compound_cache;
 mod compounds;
 mod document;
@@ -40,6 +41,7 @@ pub mod limits;
 mod matching;
 mod meaning;
 mod names;
+mod positions;
 mod query;
 mod query_word;
 mod ranking;

@@ -7,6 +7,7 @@ use crate::analysis::{self, Typed, words};
 use crate::families::Member;
 use crate::interpret::Interpreter;
 use crate::limits::{QUERY_BYTES_MAX, QUERY_WORDS_MAX};
+use crate::positions::positions;
 use crate::query::SearchError;
 use crate::query_word::{Certainty, QueryWord};
 use crate::{names, thesaurus};
@@ -131,11 +132,10 @@ impl Matches {
     /// Keywords were chosen one by one, so even the general ones among them are required.
     fn find_complete(&mut self, is_sentence: bool) -> usize {
         let mut sure = 0;
-        for document in 0..self.by_document.len() {
-            let mut required = self
-                .words
-                .iter()
-                .filter(|word| !(is_sentence && word.is_general));
+        let is_required = |word: &QueryWord| !(is_sentence && word.is_general);
+        let required = self.words.iter().filter(|word| is_required(word)).count();
+        for document in self.candidates(is_required, required) {
+            let mut required = self.words.iter().filter(|word| is_required(word));
             let least = required.try_fold(Certainty::Literal, |least, word| {
                 Some(least.min(word.reading(document)?.certainty))
             });
@@ -188,7 +188,11 @@ impl Matches {
             word_count
         };
         let halves_needed = counted + usize::from(lacks_nouns);
-        for document in 0..self.by_document.len() {
+        let mut candidates = self.candidates(|word| !word.is_general, halves_needed.div_ceil(2));
+        if noun_count > 0 {
+            candidates.extend(self.candidates(is_noun, noun_count.div_ceil(2)));
+        }
+        for document in candidates {
             let (mut halves, mut noun_halves, mut score) = (0, 0, 0.0);
             for (word, is_noun) in self.words.iter().zip(&nouns) {
                 let Some(reading) = word.reading(document) else {
@@ -214,6 +218,17 @@ impl Matches {
                     .is_partial = halves < 2 * word_count;
             }
         }
+    }
+
+    /// Returns the documents that have at least so many of some words, however vaguely.
+    fn candidates(&self, counts: impl Fn(&QueryWord) -> bool, least: usize) -> Vec<usize> {
+        let mut present = vec![0_u8; self.by_document.len()];
+        for word in self.words.iter().filter(|word| counts(word)) {
+            for (present, score) in present.iter_mut().zip(&word.scores) {
+                *present = present.saturating_add(u8::from(*score > 0.0));
+            }
+        }
+        positions(&present, |present| usize::from(*present) >= least)
     }
 
     fn find_named(&mut self, text: &str, interpreter: &Interpreter<'_>) -> tantivy::Result<()> {

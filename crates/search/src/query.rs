@@ -37,6 +37,8 @@ pub struct Query {
     pub allowed_publishers: Option<BTreeSet<PublisherKey>>,
     /// Order of the hits.
     pub sort: Sort,
+    /// Entries, by publisher and slug, that come before all other hits, the highest weight first.
+    pub weights: Vec<(PublisherKey, String, u32)>,
     /// Hits wanted, at most [`crate::limits::HITS_MAX`].
     pub limit: usize,
     /// Hits skipped, at most [`crate::limits::OFFSET_MAX`].

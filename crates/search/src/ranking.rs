@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
+use crate::columns::Row;
 use crate::limits::HITS_MAX;
 use crate::matching::{Match, Tier};
 use crate::query::{Query, Sort};
@@ -27,6 +28,7 @@ const SCORE_STEPS: f64 = 1_000.0;
 /// The place of a hit in the order; greater is better.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 struct SortKey {
+    weight: u32,
     /// What the query sorts by, if not by relevance.
     chosen: i64,
     tier: Tier,
@@ -45,16 +47,13 @@ pub(crate) fn page(
         return Ok(Vec::new());
     }
     let keep = query.offset + query.limit.min(HITS_MAX);
+    let (rows, weights) = (snapshot.rows()?, weights(snapshot, query)?);
     let mut ranked: Vec<(Reverse<SortKey>, String, usize)> = Vec::new();
     for (first, segment) in snapshot.segments() {
-        let columns = segment.fast_fields();
-        let adopters = columns.u64(column::ADOPTERS)?;
-        let evaluated = columns.bool(column::EVALUATED)?;
-        let updated = columns.i64(column::UPDATED)?;
         let here;
         (here, hits) =
             hits.split_at(hits.partition_point(|at| *at < first + segment.max_doc() as usize));
-        let Some(references) = columns.str(column::REFERENCE)? else {
+        let Some(references) = segment.fast_fields().str(column::REFERENCE)? else {
             continue;
         };
         let mut floor = ranked.get(keep - 1).map(|(Reverse(key), ..)| *key);
@@ -63,22 +62,16 @@ pub(crate) fn page(
             let Some(found) = matches[document] else {
                 continue;
             };
-            let local = (document - first) as u32;
-            let adopters = adopters.first(local).unwrap_or_default();
-            let updated = updated.first(local).unwrap_or_default();
-            let lift = lift(
-                adopters,
-                evaluated.first(local).unwrap_or_default(),
-                updated,
-                query.now,
-            );
+            let row = &rows[document];
+            let lift = lift(row, query.now);
             // Use says little for an entry that may be about something else.
             let lift = if found.is_partial { lift.sqrt() } else { lift };
             let key = SortKey {
+                weight: weights.get(document).copied().unwrap_or_default(),
                 chosen: match query.sort {
                     Sort::Relevance => 0,
-                    Sort::Fresh => updated,
-                    Sort::Adopters => i64::try_from(adopters).unwrap_or(i64::MAX),
+                    Sort::Fresh => row.updated,
+                    Sort::Adopters => i64::from(row.adopters),
                 },
                 tier: found.tier,
                 score: (f64::from(found.score) * lift * SCORE_STEPS + 0.5) as i64,
@@ -86,12 +79,7 @@ pub(crate) fn page(
             if Some(key) < floor {
                 continue;
             }
-            // Within a segment, the numbers of references are in alphabetical order.
-            let candidate = (
-                Reverse(key),
-                references.ords().first(local).unwrap_or_default(),
-                document,
-            );
+            let candidate = (Reverse(key), row.reference, document);
             if best.len() < keep {
                 best.push(candidate);
             } else if let Some(mut worst) = best.peek_mut() {
@@ -103,7 +91,7 @@ pub(crate) fn page(
         }
         for (key, ordinal, document) in best {
             let mut reference = String::new();
-            references.ord_to_str(ordinal, &mut reference)?;
+            references.ord_to_str(ordinal.into(), &mut reference)?;
             ranked.push((key, reference, document));
         }
         ranked.sort();
@@ -115,17 +103,29 @@ pub(crate) fn page(
         .collect())
 }
 
+/// Returns [`Query::weights`] by document, up to the last one that has a weight.
+fn weights(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<u32>> {
+    let mut weights = Vec::new();
+    for (publisher, slug, weight) in &query.weights {
+        snapshot.for_each_with(&snapshot.fields.key_term(publisher, slug), |document| {
+            weights.resize(weights.len().max(document + 1), 0);
+            weights[document] = *weight;
+        })?;
+    }
+    Ok(weights)
+}
+
 /// Returns by how much use by others, an evaluation and freshness lift a score.
 #[allow(clippy::cast_precision_loss)]
-fn lift(adopters: u64, is_evaluated: bool, updated: i64, now: Option<i64>) -> f64 {
-    let by_adopters = match adopters {
+fn lift(row: &Row, now: Option<i64>) -> f64 {
+    let by_adopters = match row.adopters {
         0 => 0.0,
-        _ => (LIFT_PER_DOUBLING * (1.0 + adopters as f64).log2()).min(LIFT_BY_ADOPTERS_MAX),
+        _ => (LIFT_PER_DOUBLING * (1.0 + f64::from(row.adopters)).log2()).min(LIFT_BY_ADOPTERS_MAX),
     };
     let age = now.map_or(f64::INFINITY, |now| {
-        now.saturating_sub(updated).max(0) as f64
+        now.saturating_sub(row.updated).max(0) as f64
     });
-    let by_evaluation = if is_evaluated {
+    let by_evaluation = if row.is_evaluated {
         LIFT_BY_EVALUATION
     } else {
         0.0

@@ -11,6 +11,7 @@ use crate::interpret::Interpreter;
 use crate::limits::SUGGESTIONS_MAX;
 use crate::matching::{Matches, Tier};
 use crate::meaning::MatchingWords;
+use crate::positions::positions;
 use crate::query::{Answer, Hit, Query, Relation, SearchError, Substitute};
 use crate::query_word::Certainty;
 use crate::snapshot::Snapshot;
@@ -110,9 +111,7 @@ impl Search<'_> {
             }
         }
         Ok(Selection {
-            shown: (0..passing.len())
-                .filter(|at| passing[*at] == Some(Age::Shown))
-                .collect(),
+            shown: positions(&passing, |age| *age == Some(Age::Shown)),
             folded,
             hidden_stale: passing
                 .iter()

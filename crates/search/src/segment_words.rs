@@ -69,9 +69,17 @@ impl SegmentWords {
         language: Language,
     ) -> impl Iterator<Item = &'a str> {
         let lines = self.of(language);
-        let start = memmem::find(lines.as_bytes(), format!("\n{beginning}").as_bytes());
-        let from_there = start.map_or("", |newline| &lines[newline + 1..]);
-        from_there
+        // A binary search over the sorted lines; `low` and `high` are beginnings of lines.
+        let (bytes, mut low, mut high) = (lines.as_bytes(), 1, lines.len());
+        while low < high {
+            let start = memrchr(b'\n', &bytes[..low.midpoint(high)]).map_or(low, |at| at + 1);
+            if &lines[start..] < beginning {
+                low = memchr(b'\n', &bytes[start..]).map_or(high, |at| start + at + 1);
+            } else {
+                high = start;
+            }
+        }
+        lines[low..]
             .lines()
             .take_while(move |line| line.starts_with(beginning))
     }

@@ -9,6 +9,7 @@ use tantivy::{DocAddress, DocId, DocSet, SegmentReader, TERMINATED, TantivyDocum
 
 use crate::analysis::ending_filter::Endings;
 use crate::analysis::{Language, words};
+use crate::columns::{self, Row};
 use crate::compound_cache::CompoundCache;
 use crate::facets::FacetTable;
 use crate::families::{self, Member};
@@ -28,6 +29,7 @@ pub(crate) struct Snapshot {
     earlier_words: WordsBySegment,
     members: OnceLock<Vec<Member>>,
     facet_table: OnceLock<FacetTable>,
+    rows: OnceLock<Vec<Row>>,
     pub(crate) compound_cache: Mutex<CompoundCache>,
 }
 
@@ -46,6 +48,7 @@ impl Snapshot {
             endings: OnceLock::new(),
             members: OnceLock::new(),
             facet_table: OnceLock::new(),
+            rows: OnceLock::new(),
             earlier_words,
             compound_cache: Mutex::default(),
         }
@@ -161,6 +164,13 @@ impl Snapshot {
         cached(&self.facet_table, || {
             FacetTable::read(self.searcher.segment_readers())
         })
+    }
+
+    pub(crate) fn rows(&self) -> tantivy::Result<&[Row]> {
+        cached(&self.rows, || {
+            columns::read(self.searcher.segment_readers())
+        })
+        .map(Vec::as_slice)
     }
 
     fn words_read(&self) -> WordsBySegment {

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-use memchr::{memchr, memmem, memrchr};
+use memchr::{memchr, memchr_iter, memrchr};
 
 use crate::analysis::fold::fold;
 use crate::analysis::{Language, Word, stem};
@@ -16,9 +16,20 @@ pub const THESAURUS_NOTICE: &str = concat!(
     include_str!("../thesaurus/LICENSE")
 );
 
-/// One group of folded words a line, each word between semicolons. It is scanned where it lies,
-/// which takes some 50 µs and no memory.
+/// One group of folded words a line, each word between semicolons.
 static GROUPS: &str = include_str!("../thesaurus/groups.txt");
+
+/// The position of each word in [`GROUPS`], in buckets by its first three bytes: about 0.4 MB.
+static POSITIONS: LazyLock<Vec<Vec<u32>>> = LazyLock::new(|| {
+    let mut buckets = vec![Vec::new(); BUCKETS];
+    for start in memchr_iter(b';', GROUPS.as_bytes()).map(|semicolon| semicolon + 1) {
+        if !GROUPS[start..].starts_with('\n') {
+            buckets[bucket(&GROUPS[start..])].push(start as u32);
+        }
+    }
+    buckets
+});
+const BUCKETS: usize = 2_039;
 
 /// Endings of inflected words, each with the ending of the form that a dictionary lists.
 const INFLECTIONS: [(&str, &str); 11] = [
@@ -75,10 +86,8 @@ pub(crate) fn is_everyday(text: &str) -> bool {
 pub(crate) fn similar_words(word: &Word) -> Vec<&'static str> {
     let listed = INFLECTIONS.iter().filter_map(|(ending, listed)| {
         let base = word.surface.strip_suffix(ending)?;
-        let needle = format!(";{base}{listed};");
-        let groups: Vec<_> = memmem::find_iter(GROUPS.as_bytes(), &needle)
-            .map(line_at)
-            .collect();
+        let needle = format!("{base}{listed};");
+        let groups: Vec<_> = beginning_with(&needle).map(line_at).collect();
         (!groups.is_empty()).then_some(groups)
     });
     let mut groups: Vec<_> = listed.take(1).flatten().collect();
@@ -92,12 +101,23 @@ pub(crate) fn similar_words(word: &Word) -> Vec<&'static str> {
 pub(crate) fn words_in(text: &str) -> BTreeSet<&'static str> {
     let mut words = BTreeSet::new();
     for beginning in (0..text.len()).filter_map(|at| text.get(at..at + 4)) {
-        let needle = format!(";{beginning}");
-        let places = memmem::find_iter(GROUPS.as_bytes(), &needle);
-        let found = places.filter_map(|at| GROUPS[at + 1..].split(';').next());
+        let found = beginning_with(beginning).filter_map(|at| GROUPS[at..].split(';').next());
         words.extend(found.filter(|word| text.contains(word)));
     }
     words
+}
+
+/// Returns the positions of the words that begin with a text of at least three bytes.
+fn beginning_with(text: &str) -> impl Iterator<Item = usize> {
+    let positions = POSITIONS[bucket(text)].iter().map(|at| *at as usize);
+    positions.filter(move |at| GROUPS[*at..].starts_with(text))
+}
+
+fn bucket(text: &str) -> usize {
+    text.bytes()
+        .take(3)
+        .fold(0, |sum, byte| sum << 8 | usize::from(byte))
+        % BUCKETS
 }
 
 fn line_at(at: usize) -> &'static str {

@@ -7,7 +7,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Answer, FacetValue, Foreign, SearchData, SearchHit, SearchRequest};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_search::limits::{HITS_MAX, OFFSET_MAX};
-use kreisnetz_search::{Answer as Found, Hit, Query, as_written};
+use kreisnetz_search::{Answer as Found, Hit, PublisherKey, Query, as_written};
 
 use super::filters::{SIMILAR, not_among, sort};
 use super::{Answered, Context, QueryView, Question};
@@ -30,6 +30,10 @@ impl QueryView {
             updated_since: filters.updated_since,
             allowed_publishers: Some(self.searched().map(|(id, _)| *id.as_bytes()).collect()),
             sort: sort(request.sort.as_deref())?,
+            weights: match request.sort.as_deref() {
+                Some(SIMILAR) => self.use_by_similar_counties()?,
+                _ => Vec::new(),
+            },
             limit: bounded(
                 "--limit",
                 request.limit.unwrap_or(self.settings.limit),
@@ -48,11 +52,7 @@ impl QueryView {
             now: i64::try_from(self.now.as_seconds()).ok(),
             lang: request.lang.clone(),
         };
-        let found = if request.sort.as_deref() == Some(SIMILAR) {
-            self.by_similarity(&query)?
-        } else {
-            self.search_index(&query)?
-        };
+        let found = self.search_index(&query)?;
         let items = self.hits(&found, request)?;
         let guesses = found
             .guesses
@@ -89,35 +89,15 @@ impl QueryView {
         })
     }
 
-    /// Orders by confirmed adopters, each weighed by how much it is like this county. The weights
-    /// depend on who asks, so they are no part of the index: its first [`HITS_MAX`] hits by number
-    /// of adopters are taken, which are all that anybody adopted.
-    fn by_similarity(&self, query: &Query) -> Result<Found, Failure> {
-        let (limit, offset) = (query.limit, query.offset);
-        let mut found = self.search_index(&Query {
-            limit: HITS_MAX,
-            offset: 0,
-            ..query.clone()
-        })?;
+    /// Returns what is adopted, with its confirmed adopters in millionths, each weighted by how much
+    /// it is like this county. That depends on who asks, so it is no part of the index.
+    fn use_by_similar_counties(&self) -> Result<Vec<(PublisherKey, String, u32)>, Failure> {
         let weights = self.weights()?;
-        let weight = |hit: &Hit| {
-            let slug = hit.slug.parse().ok()?;
-            Some(self.weighed(&(PublisherId::from_bytes(hit.publisher), slug), &weights))
-        };
-        let mut weighed: Vec<(f64, Hit)> = found
-            .hits
-            .into_iter()
-            .map(|hit| (weight(&hit).unwrap_or_default(), hit))
-            .collect();
-        // Hits of one weight keep the order of the index.
-        weighed.sort_by(|(a, _), (b, _)| b.total_cmp(a));
-        found.hits = weighed
-            .into_iter()
-            .skip(offset)
-            .take(limit)
-            .map(|(_, hit)| hit)
-            .collect();
-        Ok(found)
+        let adopted = self.derived.ledger.subjects().map(|subject| {
+            let weight = (self.weighed(subject, &weights) * 1e6) as u32;
+            (*subject.0.as_bytes(), subject.1.to_string(), weight)
+        });
+        Ok(adopted.filter(|(.., weight)| *weight > 0).collect())
     }
 
     /// Publishers whose catalogs are searched.

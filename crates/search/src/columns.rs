@@ -1,0 +1,47 @@
+//! The numbers of each document that filters and ranking need.
+
+use tantivy::SegmentReader;
+
+use crate::schema::column;
+
+/// The numbers of one document. They are unpacked once for each snapshot, at 32 bytes a document,
+/// because every query reads them for all of its hits.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Row {
+    /// The last change, in seconds since 1970.
+    pub(crate) updated: i64,
+    /// The end of its validity, in seconds since 1970; `i64::MAX` without one.
+    pub(crate) expires: i64,
+    pub(crate) adopters: u32,
+    pub(crate) is_evaluated: bool,
+    /// The alphabetical position of its reference within its segment.
+    pub(crate) reference: u32,
+}
+
+/// Returns a row for each document, numbered across all segments.
+pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Vec<Row>> {
+    let mut rows = Vec::with_capacity(segments.iter().map(|one| one.max_doc() as usize).sum());
+    for segment in segments {
+        let columns = segment.fast_fields();
+        let updated = columns.i64(column::UPDATED)?;
+        let expires = columns.i64(column::EXPIRES)?;
+        let adopters = columns.u64(column::ADOPTERS)?;
+        let evaluated = columns.bool(column::EVALUATED)?;
+        let references = columns.str(column::REFERENCE)?;
+        let narrow = |number: Option<u64>| number.unwrap_or(0).try_into().unwrap_or(u32::MAX);
+        rows.extend((0..segment.max_doc()).map(|document| {
+            Row {
+                updated: updated.first(document).unwrap_or_default(),
+                expires: expires.first(document).unwrap_or(i64::MAX),
+                adopters: narrow(adopters.first(document)),
+                is_evaluated: evaluated.first(document).unwrap_or_default(),
+                reference: narrow(
+                    references
+                        .as_ref()
+                        .and_then(|all| all.ords().first(document)),
+                ),
+            }
+        }));
+    }
+    Ok(rows)
+}
