@@ -4,11 +4,12 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, Language, Value, args, day_of, instant, whole};
 use kreisnetz_api::wording::text::line;
 use kreisnetz_api::{
-    Answer, Moment, OverviewData, OverviewRequest, Publisher, PublisherKind, SearchRequest,
+    Answer, Entry, Moment, OverviewData, OverviewRequest, Publisher, PublisherKind, SearchRequest,
     ShowData, ShowRequest,
 };
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::licence;
 
 use crate::assets;
 use crate::exchange::{Request, Settings, Source};
@@ -158,6 +159,12 @@ impl<'a> Ui<'a> {
     pub(crate) fn entry_link(&self, reference: &str) -> Option<Link> {
         let title = self.source.title(reference, self.language)?;
         Some(Link::new(line(&title), self.entry_href(reference)))
+    }
+
+    /// Says in everyday words what the licence of an entry permits.
+    pub(crate) fn licence_meaning(&self, entry: &Entry) -> Option<String> {
+        let family = licence::family(entry.licence.as_ref()?.as_untrusted());
+        Some(self.say(&format!("web-licence-{}", family.name())))
     }
 
     pub(crate) fn member(&self, slug: &str) -> Option<&Publisher> {

@@ -2,21 +2,22 @@
 
 use serde::Deserialize;
 
-use crate::{AdoptionCounts, Amount, CompareRow, Sureness};
+use crate::{AdoptionCounts, CompareRow, CostRange, Sureness};
 
 /// Returns the column with the most users or the lowest costs, and the message for it. There is
 /// none unless the next one is more than a tenth of the highest value away, and none where a figure
 /// is missing or estimated.
 #[must_use]
 pub fn praise(row: &CompareRow) -> Option<(usize, &'static str)> {
+    // Each figure as its lowest and highest value.
     let value = |cell| match row.key.as_str() {
         "in_use" => AdoptionCounts::deserialize(cell)
             .ok()
-            .map(|counts| counts.confirmed + counts.unconfirmed),
-        "five_years" => Amount::deserialize(cell)
+            .map(|counts| [counts.confirmed + counts.unconfirmed; 2]),
+        "five_years_range" => CostRange::deserialize(cell)
             .ok()
             .filter(|sum| sum.sureness <= Sureness::Offer && !sum.at_least)
-            .map(|sum| sum.cents),
+            .map(|sum| [sum.min_cents, sum.max_cents]),
         _ => None,
     };
     let mut values = row
@@ -26,12 +27,17 @@ pub fn praise(row: &CompareRow) -> Option<(usize, &'static str)> {
         .map(|(cell, column)| Some((value(cell)?, column)))
         .collect::<Option<Vec<_>>>()?;
     values.sort_unstable();
-    let (best, next, key) = match (row.key.as_str(), values.as_slice()) {
-        ("in_use", [.., next, best]) => (best, next, "web-compare-most"),
-        (_, [best, next, ..]) => (best, next, "web-compare-least"),
+    let (lead, column, key) = match (row.key.as_str(), values.as_slice()) {
+        ("in_use", [.., ([next, _], _), ([best, _], column)]) => {
+            (best - next, column, "web-compare-most")
+        }
+        (_, [([_, best], column), ([next, _], _), ..]) => {
+            (next.saturating_sub(*best), column, "web-compare-least")
+        }
         _ => return None,
     };
-    (best.0.abs_diff(next.0) > values.last()?.0 / 10).then_some((best.1, key))
+    let highest = values.iter().map(|([_, most], _)| most).max()?;
+    (lead > highest / 10).then_some((*column, key))
 }
 
 #[cfg(test)]
@@ -47,9 +53,15 @@ mod tests {
             (900, "settled", None),
             (100, "partly_estimated", None),
         ] {
-            let cells = [(1000, "settled"), (cents, sureness)].map(|(cents, sureness)| json!({ "cents": cents, "sureness": sureness, "at_least": false }));
+            let cells =
+                [(1000, 1000, "settled"), (50, cents, sureness)].map(|(min, max, sureness)| {
+                    json!({
+                        "min_cents": min, "max_cents": max,
+                        "sureness": sureness, "at_least": false, "sources": 2,
+                    })
+                });
             let row = CompareRow {
-                key: "five_years".to_owned(),
+                key: "five_years_range".to_owned(),
                 cells: cells.into(),
                 differs: true,
             };

@@ -5,7 +5,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, day_of};
 use kreisnetz_api::wording::text::{joined, line};
 use kreisnetz_api::wording::{comparison, costs, praise};
-use kreisnetz_api::{Amount, CompareData, CompareRequest, CompareRow, Entry, sheet};
+use kreisnetz_api::{CompareData, CompareRequest, CompareRow, CostRange, Entry, sheet};
 use serde::Deserialize;
 
 use crate::exchange::Response;
@@ -14,6 +14,9 @@ use crate::table::{Cell, Row, Table};
 use crate::ui::Ui;
 
 const COLUMNS_MAX: usize = 4;
+
+/// Rows of solutions that the headings, the sources or the ranges of costs contain.
+const REDUNDANT: [&str; 4] = ["five_years", "once", "year", "updated"];
 
 /// The rows of solutions under their headings. All others stand under the last one.
 const GROUPS: [(&str, &[&str]); 3] = [
@@ -33,13 +36,10 @@ const GROUPS: [(&str, &[&str]); 3] = [
     (
         "web-compare-costs",
         &[
-            "five_years",
-            "once",
-            "year",
-            "unit_prices",
             "five_years_range",
             "once_range",
             "year_range",
+            "unit_prices",
             "effort_days_range",
         ],
     ),
@@ -71,8 +71,16 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     };
     let mut sorted: Vec<_> = comparison::rows(data)
         .filter(|row| !["title", "publisher"].contains(&row.key.as_str()))
+        .filter(|row| !(of_solutions && REDUNDANT.contains(&row.key.as_str())))
         .collect();
-    sorted.sort_by_key(|row| group(row));
+    sorted.sort_by_key(|row| {
+        group(row).map(|group| {
+            (
+                group,
+                GROUPS[group].1.iter().position(|key| *key == row.key),
+            )
+        })
+    });
     let (mut rows, mut common, mut last_group) = (Vec::new(), Vec::new(), None);
     for row in sorted {
         if let Some(words) = comparison::common(language, data, row) {
@@ -173,23 +181,28 @@ fn cells(ui: &Ui<'_>, data: &CompareData, row: &CompareRow) -> Vec<Cell> {
     let amounts: Vec<_> = row
         .cells
         .iter()
-        .map(|cell| Amount::deserialize(cell).ok())
+        .map(|cell| CostRange::deserialize(cell).ok())
         .collect();
     let highest = amounts
         .iter()
         .flatten()
-        .map(|amount| amount.cents)
+        .map(|amount| amount.max_cents)
         .max()
         .unwrap_or_default();
     for (cell, amount) in cells.iter_mut().zip(&amounts) {
         let Some(amount) = *amount else { continue };
         let worded =
             Cell::new(costs::money(ui.language, amount)).note(costs::caveat(ui.language, amount));
-        *cell = if row.key == "five_years" {
-            worded.share(amount.cents, highest)
+        *cell = if row.key == "five_years_range" {
+            worded.share(amount.max_cents, highest)
         } else {
             worded
         };
+    }
+    if row.key == "licence" {
+        for (cell, item) in cells.iter_mut().zip(&data.items) {
+            cell.note = ui.licence_meaning(item).unwrap_or_default();
+        }
     }
     if let Some((column, key)) = praise(row) {
         cells[column].praise = ui.say(key);

@@ -9,7 +9,7 @@ use kreisnetz_api::i18n::{args, day_of, size};
 use kreisnetz_api::wording::text::{capital, joined, line, quoted};
 use kreisnetz_api::wording::{self, findings, labels};
 use kreisnetz_api::{Admission, Answer, Freshness, InboxKind, PublisherRequest, ShowData};
-use kreisnetz_entries::vocabulary::{ASSET_TYPE, REL};
+use kreisnetz_entries::vocabulary::{ASSET_TYPE, REL, STATE};
 
 use crate::exchange::Response;
 use crate::links::{Link, external_host, segments};
@@ -99,7 +99,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         entry
             .state
             .as_ref()
-            .map(|state| labels::state(language, state)),
+            .map(|state| labels::spoken(&STATE, language, state)),
         Some(ui.text(
             "origin-updated",
             &args!["day" => day_of(language, entry.updated)],
@@ -167,15 +167,20 @@ fn notices(ui: &Ui<'_>, answer: &Answer<ShowData>) -> Vec<Notice> {
             _ => add("warn", warning.text(ui.language), None),
         }
     }
-    if ui
-        .overview
-        .news
-        .iter()
-        .any(|item| item.what == InboxKind::NewVersion && item.reference == entry.reference)
+    let mut news = ui.overview.news.iter();
+    if let Some(item) =
+        news.find(|item| item.what == InboxKind::NewVersion && item.reference == entry.reference)
     {
+        let text = match (&item.version_before, &item.version_after) {
+            (Some(before), Some(after)) if before != after => ui.text(
+                "web-newer-version",
+                &args!["before" => before, "after" => after],
+            ),
+            _ => ui.say("web-newer"),
+        };
         add(
             "plain",
-            ui.say("web-newer"),
+            text,
             Some(Link::new(ui.say("web-changes"), ui.to("/new"))),
         );
     }

@@ -48,7 +48,12 @@ pub(super) struct Message {
 impl Message {
     pub(super) fn new(ui: &Ui<'_>, item: &InboxItem) -> Self {
         let what = item.what.name();
+        let about = item.about.as_deref().unwrap_or_default();
+        let about = ui
+            .entry_link(about)
+            .map_or_else(|| about.to_owned(), |link| link.text);
         let args = args![
+            "about" => about,
             "name" => item.publisher.as_ref().map(|publisher| line(&publisher.name)).unwrap_or_default(),
             "stage" => labels::stage(ui.language, item.stage.as_deref().unwrap_or_default()),
         ];

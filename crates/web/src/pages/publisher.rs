@@ -106,7 +106,11 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
             .map(|at| ui.text("origin-updated", &args!["day" => day_of(language, at)]))
             .unwrap_or_default(),
     ));
-    figures.push(figure(adopted.total, "web-county-adopted", String::new()));
+    figures.push(Figure {
+        value: ui.number(adopted.total),
+        label: ui.fill("web-county-adopted", adopted.total),
+        note: String::new(),
+    });
 
     Response::html(&Page {
         ui,

@@ -50,6 +50,11 @@ impl Fields {
             .concat(),
         );
         let mut aside = details(ui, &beside);
+        let licence = fields::one(language, &entry.kind, "licence", &Value::Null)
+            .and_then(|field| aside.iter_mut().find(|detail| detail.name == field.name));
+        if let (Some(detail), Some(meaning)) = (licence, ui.licence_meaning(entry)) {
+            detail.lines.push(vec![Span::plain(&meaning)]);
+        }
         aside.extend(
             data.contact
                 .iter()
