@@ -4,30 +4,57 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use tantivy::postings::TermInfo;
+use tantivy::DocId;
 
 use crate::limits::COMPOUND_BYTES_REMEMBERED;
+use crate::schema::ClassMask;
 
 /// Bytes of a word beside its letters, about.
 const BESIDE_LETTERS: usize = 64;
+
+/// The compounds of one word.
+#[derive(Debug, Default, Eq, PartialEq)]
+pub(crate) struct Compounds {
+    /// The compounds as they are written, folded, the shortest first; no form of the word itself.
+    pub(crate) words: Vec<String>,
+    /// Live documents that have one of them.
+    pub(crate) live_documents: u64,
+    /// The documents that have one, deleted ones too, numbered across all segments.
+    pub(crate) documents: Vec<DocId>,
+    /// For each of these, the classes of text in which it has one.
+    pub(crate) classes: Vec<ClassMask>,
+}
+
+impl Compounds {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.words.is_empty()
+    }
+
+    /// Returns whether a folded word is one of them.
+    pub(crate) fn contains(&self, surface: &str) -> bool {
+        self.words
+            .binary_search_by(|word| (word.len(), word.as_str()).cmp(&(surface.len(), surface)))
+            .is_ok()
+    }
+}
 
 /// What is remembered of one state of the index, the oldest forgotten first; by the word as it was
 /// written.
 #[derive(Debug, Default)]
 pub(crate) struct CompoundCache {
-    by_word: BTreeMap<String, Arc<[CompoundPlace]>>,
+    by_word: BTreeMap<String, Arc<Compounds>>,
     order: VecDeque<String>,
     bytes: usize,
 }
 
 impl CompoundCache {
     /// Returns the compounds of a word, if they are remembered.
-    pub(crate) fn get(&self, word: &str) -> Option<Arc<[CompoundPlace]>> {
+    pub(crate) fn get(&self, word: &str) -> Option<Arc<Compounds>> {
         self.by_word.get(word).cloned()
     }
 
     /// Remembers the compounds of a word.
-    pub(crate) fn keep(&mut self, word: &str, compounds: &Arc<[CompoundPlace]>) {
+    pub(crate) fn keep(&mut self, word: &str, compounds: &Arc<Compounds>) {
         if self
             .by_word
             .insert(word.to_owned(), Arc::clone(compounds))
@@ -49,80 +76,41 @@ impl CompoundCache {
     }
 }
 
-fn bytes(word: &str, compounds: &[CompoundPlace]) -> usize {
-    2 * (word.len() + BESIDE_LETTERS) + size_of_val(compounds)
-}
-
-/// Where a compound is written: a line among the words of a segment, and its postings there.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct CompoundPlace {
-    /// The segment, by its place in the searcher.
-    pub(crate) segment: u32,
-    pub(crate) start: u32,
-    pub(crate) end: u32,
-    pub(crate) documents: u32,
-    pub(crate) postings_start: u32,
-    pub(crate) postings_end: u32,
-}
-
-impl CompoundPlace {
-    /// Returns it with the place of its postings; without where a segment is larger than can be
-    /// said so shortly.
-    pub(crate) fn with_postings(self, term: &TermInfo) -> Self {
-        let (start, end) = (
-            u32::try_from(term.postings_range.start),
-            u32::try_from(term.postings_range.end),
-        );
-        match (start, end) {
-            (Ok(postings_start), Ok(postings_end)) => Self {
-                documents: term.doc_freq,
-                postings_start,
-                postings_end,
-                ..self
-            },
-            _ => self,
-        }
-    }
-
-    pub(crate) fn postings(&self) -> Option<TermInfo> {
-        let postings_range = self.postings_start as usize..self.postings_end as usize;
-        (self.documents > 0).then_some(TermInfo {
-            doc_freq: self.documents,
-            postings_range,
-            positions_range: 0..0,
-        })
-    }
+fn bytes(word: &str, compounds: &Compounds) -> usize {
+    let words: usize = compounds
+        .words
+        .iter()
+        .map(|word| word.len() + size_of::<String>())
+        .sum();
+    2 * (word.len() + BESIDE_LETTERS)
+        + words
+        + size_of_val(&*compounds.documents)
+        + size_of_val(&*compounds.classes)
 }
 
 #[cfg(test)]
 mod tests {
-    use std::sync::Arc;
-
-    use super::{CompoundCache, CompoundPlace};
-    use crate::limits::COMPOUND_BYTES_REMEMBERED;
+    use super::*;
 
     #[test]
-    fn the_oldest_is_forgotten_where_there_is_no_more_room() {
-        let mut cache = CompoundCache::default();
-        let third: Arc<[CompoundPlace]> =
-            vec![
-                CompoundPlace::default();
-                COMPOUND_BYTES_REMEMBERED / 3 / size_of::<CompoundPlace>()
-            ]
-            .into();
-        for word in ["bus", "antrag", "amt"] {
-            cache.keep(word, &third);
-            cache.keep(word, &third);
+    fn the_oldest_word_is_forgotten_when_the_cache_is_full() {
+        let large = Arc::new(Compounds {
+            documents: vec![0; COMPOUND_BYTES_REMEMBERED / 10],
+            ..Compounds::default()
+        });
+        let (mut cache, words) = (CompoundCache::default(), ["bus", "amt", "rad"]);
+        for word in words {
+            cache.keep(word, &large);
+            cache.keep(word, &large);
         }
-        assert!(
-            cache.get("bus").is_none()
-                && cache.get("antrag").is_some()
-                && cache.get("amt").is_some()
+        assert_eq!(
+            words.map(|word| cache.get(word).is_some()),
+            [false, true, true]
         );
         for number in 0..100_000 {
-            cache.keep(&number.to_string(), &Arc::from([]));
+            cache.keep(&number.to_string(), &Arc::default());
         }
-        assert!(cache.get("amt").is_none() && cache.get("99999").is_some());
+        assert!(cache.get("rad").is_none() && cache.get("99999").is_some());
         assert!(
             cache.bytes <= COMPOUND_BYTES_REMEMBERED && cache.by_word.len() == cache.order.len()
         );

@@ -4,8 +4,6 @@
 //! Words of similar meaning are added if no entry is about the word, or if the query finds too
 //! little without them.
 
-use std::sync::Arc;
-
 use crate::analysis::compound::{self, BEGINNING_LETTERS, Lexicon};
 use crate::analysis::fold::fold;
 use crate::analysis::{Form, Language, Typed, Word, stem, typos, words};
@@ -196,7 +194,7 @@ impl Interpreter<'_> {
         let compounds = self.snapshot.compounds_of(word)?;
         Ok(Expansion {
             label: Some(word.stem.clone()),
-            compounds: (!compounds.is_empty()).then(|| Arc::new(compounds)),
+            compounds: (!compounds.is_empty()).then_some(compounds),
             ..alone(word, Language::German)
         })
     }

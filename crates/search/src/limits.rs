@@ -47,8 +47,8 @@ pub const COMPOUND_BASE_LETTERS_MIN: usize = 3;
 /// preferred, the shortest are.
 pub const COMPOUNDS_MAX: usize = 1_024;
 
-/// Bytes of compounds that are remembered at most, over all words that were asked for: 24 a
-/// compound and segment, so for some dozens to some hundreds of words.
+/// Bytes of compounds that are remembered at most, over all words that were asked for: 5 a
+/// document, so for some dozens to some hundreds of words.
 pub const COMPOUND_BYTES_REMEMBERED: usize = 8 * 1024 * 1024;
 
 /// Bytes of one description kept for snippets; matches behind it are found, but not shown.

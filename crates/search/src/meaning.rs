@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use crate::analysis::{Language, stem};
-use crate::compounds::Compounds;
+use crate::compound_cache::Compounds;
 
 /// One word as it is searched: its stem in each language, and the compounds it is part of.
 #[derive(Clone, Debug, Default)]

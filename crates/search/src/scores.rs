@@ -7,8 +7,9 @@ use tantivy::Term;
 use tantivy::query::Bm25Weight;
 
 use crate::analysis::Language;
-use crate::compounds::Compounds;
+use crate::compound_cache::Compounds;
 use crate::meaning::{Expansion, Meaning};
+use crate::positions::positions;
 use crate::schema::{CLASSES, ClassMask, TextClass};
 use crate::snapshot::{Snapshot, for_each_posting};
 
@@ -68,8 +69,9 @@ impl Snapshot {
                         };
                     }
                 }
-                let matches = sums.into_iter().enumerate().filter(|(_, sum)| *sum > 0.0);
-                matches.for_each(|(document, sum)| found(document, sum));
+                for document in positions(&sums, |sum| *sum > 0.0) {
+                    found(document, sums[document]);
+                }
                 Ok(())
             }
         }
@@ -148,11 +150,9 @@ impl Snapshot {
                 .filter(|(class, _)| ClassMask::at(place).has(*class));
             factor * present.map(|(_, class)| class.weight).fold(0.0, joined)
         });
-        for (first, segment) in self.segments() {
-            for (document, mask) in compounds.in_segment(segment.segment_id()) {
-                if scores[mask.place()] > 0.0 {
-                    found(first + *document as usize, scores[mask.place()]);
-                }
+        for (document, mask) in compounds.documents.iter().zip(&compounds.classes) {
+            if scores[mask.place()] > 0.0 {
+                found(*document as usize, scores[mask.place()]);
             }
         }
     }

@@ -477,18 +477,31 @@ impl Reader {
         Ok(Figures {
             catalogs: heads.len()?,
             leaves: transaction.open_table(LEAVES)?.len()?,
-            entries: transaction
-                .open_table(ENTRIES)?
-                .len()?
-                .saturating_sub(kept::only_kept(&transaction)?),
+            entries: count_entries(&transaction)?,
             entry_bytes,
             sequence: record::read_number(&transaction.open_table(META)?, META_SEQUENCE)?,
         })
     }
 
+    /// Returns [`Figures::entries`] without reading every head.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`] if the store cannot be read.
+    pub fn entry_count(&self) -> Result<u64, ReadError> {
+        count_entries(&self.begin()?)
+    }
+
     pub(crate) fn begin(&self) -> Result<ReadTransaction, StorageFault> {
         Ok(self.database.begin_read()?)
     }
+}
+
+fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
+    Ok(transaction
+        .open_table(ENTRIES)?
+        .len()?
+        .saturating_sub(kept::only_kept(transaction)?))
 }
 
 impl fmt::Debug for Reader {

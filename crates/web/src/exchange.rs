@@ -16,6 +16,8 @@ pub trait Source {
     fn search(&self, request: &SearchRequest) -> Result<Answer<SearchData>, Failure>;
     /// Answers as `kreisnetz show` does.
     fn show(&self, request: &ShowRequest) -> Result<Answer<ShowData>, Failure>;
+    /// Answers the same but for the alternative and the witnesses, which take longest.
+    fn show_brief(&self, request: &ShowRequest) -> Result<Answer<ShowData>, Failure>;
     /// Answers as `kreisnetz compare` does.
     fn compare(&self, request: &CompareRequest) -> Result<Answer<CompareData>, Failure>;
     /// Answers as `kreisnetz paper` does.

@@ -42,9 +42,10 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
         (["entries"], "csv") => search::csv(ui),
         (["entries"], "json") => search::json(ui),
         (["entries", county, slug], "") => entry::page(ui, &format!("{county}/{slug}")),
-        (["entries", county, slug], "json") => {
-            Response::json(&ui.show(&format!("{county}/{slug}"))?)
-        }
+        (["entries", county, slug], "json") => Response::json(
+            &ui.source
+                .show(&ui.show_request(&format!("{county}/{slug}")))?,
+        ),
         (["entries", county, slug], "proof") => entry::proof(ui, &format!("{county}/{slug}")),
         (["compare"], "") => compare::page(ui),
         (["compare"], "csv") => compare::csv(ui),

@@ -193,16 +193,28 @@ impl<'a> Ui<'a> {
     }
 
     pub(crate) fn show(&self, reference: &str) -> Result<Answer<ShowData>, Failure> {
-        self.source.show(&ShowRequest {
+        self.source.show_brief(&self.show_request(reference))
+    }
+
+    pub(crate) fn show_request(&self, reference: &str) -> ShowRequest {
+        ShowRequest {
             reference: reference.to_owned(),
             diff: false,
             lang: self.lang(),
-        })
+        }
+    }
+
+    /// Returns the entry in which a publisher describes itself.
+    pub(crate) fn profile(&self, publisher: &Publisher) -> Option<ShowData> {
+        // Asking for a missing entry would search all catalogs for similar names.
+        self.source
+            .title(&format!("{}/county", publisher.slug), self.language)?;
+        Some(self.show(&format!("{}/county", publisher.id)).ok()?.data)
     }
 
     /// Returns the mailbox of those who look after this node.
     pub(crate) fn feedback(&self) -> Option<String> {
-        let of_profile = || Some(line(&self.show("county").ok()?.data.contact?.email));
+        let of_profile = || Some(line(&self.profile(&self.overview.own)?.contact?.email));
         Some(self.settings.feedback.clone())
             .filter(|address| !address.is_empty())
             .or_else(of_profile)

@@ -3,7 +3,7 @@
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use jiff::tz::TimeZone;
 use kreisnetz_catalog::{FrontierItem, Head, stands};
@@ -37,6 +37,8 @@ pub struct KnownPublisher {
     pub issued: Arc<BTreeMap<u64, Timestamp>>,
     /// When its heads came, since this node started.
     pub received: Arc<Received>,
+    /// Made once, because that compares its name with those of all counties.
+    pub(super) own_slug: Arc<OnceLock<String>>,
     /// The proofs that it contradicted itself, and what follows.
     pub contradictions: Arc<Contradictions>,
     /// The type of rural area that its own entry states: others look for what was made in counties
@@ -53,6 +55,7 @@ impl KnownPublisher {
             head: None,
             issued: Arc::default(),
             received: Arc::default(),
+            own_slug: Arc::default(),
             contradictions: Arc::default(),
             rural_type: None,
         }
@@ -105,7 +108,10 @@ impl KnownPublisher {
     pub fn slug(&self) -> String {
         match (self.log.class(), self.county()) {
             (Class::County, Some(county)) => county.slug().to_owned(),
-            _ => own_slug(self.log.name(), self.log.ags(), &self.log.publisher()),
+            _ => self
+                .own_slug
+                .get_or_init(|| own_slug(self.log.name(), self.log.ags(), &self.log.publisher()))
+                .clone(),
         }
     }
 

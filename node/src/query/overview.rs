@@ -52,7 +52,7 @@ impl Question for OverviewRequest {
             catalogs,
             expected_catalogs,
             is_starting: is_young && catalogs + u64::from(own.head.is_none()) < expected_catalogs,
-            entries: view.reader.figures().map_err(read_failure)?.entries,
+            entries: view.reader.entry_count().map_err(read_failure)?,
             compared_at: compared_at.map(moment_of),
             key_ends: key_ends
                 .filter(|end| *end <= view.now.plus(context.home.thresholds.key_warn_seconds))

@@ -37,7 +37,7 @@ impl QueryView {
                 .solution_behind(&self.find(name)?)
                 .unwrap_or_else(|| name.clone());
             let found = self.find(&reference)?;
-            let answer = self.show(&ShowRequest {
+            let answer = self.show_brief(&ShowRequest {
                 reference,
                 diff: false,
                 lang: request.lang.clone(),

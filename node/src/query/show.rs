@@ -23,6 +23,15 @@ impl QueryView {
     ///
     /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `not_admitted`, `store_damaged`.
     pub fn show(&self, request: &ShowRequest) -> Result<Answer<ShowData>, Failure> {
+        let (mut answer, found) = (self.show_brief(request)?, self.find(&request.reference)?);
+        answer.data.alternative = self.alternative(&found);
+        answer.data.signed.witnesses = Some(self.witness_count(found.known, found.head)?);
+        Ok(answer)
+    }
+
+    /// Leaves out the alternative and the witnesses, which take searches and a signature check for
+    /// each member.
+    pub(super) fn show_brief(&self, request: &ShowRequest) -> Answered<ShowData> {
         let found = self.find(&request.reference)?;
         let entry = self.item(&found, request.lang.as_deref());
         let lang = entry.lang.clone();
@@ -54,7 +63,7 @@ impl QueryView {
             adopters_list,
             ended_list,
             costs: usage.costs,
-            alternative: self.alternative(&found),
+            alternative: None,
             service_judgements_list: match found.entry.asset() {
                 Some(_) => self.service_judgements(&subject, &judgements_list, &lang)?,
                 None => Vec::new(),
@@ -86,10 +95,7 @@ impl QueryView {
                 None
             },
             versions: versions(&found),
-            signed: Signed {
-                witnesses: Some(self.witness_count(found.known, found.head)?),
-                ..signed(&found)
-            },
+            signed: signed(&found),
             entry,
         };
         let mut answer = self.answer(data);
@@ -120,15 +126,21 @@ impl Question for ShowRequest {
     type Data = ShowData;
 
     fn answer(&self, context: &Context<'_>) -> Answered<ShowData> {
-        let mut answer = context.catalogs.show(self)?;
+        context.with_files(context.catalogs.show(self)?)
+    }
+}
+
+impl Context<'_> {
+    /// Adds what a running node knows of the files.
+    pub(super) fn with_files(&self, mut answer: Answer<ShowData>) -> Answered<ShowData> {
         let shown = &mut answer.data;
         let Some(counts) = shown.entry.files.filter(|files| files.count > 0) else {
             return Ok(answer);
         };
-        let Some(node) = context.node else {
+        let Some(node) = self.node else {
             return Ok(answer);
         };
-        let asset = context.catalogs.asset(&shown.entry.reference, None)?;
+        let asset = self.catalogs.asset(&shown.entry.reference, None)?;
         shown.holders = asset.files.as_ref().map(|files| node.holders(files));
         shown.files = node.files(asset)?;
         let held_bytes = shown.files.iter().map(|file| file.held_bytes).sum();

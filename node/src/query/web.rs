@@ -23,6 +23,10 @@ impl kreisnetz_web::Source for Context<'_> {
         request.answer(self)
     }
 
+    fn show_brief(&self, request: &ShowRequest) -> Answered<ShowData> {
+        self.with_files(self.catalogs.show_brief(request)?)
+    }
+
     fn compare(&self, request: &CompareRequest) -> Answered<CompareData> {
         request.answer(self)
     }

@@ -8,13 +8,17 @@ use super::Language;
 /// Returns the word in lower case without accents; in German `ä`, `ae` and `a` become the same, and
 /// `ß` becomes `ss`.
 pub(crate) fn fold(word: &str, language: Language) -> String {
-    let lower = word
-        .nfkd()
-        .filter(|sign| !is_combining_mark(*sign))
-        .flat_map(char::to_lowercase);
+    let lower: String = if word.is_ascii() {
+        word.to_ascii_lowercase()
+    } else {
+        word.nfkd()
+            .filter(|sign| !is_combining_mark(*sign))
+            .flat_map(char::to_lowercase)
+            .collect()
+    };
     match language {
-        Language::English => lower.collect(),
-        Language::German => without_digraphs(&lower.collect::<String>().replace('ß', "ss")),
+        Language::English => lower,
+        Language::German => without_digraphs(&lower.replace('ß', "ss")),
     }
 }
 

@@ -79,7 +79,11 @@ pub(crate) fn words(text: &str, language: Language) -> Vec<Word> {
 
 /// As [`words`], without their stems.
 pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
-    let text: String = text.nfc().collect();
+    let text: String = if text.is_ascii() {
+        text.to_owned()
+    } else {
+        text.nfc().collect()
+    };
     let capitals = Capitals::of(&text);
     let mut surfaces = Vec::new();
     for group in groups::split(&text) {

@@ -8,8 +8,9 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, day_of, size};
 use kreisnetz_api::wording::text::{capital, joined, line, quoted};
 use kreisnetz_api::wording::{self, findings, labels};
-use kreisnetz_api::{Admission, Answer, Freshness, InboxKind, PublisherRequest, ShowData};
+use kreisnetz_api::{Admission, Answer, Freshness, InboxKind, ShowData};
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, REL, STATE};
+use kreisnetz_identity::PublisherId;
 
 use crate::exchange::Response;
 use crate::links::{Link, external_host, segments};
@@ -108,12 +109,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let is_offered = entry.is_adoptable()
         && entry.publisher.admission != Admission::Own
         && matches!(entry.freshness, Freshness::Current | Freshness::Stale);
-    let identity = ui
-        .source
-        .publisher(&PublisherRequest {
-            county: entry.publisher.id.clone(),
-        })?
-        .data;
+    let id: PublisherId = entry.publisher.id.parse().map_err(Failure::internal)?;
     Response::html(&Page {
         ui,
         data,
@@ -132,7 +128,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         files: files(ui, data),
         links: links(ui, data),
         signature: ui.text("web-signature", &args!["name" => &entry.publisher.name, "day" => day_of(language, data.signed.issued), "seq" => data.signed.seq]),
-        check_digits: identity.check_digits,
+        check_digits: id.check_digits().to_string(),
     })
 }
 

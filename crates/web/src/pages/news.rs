@@ -126,7 +126,7 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
                 diff: true,
                 lang: ui.lang(),
             };
-            let shown = ui.source.show(&request).ok()?.data;
+            let shown = ui.source.show_brief(&request).ok()?.data;
             let changes = shown.diff.iter().flatten().filter_map(|change| {
                 difference::change_text(&shown.entry.kind, change, ui.language)
             });

@@ -51,10 +51,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
     {
         return Err(Failure::new(ErrorCode::NotAdmitted));
     }
-    let profile = ui
-        .show(&format!("{}/county", publisher.id))
-        .ok()
-        .map(|answer| answer.data);
+    let profile = ui.profile(publisher);
     let by_use = SearchRequest {
         sort: Some("adopters".to_owned()),
         ..ui.search_request(ROWS)
