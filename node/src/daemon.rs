@@ -57,6 +57,7 @@ use crate::home::{Home, HomeLock, Room, io_failure, peer_id, read_key, read_text
 use crate::http::control::{self, Sockets};
 use crate::http::metrics;
 use crate::http::portal::{self, Hosts};
+use crate::http::socket;
 use crate::network::address_book::AddressBook;
 use crate::network::{founding, policy};
 use crate::storage::{self, StorageHandle, StoreView};
@@ -193,6 +194,11 @@ async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Res
     let (net, driver) = driver::start(engine).map_err(start_failure)?;
     let sockets = Sockets::open(&loaded).await?;
     let web = listen(&loaded.config.web).await?;
+    let web_socket = match loaded.web_socket() {
+        Some(path) => Some(socket::open(path, "web.socket", socket::GROUP_MODE).await?),
+        None => None,
+    };
+    let hosts = Hosts::new(&loaded.config.web.allowed_hosts);
     let figures = listen_for_figures(&loaded.config, &home).await?;
     tracing::info!(event = "started", publisher = %identity.publisher(), network = network.name(), "the node is up");
 
@@ -258,7 +264,13 @@ async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Res
             metrics::serve(listener, Arc::clone(&node), guards, stop.clone()),
         );
     }
-    if let Some((listener, hosts)) = web {
+    if let Some(socket) = web_socket {
+        parts.require(
+            "web_socket",
+            portal::serve(socket, Arc::clone(&node), hosts.clone(), stop.clone()),
+        );
+    }
+    if let Some(listener) = web {
         parts.require(
             "web",
             portal::serve(listener, Arc::clone(&node), hosts, stop.clone()),
@@ -332,15 +344,12 @@ fn reach_kept(
     Ok(Some((reach, known)))
 }
 
-/// Opens the listener for other catalogues, where one is wanted.
-async fn listen(web: &Web) -> Result<Option<(TcpListener, Hosts)>, Failure> {
+/// Opens the port of the portal, where one is wanted.
+async fn listen(web: &Web) -> Result<Option<TcpListener>, Failure> {
     if !web.enabled {
         return Ok(None);
     }
-    Ok(Some((
-        bound("web.listen", &web.listen).await?,
-        Hosts::new(&web.allowed_hosts),
-    )))
+    bound("web.listen", &web.listen).await.map(Some)
 }
 
 /// Opens the listener for a monitoring, where one is wanted, and reads the token that it asks for.

@@ -1,4 +1,4 @@
-//! The HTTP servers of the node: the control API, the metrics, and the portal for other catalogues.
+//! The HTTP servers of the node: the control API, the metrics, and the portal for staff and harvesters.
 //!
 //! `serve` limits the connections of each listener, and how long a client may take to send a
 //! request or to read the answer.
@@ -8,6 +8,7 @@ pub mod metrics;
 pub mod portal;
 pub(crate) mod question;
 pub(crate) mod reply;
+pub(crate) mod socket;
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -186,6 +186,7 @@ pub const KEYS: &[Key] = &[
     key("control.requests", Kind::Count(1, 1024), "64"),
     key("web.enabled", Kind::Switch, "false"),
     key("web.listen", Kind::HostPort, r#""127.0.0.1:8480""#),
+    key("web.socket", Kind::Text, r#""""#),
     key("web.allowed_hosts", Kind::List, "[]"),
     later("web.lang", Kind::Choice(&["auto", "de", "en"]), r#""auto""#),
     later("web.feedback", Kind::Text, r#""""#),

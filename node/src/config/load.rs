@@ -175,6 +175,13 @@ impl Loaded {
         self.home().join(&self.config.control.read_socket)
     }
 
+    /// Returns the socket for the county's web server, if one is set.
+    #[must_use]
+    pub fn web_socket(&self) -> Option<PathBuf> {
+        let path = &self.config.web.socket;
+        (!path.as_os_str().is_empty()).then(|| self.home().join(path))
+    }
+
     /// Returns a second socket for reading, outside of the home, which the node's group cannot
     /// enter. There is one for the machine's node, or where systemd gives a folder; not for a home
     /// that was named, for such a variable may be inherited from another service.
@@ -230,6 +237,13 @@ impl Loaded {
                 self.read_socket().display().to_string(),
                 self.read_socket() == self.control_socket(),
             ),
+            (
+                "web.socket",
+                web.socket.display().to_string(),
+                self.web_socket().is_some_and(|path| {
+                    [self.read_socket(), self.control_socket()].contains(&path)
+                }),
+            ),
         ];
         match pairs.into_iter().find(|(.., is_taken)| *is_taken) {
             Some((key, value, _)) => Err(Failure::new(ErrorCode::ConfigInvalid)
@@ -244,6 +258,7 @@ impl Loaded {
         let sockets = [
             ("control.socket", self.control_socket()),
             ("control.read_socket", self.read_socket()),
+            ("web.socket", self.web_socket().unwrap_or_default()),
         ];
         let long = sockets
             .into_iter()

@@ -153,14 +153,16 @@ pub struct Control {
     pub requests: u32,
 }
 
-/// The section `[web]`: the portal for other catalogues.
+/// The section `[web]`: the pages for the staff, and the catalog for data portals.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Web {
-    /// Whether there is a local page.
+    /// Whether they are served at `listen`.
     pub enabled: bool,
     /// Address and port to listen on.
     pub listen: String,
+    /// A Unix socket for the county's web server, relative to the home; empty for none.
+    pub socket: PathBuf,
     /// Names it answers to, besides those of the loopback.
     pub allowed_hosts: Vec<String>,
     /// Language of the page.

@@ -12,10 +12,10 @@ mod files;
 mod idempotency;
 mod request;
 mod routes;
-mod socket;
+mod sockets;
 
 pub use bundle::PLAN_HEADER;
-pub use socket::{SOCKET_PATH_BYTES_MAX, Sockets};
+pub use sockets::Sockets;
 
 use std::sync::Arc;
 
@@ -24,9 +24,9 @@ use futures::future::OptionFuture;
 use tokio_util::sync::CancellationToken;
 
 use crate::http;
+use crate::http::socket::KeptSocket;
 use crate::service::Service;
 use idempotency::RecordedAnswers;
-use socket::KeptSocket;
 
 /// Header of an answer with RDF: how many files are not in it, for nobody could fetch them.
 pub const LEFT_OUT_HEADER: HeaderName = HeaderName::from_static("kreisnetz-left-out");

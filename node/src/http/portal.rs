@@ -20,8 +20,8 @@ use axum::http::{HeaderName, HeaderValue, Method, StatusCode, Uri, header};
 use axum::middleware::{self, Next};
 use axum::response::Response;
 use axum::routing::get;
+use axum::serve::Listener;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
 
@@ -61,7 +61,7 @@ type Owned<S> = State<Arc<Shared<S>>>;
 
 /// Serves until told to stop; answers under way are finished.
 pub async fn serve<S: Service>(
-    listener: TcpListener,
+    listener: impl Listener,
     service: Arc<S>,
     hosts: Hosts,
     stop: CancellationToken,

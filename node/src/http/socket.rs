@@ -12,53 +12,20 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use tokio::net::{UnixListener, UnixStream};
 use tokio::time::{Interval, MissedTickBehavior, interval, sleep};
 
-use crate::config::Loaded;
 use crate::home::{FOLDER_MODE, create_folder};
 
 /// Bytes of a socket's path at most: `sun_path` of Linux without its last zero.
-pub const SOCKET_PATH_BYTES_MAX: usize = 107;
-/// Mode of a socket that only answers: the group may ask.
-const READ_MODE: u32 = 0o660;
-/// Mode of the socket that changes things: the owner alone.
-const CONTROL_MODE: u32 = 0o600;
+const SOCKET_PATH_BYTES_MAX: usize = 107;
+/// Mode of a socket that its group may use.
+pub(crate) const GROUP_MODE: u32 = 0o660;
 /// How often it is looked whether a file is still there: programs that tidy up delete it.
 const LOOK_EVERY: Duration = Duration::from_secs(1);
 /// Time after which a connection is waited for again that could not be taken, as with too many open
 /// files.
 const ACCEPT_AGAIN: Duration = Duration::from_secs(1);
 
-/// The sockets of the control API, ready to accept connections.
-#[derive(Debug)]
-pub struct Sockets {
-    pub(super) read: KeptSocket,
-    pub(super) control: KeptSocket,
-    pub(super) group: Option<KeptSocket>,
-}
-
-impl Sockets {
-    /// Listens where the settings say. A file that lies there and that nobody listens on belongs to
-    /// a process that is gone.
-    ///
-    /// # Errors
-    ///
-    /// `config_invalid` for a path that is too long, `address_in_use` where another program
-    /// listens, `permission_denied` or `internal` where it cannot be made.
-    pub async fn open(loaded: &Loaded) -> Result<Self, Failure> {
-        let group = match loaded.group_socket() {
-            Some(path) => KeptSocket::open(path, READ_MODE).await.map_err(|(path, error)| {
-                tracing::info!(path = %path.display(), %error, "the node's group has no socket; systemd makes its folder");
-            }),
-            None => Err(()),
-        };
-        Ok(Self {
-            read: open(loaded.read_socket(), "control.read_socket", READ_MODE).await?,
-            control: open(loaded.control_socket(), "control.socket", CONTROL_MODE).await?,
-            group: group.ok(),
-        })
-    }
-}
-
-async fn open(path: PathBuf, key: &str, mode: u32) -> Result<KeptSocket, Failure> {
+/// Listens at the path that the setting `key` names. The file inherits the group of a setgid folder.
+pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<KeptSocket, Failure> {
     let length = path.as_os_str().len();
     if length > SOCKET_PATH_BYTES_MAX {
         let failure = Failure::new(ErrorCode::ConfigInvalid)
@@ -84,13 +51,20 @@ async fn open(path: PathBuf, key: &str, mode: u32) -> Result<KeptSocket, Failure
                 .hint("no_socket")
                 .with("key", key)
                 .with("path", path.display()),
+            ErrorKind::NotFound | ErrorKind::NotADirectory | ErrorKind::ReadOnlyFilesystem => {
+                Failure::new(ErrorCode::ConfigInvalid)
+                    .detail("socket")
+                    .hint("socket_folder")
+                    .with("key", key)
+                    .with("path", path.display())
+            }
             _ => Failure::internal(format!("opening the socket {}: {error}", path.display())),
         })
 }
 
 /// Listens on a socket file, and creates it again if somebody deletes it.
 #[derive(Debug)]
-pub(super) struct KeptSocket {
+pub(crate) struct KeptSocket {
     listener: UnixListener,
     path: PathBuf,
     mode: u32,
@@ -104,7 +78,7 @@ pub(super) struct KeptSocket {
 type FileId = (u64, u64);
 
 impl KeptSocket {
-    async fn open(path: PathBuf, mode: u32) -> Result<Self, (PathBuf, io::Error)> {
+    pub(super) async fn open(path: PathBuf, mode: u32) -> Result<Self, (PathBuf, io::Error)> {
         match listen(&path, mode).await {
             Ok((listener, file)) => {
                 let mut look = interval(LOOK_EVERY);
@@ -157,7 +131,7 @@ impl Listener for KeptSocket {
                 accepted = self.listener.accept() => match accepted {
                     Ok((stream, _)) => return (stream, ()),
                     Err(error) => {
-                        tracing::warn!(event = "control_busy", %error, "a connection to the control API was not taken");
+                        tracing::warn!(event = "control_busy", path = %self.path.display(), %error, "a connection was not taken");
                         sleep(ACCEPT_AGAIN).await;
                     }
                 },
