@@ -264,16 +264,23 @@ async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Res
             metrics::serve(listener, Arc::clone(&node), guards, stop.clone()),
         );
     }
+    let fetches = Arc::new(portal::Fetches::default());
     if let Some(socket) = web_socket {
         parts.require(
             "web_socket",
-            portal::serve(socket, Arc::clone(&node), hosts.clone(), stop.clone()),
+            portal::serve(
+                socket,
+                Arc::clone(&node),
+                hosts.clone(),
+                Arc::clone(&fetches),
+                stop.clone(),
+            ),
         );
     }
     if let Some(listener) = web {
         parts.require(
             "web",
-            portal::serve(listener, Arc::clone(&node), hosts, stop.clone()),
+            portal::serve(listener, Arc::clone(&node), hosts, fetches, stop.clone()),
         );
     }
 
@@ -349,7 +356,18 @@ async fn listen(web: &Web) -> Result<Option<TcpListener>, Failure> {
     if !web.enabled {
         return Ok(None);
     }
-    bound("web.listen", &web.listen).await.map(Some)
+    let listener = bound("web.listen", &web.listen).await?;
+    let is_loopback = listener
+        .local_addr()
+        .is_ok_and(|address| address.ip().is_loopback());
+    if !is_loopback || !web.allowed_hosts.is_empty() {
+        tracing::warn!(
+            event = "web_exposed",
+            listen = web.listen,
+            "this port serves the pages for the staff without a login; pass only /dcat/ and /api/ on to the internet"
+        );
+    }
+    Ok(Some(listener))
 }
 
 /// Opens the listener for a monitoring, where one is wanted, and reads the token that it asks for.

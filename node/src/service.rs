@@ -86,6 +86,12 @@ pub trait Service: Reading + 'static {
         &self,
         request: kreisnetz_web::Request,
     ) -> impl Future<Output = Result<kreisnetz_web::Response, Failure>> + Send;
+    /// Returns the page that lists an entry's files, or says why they cannot be had.
+    fn files_page(
+        &self,
+        request: kreisnetz_web::Request,
+        list: Result<FetchData, Failure>,
+    ) -> impl Future<Output = Result<kreisnetz_web::Response, Failure>> + Send;
 
     /// Plans or publishes drafts.
     fn publish(

@@ -33,6 +33,7 @@ pub(super) mod show;
 pub(super) mod stated;
 pub(super) mod status;
 pub(super) mod version;
+pub(super) mod web;
 
 use kreisnetz_entries::schema::Fault;
 use serde::{Deserialize, Serialize};

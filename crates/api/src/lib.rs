@@ -81,6 +81,7 @@ pub use answer::status::{
     OwnHead, PeerCounts, Reachable, Replica, StatusData, StoreStatus, TrafficStatus,
 };
 pub use answer::version::VersionData;
+pub use answer::web::WebData;
 pub use answer::{Answer, Document, Source, Warning};
 pub use entry::{
     Admission, AdoptionCounts, Entry, File, FileCounts, Freshness, Mirror, Publisher, PublisherKind,

@@ -178,6 +178,8 @@ pub(super) enum Command {
     Backup(BackupArgs),
     #[command(alias = "einstellungen")]
     Config(ConfigArgs),
+    #[command(alias = "seite")]
+    Web(WebArgs),
     Version,
     Completions(CompletionsArgs),
     #[command(alias = "hilfe")]
@@ -218,6 +220,12 @@ pub(super) struct StatusArgs {
     pub(super) wait: bool,
     #[arg(long, value_name = "text|checkmk|nagios")]
     pub(super) format: Option<StatusFormat>,
+}
+
+#[derive(Args, Debug)]
+pub(super) struct WebArgs {
+    #[arg(long)]
+    pub(super) open: bool,
 }
 
 #[derive(Args, Debug)]

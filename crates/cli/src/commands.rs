@@ -37,4 +37,5 @@ pub(crate) mod verify;
 pub(crate) mod version;
 pub(crate) mod vouch;
 pub(crate) mod watch;
+pub(crate) mod web;
 pub(crate) mod withdraw;

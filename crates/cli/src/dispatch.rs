@@ -22,7 +22,7 @@ use crate::commands::verify::{self, VerifyInput};
 use crate::commands::{
     adopt, adopters, adoptions, backup, compare, config, doctor, export, import, inbox, init, key,
     network, paper, peers, pending, proof, publish, publisher, search, show, status, trust,
-    version, vouch, watch, withdraw,
+    version, vouch, watch, web, withdraw,
 };
 use crate::draft_paths::DraftPaths;
 use crate::output::is_closed;
@@ -222,6 +222,7 @@ async fn ask<B: Backend>(session: &mut Session<'_, B>, command: Command) -> Resu
         Command::Paper(given) => paper::run(session, given).await,
         Command::Inbox(given) => inbox::run(session, given).await,
         Command::Watch(given) => watch::run(session, given).await,
+        Command::Web(given) => web::run(session, &given).await,
         Command::Publisher(given) => publisher::run(session, given).await,
         Command::Vouch(_) => vouch::list(session).await,
         Command::Pending(given) => pending::run(session, given).await,

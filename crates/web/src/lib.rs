@@ -22,4 +22,4 @@ mod ui;
 
 pub use assets::{Asset, asset};
 pub use exchange::{Request, Response, Settings, Source};
-pub use routes::respond;
+pub use routes::{respond, respond_with_files};

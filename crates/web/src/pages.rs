@@ -3,6 +3,7 @@
 pub(crate) mod compare;
 pub(crate) mod entry;
 pub(crate) mod error;
+pub(crate) mod files;
 pub(crate) mod info;
 pub(crate) mod map;
 pub(crate) mod news;

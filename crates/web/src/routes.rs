@@ -1,11 +1,12 @@
 //! Which page an address leads to.
 
+use kreisnetz_api::FetchData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 
 use crate::assets::NOTICES;
 use crate::exchange::{Request, Response, Settings, Source};
 use crate::pages::{
-    compare, entry, error, info, map, news, paper, publisher, search, start, status,
+    compare, entry, error, files, info, map, news, paper, publisher, search, start, status,
 };
 use crate::ui::Ui;
 
@@ -31,6 +32,21 @@ pub fn respond(
             ..response?
         })
     })
+}
+
+/// Returns the page at or below `/entries/{county}/{slug}/files`. Getting `list` may need peers,
+/// so the node does that first.
+///
+/// # Errors
+///
+/// As [`respond`].
+pub fn respond_with_files(
+    source: &dyn Source,
+    settings: &Settings,
+    request: &Request,
+    list: Result<FetchData, Failure>,
+) -> Result<Response, Failure> {
+    files::page(&Ui::new(source, settings, request)?, list)
 }
 
 fn route(ui: &Ui<'_>) -> Result<Response, Failure> {

@@ -86,6 +86,10 @@ fn check_kind(kind: Kind, value: &Value) -> Result<(), Refusal> {
             "config_wrong_rate",
         ),
         Kind::Text => given(value.is_str(), "config_wrong_text"),
+        Kind::Mailbox => given(
+            is(value, |text| text.is_empty() || is_mailbox(text)),
+            "config_wrong_mailbox",
+        ),
         Kind::Proxy => given(
             is(value, |text| {
                 matches!(text, "env" | "none") || Proxy::new(text, "", None).is_ok()
@@ -179,6 +183,15 @@ fn is_range(text: &str) -> bool {
         .is_ok_and(|range: IpNet| range == range.trunc())
 }
 
+fn is_mailbox(text: &str) -> bool {
+    let is_part = |part: &str| {
+        !part.is_empty()
+            && !part.contains(|sign: char| sign.is_whitespace() || "@<>,;:".contains(sign))
+    };
+    text.split_once('@')
+        .is_some_and(|(name, domain)| is_part(name) && is_part(domain))
+}
+
 fn is_host_port(text: &str) -> bool {
     let is_named = || {
         text.split_once(':')
@@ -241,7 +254,7 @@ mod tests {
     fn what_is_not_built_is_accepted_at_its_default_only() {
         assert_eq!(refused("web.enabled", "true"), None);
         assert_eq!(
-            refused("web.feedback", "\"a@b.de\""),
+            refused("health.backup_max_age", "\"1d\""),
             Some("config_not_built")
         );
     }

@@ -94,7 +94,12 @@ fn property(key: &Key) -> Value {
         Kind::Size => json!({ "type": "string", "pattern": size }),
         Kind::Share => json!({ "type": "string", "pattern": format!("{size}|^[0-9]{{1,3}}%$") }),
         Kind::Rate => json!({ "type": "string", "pattern": format!("{size}|^none$") }),
-        Kind::Text | Kind::Proxy | Kind::Socket | Kind::HostPort | Kind::MaybeHostPort => {
+        Kind::Text
+        | Kind::Mailbox
+        | Kind::Proxy
+        | Kind::Socket
+        | Kind::HostPort
+        | Kind::MaybeHostPort => {
             json!({ "type": "string" })
         }
         Kind::Choice(allowed) => json!({ "enum": allowed }),

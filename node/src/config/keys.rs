@@ -19,6 +19,8 @@ pub enum Kind {
     Rate,
     /// A text.
     Text,
+    /// A mail address, or nothing.
+    Mailbox,
     /// One of a few words.
     Choice(&'static [&'static str]),
     /// A list of texts.
@@ -188,8 +190,8 @@ pub const KEYS: &[Key] = &[
     key("web.listen", Kind::HostPort, r#""127.0.0.1:8480""#),
     key("web.socket", Kind::Text, r#""""#),
     key("web.allowed_hosts", Kind::List, "[]"),
-    later("web.lang", Kind::Choice(&["auto", "de", "en"]), r#""auto""#),
-    later("web.feedback", Kind::Text, r#""""#),
+    live("web.lang", Kind::Choice(&["auto", "de", "en"]), r#""auto""#),
+    live("web.feedback", Kind::Mailbox, r#""""#),
     key("metrics.enabled", Kind::Switch, "false"),
     key("metrics.listen", Kind::HostPort, r#""127.0.0.1:8481""#),
     key("metrics.token_file", Kind::Text, r#""""#),

@@ -208,6 +208,18 @@ impl Node {
             .collect()
     }
 
+    fn web_settings(&self) -> kreisnetz_web::Settings {
+        let config = &self.settings().loaded.config;
+        let feedback = [&config.web.feedback, &config.node.contact]
+            .into_iter()
+            .find(|address| !address.is_empty());
+        kreisnetz_web::Settings {
+            language: config.web.lang.parse().ok(),
+            feedback: feedback.cloned().unwrap_or_default(),
+            notices: kreisnetz_search::THESAURUS_NOTICE,
+        }
+    }
+
     fn policy_file(&self) -> PathBuf {
         policy::path(&self.home, &self.settings().loaded.config)
     }
@@ -457,17 +469,21 @@ impl Service for Node {
         &self,
         request: kreisnetz_web::Request,
     ) -> Result<kreisnetz_web::Response, Failure> {
-        let config = &self.settings().loaded.config;
-        let feedback = [&config.web.feedback, &config.node.contact]
-            .into_iter()
-            .find(|address| !address.is_empty());
-        let settings = kreisnetz_web::Settings {
-            language: config.web.lang.parse().ok(),
-            feedback: feedback.cloned().unwrap_or_default(),
-            notices: kreisnetz_search::THESAURUS_NOTICE,
-        };
+        let settings = self.web_settings();
         self.with_context(move |context| kreisnetz_web::respond(context, &settings, &request))
             .await
+    }
+
+    async fn files_page(
+        &self,
+        request: kreisnetz_web::Request,
+        list: Result<FetchData, Failure>,
+    ) -> Result<kreisnetz_web::Response, Failure> {
+        let settings = self.web_settings();
+        self.with_context(move |context| {
+            kreisnetz_web::respond_with_files(context, &settings, &request, list)
+        })
+        .await
     }
 
     async fn signed_bytes(&self, county: String, which: SignedBytes) -> Result<Vec<u8>, Failure> {

@@ -1,14 +1,19 @@
-//! The portal: read-only pages for other catalogues, on a listener of its own, without state,
-//! sessions or cookies.
+//! The portal: the pages for the staff and the catalog for harvesters. It takes only GET and HEAD,
+//! and has no sessions or cookies.
 //!
-//! It listens on loopback, behind the county's own web server, and answers only to host names that
-//! it knows. It serves nothing but what is searched here, in the formats of other catalogues.
+//! It listens on loopback or on a Unix socket, behind the county's own web server, and answers only
+//! to host names that it knows. Only `/api/` and `/dcat/` are meant for the internet, so nothing
+//! below them is ever answered with a page.
 
+mod encoding;
+mod fetches;
+mod files;
 mod hosts;
 mod pages;
 mod rdf;
 mod software;
 
+pub use fetches::Fetches;
 pub use hosts::Hosts;
 pub(crate) use hosts::misdirected;
 
@@ -16,7 +21,7 @@ use std::sync::Arc;
 
 use axum::Router;
 use axum::extract::{DefaultBodyLimit, Request, State};
-use axum::http::{HeaderName, HeaderValue, Method, StatusCode, Uri, header};
+use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
 use axum::middleware::{self, Next};
 use axum::response::Response;
 use axum::routing::get;
@@ -28,16 +33,17 @@ use tokio_util::sync::CancellationToken;
 use crate::http::{self, reply};
 use crate::service::Service;
 
-/// Connections at the same time at most.
-const CONNECTIONS_MAX: usize = 64;
-/// Requests that are answered at the same time; one more is told to come again.
-const REQUESTS_MAX: usize = 16;
-/// Files that are given out at the same time; each has a thread for as long as its taker takes.
+/// Connections at the same time at most; further ones wait.
+const CONNECTIONS_MAX: usize = 256;
+/// Requests of harvesters that are answered at the same time; one more is told to come again.
+const HARVESTS_MAX: usize = 16;
+/// Files that harvesters download at the same time; each has a thread for as long as it takes.
 const DOWNLOADS_MAX: usize = 4;
 /// Where the routes begin whose errors have the shape of another API.
 const API: &str = "/api/";
-/// What every answer carries.
-const HEADERS: [(&str, &str); 6] = [
+const DCAT: &str = "/dcat/";
+/// What every answer carries, unless its route says otherwise.
+const HEADERS: [(&str, &str); 7] = [
     (
         "content-security-policy",
         "default-src 'none'; style-src 'self'; img-src 'self'; font-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
@@ -47,13 +53,17 @@ const HEADERS: [(&str, &str); 6] = [
     ("cross-origin-opener-policy", "same-origin"),
     ("cross-origin-resource-policy", "same-origin"),
     ("permissions-policy", ""),
+    ("cache-control", "private, no-cache"),
 ];
 
 /// What every route shares.
 struct Shared<S> {
     service: Arc<S>,
     hosts: Hosts,
-    requests: Arc<Semaphore>,
+    pages: pages::Pages,
+    fetches: Arc<Fetches>,
+    staff_downloads: Arc<Semaphore>,
+    harvests: Arc<Semaphore>,
     downloads: Arc<Semaphore>,
 }
 
@@ -64,12 +74,16 @@ pub async fn serve<S: Service>(
     listener: impl Listener,
     service: Arc<S>,
     hosts: Hosts,
+    fetches: Arc<Fetches>,
     stop: CancellationToken,
 ) {
     let shared = Arc::new(Shared {
         service,
         hosts,
-        requests: Arc::new(Semaphore::new(REQUESTS_MAX)),
+        pages: pages::Pages::new(),
+        fetches,
+        staff_downloads: Arc::new(Semaphore::new(files::DOWNLOADS_MAX)),
+        harvests: Arc::new(Semaphore::new(HARVESTS_MAX)),
         downloads: Arc::new(Semaphore::new(DOWNLOADS_MAX)),
     });
     http::serve(listener, routes(shared), CONNECTIONS_MAX, stop).await;
@@ -84,9 +98,13 @@ fn routes<S: Service>(shared: Arc<Shared<S>>) -> Router {
         .route("/dcat/{document}", get(rdf::catalogue::<S>))
         .route("/dcat/entry/{document}", get(rdf::entry::<S>))
         .route("/dcat/entry/{slug}/files/{*path}", get(rdf::file::<S>))
-        .route("/api/{*rest}", get(unknown))
-        .fallback(get(pages::page::<S>))
-        .method_not_allowed_fallback(unknown)
+        .route("/entries/{county}/{slug}/files", get(files::list::<S>))
+        .route(
+            "/entries/{county}/{slug}/files/{*path}",
+            get(files::file::<S>),
+        )
+        .fallback(other::<S>)
+        .layer(middleware::from_fn(encoding::encode))
         .layer(middleware::from_fn_with_state(
             Arc::clone(&shared),
             guarded::<S>,
@@ -103,17 +121,21 @@ async fn guarded<S: Service>(State(shared): Owned<S>, request: Request, next: Ne
         .and_then(|host| host.to_str().ok())
         .unwrap_or_default();
     let is_api = request.uri().path().starts_with(API);
-    let mut answer = match Arc::clone(&shared.requests).try_acquire_owned() {
-        _ if !shared.hosts.knows(host) => {
-            tracing::info!(
-                event = "web_refused",
-                reason = "host",
-                "a request for a host that is not ours"
-            );
-            misdirected(host)
-        }
-        Ok(place) => http::holding(next.run(request).await, place),
-        Err(_) => reply::busy(),
+    let mut answer = if !shared.hosts.knows(host) {
+        tracing::info!(
+            event = "web_refused",
+            reason = "host",
+            "a request for a host that is not ours"
+        );
+        misdirected(host)
+    } else if !matches!(*request.method(), Method::GET | Method::HEAD) {
+        read_only()
+    } else if !is_for_harvesters(request.uri()) {
+        next.run(request).await
+    } else if let Ok(place) = Arc::clone(&shared.harvests).try_acquire_owned() {
+        http::holding(next.run(request).await, place)
+    } else {
+        reply::busy()
     };
     // What keeps a catalog back passes; to a harvester 409 is a fault of its own, and 503 says to
     // come again.
@@ -124,18 +146,41 @@ async fn guarded<S: Service>(State(shared): Owned<S>, request: Request, next: Ne
         answer = software::problem(answer);
     }
     for (name, value) in HEADERS {
-        answer.headers_mut().insert(
-            HeaderName::from_static(name),
-            HeaderValue::from_static(value),
-        );
+        answer
+            .headers_mut()
+            .entry(name)
+            .or_insert(HeaderValue::from_static(value));
     }
     answer
 }
 
-async fn unknown(method: Method, uri: Uri) -> Response {
-    reply::failed(
-        &Failure::new(ErrorCode::NotFound)
-            .detail("route")
-            .with("route", format!("{method} {}", uri.path())),
-    )
+fn is_for_harvesters(uri: &Uri) -> bool {
+    uri.path().starts_with(API) || uri.path().starts_with(DCAT)
+}
+
+fn read_only() -> Response {
+    let mut refused = reply::failed(&Failure::new(ErrorCode::Usage).detail("read_only"));
+    *refused.status_mut() = StatusCode::METHOD_NOT_ALLOWED;
+    refused
+        .headers_mut()
+        .insert(header::ALLOW, HeaderValue::from_static("GET, HEAD"));
+    refused
+}
+
+async fn other<S: Service>(State(shared): Owned<S>, uri: Uri, headers: HeaderMap) -> Response {
+    if is_for_harvesters(&uri) {
+        reply::failed(
+            &Failure::new(ErrorCode::NotFound)
+                .detail("route")
+                .with("route", format!("GET {}", uri.path())),
+        )
+    } else if let Some(asset) = shared.pages.asset(uri.path()) {
+        asset
+    } else {
+        let (service, request) = (Arc::clone(&shared.service), pages::request(&uri, &headers));
+        shared
+            .pages
+            .render(async move { service.page(request).await })
+            .await
+    }
 }

@@ -1,1 +1,33 @@
 hint-config_invalid-socket_folder = den Ordner mit Schreibrecht für den Knoten anlegen; unter systemd in ReadWritePaths= eintragen
+problem-config_wrong_mailbox = „{ $key }“ ist { $value }; erlaubt: eine E-Mail-Adresse oder ""
+error-usage-read_only = Hier sind nur GET und HEAD erlaubt
+hint-usage-read_only = Änderungen erfolgen über die Kommandozeile: kreisnetz hilfe
+
+help-command-web =
+    kreisnetz web: nennt die Adresse der Seite für alle Beschäftigten
+
+      --open               im Browser öffnen (BROWSER, sonst xdg-open)
+
+    Seite einschalten: kreisnetz config set web.enabled true, dann den Knoten
+    neu starten. Ihr Webserver erreicht sie auch über den Socket web.socket.
+error-config_invalid-web_off = Die Seite ist ausgeschaltet
+hint-config_invalid-web_off =
+    kreisnetz config set web.enabled true
+    danach den Knoten neu starten: systemctl restart kreisnetz
+error-node_not_running-web = Der Knoten stellt die Seite unter { $address } noch nicht bereit
+hint-node_not_running-web = neu starten, damit die Einstellungen gelten: systemctl restart kreisnetz
+note-web-socket = Ihr Webserver erreicht die Seite unter { $socket }; er legt die Adresse für die Beschäftigten fest.
+note-web-no-browser = Es ließ sich kein Browser öffnen. Bitte geben Sie die Adresse selbst ein.
+
+web-download-all = Alle Dateien anzeigen
+web-download-back = Zurück zum Eintrag
+web-download-title-list = Dateien zu { $value }
+web-download-text-list = Dateien, die noch nicht im Haus sind, werden bei anderen Kreisen abgerufen. Das kann einen Moment dauern. Sie erhalten sie so, wie sie veröffentlicht wurden, ohne Virenprüfung.
+web-download-title-none = Zu { $value } gibt es keine Dateien
+web-download-text-none = Vielleicht nennt der Eintrag eine Internetseite oder einen Kontakt.
+web-download-title-unreachable = Die Dateien zu { $value } sind nicht erreichbar
+web-download-text-unreachable = Zurzeit antwortet kein Kreis, der sie gespeichert hat. Bitte versuchen Sie es später noch einmal.
+web-download-title-slow = Der Abruf der Dateien zu { $value } dauert länger
+web-download-text-slow = Bitte laden Sie diese Seite neu. Die Übertragung wird dann fortgesetzt.
+web-download-title-space = Für die Dateien zu { $value } fehlt Speicherplatz
+web-download-text-space = Sie sind zurzeit zu groß für einen Abruf über diese Seite. Bitte wenden Sie sich an die IT.

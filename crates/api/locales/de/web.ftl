@@ -198,7 +198,6 @@ web-files =
         [one] 1 Datei
        *[other] { $count } Dateien
     }, { $size }
-web-files-absent = Die Dateien liegen noch nicht bei uns. Die IT kann sie holen.
 web-verify = Wie Sie prüfen, dass das stimmt
 web-signature = { $name } hat den Katalog mit diesem Eintrag am { $day } unterschrieben (Stand Nr. { $seq }). Unser Knoten hat die Unterschrift geprüft. Ob der Inhalt stimmt, sagt die Unterschrift nicht; fragen Sie dazu einen Kreis, der es nutzt.
 web-check-digits = Prüfziffern

@@ -1,1 +1,33 @@
 hint-config_invalid-socket_folder = create its folder and let the node write there; under systemd, add it to ReadWritePaths=
+problem-config_wrong_mailbox = "{ $key }" is { $value }; allowed: one mail address, or ""
+error-usage-read_only = only GET and HEAD are allowed here
+hint-usage-read_only = changes are made with the command line: kreisnetz help
+
+help-command-web =
+    kreisnetz web: the address of the page for everybody in your county
+
+      --open               open it in a browser (BROWSER, else xdg-open)
+
+    To switch the page on: kreisnetz config set web.enabled true, then restart
+    the node. Your web server can also reach it through the socket web.socket.
+error-config_invalid-web_off = the page is switched off
+hint-config_invalid-web_off =
+    kreisnetz config set web.enabled true
+    then restart the node: systemctl restart kreisnetz
+error-node_not_running-web = the node does not serve the page at { $address } yet
+hint-node_not_running-web = restart it to apply the settings: systemctl restart kreisnetz
+note-web-socket = The page is served to your web server at { $socket }; the address for the staff is set there.
+note-web-no-browser = No browser could be opened. Please enter the address yourself.
+
+web-download-all = Show all files
+web-download-back = Back to the entry
+web-download-title-list = Files of { $value }
+web-download-text-list = Files that are not here yet are fetched from other counties, which can take a moment. They arrive as they were published; they are not scanned for viruses.
+web-download-title-none = { $value } has no files
+web-download-text-none = The entry may name a website or somebody to ask.
+web-download-title-unreachable = The files of { $value } are out of reach
+web-download-text-unreachable = No county that holds them answers at the moment. Please try again later.
+web-download-title-slow = The files of { $value } take longer
+web-download-text-slow = Please reload this page. The transfer goes on where it stopped.
+web-download-title-space = There is no room for the files of { $value }
+web-download-text-space = They need more space than this page may use at the moment. Please ask IT to fetch them.

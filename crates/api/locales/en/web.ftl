@@ -202,7 +202,6 @@ web-files =
         [one] 1 file
        *[other] { $count } files
     }, { $size }
-web-files-absent = The files are not here yet. IT can fetch them.
 web-verify = How to check that this is true
 web-signature = { $name } signed the catalog with this entry on { $day } (number { $seq }). Our node has verified the signature. A signature does not say whether the content is right; ask a county that uses it.
 web-check-digits = Check digits

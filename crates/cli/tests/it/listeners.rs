@@ -20,7 +20,7 @@ fn requests_that_never_end_are_hung_up_on_and_others_are_answered() {
     node.start();
     node.wait_ready();
     node.publish();
-    let mut held: Vec<TcpStream> = (0..200)
+    let mut held: Vec<TcpStream> = (0..300)
         .map(|_| TcpStream::connect(("127.0.0.1", port)).unwrap())
         .collect();
     for stream in &mut held {

@@ -33,6 +33,7 @@ mod line;
 mod listeners;
 mod mirrors;
 mod own_machine;
+mod page_serving;
 mod paper;
 mod play;
 mod portals;

@@ -234,7 +234,7 @@ fn refuses(portal: &Portal) {
     portal.answers("/publishers?url=https://code.example/", 422, "Error", &[]);
     portal.answers(
         "/software",
-        404,
+        405,
         "Error",
         &["--request", "POST", "--data", "x"],
     );

@@ -246,20 +246,21 @@ fn talk_to(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
     })
 }
 
+/// Ends with a link to the whole list where that is longer, or not held yet.
 fn files(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
-    let held = data
-        .files
+    let reference = &data.entry.reference;
+    let is_partial = data.files.is_empty() || data.files.len() > LISTED_MAX;
+    let all = is_partial.then(|| {
+        Link::new(
+            ui.say("web-download-all"),
+            ui.to(&format!("/entries/{reference}/files")),
+        )
+    });
+    data.files
         .iter()
-        .filter(|file| file.held_bytes == file.size_bytes);
-    held.take(LISTED_MAX)
-        .map(|file| {
-            let href = format!(
-                "/entries/{}/files/{}",
-                data.entry.reference,
-                segments(file.path.as_untrusted())
-            );
-            Link::new(line(&file.path), href).note(size(ui.language, file.size_bytes))
-        })
+        .take(LISTED_MAX)
+        .map(|file| super::files::link(ui, reference, file))
+        .chain(all)
         .collect()
 }
 

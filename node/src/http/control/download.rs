@@ -42,6 +42,10 @@ pub(crate) fn answer(
     let set = [
         (header::CONTENT_TYPE, "application/octet-stream".to_owned()),
         (header::CONTENT_DISPOSITION, "attachment".to_owned()),
+        (
+            header::CONTENT_SECURITY_POLICY,
+            "sandbox; default-src 'none'; frame-ancestors 'none'".to_owned(),
+        ),
         (header::ACCEPT_RANGES, "bytes".to_owned()),
         (
             header::CONTENT_LENGTH,

@@ -1,34 +1,119 @@
 //! Serves the pages for the staff.
 
-use axum::extract::State;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+use axum::Extension;
 use axum::http::{HeaderMap, StatusCode, Uri, header};
+use axum::response::IntoResponse;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_web::{Request, Response};
+use tokio::sync::Semaphore;
+use tokio::time::timeout;
 
-use super::Owned;
-use crate::http::reply::{self, Reply};
-use crate::service::Service;
+use super::encoding::Gzipped;
+use crate::http::reply::Reply;
 
-pub(super) async fn page<S: Service>(
-    State(shared): Owned<S>,
-    uri: Uri,
-    headers: HeaderMap,
-) -> Reply {
-    if let Some(asset) = kreisnetz_web::asset(uri.path()) {
-        return reply::with_type(StatusCode::OK, asset.content_type, asset.bytes.to_vec());
+/// Pages that are made at the same time: fewer than the node has readers, so that a crowd does not
+/// hold up the command line.
+const RENDERING_MAX: usize = 4;
+/// How long a request waits for its turn.
+const TURN_WITHIN: Duration = Duration::from_secs(20);
+
+pub(super) struct Pages {
+    turns: Arc<Semaphore>,
+    /// The static files that were asked for so far, by path.
+    compressed: Mutex<BTreeMap<String, Option<Gzipped>>>,
+}
+
+impl Pages {
+    pub(super) fn new() -> Self {
+        Self {
+            turns: Arc::new(Semaphore::new(RENDERING_MAX)),
+            compressed: Mutex::default(),
+        }
     }
+
+    /// Answers with the static file at a path, if there is one.
+    pub(super) fn asset(&self, path: &str) -> Option<Reply> {
+        let asset = kreisnetz_web::asset(path)?;
+        let compressed = self
+            .compressed
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .entry(path.to_owned())
+            .or_insert_with(|| Gzipped::of(asset.bytes).ok())
+            .clone();
+        let headers = [
+            (header::CONTENT_TYPE, asset.content_type),
+            (header::CACHE_CONTROL, "public, max-age=31536000, immutable"),
+        ];
+        Some((headers, compressed.map(Extension), asset.bytes).into_response())
+    }
+
+    /// Makes a page when it is its turn.
+    pub(super) async fn render(
+        &self,
+        page: impl Future<Output = Result<Response, Failure>> + Send + 'static,
+    ) -> Reply {
+        let Ok(turn) = timeout(TURN_WITHIN, Arc::clone(&self.turns).acquire_owned()).await else {
+            return unavailable(&ErrorCode::NodeBusy.into());
+        };
+        // The work goes on when a client hangs up, so a task keeps the turn until it is done.
+        let page = tokio::spawn(async move {
+            let _turn = turn;
+            page.await
+        });
+        match page.await.map_err(Failure::internal).flatten() {
+            Ok(page) => answer(page),
+            Err(failure) => unavailable(&failure),
+        }
+    }
+}
+
+pub(super) fn request(uri: &Uri, headers: &HeaderMap) -> Request {
     let languages = headers
         .get(header::ACCEPT_LANGUAGE)
         .and_then(|value| value.to_str().ok());
-    let request = kreisnetz_web::Request {
+    Request {
         path: uri.path().to_owned(),
         query: uri.query().unwrap_or_default().to_owned(),
         accept_language: languages.unwrap_or_default().to_owned(),
-    };
-    match shared.service.page(request).await {
-        Ok(page) => reply::with_type(
-            StatusCode::from_u16(page.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR),
-            page.content_type,
-            page.body,
-        ),
-        Err(failure) => reply::failed(&failure),
     }
+}
+
+fn answer(page: Response) -> Reply {
+    let status = StatusCode::from_u16(page.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+    let headers = [
+        ("content-type", page.content_type),
+        ("vary", "Accept-Language"),
+        ("x-robots-tag", "noindex, nofollow"),
+    ];
+    let saved = page.file_name.map(|name| {
+        [(
+            header::CONTENT_DISPOSITION,
+            format!("attachment; filename=\"{name}\""),
+        )]
+    });
+    (status, headers, saved, page.body).into_response()
+}
+
+/// Stands in where not even an error page can be made. The reason may name files, so it is logged.
+fn unavailable(failure: &Failure) -> Reply {
+    tracing::warn!(event = "page_failed", %failure, "a page could not be made");
+    let text = Language::ALL.map(|language| {
+        format!(
+            "{}. {}\n",
+            language.say("web-error-title-failed"),
+            language.say("web-error-text-failed")
+        )
+    });
+    (
+        StatusCode::SERVICE_UNAVAILABLE,
+        [(header::RETRY_AFTER, "60")],
+        text.join("\n"),
+    )
+        .into_response()
 }

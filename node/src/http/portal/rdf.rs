@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, Uri, header};
-use axum::response::Response;
+use axum::response::{IntoResponse, Response};
 use kreisnetz_api::CatalogueRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::Slug;
@@ -112,7 +112,11 @@ fn of_self(profile: Profile, format: Format) -> CatalogueRequest {
 fn written(rdf: Result<Rdf, Failure>, format: Format) -> Response {
     match rdf {
         // By the media type alone CKAN decides how to read it.
-        Ok(rdf) => reply::with_type(StatusCode::OK, format.media_type(), rdf.bytes),
+        Ok(rdf) => (
+            [(header::VARY, "Accept")],
+            reply::with_type(StatusCode::OK, format.media_type(), rdf.bytes),
+        )
+            .into_response(),
         Err(failure) => reply::failed(&failure),
     }
 }

@@ -1,0 +1,92 @@
+//! `web`: prints the address of the pages for the staff, and opens it.
+
+use std::net::SocketAddr;
+use std::process::{Command, Stdio};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{Answer, Source, WebData};
+use kreisnetz_node::config::Web;
+use kreisnetz_node::home::Home;
+use kreisnetz_node::http::portal::Hosts;
+use tokio::net::TcpStream;
+
+use crate::args::WebArgs;
+use crate::backend::Backend;
+use crate::connect::node;
+use crate::session::Session;
+
+pub(crate) async fn run<B: Backend>(
+    session: &mut Session<'_, B>,
+    given: &WebArgs,
+) -> Result<u8, Failure> {
+    session.start("web")?;
+    node(session).await?;
+    let (web, socket) = (&session.loaded.config.web, session.loaded.web_socket());
+    if !web.enabled && socket.is_none() {
+        // The node's group cannot read the settings in the home, which may switch it on.
+        return Err(if Home::new(session.home()).is_own() {
+            Failure::new(ErrorCode::ConfigInvalid).detail("web_off")
+        } else {
+            Failure::new(ErrorCode::PermissionDenied).with("path", session.home().display())
+        });
+    }
+    let needs_restart = || Failure::new(ErrorCode::NodeNotRunning).detail("web");
+    if web.enabled && TcpStream::connect(&web.listen).await.is_err() {
+        return Err(needs_restart().with("address", &web.listen));
+    }
+    if let Some(path) = &socket
+        && matches!(path.try_exists(), Ok(false))
+    {
+        return Err(needs_restart().with("address", path.display()));
+    }
+    let data = WebData {
+        url: web.enabled.then(|| url(web)),
+        socket: socket.map(|path| path.display().to_string()),
+    };
+    let answer = Answer::new(data, session.output.now, Source::Node);
+    let (WebData { url, socket }, language) = (&answer.data, session.output.language);
+    session.output.answer(&answer, &session.global.fields, || {
+        url.as_ref()
+            .map(|url| format!("{url}\n"))
+            .unwrap_or_default()
+    })?;
+    if let Some(socket) = socket {
+        session
+            .output
+            .say(&language.text("note-web-socket", &args!["socket" => socket]));
+    }
+    let browser = session
+        .loaded
+        .variables()
+        .get("BROWSER")
+        .map_or("xdg-open", String::as_str);
+    if given.open && !session.global.dry_run && !url.as_ref().is_some_and(|url| open(browser, url))
+    {
+        session.output.say(&language.say("note-web-no-browser"));
+    }
+    Ok(0)
+}
+
+/// Prefers a host name that the listener answers to.
+fn url(web: &Web) -> String {
+    match (web.listen.parse::<SocketAddr>(), web.allowed_hosts.first()) {
+        (Ok(address), _) if address.ip().is_unspecified() => {
+            format!("http://localhost:{}/", address.port())
+        }
+        (Ok(address), Some(name)) if !Hosts::new(&web.allowed_hosts).knows(&web.listen) => {
+            format!("http://{name}:{}/", address.port())
+        }
+        _ => format!("http://{}/", web.listen),
+    }
+}
+
+fn open(browser: &str, url: &str) -> bool {
+    Command::new(browser)
+        .arg(url)
+        .stdin(Stdio::null())
+        .stdout(Stdio::null())
+        .stderr(Stdio::null())
+        .status()
+        .is_ok_and(|status| status.success())
+}

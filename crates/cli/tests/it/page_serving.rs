@@ -1,0 +1,305 @@
+//! How a real node serves the pages for the staff, as curl sees it.
+
+use std::fs::{self, Permissions};
+use std::io::{Read, Write};
+use std::os::unix::fs::{MetadataExt, PermissionsExt, chown};
+use std::os::unix::net::UnixStream;
+use std::process::Command;
+
+use crate::assets::{wait_known, write_asset};
+use crate::portals::{get, with_portal};
+use crate::town::{Node, Town, free_port, wait_for};
+
+const SOCKET: &str = "page.sock";
+
+struct Answer {
+    status: u16,
+    head: String,
+    body: Vec<u8>,
+}
+
+impl Answer {
+    fn header(&self, name: &str) -> String {
+        let prefix = format!("{name}: ");
+        self.head
+            .lines()
+            .filter_map(|line| line.strip_prefix(&prefix))
+            .collect::<Vec<_>>()
+            .join(", ")
+    }
+
+    fn text(&self) -> &str {
+        str::from_utf8(&self.body).unwrap()
+    }
+
+    /// Returns the first address in the page that contains a text.
+    #[track_caller]
+    fn link(&self, part: &str) -> &str {
+        self.text()
+            .split('"')
+            .find(|value| value.starts_with('/') && value.contains(part))
+            .expect(part)
+    }
+}
+
+fn curl(node: &Node, path: &str, more: &[&str]) -> Answer {
+    let output = Command::new("curl")
+        .args([
+            "-sSi",
+            "--noproxy",
+            "*",
+            "--max-time",
+            "60",
+            "--unix-socket",
+        ])
+        .arg(node.home.join(SOCKET))
+        .args(more)
+        .arg(format!("http://localhost{path}"))
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "{path}: {output:?}");
+    let end = output
+        .stdout
+        .windows(4)
+        .position(|bytes| bytes == b"\r\n\r\n")
+        .unwrap();
+    let head = String::from_utf8(output.stdout[..end].to_vec()).unwrap();
+    Answer {
+        status: head[9..12].parse().unwrap(),
+        head,
+        body: output.stdout[end + 4..].to_vec(),
+    }
+}
+
+fn set(node: &Node, key: &str, value: &str) {
+    node.run(&["config", "set", key, value]).ok();
+}
+
+/// Counties with a socket for their web server, which hold no files for others.
+fn town(count: usize) -> Town {
+    let mut town = Town::founded(count);
+    for node in &mut town.nodes {
+        set(node, "web.socket", SOCKET);
+        set(node, "assets.steward", "false");
+        node.start();
+    }
+    town.nodes.iter().for_each(Node::wait_ready);
+    town
+}
+
+#[test]
+fn every_answer_restricts_the_browser_and_harvesters_never_get_a_page() {
+    let town = town(1);
+    let uelzen = &town.nodes[0];
+    let start = curl(uelzen, "/", &[]);
+    for (path, more, status, is_page) in [
+        ("/", &[][..], 200, true),
+        ("/nichts", &[], 404, true),
+        (start.link("app.css"), &[], 200, false),
+        ("/", &["-H", "Host: evil.example"], 421, false),
+        ("/contribute/asset", &["-d", "title=x"], 405, false),
+        ("/dcat/catalog.ttl", &["-X", "DELETE"], 405, false),
+        ("/dcat/", &[], 404, false),
+        ("/dcat/../status", &["--path-as-is"], 404, false),
+        ("/api/", &["--compressed"], 404, false),
+    ] {
+        let answer = curl(uelzen, path, more);
+        assert_eq!(
+            (answer.status, answer.text().contains("<html")),
+            (status, is_page),
+            "{path}"
+        );
+        assert!(
+            answer
+                .header("content-security-policy")
+                .starts_with("default-src 'none'"),
+            "{path}"
+        );
+        assert_eq!(answer.header("x-content-type-options"), "nosniff");
+        assert_eq!(answer.header("allow") == "GET, HEAD", status == 405);
+    }
+    let saved = curl(uelzen, "/entries.csv", &[]).header("content-disposition");
+    assert!(
+        saved.starts_with("attachment; filename=\"") && saved.ends_with(".csv\""),
+        "{saved}"
+    );
+}
+
+#[test]
+fn answers_are_compressed_on_request_and_not_sent_twice() {
+    let town = town(1);
+    let uelzen = &town.nodes[0];
+    let start = curl(uelzen, "/", &["--compressed"]);
+    assert_eq!(start.header("content-encoding"), "gzip");
+    assert_eq!(start.header("vary"), "Accept-Language, Accept-Encoding");
+    // Unlike the pages, these two do not show the time.
+    for (path, kept) in [
+        (start.link("app.css"), "max-age=31536000"),
+        ("/licences.txt", "no-cache"),
+    ] {
+        let plain = curl(uelzen, path, &["-H", "Accept-Encoding: br, gzip;q=0"]);
+        let packed = curl(uelzen, path, &["--compressed"]);
+        assert_eq!(plain.text(), packed.text());
+        assert!(packed.header("content-length").parse::<usize>().unwrap() < plain.body.len() / 2);
+        let head = curl(uelzen, path, &["--compressed", "--head"]);
+        for name in ["etag", "content-length"] {
+            assert_eq!(head.header(name), packed.header(name));
+        }
+        let held = format!("If-None-Match: \"other\", {}", packed.header("etag"));
+        let again = curl(uelzen, path, &["-H", &held]);
+        assert_eq!((again.status, again.text()), (304, ""));
+        assert!(again.header("cache-control").contains(kept));
+        assert_eq!(curl(uelzen, "/", &["-H", &held]).status, 200);
+    }
+}
+
+#[test]
+fn a_hundred_readers_at_once_all_get_their_page() {
+    let town = town(1);
+    let mut readers: Vec<_> = (0..100)
+        .map(|_| UnixStream::connect(town.nodes[0].home.join(SOCKET)).unwrap())
+        .collect();
+    for reader in &mut readers {
+        reader
+            .write_all(b"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n")
+            .unwrap();
+    }
+    for reader in &mut readers {
+        let mut status = [0; 12];
+        reader.read_exact(&mut status).unwrap();
+        assert_eq!(&status, b"HTTP/1.1 200");
+    }
+}
+
+#[test]
+fn language_and_mailbox_change_without_a_restart() {
+    let town = town(1);
+    let uelzen = &town.nodes[0];
+    let has = |path, text| {
+        curl(uelzen, path, &["-H", "Accept-Language: en"])
+            .text()
+            .contains(text)
+    };
+    assert!(has("/", "<html lang=\"en\""));
+    uelzen
+        .run(&["config", "set", "web.feedback", "Zimmer 12", "--json"])
+        .fails(13, "config_invalid");
+    set(uelzen, "web.feedback", "barrieren@uelzen.example");
+    set(uelzen, "web.lang", "de");
+    uelzen.signal("-HUP");
+    wait_for("a German page", || has("/", "<html lang=\"de\""));
+    assert!(has("/?lang=en", "<html lang=\"en\""));
+    assert!(has("/accessibility", "mailto:barrieren@uelzen.example"));
+}
+
+#[test]
+fn a_file_of_uelzen_is_fetched_on_a_click_or_a_page_says_why_not() {
+    let mut town = town(3);
+    let [uelzen, reader, cramped] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    cramped.stop();
+    set(cramped, "assets.quota_per_publisher", "1KiB");
+    cramped.start();
+    write_asset(uelzen, 4, 200_000);
+    uelzen.publish();
+    cramped.wait_ready();
+    wait_known(&[reader, cramped]);
+    let entry = curl(reader, "/entries/uelzen/kuubu?lang=en", &[]);
+    let list = curl(reader, entry.link("/files"), &[]);
+    let link = list.link("gro%C3%9F.bin");
+    let file = curl(reader, link, &[]);
+    assert!(
+        file.body == fs::read(uelzen.home.join("drafts/kuubu/daten/groß.bin")).unwrap(),
+        "{}",
+        file.head
+    );
+    assert_eq!(file.header("content-type"), "application/octet-stream");
+    assert_eq!(
+        file.header("content-disposition"),
+        "attachment; filename*=UTF-8''gro%C3%9F.bin"
+    );
+    assert!(
+        file.header("content-security-policy")
+            .starts_with("sandbox")
+    );
+    assert_eq!(curl(reader, list.link("leer.txt"), &[]).text(), "");
+    for missing in [
+        "kuubu/files/..%2Fconfig.toml",
+        "nichts/files/a.txt",
+        "nichts/files",
+    ] {
+        let page = curl(cramped, &format!("/entries/uelzen/{missing}"), &[]);
+        assert!(
+            page.status == 404 && page.text().contains("<h1"),
+            "{missing}"
+        );
+    }
+    let refused = curl(cramped, link, &[]);
+    assert!(
+        refused.status == 507 && refused.text().contains("no room for the files of kuubu"),
+        "{}",
+        refused.text()
+    );
+
+    uelzen.stop();
+    assert_eq!(
+        curl(reader, link, &["--range", "99990-"]).body,
+        file.body[99_990..]
+    );
+    reader.stop();
+    let away = curl(cramped, link, &[]);
+    assert!(
+        away.status == 503 && away.text().contains("out of reach"),
+        "{}",
+        away.text()
+    );
+}
+
+#[test]
+fn the_socket_needs_its_folder_and_takes_its_group() {
+    let mut town = Town::founded(1);
+    let uelzen = &mut town.nodes[0];
+    set(uelzen, "web.socket", "web/page.sock");
+    let refused = uelzen.run(&["run", "--json"]).fails(13, "config_invalid");
+    assert!(refused.to_string().contains("web.socket"), "{refused}");
+    let folder = uelzen.home.join("web");
+    fs::create_dir(&folder).unwrap();
+    // Only root can give it to the group of the web server.
+    let _ = chown(&folder, None, Some(33));
+    fs::set_permissions(&folder, Permissions::from_mode(0o2770)).unwrap();
+    uelzen.start();
+    uelzen.wait_ready();
+    let socket = folder.join(SOCKET).metadata().unwrap();
+    assert_eq!(
+        (socket.mode() & 0o777, socket.gid()),
+        (0o660, folder.metadata().unwrap().gid())
+    );
+}
+
+#[test]
+fn the_command_opens_the_page_or_says_what_is_missing() {
+    let mut town = Town::of(1);
+    let browser = town.folder().join("browser");
+    fs::write(&browser, "#!/bin/sh\necho \"$1\" > \"$0.opened\"\n").unwrap();
+    fs::set_permissions(&browser, Permissions::from_mode(0o755)).unwrap();
+    let uelzen = &mut town.nodes[0];
+    uelzen.publish();
+    uelzen.run(&["web", "--json"]).fails(13, "config_invalid");
+    set(uelzen, "web.enabled", "true");
+    set(uelzen, "web.listen", &format!("127.0.0.1:{}", free_port()));
+    uelzen.run(&["web", "--json"]).fails(11, "node_not_running");
+    set(uelzen, "web.allowed_hosts", "daten.uelzen.example");
+    let port = with_portal(uelzen);
+    assert!(uelzen.log().contains("web_exposed"));
+    let printed = uelzen
+        .command(&["web", "--open"])
+        .env("BROWSER", &browser)
+        .output()
+        .unwrap()
+        .stdout;
+    assert_eq!(printed, format!("http://127.0.0.1:{port}/\n").as_bytes());
+    assert_eq!(fs::read(browser.with_extension("opened")).unwrap(), printed);
+    assert_eq!(get(port, "/", &[]).0, 200);
+    assert_eq!(get(port, "/", &["-d", "x"]).0, 405);
+}

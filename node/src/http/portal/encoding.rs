@@ -1,0 +1,101 @@
+//! Saves bytes on the wire: gzip, and no body for a client that has it already.
+
+use std::io::{self, Write};
+
+use axum::body::{Body, Bytes, HttpBody, to_bytes};
+use axum::extract::Request;
+use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use axum::middleware::Next;
+use flate2::Compression;
+use flate2::write::GzEncoder;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_identity::Digest;
+
+use crate::http::reply::{self, Reply};
+
+/// Shorter bodies gain nothing from compression.
+const COMPRESSED_BYTES_MIN: usize = 256;
+
+/// An extension of an answer whose body was compressed in advance.
+#[derive(Clone)]
+pub(super) struct Gzipped(Bytes);
+
+impl Gzipped {
+    pub(super) fn of(bytes: &[u8]) -> io::Result<Self> {
+        let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+        encoder.write_all(bytes)?;
+        Ok(Self(encoder.finish()?.into()))
+    }
+}
+
+/// Leaves streams alone, and error documents, which may still be rewritten.
+pub(super) async fn encode(request: Request, next: Next) -> Reply {
+    let asked = request.headers().clone();
+    let answer = next.run(request).await;
+    if answer.body().size_hint().exact().is_none() || answer.extensions().get::<Failure>().is_some()
+    {
+        return answer;
+    }
+    encoded(&asked, answer)
+        .await
+        .unwrap_or_else(|failure| reply::failed(&failure))
+}
+
+async fn encoded(asked: &HeaderMap, answer: Reply) -> Result<Reply, Failure> {
+    let (mut head, body) = answer.into_parts();
+    // The body is ours and in memory already.
+    let mut body = to_bytes(body, usize::MAX)
+        .await
+        .map_err(Failure::internal)?;
+    head.headers.remove(header::CONTENT_LENGTH);
+    head.headers
+        .append(header::VARY, HeaderValue::from_static("Accept-Encoding"));
+    if head.status == StatusCode::OK {
+        // The tag is weak, since it stands for both encodings (RFC 9110, 8.8.1).
+        let tag = format!("\"{:.32}\"", Digest::of(&body).to_string());
+        let weak = HeaderValue::try_from(format!("W/{tag}")).map_err(Failure::internal)?;
+        head.headers.insert(header::ETAG, weak);
+        if items(asked, header::IF_NONE_MATCH)
+            .any(|held| held == "*" || held.trim_start_matches("W/") == tag)
+        {
+            head.status = StatusCode::NOT_MODIFIED;
+            return Ok(Reply::from_parts(head, Body::empty()));
+        }
+    }
+    if body.len() >= COMPRESSED_BYTES_MIN && accepts_gzip(asked) {
+        let plain = body.clone();
+        let Gzipped(compressed) = match head.extensions.remove() {
+            Some(compressed) => compressed,
+            None => tokio::task::spawn_blocking(move || Gzipped::of(&plain))
+                .await
+                .map_err(Failure::internal)?
+                .map_err(Failure::internal)?,
+        };
+        if compressed.len() < body.len() {
+            head.headers
+                .insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
+            body = compressed;
+        }
+    }
+    Ok(Reply::from_parts(head, body.into()))
+}
+
+/// Says whether `Accept-Encoding` names gzip with a weight above 0 (RFC 9110, 12.5.3).
+fn accepts_gzip(asked: &HeaderMap) -> bool {
+    items(asked, header::ACCEPT_ENCODING).any(|item| {
+        let (coding, weight) = item.split_once(';').unwrap_or((item, "q=1"));
+        let weight = weight
+            .split_once('=')
+            .and_then(|(_, number)| number.parse::<f32>().ok());
+        coding.trim().eq_ignore_ascii_case("gzip") && weight > Some(0.0)
+    })
+}
+
+fn items(headers: &HeaderMap, name: HeaderName) -> impl Iterator<Item = &str> {
+    headers
+        .get_all(name)
+        .into_iter()
+        .filter_map(|line| line.to_str().ok())
+        .flat_map(|line| line.split(','))
+        .map(str::trim)
+}

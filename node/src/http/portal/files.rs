@@ -1,0 +1,93 @@
+//! Hands the files of any entry to the staff. What is not held yet is fetched first.
+
+use std::sync::Arc;
+
+use axum::extract::{Path, State};
+use axum::http::{HeaderMap, Uri, header};
+use axum::response::IntoResponse;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{FetchData, encode_path, terminal};
+use kreisnetz_web::Request;
+
+use super::{Owned, Shared, pages};
+use crate::http::control::download;
+use crate::http::reply::Reply;
+use crate::service::Service;
+
+/// Requests for files at the same time; each waits for peers, or has a thread while it is sent.
+pub(super) const DOWNLOADS_MAX: usize = 32;
+
+/// `GET /entries/{county}/{slug}/files`.
+pub(super) async fn list<S: Service>(
+    State(shared): Owned<S>,
+    Path((county, slug)): Path<(String, String)>,
+    uri: Uri,
+    headers: HeaderMap,
+) -> Reply {
+    let list = match shared.staff_downloads.try_acquire() {
+        Ok(_place) => {
+            shared
+                .fetches
+                .list(&*shared.service, &format!("{county}/{slug}"))
+                .await
+        }
+        Err(_) => Err(ErrorCode::NodeBusy.into()),
+    };
+    page(&shared, pages::request(&uri, &headers), list).await
+}
+
+/// `GET /entries/{county}/{slug}/files/{path}`.
+pub(super) async fn file<S: Service>(
+    State(shared): Owned<S>,
+    Path((county, slug, path)): Path<(String, String, String)>,
+    uri: Uri,
+    headers: HeaderMap,
+) -> Reply {
+    match attachment(&shared, &format!("{county}/{slug}"), &path, &headers).await {
+        Ok(file) => file,
+        Err(failure) => page(&shared, pages::request(&uri, &headers), Err(failure)).await,
+    }
+}
+
+async fn attachment<S: Service>(
+    shared: &Shared<S>,
+    reference: &str,
+    path: &str,
+    headers: &HeaderMap,
+) -> Result<Reply, Failure> {
+    let place = Arc::clone(&shared.staff_downloads)
+        .try_acquire_owned()
+        .map_err(|_| ErrorCode::NodeBusy)?;
+    let service = &*shared.service;
+    let open = || service.file(reference.to_owned(), None, path.to_owned());
+    let (file, size) = match open().await {
+        Err(failure) if failure.slug() == ErrorCode::FilesIncomplete => {
+            shared.fetches.file(service, reference, path).await?;
+            open().await?
+        }
+        opened => opened?,
+    };
+    // Bidi signs could disguise the ending of a name. RFC 8187 allows no bare `@`.
+    let name = terminal::line(path.rsplit('/').next().unwrap_or(path));
+    let saved = format!(
+        "attachment; filename*=UTF-8''{}",
+        encode_path(&name).replace('@', "%40")
+    );
+    Ok((
+        [(header::CONTENT_DISPOSITION, saved)],
+        download::answer(file, size, headers, place),
+    )
+        .into_response())
+}
+
+async fn page<S: Service>(
+    shared: &Shared<S>,
+    request: Request,
+    list: Result<FetchData, Failure>,
+) -> Reply {
+    let service = Arc::clone(&shared.service);
+    shared
+        .pages
+        .render(async move { service.files_page(request, list).await })
+        .await
+}
