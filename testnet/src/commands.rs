@@ -21,7 +21,7 @@ const END_PATIENCE: Duration = Duration::from_secs(5);
 /// Something failed; the network is then taken down again.
 pub(crate) fn up(terminal: Terminal, up: &grammar::Up) -> Result<(), Failure> {
     let (nodes, seed) = (usize::from(up.nodes), up.seed);
-    let (mut network, took) = up::start(terminal, nodes, seed, up.beside.as_deref())?;
+    let (mut network, took) = up::start(terminal, nodes, seed, up.beside.as_deref(), |_| Ok(()))?;
     let began = Instant::now();
     let told = demo::publish_content(&network).and_then(|()| {
         let millis = |time: Duration| u64::try_from(time.as_millis()).ok();

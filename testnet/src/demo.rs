@@ -5,6 +5,7 @@
 
 mod carry;
 mod characteristics;
+mod pages;
 
 use std::time::{Duration, Instant};
 
@@ -51,7 +52,7 @@ const ANSWER: Duration = Duration::from_secs(30);
 ///
 /// A step does not hold. Interrupted, or told to `exit`, the network is taken down first.
 pub(crate) fn tell(terminal: Terminal, exit: bool) -> Result<(), Failure> {
-    let (network, took) = up::start(terminal, NODES, SEED, None)?;
+    let (network, took) = up::start(terminal, NODES, SEED, None, pages::switch_on)?;
     let took = took.as_secs_f64();
     terminal.line(&format!(
         "{NODES} nodes on loopback, seed {SEED}, up in {took:.1} s"
@@ -65,6 +66,7 @@ pub(crate) fn tell(terminal: Terminal, exit: bool) -> Result<(), Failure> {
         story.network.down()?;
     } else {
         invite(terminal);
+        pages::list(terminal, &story.network);
     }
     told
 }
@@ -132,7 +134,12 @@ fn story_of_kuubu(story: &mut Story) -> Result<(), Failure> {
     story.step("carry", words, carry::carry)?;
     let ten = "What set the model scheme apart, each as one thing that a county does.";
     story.step("programme", ten, characteristics::show)?;
-    story.step("agree", "In the end every node holds the same.", agree)
+    story.step("agree", "In the end every node holds the same.", agree)?;
+    story.step(
+        "page",
+        "The staff of Lüchow-Dannenberg find kuubu in the browser.",
+        pages::check,
+    )
 }
 
 fn content(story: &mut Story) -> Result<String, StepError> {

@@ -22,7 +22,8 @@ use crate::terminal::Terminal;
 const EVERYBODY_KNOWN_MAX: usize = 16;
 
 /// Starts `count` nodes on loopback and says how long that took after the build; nothing is
-/// published yet. Every second one is of a former commit, where one is given.
+/// published yet. Every second one is of a former commit, where one is given. `configure` is called
+/// before any node runs.
 ///
 /// # Errors
 ///
@@ -32,6 +33,7 @@ pub(crate) fn start(
     count: usize,
     seed: u64,
     former: Option<&str>,
+    configure: impl FnOnce(&Network) -> Result<(), Failure>,
 ) -> Result<(Network, Duration), Failure> {
     let folder = Folder::locate();
     refuse_second(&folder)?;
@@ -43,7 +45,7 @@ pub(crate) fn start(
     let began = Instant::now();
     folder.create(&testnet, counties.iter().map(|county| county.slug.as_str()))?;
     let mut network = Network { folder, testnet };
-    match bring_up(&mut network, terminal, &counties) {
+    match bring_up(&mut network, terminal, &counties, configure) {
         Ok(()) => Ok((network, began.elapsed())),
         Err(failure) => {
             abandon(network, terminal, &counties);
@@ -60,7 +62,12 @@ fn refuse_second(folder: &Folder) -> Result<(), Failure> {
     }
 }
 
-fn bring_up(network: &mut Network, terminal: Terminal, counties: &[County]) -> Result<(), Failure> {
+fn bring_up(
+    network: &mut Network,
+    terminal: Terminal,
+    counties: &[County],
+    configure: impl FnOnce(&Network) -> Result<(), Failure>,
+) -> Result<(), Failure> {
     // A home counts when it is made and when its node answers.
     let progress = Mutex::new(Progress::start(
         terminal,
@@ -74,6 +81,7 @@ fn bring_up(network: &mut Network, terminal: Terminal, counties: &[County]) -> R
             .advance(county)
     };
     found(network, counties, Vec::new(), &advance)?;
+    configure(network)?;
     let all: Vec<usize> = (0..counties.len()).collect();
     for group in all.chunks(WORKERS) {
         // Staggered, so that a few hundred nodes do not all start at once on two cores.
