@@ -10,7 +10,7 @@ use crate::Slug;
 use crate::entry::Version;
 
 /// Characters of the publisher's part at most: names of the official list have at most 40.
-const PUBLISHER_CHARS_MAX: usize = 100;
+pub const PUBLISHER_CHARS_MAX: usize = 100;
 /// Bytes of the part behind `#` at most, as of a file path.
 const PART_BYTES_MAX: usize = 800;
 
