@@ -28,6 +28,12 @@ pub fn is_altered(text: &str) -> bool {
     block(text) != text
 }
 
+/// Says whether nothing can be seen of the text once it is cleaned.
+#[must_use]
+pub fn is_blank(text: &str) -> bool {
+    !text.contains(|character: char| is_harmless(character) && !character.is_whitespace())
+}
+
 /// Returns JSON text with the characters that [`block`] removes written as `\uXXXX`; the data stay
 /// the same.
 ///

@@ -26,6 +26,12 @@ pub const MIRRORED_LANGUAGES: &[&str] = &[
     "mt", "nb", "nn", "no", "pt", "rm", "ro", "sk", "sl", "sv", "uk",
 ];
 
+/// Says whether some entries may use a language tag.
+#[must_use]
+pub fn is_known(tag: &str) -> bool {
+    LANGUAGES.contains(&tag) || MIRRORED_LANGUAGES.contains(&tag)
+}
+
 /// A text in the languages its author gave it in.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct LangMap<'a>(&'a TreeMap);
@@ -44,14 +50,14 @@ impl<'a> LangMap<'a> {
     }
 
     /// Returns the text for a reader of this language with the language it is in: his own, else
-    /// German, else English, else any.
+    /// German, else English, else any that an entry may use.
     #[must_use]
     pub fn best(&self, language: &str) -> Option<(&'a str, &'a str)> {
         let given = |wanted: &str| self.iter().find(|(language, _)| *language == wanted);
         given(language)
             .or_else(|| given("de"))
             .or_else(|| given("en"))
-            .or_else(|| self.iter().next())
+            .or_else(|| self.iter().find(|(language, _)| is_known(language)))
     }
 
     /// Iterates over languages and texts.

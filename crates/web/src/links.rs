@@ -15,7 +15,7 @@ pub(crate) struct Link {
 impl Link {
     pub(crate) fn new(text: impl Into<String>, href: String) -> Self {
         Self {
-            text: text.into(),
+            text: label(text.into(), &href),
             href,
             ..Self::default()
         }
@@ -30,6 +30,15 @@ impl Link {
 
     pub(crate) fn current(self, is_current: bool) -> Self {
         Self { is_current, ..self }
+    }
+}
+
+/// Returns the text of a link, or its target if a catalog left the text blank.
+pub(crate) fn label(text: String, href: &str) -> String {
+    if kreisnetz_api::terminal::is_blank(&text) {
+        href.to_owned()
+    } else {
+        text
     }
 }
 

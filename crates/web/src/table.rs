@@ -3,7 +3,7 @@
 use kreisnetz_api::ContactNote;
 use kreisnetz_api::wording::text::line;
 
-use crate::links::mailto;
+use crate::links::{label, mailto};
 use crate::rich_text::Span;
 
 /// A table whose first cell heads each row. On a narrow screen each row becomes a card.
@@ -79,7 +79,11 @@ impl Cell {
     }
 
     pub(crate) fn link(self, href: String) -> Self {
-        Self { href, ..self }
+        Self {
+            text: label(self.text, &href),
+            href,
+            ..self
+        }
     }
 
     pub(crate) fn note(self, note: impl Into<String>) -> Self {

@@ -75,7 +75,7 @@ impl<'a> Ui<'a> {
 
     /// Returns a message without arguments.
     pub(crate) fn say(&self, key: &str) -> String {
-        self.language.say(key)
+        self.text(key, &Args::default())
     }
 
     /// Returns a message whose only argument is `$value`.
@@ -84,6 +84,10 @@ impl<'a> Ui<'a> {
     }
 
     pub(crate) fn text(&self, key: &str, args: &Args) -> String {
+        debug_assert!(
+            self.language.try_text(key, args).is_some(),
+            "the message {key} or one of its arguments is missing"
+        );
         self.language.text(key, args)
     }
 

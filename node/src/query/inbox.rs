@@ -15,6 +15,7 @@ use kreisnetz_entries::entry::{Conformance, Entry};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::Digest;
 
+use super::item::title;
 use super::matching::counterpart;
 use super::{Answered, Context, QueryView, Question};
 use crate::derived::{Adoption, KnownPublisher, RECALL, Subject};
@@ -290,7 +291,7 @@ impl QueryView {
                 let at = moment_of(known.updated(judgement.rev, Some(&held.entry)));
                 let mut item =
                     self.message(what, &name, Some(known), at, &judgement.rev.to_string());
-                item.title = title(&held.entry, lang);
+                item.title = Some(title(&held.entry, lang));
                 item.next = format!("kreisnetz show {name}");
                 items.push(InboxItem {
                     about: Some(self.name_of(&subject.0, &subject.1)),
@@ -333,7 +334,7 @@ impl QueryView {
         let bytes = self.reader.entry(digest).map_err(read_failure)?;
         Ok(bytes
             .and_then(|bytes| Entry::parse(&bytes).ok())
-            .and_then(|entry| title(&entry, lang)))
+            .map(|entry| title(&entry, lang)))
     }
 }
 
@@ -344,11 +345,4 @@ impl Question for InboxRequest {
     fn answer(&self, context: &Context<'_>) -> Answered<InboxData> {
         context.catalogs.inbox(self)
     }
-}
-
-pub(super) fn title(entry: &Entry, lang: &str) -> Option<Foreign> {
-    entry
-        .title()
-        .and_then(|title| title.best(lang))
-        .map(|(_, title)| Foreign::from(title))
 }

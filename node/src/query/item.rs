@@ -17,6 +17,17 @@ use crate::system::clock::moment_of;
 /// The language of titles where none is asked for.
 const LANGUAGE: &str = "en";
 
+/// Returns the title of an entry, or its slug if it has no title that can be seen.
+pub(super) fn title(entry: &Entry, language: &str) -> Foreign {
+    entry
+        .title()
+        .and_then(|title| title.best(language))
+        .map(|(_, title)| title)
+        .filter(|title| !kreisnetz_api::terminal::is_blank(title))
+        .unwrap_or(entry.slug().as_str())
+        .into()
+}
+
 impl QueryView {
     pub(super) fn item(&self, found: &Found<'_>, language: Option<&str>) -> kreisnetz_api::Entry {
         let entry = &found.entry;
@@ -28,10 +39,6 @@ impl QueryView {
             .or(entry.title())
             .and_then(|text| text.best(language));
         let lang = shown.map_or(LANGUAGE, |(lang, _)| lang);
-        let title = entry
-            .title()
-            .and_then(|title| title.best(lang))
-            .map_or("", |(_, title)| title);
         let summary = entry
             .summary()
             .and_then(|summary| summary.best(lang))
@@ -40,7 +47,7 @@ impl QueryView {
         kreisnetz_api::Entry {
             reference: found.reference(),
             kind: entry.kind_name().to_owned(),
-            title: title.into(),
+            title: title(entry, lang),
             summary: summary.map(Foreign::from),
             lang: lang.to_owned(),
             version: entry.content_version().map(Foreign::from),

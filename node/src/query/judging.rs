@@ -112,7 +112,7 @@ impl QueryView {
         Ok(JudgementNote {
             reference: self.name_of(&judgement.author, &judgement.slug),
             kind: judgement.kind.name().to_owned(),
-            title: best(entry.title(), lang).unwrap_or_default(),
+            title: super::item::title(entry, lang),
             publisher: self.membership.publisher(known),
             state: judgement.state.clone(),
             at: moment_of(known.updated(judgement.rev, Some(entry))),

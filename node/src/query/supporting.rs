@@ -6,7 +6,6 @@ use kreisnetz_entries::kind::Kind;
 
 use super::QueryView;
 use super::finding::Found;
-use super::inbox::title;
 use super::matching::{counterpart, fitting, is_helped_by};
 use crate::system::clock::moment_of;
 
@@ -63,7 +62,7 @@ impl QueryView {
         );
         InboxItem {
             about: Some(own.reference()),
-            title: title(&other.entry, lang),
+            title: Some(super::item::title(&other.entry, lang)),
             stage: Some(state.to_owned()),
             next: format!("kreisnetz show {}", other.reference()),
             ..item

@@ -1,6 +1,6 @@
 //! Lets the web pages ask the questions that the command line asks.
 
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     CompareData, CompareRequest, Foreign, OverviewData, OverviewRequest, PaperData, PaperRequest,
@@ -8,7 +8,24 @@ use kreisnetz_api::{
     StatusRequest,
 };
 
-use super::{Answered, Context, Question, inbox};
+use super::{Answered, Context, Question, item};
+
+impl Context<'_> {
+    /// Refuses references to a publisher that is not admitted. The command line shows its entries to
+    /// whoever knows its id; on a page, a link could put its text under the county's name.
+    fn refuse_strangers(&self, references: &[impl AsRef<str>]) -> Result<(), Failure> {
+        let view = self.catalogs;
+        for reference in references {
+            if let Ok((known, _)) = view.catalog_of(reference.as_ref())
+                && !view.membership.is_searched(&known.log.publisher())
+            {
+                return Err(Failure::new(ErrorCode::NotAdmitted)
+                    .with("publisher", known.log.publisher().to_string()));
+            }
+        }
+        Ok(())
+    }
+}
 
 impl kreisnetz_web::Source for Context<'_> {
     fn overview(&self, request: &OverviewRequest) -> Answered<OverviewData> {
@@ -20,14 +37,17 @@ impl kreisnetz_web::Source for Context<'_> {
     }
 
     fn show(&self, request: &ShowRequest) -> Answered<ShowData> {
+        self.refuse_strangers(&[&request.reference])?;
         request.answer(self)
     }
 
     fn compare(&self, request: &CompareRequest) -> Answered<CompareData> {
+        self.refuse_strangers(&request.references)?;
         request.answer(self)
     }
 
     fn paper(&self, request: &PaperRequest) -> Answered<PaperData> {
+        self.refuse_strangers(&request.references)?;
         request.answer(self)
     }
 
@@ -40,6 +60,7 @@ impl kreisnetz_web::Source for Context<'_> {
     }
 
     fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure> {
+        self.refuse_strangers(&[reference])?;
         self.catalogs.proof(reference)
     }
 
@@ -51,6 +72,6 @@ impl kreisnetz_web::Source for Context<'_> {
             .searched()
             .find(|(_, known)| known.slug() == publisher)?;
         let found = self.catalogs.live_of(&(*id, slug.parse().ok()?)).ok()??;
-        inbox::title(&found.entry, language.tag())
+        Some(item::title(&found.entry, language.tag()))
     }
 }

@@ -97,6 +97,7 @@ web-proven-piloted = Erprobt
 web-proven-evaluated = Unabhängig bewertet
 web-pick = Zum Vergleich
 web-compare-picked = Angekreuzte vergleichen
+web-page-number = Seite { $value }
 web-previous = Vorherige Seite
 web-next = Nächste Seite
 web-csv = Als Tabelle (CSV)

@@ -101,6 +101,7 @@ web-proven-piloted = Piloted
 web-proven-evaluated = Independently evaluated
 web-pick = Compare
 web-compare-picked = Compare ticked entries
+web-page-number = Page { $value }
 web-previous = Previous page
 web-next = Next page
 web-csv = As a table (CSV)

@@ -4,7 +4,7 @@ mod fields;
 mod usage;
 
 use askama::Template;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{args, day_of, size};
 use kreisnetz_api::wording::text::{capital, joined, line, quoted};
 use kreisnetz_api::wording::{self, findings, labels};
@@ -70,15 +70,6 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let answer = ui.show(reference)?;
     let (data, language) = (&answer.data, ui.language);
     let entry = &data.entry;
-    // Whoever knows the id of a stranger could otherwise link to its text under the county's name.
-    if !ui
-        .overview
-        .members
-        .iter()
-        .any(|member| member.id == entry.publisher.id)
-    {
-        return Err(Failure::new(ErrorCode::NotAdmitted));
-    }
     let asset_type = data
         .body
         .get("type")
@@ -117,7 +108,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     Response::html(&Page {
         ui,
         data,
-        notices: notices(ui, &answer),
+        notices: notices(ui, &answer, super::publisher::warning(ui, &identity)),
         kicker: joined(kinds.into_iter().chain(topics), " · "),
         publisher: Link::new(full_name(&entry.publisher), ui.publisher_href(&entry.publisher)),
         meta: meta.into_iter().flatten().collect(),
@@ -145,18 +136,18 @@ fn proof_name(reference: &str) -> String {
     format!("{}.proof", segments(reference).replace('/', "-"))
 }
 
-fn notices(ui: &Ui<'_>, answer: &Answer<ShowData>) -> Vec<Notice> {
+fn notices(ui: &Ui<'_>, answer: &Answer<ShowData>, about_publisher: Option<String>) -> Vec<Notice> {
     let (data, entry) = (&answer.data, &answer.data.entry);
     let mut notices = Vec::new();
     let mut add = |level, text, link| notices.push(Notice { level, text, link });
     match entry.freshness {
         Freshness::Withdrawn => add("bad", ui.say("web-recalled"), None),
         Freshness::Frozen => add("bad", capital(&ui.say("show-frozen")), None),
-        _ if entry.publisher.admission == Admission::Frozen => {
-            add("warn", ui.fill("web-frozen", &entry.publisher.name), None)
-        }
         Freshness::Stale => add("warn", capital(&ui.say("show-stale")), None),
         Freshness::Current => {}
+    }
+    if let Some(text) = about_publisher.filter(|_| entry.freshness != Freshness::Frozen) {
+        add("warn", text, None);
     }
     for warning in answer.warnings.iter().take(3) {
         match (warning.slug.as_str(), &warning.place) {

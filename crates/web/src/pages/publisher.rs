@@ -128,14 +128,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
                 line(profile.entry.summary.as_ref()?),
             ))
         }),
-        warning: data.frozen.as_ref().map(|frozen| {
-            let key = if frozen.cause == FrozenCause::Heads {
-                "web-conflict"
-            } else {
-                "web-frozen"
-            };
-            ui.fill(key, &publisher.name)
-        }),
+        warning: warning(ui, &data),
         figures,
         lists: [
             ("web-county-offers", &offered),
@@ -156,6 +149,18 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
             .as_ref()
             .map(|profile| similar(ui, profile))
             .unwrap_or_default(),
+    })
+}
+
+/// Says why an earlier state of the publisher's catalog is shown, if that is so.
+pub(super) fn warning(ui: &Ui<'_>, data: &PublisherData) -> Option<String> {
+    data.frozen.as_ref().map(|frozen| {
+        let key = if frozen.cause == FrozenCause::Heads {
+            "web-conflict"
+        } else {
+            "web-frozen"
+        };
+        ui.fill(key, &data.publisher.name)
     })
 }
 

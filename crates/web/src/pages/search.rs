@@ -68,7 +68,8 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let (count, chosen) = (ui.fill("web-hits", data.total), facets::chosen(ui));
     let title = [count.clone(), words.to_owned()]
         .into_iter()
-        .chain(chosen.iter().map(|filter| filter.text.clone()));
+        .chain(chosen.iter().map(|filter| filter.text.clone()))
+        .chain((page_number(ui) > 1).then(|| ui.fill("web-page-number", page_number(ui))));
     Response::html(&Page {
         ui,
         words,

@@ -82,8 +82,9 @@ fn translated<'a>(ui: &Ui<'_>, texts: &'a Value) -> Option<(String, &'a str)> {
     let (lang, text) = texts
         .as_object()?
         .iter()
+        .filter(|(lang, _)| kreisnetz_entries::language::is_known(lang))
         .max_by_key(|(lang, _)| (*lang == ui.language.tag(), *lang == "de"))?;
-    Some((Span::plain(lang).text, text.as_str()?))
+    Some((lang.clone(), text.as_str()?))
 }
 
 fn details(ui: &Ui<'_>, facts: &[Fact]) -> Vec<Detail> {
