@@ -37,7 +37,7 @@ const DOWNLOADS_MAX: usize = 4;
 /// Where the routes begin whose errors have the shape of another API.
 const API: &str = "/api/";
 /// What every answer carries.
-const HEADERS: [(&str, &str); 6] = [
+pub(crate) const HEADERS: [(&str, &str); 6] = [
     (
         "content-security-policy",
         "default-src 'none'; style-src 'self'; img-src 'self'; font-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'",

@@ -13,6 +13,7 @@ mod judging;
 #[allow(unreachable_pub)]
 mod new_question;
 mod offices;
+mod pages;
 mod programme;
 mod proofs;
 mod publiccode;

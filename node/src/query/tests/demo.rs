@@ -16,7 +16,7 @@ use kreisnetz_identity::{Ags, Class};
 use super::world::{COESFELD, CREATED, LUECHOW, UELZEN, World};
 use crate::home::read_file;
 
-const COUNTIES: [&str; 8] = [
+pub(super) const COUNTIES: [&str; 8] = [
     UELZEN, COESFELD, LUECHOW, "07231", "08336", "09374", "12069", "13075",
 ];
 
@@ -24,7 +24,12 @@ const COUNTIES: [&str; 8] = [
 pub(super) const DAYS: u64 = 20;
 
 pub(super) fn world() -> World {
-    let mut world = World::new(LUECHOW, &COUNTIES);
+    world_with(&[])
+}
+
+/// The same with further members, which have published nothing yet.
+pub(super) fn world_with(others: &[&'static str]) -> World {
+    let mut world = World::new(LUECHOW, &[&COUNTIES, others].concat());
     let mut waiting: VecDeque<_> = COUNTIES.into_iter().flat_map(drafts).collect();
     let mut failures = 0;
     while let Some((ags, draft)) = waiting.pop_front() {

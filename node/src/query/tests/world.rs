@@ -40,6 +40,8 @@ pub(super) const UELZEN_AGAIN: &str = "03360b";
 pub(super) const BEVENSEN: &str = "03360025";
 /// A municipality of Coesfeld.
 pub(super) const DUELMEN: &str = "05558016";
+/// A municipality of Uelzen that gave itself a hostile name.
+pub(super) const SUDERBURG: &str = "03360023";
 
 /// The node of a county, with its store in a folder of its own.
 pub(super) struct World {
@@ -357,20 +359,17 @@ fn identity(ags: &str, network: &NetworkFile) -> (IdentityLog, SecretKey) {
         next.iter().map(SecretKey::public),
         2,
     );
+    let name = match ags {
+        SUDERBURG => format!("=evil\"><script>\u{202e}{}", "W".repeat(150)),
+        _ => format!("Probe {}", ags.trim_end_matches('b')),
+    };
     let ags: Ags = ags.trim_end_matches('b').parse().unwrap();
     let class = if ags.is_municipality() {
         Class::Municipality
     } else {
         Class::County
     };
-    let inception = Inception::new(
-        class,
-        Some(ags),
-        format!("Probe {ags}"),
-        network.id(),
-        START,
-        set,
-    );
+    let inception = Inception::new(class, Some(ags), name, network.id(), START, set);
     let signed = sign_event(
         &Event::Inception(Box::new(inception)),
         &roots.iter().collect::<Vec<_>>(),

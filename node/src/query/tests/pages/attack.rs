@@ -1,0 +1,234 @@
+//! Fills the fields of an entry with hostile values. It follows the schema, so it reaches new fields.
+
+use kreisnetz_entries::entry::{Conformance, Entry, EntryRef, Writer};
+use kreisnetz_entries::schema::{self, Field, GivenBy, Known, Need, Shape};
+use kreisnetz_entries::tree::{Tree, TreeMap};
+
+pub(super) const MARKUP: &str =
+    "=evil\"'><script>alert(1)</script>;@A1,&lt;<img src=//evil.example onerror=x>]]><!--";
+
+/// The format refuses HTML and invisible characters, but not the entities that Markdown turns into
+/// them.
+const MARKDOWN: &str = "# evil &lt;script&gt; &#x202E;&#0;&#27;\n\n\
+    [a](javascript:evil()) [b](//evil.example) [https://uelzen.example](https://evil.example)\n\
+    [c](https://uelzen.example&#64;evil.example) [](https://evil.example/\"onclick=\"x)\n\n\
+    1. > - **[d][e]**\n-\n\n[e]: data:text/html,evil\n\n```evil\nx";
+
+const FORBIDDEN: &str =
+    "\u{202e}\u{2067}\u{200b}\0\u{1b}[2J\r\n=evil\"><script>![x](https://evil.example)?cc=a@b,";
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Attack {
+    /// Markup, formulas, and the least numbers and dates that the rules allow.
+    Markup,
+    /// Words without a break, stacked accents, Hebrew, and the greatest numbers and dates.
+    Overlong,
+    /// Characters without a glyph, which the rules allow and the pages remove.
+    Blank,
+    /// Breaks the rules with control characters and 64-bit numbers, but keeps the vocabularies.
+    Forbidden,
+    /// Also breaks vocabularies and language tags, and has a title of invisible characters.
+    Garbage,
+}
+
+pub(super) struct Attacker<'a> {
+    pub(super) attack: Attack,
+    pub(super) writer: Writer,
+    /// What references may name, by kind; the first that fits is taken.
+    pub(super) targets: &'a [(&'a str, EntryRef)],
+}
+
+impl Attack {
+    /// Entries that break the rules are not searched, but still shown at their address.
+    pub(super) fn keeps_rules(self) -> bool {
+        matches!(self, Self::Markup | Self::Overlong | Self::Blank)
+    }
+}
+
+impl Attacker<'_> {
+    /// Returns the worst that can be made of an entry, under another slug.
+    pub(super) fn spoil(&self, model: &Entry, slug: &str) -> Vec<u8> {
+        let schema = schema::of(model.kind().unwrap());
+        let mut fields = schema::envelope(schema);
+        fields.retain(|field| !["v", "kind", "slug"].contains(&field.name));
+        fields.insert(
+            0,
+            Field {
+                name: "body",
+                shape: Shape::Table(schema.body),
+                ..fields[0]
+            },
+        );
+        let mut root = model.root().clone();
+        root.insert("slug", slug.into());
+        let mut root = self.worst_table(root, &fields, &|root| {
+            !self.attack.keeps_rules()
+                || Entry::parse(&root.encode()).is_ok_and(|entry| {
+                    entry.conformance_given(Known::default().with_author(&self.writer))
+                        == Conformance::Conforming
+                })
+        });
+        match (self.attack, model.kind_name()) {
+            (Attack::Overlong, "asset") => {
+                root.insert("description", pair("de", "W".repeat(10_000).into()))
+            }
+            (Attack::Garbage, _) => root.insert("title", pair("de", "\u{200b}".into())),
+            _ => None,
+        };
+        Tree::Map(root).encode()
+    }
+
+    fn worst_table(
+        &self,
+        mut table: TreeMap,
+        fields: &[Field],
+        accepts: &dyn Fn(Tree) -> bool,
+    ) -> TreeMap {
+        for field in fields
+            .iter()
+            .filter(|field| field.given_by == GivenBy::Author || !self.attack.keeps_rules())
+        {
+            let worst = self.worst(table.get(field.name), &field.shape, &|value| {
+                let mut table = table.clone();
+                table.insert(field.name, value);
+                accepts(Tree::Map(table))
+            });
+            if let Some(value) = worst {
+                table.insert(field.name, value);
+            }
+        }
+        table
+    }
+
+    /// Returns a hostile value that is accepted, trying the parts of a table one by one.
+    fn worst(
+        &self,
+        old: Option<&Tree>,
+        shape: &Shape,
+        accepts: &dyn Fn(Tree) -> bool,
+    ) -> Option<Tree> {
+        let new = || self.value(shape).filter(|value| accepts(value.clone()));
+        match shape {
+            Shape::Table(fields) => {
+                let table = old.cloned().or_else(new)?.as_map()?.clone();
+                Some(Tree::Map(self.worst_table(table, fields, accepts)))
+            }
+            Shape::List { of, .. } => {
+                let items = old.map_or(&[][..], Tree::items);
+                let list = |first| {
+                    Tree::List(
+                        [first]
+                            .into_iter()
+                            .chain(items.iter().skip(1).cloned())
+                            .collect(),
+                    )
+                };
+                self.worst(items.first(), of, &|first| accepts(list(first)))
+                    .map(list)
+            }
+            Shape::Term(_) | Shape::Bool if old.is_some() && self.attack != Attack::Garbage => None,
+            _ => new(),
+        }
+    }
+
+    fn value(&self, shape: &Shape) -> Option<Tree> {
+        let language = if self.attack == Attack::Garbage {
+            FORBIDDEN
+        } else {
+            "de"
+        };
+        let line = |max: usize| {
+            if self.attack == Attack::Blank {
+                return "\u{378}".repeat(max.min(150)).into();
+            }
+            let long = format!(
+                "evil\u{5d0}\u{5d1}x{}{}",
+                "\u{30d}".repeat(9),
+                "W".repeat(150)
+            );
+            Tree::from(
+                self.pick(MARKUP, &long, FORBIDDEN)
+                    .chars()
+                    .take(max)
+                    .collect::<String>()
+                    .trim(),
+            )
+        };
+        Some(match *shape {
+            Shape::Table(fields) => {
+                let required = fields
+                    .iter()
+                    .enumerate()
+                    .filter(|(place, field)| *place == 0 || field.need == Need::Required);
+                Tree::Map(
+                    required
+                        .map(|(_, field)| Some((field.name, self.value(&field.shape)?)))
+                        .collect::<Option<_>>()?,
+                )
+            }
+            Shape::List { of, .. } => Tree::List(vec![self.value(of)?]),
+            Shape::Line { max } => line(max),
+            Shape::LangText { .. } if self.attack == Attack::Markup => {
+                pair(language, MARKDOWN.into())
+            }
+            Shape::LangLine { max, .. } | Shape::LangText { max, .. } | Shape::Role { max } => {
+                pair(language, line(max))
+            }
+            Shape::Org => pair("name", line(100)),
+            Shape::DateOf(_) | Shape::ScoreOf(_) if self.attack == Attack::Garbage => {
+                pair(FORBIDDEN, FORBIDDEN.into())
+            }
+            _ if self.attack == Attack::Garbage => FORBIDDEN.into(),
+            Shape::Uint { min, max } => Tree::Uint(self.pick(min, max, u64::MAX)),
+            Shape::Euro => Tree::Uint(self.pick(0, 1_000_000_000_000, u64::MAX)),
+            Shape::Decimal => self.pick("0.0001", "999999999999.9999", "-1e999").into(),
+            Shape::Date => self.pick("1990-01-01", "2099-12-31", "9999-12-31").into(),
+            Shape::FactDate => self
+                .pick("1990-01-01", "2026-11-20", "-009999-01-01")
+                .into(),
+            Shape::DateOf(_) => pair("operation", self.value(&Shape::FactDate)?),
+            Shape::ScoreOf(terms) => pair(
+                terms.values().next()?,
+                Tree::Uint(self.pick(1, 5, u64::MAX)),
+            ),
+            Shape::Bool => Tree::Bool(true),
+            Shape::Term(terms) => terms.values().next()?.into(),
+            Shape::Ref(kinds) => self
+                .targets
+                .iter()
+                .find(|(kind, _)| kinds.contains(kind))?
+                .1
+                .to_tree(),
+            Shape::Url | Shape::RefOrUrl(_) => self
+                .pick(
+                    "https://evil.example/'onclick='x&quot;",
+                    &format!("https://{}.example", "w".repeat(280)),
+                    "javascript:evil()",
+                )
+                .into(),
+            Shape::Email => self
+                .pick(
+                    "+info@evil.example",
+                    &format!("info@{}.example", "w".repeat(200)),
+                    FORBIDDEN,
+                )
+                .into(),
+            Shape::Phone => self.pick("+4900000", "+499999999999999", FORBIDDEN).into(),
+            Shape::Slug => self.pick("evil", &"w".repeat(64), FORBIDDEN).into(),
+            Shape::State(_) => return None,
+            _ => line(32),
+        })
+    }
+
+    fn pick<T>(&self, markup: T, overlong: T, forbidden: T) -> T {
+        match self.attack {
+            Attack::Markup | Attack::Blank => markup,
+            Attack::Overlong => overlong,
+            Attack::Forbidden | Attack::Garbage => forbidden,
+        }
+    }
+}
+
+fn pair(key: &str, value: Tree) -> Tree {
+    Tree::Map([(key, value)].into_iter().collect())
+}

@@ -1,0 +1,114 @@
+//! Visits the pages of a world without a server.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use kreisnetz_web::{Request, Response, Settings};
+
+use super::html::Element;
+use super::rules;
+use crate::config::Config;
+use crate::query::tests::world::World;
+use crate::query::{Context, HomeView, QueryView};
+
+pub(super) const LANGUAGES: [&str; 2] = ["de", "en"];
+
+pub(super) struct Site {
+    catalogs: QueryView,
+    home: HomeView,
+}
+
+impl Site {
+    /// The pages some days after the first head.
+    pub(super) fn new(world: &World, days: u64) -> Self {
+        Self {
+            catalogs: world.catalogs(days),
+            home: HomeView::new(&world.home(), world.network.clone(), &Config::default()),
+        }
+    }
+
+    /// Returns the response, unchecked, to a browser that prefers a language.
+    pub(super) fn respond(&self, address: &str, language: &str) -> Response {
+        let (path, query) = address.split_once('?').unwrap_or((address, ""));
+        let context = Context {
+            catalogs: &self.catalogs,
+            home: &self.home,
+            node: None,
+        };
+        let request = Request {
+            path: path.to_owned(),
+            query: query.to_owned(),
+            accept_language: language.to_owned(),
+        };
+        kreisnetz_web::respond(&context, &Settings::default(), &request).unwrap()
+    }
+
+    /// Returns a page that has this status and keeps the rules.
+    pub(super) fn expect(&self, status: u16, address: &str, language: &str) -> Element {
+        let response = self.respond(address, language);
+        assert_eq!(response.status, status, "{address}");
+        rules::check(&response)
+    }
+
+    pub(super) fn page(&self, address: &str, language: &str) -> Element {
+        self.expect(200, address, language)
+    }
+
+    /// Visits some addresses and the wanted links from there on, and returns the pages by address.
+    ///
+    /// Filters combine without end, so one link is followed for each path and set of parameters, and
+    /// none with more than two filters.
+    pub(super) fn crawl(
+        &self,
+        starts: &[impl AsRef<str>],
+        language: &str,
+        is_wanted: impl Fn(&str) -> bool,
+    ) -> BTreeMap<String, Element> {
+        let mut waiting: VecDeque<_> = starts
+            .iter()
+            .map(|start| (start.as_ref().to_owned(), String::new()))
+            .collect();
+        let (mut pages, mut seen, mut broken) = (BTreeMap::new(), BTreeSet::new(), Vec::new());
+        while let Some((address, referrer)) = waiting.pop_front() {
+            if pages.contains_key(&address) {
+                continue;
+            }
+            let Ok(page) = catch_unwind(AssertUnwindSafe(|| self.page(&address, language))) else {
+                broken.push(format!("{address} (from {referrer})"));
+                continue;
+            };
+            for link in local_links(&page).filter(|link| is_wanted(link)) {
+                if pattern(link).is_some_and(|pattern| seen.insert(pattern)) {
+                    waiting.push_back((link.to_owned(), address.clone()));
+                }
+            }
+            pages.insert(address, page);
+        }
+        assert!(broken.is_empty(), "{language}: {broken:#?}");
+        pages
+    }
+}
+
+/// Returns the links within the site, but for the one to the other language.
+pub(super) fn local_links(page: &Element) -> impl Iterator<Item = &str> {
+    page.all("a")
+        .into_iter()
+        .filter(|link| link.attribute("hreflang").is_none())
+        .filter_map(|link| link.attribute("href")?.split('#').next())
+        .filter(|href| href.starts_with('/'))
+}
+
+/// Returns the path and the names of the parameters, with the values of those that choose a page.
+fn pattern(address: &str) -> Option<BTreeSet<String>> {
+    let (path, query) = address.split_once('?').unwrap_or((address, ""));
+    let mut pattern = BTreeSet::from([path.to_owned()]);
+    for (name, value) in form_urlencoded::parse(query.as_bytes()) {
+        match (path, &*name) {
+            (_, "lang") => false,
+            (_, "show") | ("/paper", "ref") => pattern.insert(value.into_owned()),
+            _ => pattern.insert(name.into_owned()),
+        };
+    }
+    let filters_max = if path == "/entries.csv" { 1 } else { 2 };
+    (pattern.len() - 1 <= filters_max).then_some(pattern)
+}

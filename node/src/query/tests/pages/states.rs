@@ -1,0 +1,206 @@
+//! What the pages say when data are missing, old, recalled or in doubt.
+
+use serde_json::json;
+
+use super::site::{LANGUAGES, Site, local_links};
+use crate::query::tests::entries::{adoption, asset, kuubu, tree, with_field};
+use crate::query::tests::world::{COESFELD, LUECHOW, UELZEN, World};
+
+const KUUBU: &str = "/entries/uelzen/kuubu";
+
+/// Asserts that a page has a German and an English text.
+#[track_caller]
+fn assert_says(site: &Site, address: &str, texts: [&str; 2]) {
+    for (language, expected) in LANGUAGES.into_iter().zip(texts) {
+        let page = site.page(address, language);
+        let text = page
+            .one("main")
+            .text
+            .split_whitespace()
+            .collect::<Vec<_>>()
+            .join(" ");
+        assert!(
+            text.contains(expected),
+            "{address} lacks {expected:?}: {text}"
+        );
+    }
+}
+
+fn assert_no_dead_link(site: &Site, start: &str) {
+    site.crawl(&[start], "de", |link| !link.contains('&'));
+}
+
+fn adopted() -> World {
+    let mut world = World::with_kuubu();
+    let about = world.pin(UELZEN, "kuubu");
+    world.publish(
+        COESFELD,
+        vec![adoption("nachnutzung-kuubu", &about, "operation")],
+    );
+    world
+}
+
+#[test]
+fn a_node_that_has_just_started_says_how_many_catalogs_have_arrived() {
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
+    assert_no_dead_link(&Site::new(&world, 0), "/");
+    world.publish(COESFELD, vec![kuubu("1")]);
+    assert_says(
+        &Site::new(&world, 0),
+        "/",
+        [
+            "gerade erst kennen. Bisher ist 1 von 3",
+            "getting to know the network. 1 of 3",
+        ],
+    );
+}
+
+#[test]
+fn data_are_called_old_from_the_second_day_on() {
+    let world = World::with_kuubu();
+    assert!(
+        Site::new(&world, 0)
+            .page("/", "de")
+            .all(".notice")
+            .is_empty()
+    );
+    let site = Site::new(&world, 3);
+    assert_says(
+        &site,
+        "/",
+        ["Seit 3 Tagen kein Abgleich", "other counties for 3 days"],
+    );
+    assert_says(&site, KUUBU, ["Stand vom 20.11.2026", "20 Nov 2026"]);
+}
+
+#[test]
+fn outdated_entries_are_one_link_away() {
+    let world = adopted();
+    let site = Site::new(&world, 800);
+    let page = site.page("/entries?q=kuubu", "de");
+    assert!(page.all(".hits").is_empty());
+    let all = local_links(&page)
+        .find(|link| link.contains("all="))
+        .unwrap();
+    assert!(local_links(&site.page(all, "de")).any(|link| link == KUUBU));
+    assert_no_dead_link(&site, KUUBU);
+}
+
+#[test]
+fn a_search_without_hits_offers_to_ask_all_counties() {
+    let world = World::with_kuubu();
+    let (site, address) = (Site::new(&world, 0), "/entries?q=wohngeldantrag");
+    assert_says(
+        &site,
+        address,
+        [
+            "Zu „wohngeldantrag“ hat noch kein Kreis",
+            "published anything on “wohngeldantrag”",
+        ],
+    );
+    assert!(
+        local_links(&site.page(address, "de")).any(|link| link.starts_with("/contribute/request"))
+    );
+}
+
+#[test]
+fn a_recalled_entry_warns_and_is_not_offered_for_adoption() {
+    let mut world = adopted();
+    world.publish(UELZEN, vec![asset("hilfe", "Hilfe im Ort", "1")]);
+    Site::new(&world, 1)
+        .page("/entries/uelzen/hilfe", "de")
+        .one(".steps");
+    world.withdraw(UELZEN, "kuubu", "recall");
+    let site = Site::new(&world, 2);
+    for address in [KUUBU, "/compare?ref=uelzen/kuubu&ref=uelzen/hilfe"] {
+        assert_says(
+            &site,
+            address,
+            ["Vom Anbieter zurückgerufen", "Recalled by its publisher"],
+        );
+    }
+    for address in ["/", "/new", "/entries?q=kuubu"] {
+        assert_says(&site, address, ["zurückgerufen", "recalled"]);
+    }
+    assert!(site.page(KUUBU, "de").all(".steps").is_empty());
+    assert_no_dead_link(&site, "/compare?ref=uelzen/kuubu&ref=uelzen/hilfe");
+}
+
+#[test]
+fn a_newer_version_than_ours_is_announced_with_what_changed() {
+    let mut world = adopted();
+    world.publish(UELZEN, vec![kuubu("2.2.0")]);
+    let site = Site::new(&world, 1);
+    assert_eq!(
+        site.page(KUUBU, "de").one(".notice a").attribute("href"),
+        Some("/new")
+    );
+    assert_says(&site, "/new", ["2.2.0"; 2]);
+    assert_eq!(
+        site.page("/new.atom", "en")
+            .one("entry link")
+            .attribute("href"),
+        Some(KUUBU)
+    );
+}
+
+#[test]
+fn a_conflict_is_named_at_the_county_and_at_its_entries() {
+    let mut world = World::with_kuubu();
+    world.publish(UELZEN, vec![asset("neues", "Ehrenamt neu gedacht", "1")]);
+    world.contradict(UELZEN);
+    let site = Site::new(&world, 1);
+    assert_no_dead_link(&site, "/entries/uelzen/neues");
+    for address in ["/publishers/uelzen", KUUBU] {
+        assert_says(
+            &site,
+            address,
+            [
+                "Uelzen hat zwei Kataloge unterschrieben",
+                "Uelzen signed two catalogs",
+            ],
+        );
+    }
+}
+
+#[test]
+fn a_revoked_key_leaves_no_dead_link() {
+    let mut world = adopted();
+    world.revoke(UELZEN);
+    assert_no_dead_link(&Site::new(&world, 1), "/");
+}
+
+#[test]
+fn what_nobody_stated_is_not_shown_as_zero() {
+    let mut world = World::with_kuubu();
+    let site = Site::new(&world, 0);
+    assert_says(&site, KUUBU, ["keine Angabe", "not stated"]);
+    assert_says(&site, KUUBU, ["Noch kein Kreis", "No county yet"]);
+    let yearly = json!([{ "what": { "de": "Betrieb" }, "basis": "per-year", "eur": 510_000, "year": 2026, "confidence": "actual" }]);
+    world.publish(
+        UELZEN,
+        vec![with_field(kuubu("2.1.0"), "costs", tree(&yearly))],
+    );
+    assert_says(
+        &Site::new(&world, 1),
+        KUUBU,
+        ["mindestens 25 500 €", "at least €25,500"],
+    );
+}
+
+#[test]
+fn a_withdrawn_or_mistyped_address_leads_on() {
+    let mut world = World::with_kuubu();
+    world.publish(UELZEN, vec![asset("hilfe", "Hilfe im Ort", "1")]);
+    world.withdraw(UELZEN, "hilfe", "replaced");
+    let site = Site::new(&world, 2);
+    for language in LANGUAGES {
+        site.expect(410, "/entries/uelzen/hilfe", language)
+            .one("#q");
+        for address in ["/entries/uelzen/kubu", "/entries/coesfeld/kuubu"] {
+            let page = site.expect(404, address, language);
+            page.one("#q");
+            assert!(local_links(&page).any(|link| link == KUUBU), "{address}");
+        }
+    }
+}
