@@ -43,7 +43,7 @@ const DOWNLOADS_MAX: usize = 4;
 const API: &str = "/api/";
 const DCAT: &str = "/dcat/";
 /// What every answer carries, unless its route says otherwise.
-const HEADERS: [(&str, &str); 7] = [
+pub(crate) const HEADERS: [(&str, &str); 7] = [
     (
         "content-security-policy",
         "default-src 'none'; style-src 'self'; img-src 'self'; font-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
