@@ -13,6 +13,7 @@ mod log;
 mod network_memory;
 mod parts;
 mod peers;
+mod proposal_expiry;
 mod reach;
 mod renewal;
 mod service;
@@ -53,6 +54,7 @@ use tokio_util::sync::CancellationToken;
 use crate::assets::{self, Assets, FileServing};
 use crate::config::{Config, Loaded, Web};
 use crate::daemon::service::Node;
+use crate::home::proposals::ProposalFolder;
 use crate::home::{Home, HomeLock, Room, io_failure, peer_id, read_key, read_text};
 use crate::http::control::{self, Sockets};
 use crate::http::metrics;
@@ -198,6 +200,11 @@ async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Res
         Some(path) => Some(socket::open(path, "web.socket", socket::GROUP_MODE).await?),
         None => None,
     };
+    let proposals_socket = match loaded.proposals_socket() {
+        Some(path) => Some(socket::open(path, "web.proposals", socket::GROUP_MODE).await?),
+        None => None,
+    };
+    let proposals = ProposalFolder::among(&home.resolve(&loaded.config.node.drafts));
     let hosts = Hosts::new(&loaded.config.web.allowed_hosts);
     let figures = listen_for_figures(&loaded.config, &home).await?;
     tracing::info!(event = "started", publisher = %identity.publisher(), network = network.name(), "the node is up");
@@ -264,6 +271,16 @@ async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Res
             metrics::serve(listener, Arc::clone(&node), guards, stop.clone()),
         );
     }
+    if let Some(socket) = proposals_socket {
+        parts.require(
+            "proposals",
+            portal::proposals::serve(socket, Arc::clone(&node), hosts.clone(), stop.clone()),
+        );
+    }
+    parts.require(
+        "proposal_expiry",
+        proposal_expiry::run(proposals, clock, stop.clone()),
+    );
     if let Some(socket) = web_socket {
         parts.require(
             "web_socket",

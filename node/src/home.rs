@@ -10,6 +10,7 @@ pub mod identity_file;
 mod key;
 mod lock;
 mod owner;
+pub(crate) mod proposals;
 mod read;
 mod scratch;
 pub(crate) mod signing_key;

@@ -87,6 +87,12 @@ pub trait Service: Reading + 'static {
         request: kreisnetz_web::Request,
     ) -> impl Future<Output = Result<kreisnetz_web::Response, Failure>> + Send;
 
+    /// Returns a form for the staff, or stores what they propose with it.
+    fn contribute(
+        &self,
+        request: kreisnetz_web::Request,
+        visit: Result<kreisnetz_web::Visit, kreisnetz_web::Refusal>,
+    ) -> impl Future<Output = Result<kreisnetz_web::Outcome, Failure>> + Send;
     /// Plans or publishes drafts.
     fn publish(
         &self,

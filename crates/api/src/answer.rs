@@ -25,6 +25,7 @@ pub(super) mod overview;
 pub(super) mod paper;
 pub(super) mod peers;
 pub(super) mod proof;
+pub(super) mod proposal;
 pub(super) mod publish;
 pub(super) mod publisher;
 pub(super) mod reach;

@@ -63,6 +63,7 @@ pub use answer::proof::{
     Claim, DigitsState, FileState, ProofData, ProofFault, Shown, ShownHead, ShownPublisher,
     ShownWitness, VerifiedFile, VerifyData,
 };
+pub use answer::proposal::{ProposalData, ProposalItem};
 pub use answer::publish::{Change, Operation, PlannedFile, PublishData, digest_of_changes};
 pub use answer::publisher::{
     AdmissionPath, AdmissionRule, ContraryHead, EquivocationNote, FrozenAt, FrozenCause, HeadLink,

@@ -3,7 +3,7 @@
 use std::path::{Path, absolute};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{DraftData, Problem};
+use kreisnetz_api::{DraftData, Problem, ProposalData};
 use kreisnetz_node::config::Loaded;
 
 use crate::args::Global;
@@ -27,6 +27,13 @@ impl<'a> DraftPaths<'a> {
             self.complete(path);
         }
         self.complete_problems(&mut draft.problems);
+    }
+
+    pub(crate) fn complete_proposal(&self, proposal: &mut ProposalData) {
+        if let Some(path) = &mut proposal.path {
+            self.complete(path);
+        }
+        self.complete_problems(&mut proposal.problems);
     }
 
     pub(crate) fn complete_problems(&self, problems: &mut [Problem]) {

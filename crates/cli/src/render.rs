@@ -29,6 +29,7 @@ pub mod network;
 pub mod peers;
 mod problem;
 pub mod proof;
+pub mod proposal;
 pub mod publish;
 pub mod publisher;
 mod same;

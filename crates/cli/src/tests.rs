@@ -178,7 +178,10 @@ impl Backend for Uelzen {
 
     fn draft_list(&self, _: &Loaded) -> Result<Answer<DraftListData>, Failure> {
         Ok(Answer::new(
-            DraftListData { items: Vec::new() },
+            DraftListData {
+                items: Vec::new(),
+                proposals: Vec::new(),
+            },
             now(),
             Source::Store,
         ))

@@ -43,6 +43,22 @@ impl Template {
         self.with(key, &toml)
     }
 
+    /// Makes the line of a field of the kind active, with its placeholder unless it has a value.
+    /// Any other key changes nothing.
+    #[must_use]
+    pub fn requiring(mut self, key: &str) -> Self {
+        if let Some(field) = schema::of(self.kind)
+            .body
+            .iter()
+            .find(|field| field.name == key)
+        {
+            self.values
+                .entry(key.to_owned())
+                .or_insert_with(|| placeholder(&field.shape));
+        }
+        self
+    }
+
     /// Returns the text of the draft for an entry with this slug.
     #[must_use]
     pub fn render(&self, slug: &Slug) -> String {

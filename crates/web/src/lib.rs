@@ -10,6 +10,7 @@
 //! of control characters, and the template escapes it.
 
 mod assets;
+mod contribute;
 mod exchange;
 mod geometry;
 mod links;
@@ -21,5 +22,6 @@ mod teaser;
 mod ui;
 
 pub use assets::{Asset, asset};
+pub use contribute::{Outcome, Proposal, Proposals, Refusal, Visit, contribute};
 pub use exchange::{Request, Response, Settings, Source};
 pub use routes::respond;

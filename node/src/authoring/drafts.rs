@@ -10,6 +10,8 @@ mod list;
 pub mod mirror;
 mod new_draft;
 mod offline_context;
+mod propose;
+mod review;
 #[cfg(test)]
 mod tests;
 mod update;
@@ -18,9 +20,12 @@ pub use crate::authoring::drafts::new_draft::create;
 pub use import::import;
 pub use lint::lint;
 pub use list::list;
+pub(crate) use propose::Intake;
+pub use review::{discard, take};
 
 use crate::config::Loaded;
 use crate::home::Home;
+use crate::home::proposals::ProposalFolder;
 use crate::system::clock::Clock;
 
 /// Where drafts lie, for whom, and on which day.
@@ -35,6 +40,10 @@ pub struct DraftsFolder<'a> {
 impl DraftsFolder<'_> {
     fn home(&self) -> Home {
         Home::new(self.loaded.home())
+    }
+
+    fn proposals(&self) -> ProposalFolder {
+        ProposalFolder::among(&self.drafts())
     }
 
     fn drafts(&self) -> std::path::PathBuf {

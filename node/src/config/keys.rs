@@ -187,6 +187,7 @@ pub const KEYS: &[Key] = &[
     key("web.enabled", Kind::Switch, "false"),
     key("web.listen", Kind::HostPort, r#""127.0.0.1:8480""#),
     key("web.socket", Kind::Text, r#""""#),
+    key("web.proposals", Kind::Text, r#""""#),
     key("web.allowed_hosts", Kind::List, "[]"),
     later("web.lang", Kind::Choice(&["auto", "de", "en"]), r#""auto""#),
     later("web.feedback", Kind::Text, r#""""#),

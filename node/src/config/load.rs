@@ -182,6 +182,13 @@ impl Loaded {
         (!path.as_os_str().is_empty()).then(|| self.home().join(path))
     }
 
+    /// Returns the socket for proposals by form, if one is set.
+    #[must_use]
+    pub fn proposals_socket(&self) -> Option<PathBuf> {
+        let path = &self.config.web.proposals;
+        (!path.as_os_str().is_empty()).then(|| self.home().join(path))
+    }
+
     /// Returns a second socket for reading, outside of the home, which the node's group cannot
     /// enter. There is one for the machine's node, or where systemd gives a folder; not for a home
     /// that was named, for such a variable may be inherited from another service.
@@ -244,6 +251,14 @@ impl Loaded {
                     [self.read_socket(), self.control_socket()].contains(&path)
                 }),
             ),
+            (
+                "web.proposals",
+                web.proposals.display().to_string(),
+                self.proposals_socket().is_some_and(|path| {
+                    [self.read_socket(), self.control_socket()].contains(&path)
+                        || self.web_socket() == Some(path)
+                }),
+            ),
         ];
         match pairs.into_iter().find(|(.., is_taken)| *is_taken) {
             Some((key, value, _)) => Err(Failure::new(ErrorCode::ConfigInvalid)
@@ -259,6 +274,7 @@ impl Loaded {
             ("control.socket", self.control_socket()),
             ("control.read_socket", self.read_socket()),
             ("web.socket", self.web_socket().unwrap_or_default()),
+            ("web.proposals", self.proposals_socket().unwrap_or_default()),
         ];
         let long = sockets
             .into_iter()

@@ -163,6 +163,8 @@ pub struct Web {
     pub listen: String,
     /// A Unix socket for the county's web server, relative to the home; empty for none.
     pub socket: PathBuf,
+    /// A Unix socket for proposals by form, relative to the home; empty for none.
+    pub proposals: PathBuf,
     /// Names it answers to, besides those of the loopback.
     pub allowed_hosts: Vec<String>,
     /// Language of the page.

@@ -35,6 +35,7 @@ use super::settings::{InForce, Settings};
 use super::{Stored, dial_back, network_memory, peers};
 use crate::assets::{AssetFiles, Assets, Chosen, NamedAsset, OwnFiles};
 use crate::authoring::Authoring;
+use crate::authoring::drafts::{DraftsFolder, Intake};
 use crate::bundle::chunks::ChunkReader;
 use crate::bundle::{Export, Importing};
 use crate::home::{Home, Room, read_key};
@@ -304,6 +305,18 @@ impl Node {
 
 impl NodeState {
     /// Returns the settings of the moment.
+    fn web_settings(&self) -> kreisnetz_web::Settings {
+        let config = &self.settings().loaded.config;
+        let feedback = [&config.web.feedback, &config.node.contact]
+            .into_iter()
+            .find(|address| !address.is_empty());
+        kreisnetz_web::Settings {
+            language: config.web.lang.parse().ok(),
+            feedback: feedback.cloned().unwrap_or_default(),
+            notices: kreisnetz_search::THESAURUS_NOTICE,
+        }
+    }
+
     fn settings(&self) -> Arc<Settings> {
         self.settings.borrow().clone()
     }
@@ -457,17 +470,29 @@ impl Service for Node {
         &self,
         request: kreisnetz_web::Request,
     ) -> Result<kreisnetz_web::Response, Failure> {
-        let config = &self.settings().loaded.config;
-        let feedback = [&config.web.feedback, &config.node.contact]
-            .into_iter()
-            .find(|address| !address.is_empty());
-        let settings = kreisnetz_web::Settings {
-            language: config.web.lang.parse().ok(),
-            feedback: feedback.cloned().unwrap_or_default(),
-            notices: kreisnetz_search::THESAURUS_NOTICE,
-        };
+        let settings = self.web_settings();
         self.with_context(move |context| kreisnetz_web::respond(context, &settings, &request))
             .await
+    }
+
+    async fn contribute(
+        &self,
+        request: kreisnetz_web::Request,
+        visit: Result<kreisnetz_web::Visit, kreisnetz_web::Refusal>,
+    ) -> Result<kreisnetz_web::Outcome, Failure> {
+        let (settings, web, clock) = (self.settings(), self.web_settings(), self.clock);
+        self.with_context(move |context| {
+            let place = DraftsFolder {
+                loaded: &settings.loaded,
+                clock,
+            };
+            let intake = Intake {
+                place,
+                catalogs: context,
+            };
+            kreisnetz_web::contribute(context, &intake, &web, &request, visit)
+        })
+        .await
     }
 
     async fn signed_bytes(&self, county: String, which: SignedBytes) -> Result<Vec<u8>, Failure> {

@@ -6,6 +6,7 @@
 
 mod hosts;
 mod pages;
+pub(crate) mod proposals;
 mod rdf;
 mod software;
 

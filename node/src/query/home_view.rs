@@ -18,6 +18,8 @@ pub struct HomeView {
     pub store: PathBuf,
     /// The folder of backups, where one is set.
     pub backups: Option<PathBuf>,
+    /// The folder of drafts.
+    pub drafts: PathBuf,
     /// The file with the local policy.
     pub policy: PathBuf,
     /// The socket at which a running node answers questions.
@@ -34,6 +36,7 @@ impl HomeView {
             network: network.into(),
             store: home.store(),
             backups: config.backup.folder(home),
+            drafts: home.resolve(&config.node.drafts),
             policy: policy::path(home, config),
             socket: home.resolve(&config.control.read_socket),
             thresholds: Thresholds::from(&config.health),

@@ -14,6 +14,7 @@ use kreisnetz_catalog::NetworkFile;
 use super::{Answered, Context, NetworkView, QueryView, Question, RunningNode, Thresholds};
 use crate::backup::newest;
 use crate::derived::KnownPublisher;
+use crate::home::proposals::ProposalFolder;
 use crate::home::store::read_failure;
 use crate::system::clock::moment_of;
 
@@ -26,6 +27,8 @@ pub struct StatusContext<'a> {
     pub store: &'a Path,
     /// The folder of backups, where one is set.
     pub backups: Option<&'a Path>,
+    /// The folder of drafts.
+    pub drafts: &'a Path,
     /// From when on something is a warning.
     pub thresholds: Thresholds,
     /// The running node; nothing where none runs.
@@ -64,6 +67,9 @@ impl QueryView {
             inbox: Inbox {
                 unread: Some(self.unread()?),
             },
+            proposals: ProposalFolder::among(context.drafts)
+                .slugs()
+                .map_or(0, |slugs| slugs.len() as u64),
             keys: KeysStatus {
                 delegation_expires: known
                     .log
@@ -155,6 +161,7 @@ impl Question for StatusRequest {
             network: &context.home.network,
             store: &context.home.store,
             backups: context.home.backups.as_deref(),
+            drafts: &context.home.drafts,
             thresholds: context.home.thresholds,
             node: node.as_ref(),
             language: self.language(),

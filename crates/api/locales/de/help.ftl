@@ -131,6 +131,12 @@ help-command-draft =
                            spiegelt alle publiccode.yml eines Ordners oder
                            Archivs (tar, tar.gz, zip), etwa aus openCode;
                            mit derselben QUELLE wird der Stand aktualisiert
+      übernehmen, take NAME
+                           macht einen Vorschlag aus dem Formular zum Entwurf;
+                           mit --dry-run wird er nur gezeigt
+        --as NAME          unter einem anderen Namen
+      verwerfen, discard NAME
+                           löscht einen Vorschlag; „liste“ nennt alle offenen
 
 help-command-search =
     kreisnetz suche WORT…: findet Einträge, mit deutschen und englischen Wortformen

@@ -126,6 +126,10 @@ help-command-draft =
                            mirrors all publiccode.yml files of a folder or an
                            archive (tar, tar.gz, zip) from a public directory
                            such as openCode; the same NAME renews the mirror
+      draft take SLUG      makes a draft of a proposal that staff sent by form;
+                           --dry-run only shows it
+        --as NAME          under another slug
+      draft discard SLUG   deletes a proposal; draft list names those that wait
 
 help-command-search =
     kreisnetz search WORD…: finds entries, by German and English word forms

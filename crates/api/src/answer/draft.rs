@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{Difference, Foreign, Problem};
+use crate::{Difference, Foreign, Problem, ProposalItem};
 
 /// A draft that was made.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
@@ -34,6 +34,9 @@ pub struct DraftData {
 pub struct DraftListData {
     /// One item a draft.
     pub items: Vec<DraftItem>,
+    /// The proposals of the staff that wait to be taken, oldest first.
+    #[serde(default)]
+    pub proposals: Vec<ProposalItem>,
 }
 
 /// The state of a draft compared with the published entry.

@@ -34,6 +34,9 @@ pub struct StatusData {
     pub members: Members,
     /// Number of messages.
     pub inbox: Inbox,
+    /// Number of proposals of the staff that wait to be taken.
+    #[serde(default)]
+    pub proposals: u64,
     /// State of the own keys.
     pub keys: KeysStatus,
     /// The store on disk.

@@ -66,6 +66,18 @@ pub(crate) enum DraftAction {
         #[arg(long, value_name = "NAME")]
         source: Option<String>,
     },
+    #[command(alias = "uebernehmen")]
+    Take {
+        #[arg(value_name = "SLUG")]
+        slug: String,
+        #[arg(long = "as", alias = "als", value_name = "NAME")]
+        name: Option<String>,
+    },
+    #[command(alias = "verwerfen")]
+    Discard {
+        #[arg(value_name = "SLUG")]
+        slug: String,
+    },
 }
 
 #[derive(Args, Debug)]

@@ -12,7 +12,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_node::authoring::drafts::import::images_of;
 use kreisnetz_node::authoring::drafts::mirror::{self, MirrorImport};
-use kreisnetz_node::authoring::skipped_drafts;
+use kreisnetz_node::authoring::{drafts, skipped_drafts};
 use kreisnetz_node::config::Loaded;
 use kreisnetz_node::service::Reading;
 
@@ -23,7 +23,7 @@ use crate::connect::open;
 use crate::draft_paths::DraftPaths;
 use crate::node_backend::place;
 use crate::process::Process;
-use crate::prompts::confirm;
+use crate::prompts::{confirm, confirm_deliberately};
 use crate::render::screen::Screen;
 use crate::runtime::runtime;
 use crate::session::Session;
@@ -39,6 +39,8 @@ pub(crate) enum DraftInput {
     Lint(LintRequest),
     Import(DraftImportRequest),
     Mirror { path: PathBuf, source: String },
+    Take { slug: String, name: Option<String> },
+    Discard { slug: String },
 }
 
 /// Reads the file to import and asks what comes along with it, while standard input is at hand.
@@ -63,6 +65,16 @@ pub(crate) fn read_input<B: Backend>(
             topics: topic,
             dry_run: global.dry_run,
         }),
+        Some(DraftAction::Take { slug, name }) => DraftInput::Take { slug, name },
+        Some(DraftAction::Discard { slug }) => {
+            if !global.yes && !global.dry_run {
+                // Nobody is asked about a proposal that does not exist.
+                drafts::discard(&place(loaded)?, &slug, true)?;
+                let language = style::language(process, global.lang, Some(&loaded.config));
+                confirm_deliberately(process, global, language, "proposal-discard-question")?;
+            }
+            DraftInput::Discard { slug }
+        }
         Some(DraftAction::Lint { paths }) => DraftInput::Lint(LintRequest { paths }),
         Some(DraftAction::Import {
             file,
@@ -121,6 +133,20 @@ pub(crate) fn run<B: Backend>(
                 .answer(&answer, fields, || text_of(&answer, screen, dry_run))?;
         }
         DraftInput::Mirror { path, source } => import_mirror(session, &path, &source)?,
+        DraftInput::Take { slug, name } => {
+            let mut answer =
+                drafts::take(&place(session.loaded)?, &slug, name.as_deref(), dry_run)?;
+            paths.complete_proposal(&mut answer.data);
+            session.output.answer(&answer, fields, || {
+                render::proposal::decided(&answer.data, screen, dry_run)
+            })?;
+        }
+        DraftInput::Discard { slug } => {
+            let answer = drafts::discard(&place(session.loaded)?, &slug, dry_run)?;
+            session.output.answer(&answer, fields, || {
+                render::proposal::decided(&answer.data, screen, dry_run)
+            })?;
+        }
         DraftInput::Lint(request) => {
             let mut answer = session.backend.draft_lint(session.loaded, &request)?;
             paths.complete_problems(&mut answer.data.problems);

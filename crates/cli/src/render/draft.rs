@@ -8,16 +8,18 @@ use kreisnetz_api::{
 use super::layout::{Fact, facts, hanging, marked, next, said};
 use super::screen::{Layout, Mark, Screen};
 use super::table::{Cell, Column, Table};
-use super::{difference, labels, problem};
+use super::{difference, labels, problem, proposal};
 use crate::output::shell_word;
 
-/// Returns all drafts, a row each.
+/// Returns all drafts, a row each, and the proposals that wait.
 #[must_use]
 pub fn list(answer: &Answer<DraftListData>, screen: &Screen) -> String {
-    let items = &answer.data.items;
+    let DraftListData { items, proposals } = &answer.data;
+    let waiting = proposal::waiting(proposals, screen);
     if items.is_empty() && screen.form() != Layout::Pipe {
         return said(screen, "drafts-none", &Args::default())
-            + &next(screen, "drafts-next-none", &Args::default());
+            + &next(screen, "drafts-next-none", &Args::default())
+            + &waiting;
     }
     let columns = vec![
         Column::reference(screen, "column-draft"),
@@ -30,6 +32,18 @@ pub fn list(answer: &Answer<DraftListData>, screen: &Screen) -> String {
     let mut table = Table::new(screen, columns);
     for item in items {
         table.row(row(item, screen));
+    }
+    if screen.form() == Layout::Pipe {
+        // A program gets rows of one shape. Proposals are checked only when they are taken.
+        for item in proposals {
+            let kind = item.kind.as_deref().unwrap_or_default();
+            let title = item.title.as_ref().map_or("", |title| title.as_untrusted());
+            table.row(
+                [item.slug.as_str(), kind, "proposed", "", "", title]
+                    .map(Cell::same)
+                    .into(),
+            );
+        }
     }
     let is_ready = items
         .iter()
@@ -49,7 +63,7 @@ pub fn list(answer: &Answer<DraftListData>, screen: &Screen) -> String {
     } else {
         ""
     };
-    format!("{}{gap}{next}", table.text())
+    format!("{}{gap}{next}{waiting}", table.text())
 }
 
 /// Returns where a new draft lies and what is open in it.

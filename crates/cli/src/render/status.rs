@@ -107,6 +107,13 @@ fn all_facts(answer: &Answer<StatusData>, screen: &Screen) -> Vec<Fact> {
         language.text(key, &replica),
     ));
     facts.push(members(data, screen));
+    if data.proposals > 0 {
+        let waiting = language.text(
+            "status-proposals-waiting",
+            &args!["count" => data.proposals],
+        );
+        facts.push(Fact::new(screen, "status-proposals", waiting).see("kreisnetz draft list"));
+    }
     if let Some(unread) = data.inbox.unread {
         let fact = Fact::new(
             screen,

@@ -37,6 +37,7 @@ mod paper;
 mod play;
 mod portals;
 mod proofs;
+mod proposals;
 mod proxy;
 mod reach;
 mod recall;

@@ -5,7 +5,7 @@ use kreisnetz_api::{Answer, DraftItem, DraftListData, DraftState, Foreign, Probl
 use kreisnetz_entries::draft::{Context, Draft};
 
 use super::folder::{self, DraftFile};
-use super::{DraftsFolder, lint};
+use super::{DraftsFolder, lint, review};
 use crate::authoring::DraftContext;
 use crate::authoring::drafts::offline_context;
 use crate::system::clock::moment_of;
@@ -45,7 +45,10 @@ pub fn list(place: &DraftsFolder<'_>) -> Result<Answer<DraftListData>, Failure> 
         Err(failure) if failure.slug() == ErrorCode::StoreDamaged => return Err(failure),
         found => found.unwrap_or_else(|_| items(None)),
     };
-    let data = DraftListData { items };
+    let data = DraftListData {
+        items,
+        proposals: review::waiting(place)?,
+    };
     Ok(Answer::new(
         data,
         moment_of(place.clock.now()),

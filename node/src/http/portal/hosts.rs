@@ -32,6 +32,11 @@ impl Hosts {
         matches!(name.as_str(), "localhost" | "127.0.0.1" | "[::1]") || self.0.contains(&name)
     }
 
+    /// Says whether a header `Host` has one of the names in the settings.
+    pub(super) fn lists(&self, host: &str) -> bool {
+        self.0.contains(&without_port(host).to_ascii_lowercase())
+    }
+
     /// Says whether a header `Host` names this listener or any address: a page that reached it
     /// through a name of its own would say that name.
     #[must_use]

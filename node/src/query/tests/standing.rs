@@ -63,6 +63,7 @@ pub(super) fn status(
             network: &world.network,
             store: &store,
             backups: None,
+            drafts: &world.home().drafts(),
             thresholds,
             node,
             language: Language::English,

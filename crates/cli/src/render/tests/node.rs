@@ -58,6 +58,7 @@ fn degraded() -> Answer<StatusData> {
             frozen: 0,
         },
         inbox: Inbox { unread: None },
+        proposals: 0,
         keys: KeysStatus {
             delegation_expires: None,
         },

@@ -1,0 +1,251 @@
+//! What somebody typed into a form, and how it maps to the fields of a draft and their errors.
+
+use jiff::ToSpan as _;
+use kreisnetz_api::i18n::{Args, Language, args};
+use kreisnetz_api::wording::text::line;
+use kreisnetz_api::{Entry, Problem};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::text::{clean_line, clean_paragraphs, shortened};
+use kreisnetz_entries::vocabulary::STAGE;
+use serde_json::{Value, json};
+
+use super::questions::{CONTACT_PARTS, COST_PARTS, COST_ROWS_MAX, Form, Input, Question};
+use crate::ui::Ui;
+
+/// Values of a form that are read at most; the largest form sends fewer than half as many.
+const VALUES_MAX: usize = 128;
+/// Characters of a name within a generated title.
+const QUOTED_MAX: usize = 40;
+/// Months for which a support request is open, unless its author changes that.
+const REQUEST_MONTHS: i64 = 3;
+
+/// An entry that somebody proposes; nothing in it is checked.
+#[derive(Clone, Debug)]
+pub struct Proposal {
+    /// The kind of the entry.
+    pub kind: Kind,
+    /// The words from which to make its slug.
+    pub name: String,
+    /// Keys and values as in a draft.
+    pub fields: Vec<(&'static str, Value)>,
+}
+
+/// An answer that has to be changed.
+pub(super) struct Mistake {
+    /// The name and id of the control.
+    pub(super) control: String,
+    pub(super) label: String,
+    pub(super) text: String,
+}
+
+/// Names and values of controls, without control characters. A control is named by its path in a
+/// draft: `costs-0-eur` for `costs[0].eur`.
+pub(super) struct Answers(Vec<(String, String)>);
+
+impl Answers {
+    /// Returns what a new form is filled with.
+    pub(super) fn suggested(ui: &Ui<'_>) -> Self {
+        let deadline = ui.now.day().date().saturating_add(REQUEST_MONTHS.months());
+        Self(vec![
+            (
+                "title".to_owned(),
+                ui.parameter("title").unwrap_or_default().to_owned(),
+            ),
+            ("deadline".to_owned(), deadline.to_string()),
+        ])
+    }
+
+    pub(super) fn parse(body: &[u8]) -> Self {
+        let pairs = form_urlencoded::parse(body).take(VALUES_MAX);
+        Self(
+            pairs
+                .map(|(name, value)| (name.into_owned(), clean_paragraphs(&value).text))
+                .collect(),
+        )
+    }
+
+    pub(super) fn all(&self, name: &str) -> Vec<&str> {
+        let named = self.0.iter().filter(|(given, _)| given == name);
+        named.map(|(_, value)| value.as_str()).collect()
+    }
+
+    pub(super) fn one(&self, name: &str) -> &str {
+        self.all(name).first().copied().unwrap_or_default()
+    }
+
+    pub(super) fn wants_cost_row(&self) -> bool {
+        self.one("add") == "cost"
+    }
+
+    /// Returns the number of rows of costs to show.
+    pub(super) fn cost_rows(&self) -> usize {
+        let last = (0..COST_ROWS_MAX).rfind(|row| !self.all(&cost_control(*row, "eur")).is_empty());
+        (last.unwrap_or(0) + 1 + usize::from(self.wants_cost_row())).min(COST_ROWS_MAX)
+    }
+
+    /// Iterates over the rows of costs into which something was typed.
+    fn filled_rows(&self) -> impl Iterator<Item = usize> {
+        (0..self.cost_rows()).filter(|row| {
+            ["what", "eur"]
+                .iter()
+                .any(|part| !self.one(&cost_control(*row, part)).is_empty())
+        })
+    }
+
+    fn line(&self, name: &str) -> String {
+        clean_line(self.one(name)).text
+    }
+
+    /// Returns the answers together with the fields that follow from them.
+    pub(super) fn proposal(&self, ui: &Ui<'_>, form: &Form, about: Option<&Entry>) -> Proposal {
+        let answered = form
+            .questions
+            .iter()
+            .filter_map(|question| Some((question.key, self.value(ui, question)?)));
+        let mut fields: Vec<_> = answered.collect();
+        let mut name = self.line("title");
+        // Entries of counties need German texts, whatever language the author reads.
+        let german = |key, args: &Args| json!(Language::German.text(key, args));
+        match (form.kind, about) {
+            (Kind::Adoption, Some(about)) => {
+                let slug = about.reference.rsplit('/').next().unwrap_or_default();
+                name = format!("nachnutzung-{slug}");
+                let title = ui.source.title(&about.reference, Language::German);
+                let quoted = |text| shortened(&line(text), QUOTED_MAX);
+                let names = args![
+                    "title" => quoted(title.as_ref().unwrap_or(&about.title)),
+                    "provider" => quoted(&about.publisher.name),
+                    "adopter" => quoted(&ui.overview.own.name)
+                ];
+                fields.push(("title", german("form-adoption-title", &names)));
+                fields.push(("summary", german("form-adoption-summary", &names)));
+                fields.push(("about", json!(about.reference)));
+                if self.one("stage") == "operation" {
+                    fields.push(("confirmed_on", json!(ui.now.day())));
+                }
+            }
+            (Kind::SupportRequest, _) => {
+                fields.push((
+                    "summary",
+                    german("form-request-summary", &args!["title" => &name]),
+                ));
+                fields.push(("state", json!("open")));
+                fields.extend(about.map(|about| ("about", json!([about.reference]))));
+            }
+            _ => {}
+        }
+        Proposal {
+            kind: form.kind,
+            name,
+            fields,
+        }
+    }
+
+    fn value(&self, ui: &Ui<'_>, question: &Question) -> Option<Value> {
+        let key = question.key;
+        let cost = |row| -> Value {
+            let parts =
+                COST_PARTS.map(|(part, _)| (part, json!(self.line(&cost_control(row, part)))));
+            parts
+                .into_iter()
+                .chain([("year", json!(ui.now.day().date().year()))])
+                .collect()
+        };
+        Some(match question.input {
+            Input::Costs => {
+                self.filled_rows().next()?;
+                self.filled_rows().map(cost).collect()
+            }
+            Input::Contact => json!({
+                "role": self.line("contact-role"),
+                "email": self.line("contact-email").to_lowercase(),
+            }),
+            _ if self.one(key).is_empty() => return None,
+            Input::Date if key == "dates" => {
+                json!({ STAGE.term(self.one("stage"))?.value: self.line(key) })
+            }
+            Input::Line | Input::Date | Input::One(_) => json!(self.line(key)),
+            Input::Text => json!(self.one(key)),
+            Input::Several(_) => json!(self.all(key)),
+        })
+    }
+
+    /// Returns at most one mistake for each control, in the order of the form. Problems of fields
+    /// that the form does not ask for are left out.
+    pub(super) fn mistakes(&self, ui: &Ui<'_>, form: &Form, problems: &[Problem]) -> Vec<Mistake> {
+        let mut mistakes = Vec::new();
+        let mut check = |control: String, path: &str, label: String| {
+            let text = if self.one(&control).is_empty() {
+                Some(ui.say("form-missing"))
+            } else {
+                problems
+                    .iter()
+                    .find(|problem| is_at(problem, path))
+                    .map(|problem| sentence(ui, problem))
+            };
+            mistakes.extend(text.map(|text| Mistake {
+                control,
+                label,
+                text,
+            }));
+        };
+        let part_label = |part| ui.say(&format!("form-part-{part}")) + ":";
+        for question in form.questions {
+            let key = question.key;
+            match question.input {
+                Input::Costs => {
+                    for (index, row) in self.filled_rows().enumerate() {
+                        for (part, _) in COST_PARTS {
+                            let label = format!(
+                                "{}, {}",
+                                ui.fill("form-cost-row", row + 1),
+                                part_label(part)
+                            );
+                            check(
+                                cost_control(row, part),
+                                &format!("costs[{index}].{part}"),
+                                label,
+                            );
+                        }
+                    }
+                }
+                Input::Contact => {
+                    for part in CONTACT_PARTS {
+                        check(
+                            format!("contact-{part}"),
+                            &format!("contact.{part}"),
+                            part_label(part),
+                        );
+                    }
+                }
+                _ if !question.is_required && self.one(key).is_empty() => {}
+                // The date is stored under its stage, so it cannot be checked without one.
+                _ if key == "dates"
+                    && self.one("stage").is_empty()
+                    && !self.one(key).is_empty() => {}
+                _ => check(key.to_owned(), key, question.label(ui)),
+            }
+        }
+        mistakes
+    }
+}
+
+pub(super) fn cost_control(row: usize, part: &str) -> String {
+    format!("costs-{row}-{part}")
+}
+
+fn is_at(problem: &Problem, path: &str) -> bool {
+    let rest = problem.key.as_ref().and_then(|key| key.strip_prefix(path));
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
+}
+
+/// Sentences that speak of TOML or of keys have a replacement for forms.
+fn sentence(ui: &Ui<'_>, problem: &Problem) -> String {
+    let mut args = Args::default();
+    for (name, value) in &problem.args {
+        args.set(name, value);
+    }
+    ui.language
+        .try_text(&format!("form-problem-{}", problem.slug), &args)
+        .unwrap_or_else(|| problem.text(ui.language).trim_end_matches('.').to_owned() + ".")
+}

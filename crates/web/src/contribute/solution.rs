@@ -1,0 +1,64 @@
+//! The first step of reporting a use: choosing the solution.
+
+use askama::Template;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::wording::text::line;
+use kreisnetz_api::{Entry, ShowData};
+
+use super::questions::tabs;
+use crate::exchange::Response;
+use crate::links::Link;
+use crate::ui::Ui;
+
+const HITS_MAX: u64 = 20;
+
+#[derive(Template)]
+#[template(path = "contribute/solution.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    words: &'a str,
+    /// Links to the form, with the publisher as their note, and the language of each title.
+    solutions: Vec<(Link, String)>,
+}
+
+pub(super) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let words = ui.parameter("q").unwrap_or_default();
+    let mut request = ui.search_request(HITS_MAX);
+    request.kind = ["asset", "service", "training", "strategy"]
+        .map(str::to_owned)
+        .into();
+    words.clone_into(&mut request.q);
+    request.sort = words.is_empty().then(|| "adopters".to_owned());
+    let hits = match ui.source.search(&request) {
+        Ok(answer) => answer.data.items,
+        // Words that cannot be searched for find nothing.
+        Err(failure) if failure.http_status() < 500 => Vec::new(),
+        Err(failure) => return Err(failure),
+    };
+    let entries = hits.into_iter().map(|hit| hit.entry);
+    let solutions = entries
+        .filter(|entry| is_reportable(ui, entry))
+        .map(|entry| {
+            let href = ui.address(&ui.path, [("ref", entry.reference.as_str())]);
+            (
+                Link::new(line(&entry.title), href).note(line(&entry.publisher.name)),
+                entry.lang,
+            )
+        });
+    Response::html(&Page {
+        ui,
+        words,
+        solutions: solutions.collect(),
+    })
+}
+
+pub(super) fn is_reportable(ui: &Ui<'_>, entry: &Entry) -> bool {
+    entry.is_adoptable() && entry.publisher.id != ui.overview.own.id
+}
+
+/// Returns the link to what this county has already published about its use of an entry.
+pub(super) fn own_adoption(ui: &Ui<'_>, about: &ShowData) -> Option<Link> {
+    let mut adopters = about.adopters_list.iter().chain(&about.ended_list);
+    let own = adopters.find(|adopter| adopter.publisher.id == ui.overview.own.id)?;
+    ui.entry_link(&own.experience.adoption_ref)
+}

@@ -1,0 +1,27 @@
+//! Deletes old proposals, also after the forms were switched off: they hold their authors' names.
+
+use std::time::Duration;
+
+use kreisnetz_api::failure::Failure;
+use tokio::task::spawn_blocking;
+use tokio::time::sleep;
+use tokio_util::sync::CancellationToken;
+
+use crate::home::proposals::ProposalFolder;
+use crate::system::clock::Clock;
+
+const EVERY: Duration = Duration::from_secs(60 * 60);
+
+pub(super) async fn run(folder: ProposalFolder, clock: Clock, stop: CancellationToken) {
+    loop {
+        let folder = folder.clone();
+        let expired = spawn_blocking(move || folder.expire(clock.today())).await;
+        if let Err(failure) = expired.map_err(Failure::internal).flatten() {
+            tracing::warn!(event = "proposals_not_expired", %failure, "old proposals could not be deleted");
+        }
+        tokio::select! {
+            () = stop.cancelled() => return,
+            () = sleep(EVERY) => {}
+        }
+    }
+}

@@ -1,0 +1,147 @@
+//! The folder of proposals: drafts that staff sent by form and that `publish` never reads.
+//!
+//! The first line of each file is a comment with the day and the author.
+
+use std::fs;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use jiff::ToSpan as _;
+use jiff::civil::Date;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Moment, terminal};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::draft::DRAFT_BYTES_MAX;
+
+use super::{
+    FOLDER_MODE, SECRET_MODE, create_folder, io_failure, read_text, replace, require_absent,
+    sync_folder_of,
+};
+
+/// The name of the folder among the drafts.
+pub(crate) const FOLDER: &str = "proposals";
+/// Proposals that may wait at a time.
+const WAITING_MAX: usize = 100;
+/// Days after which a proposal is deleted.
+const KEPT_DAYS: i64 = 90;
+const HEADER: &str = "# Proposed on ";
+const BY: &str = " by ";
+
+/// The content of a proposal's file.
+#[derive(Debug, Eq, PartialEq)]
+pub(crate) struct Stored {
+    pub(crate) day: Date,
+    /// The login name; empty if somebody removed the comment.
+    pub(crate) author: String,
+    /// The draft, without that comment.
+    pub(crate) text: String,
+}
+
+impl Stored {
+    /// Returns the day on which it is deleted.
+    pub(crate) fn expires(&self) -> Date {
+        self.day.saturating_add(KEPT_DAYS.days())
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct ProposalFolder(PathBuf);
+
+impl ProposalFolder {
+    pub(crate) fn among(drafts: &Path) -> Self {
+        Self(drafts.join(FOLDER))
+    }
+
+    pub(crate) fn path(&self, slug: &Slug) -> PathBuf {
+        self.0.join(format!("{slug}.toml"))
+    }
+
+    /// Returns the slugs of all proposals, in no particular order.
+    pub(crate) fn slugs(&self) -> Result<Vec<Slug>, Failure> {
+        match fs::read_dir(&self.0) {
+            Ok(entries) => Ok(entries
+                .filter_map(|entry| {
+                    entry
+                        .ok()?
+                        .file_name()
+                        .to_str()?
+                        .strip_suffix(".toml")?
+                        .parse()
+                        .ok()
+                })
+                .collect()),
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(Vec::new()),
+            Err(error) => Err(io_failure(&self.0, &error)),
+        }
+    }
+
+    /// Returns the proposals that can be read, oldest first.
+    pub(crate) fn all(&self) -> Result<Vec<(Slug, Stored)>, Failure> {
+        let slugs = self.slugs()?.into_iter();
+        let mut all: Vec<_> = slugs
+            .filter_map(|slug| self.read(&slug).ok().map(|stored| (slug, stored)))
+            .collect();
+        all.sort_by_key(|(slug, stored)| (stored.day, slug.clone()));
+        Ok(all)
+    }
+
+    pub(crate) fn read(&self, slug: &Slug) -> Result<Stored, Failure> {
+        let path = self.path(slug);
+        let failed = |error| io_failure(&path, &error);
+        let text = read_text(&path, DRAFT_BYTES_MAX as u64).map_err(failed)?;
+        let with_header = text.split_inclusive('\n').find_map(|line| {
+            let (day, author) = line.strip_prefix(HEADER)?.split_once(BY)?;
+            Some(Stored {
+                day: day.parse().ok()?,
+                author: author.trim().to_owned(),
+                text: text.replacen(line, "", 1),
+            })
+        });
+        if let Some(stored) = with_header {
+            return Ok(stored);
+        }
+        let modified = path
+            .metadata()
+            .and_then(|file| file.modified())
+            .map_err(failed)?;
+        let modified = Moment::from_timestamp(modified.try_into().map_err(Failure::internal)?);
+        Ok(Stored {
+            day: modified.day().date(),
+            author: String::new(),
+            text,
+        })
+    }
+
+    /// Stores a proposal durably; fails with `exists` or, if too many wait, with `too_large`.
+    /// Calls must not overlap.
+    pub(crate) fn add(&self, slug: &Slug, stored: &Stored) -> Result<(), Failure> {
+        if self.slugs()?.len() >= WAITING_MAX {
+            return Err(Failure::new(ErrorCode::TooLarge)
+                .detail("proposals")
+                .with("limit", WAITING_MAX));
+        }
+        create_folder(&self.0, FOLDER_MODE)?;
+        sync_folder_of(&self.0)?;
+        require_absent(&self.path(slug))?;
+        let Stored { day, author, text } = stored;
+        let text = format!("{HEADER}{day}{BY}{}\n{text}", terminal::line(author));
+        replace(&self.path(slug), SECRET_MODE, text.as_bytes())
+    }
+
+    pub(crate) fn remove(&self, slug: &Slug) -> Result<(), Failure> {
+        let path = self.path(slug);
+        fs::remove_file(&path).map_err(|error| io_failure(&path, &error))?;
+        sync_folder_of(&path)
+    }
+
+    /// Deletes the proposals that nobody took in time.
+    pub(crate) fn expire(&self, today: Date) -> Result<(), Failure> {
+        for (slug, stored) in self.all()? {
+            if stored.expires() <= today {
+                self.remove(&slug)?;
+                tracing::info!(event = "proposal_expired", %slug, "a proposal that nobody took was deleted");
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,170 @@
+//! The socket for proposals, the only listener of the portal that takes a POST.
+//!
+//! File modes let only the county's web server connect, so its `Remote-User` is believed here and
+//! nowhere else. A browser sends its login along with forms of any site, so a POST must also show
+//! that it comes from ours.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use axum::extract::{Request, State};
+use axum::http::{HeaderMap, HeaderValue, Method, StatusCode};
+use axum::response::{IntoResponse, Redirect};
+use axum::serve::Listener;
+use http_body_util::{BodyExt, LengthLimitError, Limited};
+use kreisnetz_api::terminal;
+use kreisnetz_web::{Outcome, Refusal, Visit};
+use tokio::time::timeout;
+use tokio_util::sync::CancellationToken;
+
+use super::{HEADERS, Hosts, misdirected};
+use crate::http::reply::{self, Reply};
+use crate::service::Service;
+
+const CONNECTIONS_MAX: usize = 16;
+const BODY_BYTES_MAX: usize = 64 * 1024;
+const BODY_WITHIN: Duration = Duration::from_secs(10);
+const USER_BYTES_MAX: usize = 256;
+const FORM: &str = "application/x-www-form-urlencoded";
+/// Headers that differ from those of the other pages.
+const FORM_HEADERS: [(&str, &str); 2] = [
+    // Under `no-referrer` a browser posts `Origin: null` (Fetch Standard, "`Origin` header").
+    ("referrer-policy", "same-origin"),
+    // The page names its reader. `no-store` would lose what was typed on the way back to it.
+    ("cache-control", "private, no-cache"),
+];
+
+/// Serves until told to stop; answers under way are finished.
+pub(crate) async fn serve<S: Service>(
+    listener: impl Listener,
+    service: Arc<S>,
+    hosts: Hosts,
+    stop: CancellationToken,
+) {
+    let router = Router::new()
+        .fallback(handle::<S>)
+        .with_state((service, hosts));
+    crate::http::serve(listener, router, CONNECTIONS_MAX, stop).await;
+}
+
+async fn handle<S: Service>(
+    State((service, hosts)): State<(Arc<S>, Hosts)>,
+    request: Request,
+) -> Reply {
+    let mut reply = answer(&*service, &hosts, request).await;
+    let allow =
+        (reply.status() == StatusCode::METHOD_NOT_ALLOWED).then_some(("allow", "GET, HEAD, POST"));
+    for (name, value) in HEADERS.into_iter().chain(FORM_HEADERS).chain(allow) {
+        reply
+            .headers_mut()
+            .insert(name, HeaderValue::from_static(value));
+    }
+    reply
+}
+
+async fn answer(service: &impl Service, hosts: &Hosts, request: Request) -> Reply {
+    let host = single(request.headers(), "host").unwrap_or_default();
+    if !hosts.knows(host) {
+        return misdirected(host);
+    }
+    let page = kreisnetz_web::Request {
+        path: request.uri().path().to_owned(),
+        query: request.uri().query().unwrap_or_default().to_owned(),
+        accept_language: single(request.headers(), "accept-language")
+            .unwrap_or_default()
+            .to_owned(),
+    };
+    let visit = admit(hosts, request).await.inspect_err(|reason| {
+        tracing::info!(
+            event = "proposal_refused",
+            ?reason,
+            "a request for a form was refused"
+        );
+    });
+    if let (Ok(Visit { form: None, .. }), Some(asset)) = (&visit, kreisnetz_web::asset(&page.path))
+    {
+        return reply::with_type(StatusCode::OK, asset.content_type, asset.bytes.to_vec());
+    }
+    match service.contribute(page, visit).await {
+        Ok(Outcome::Page(page)) => {
+            let status =
+                StatusCode::from_u16(page.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+            reply::with_type(status, page.content_type, page.body)
+        }
+        Ok(Outcome::SeeOther(address)) => Redirect::to(&address).into_response(),
+        Err(failure) => reply::failed(&failure),
+    }
+}
+
+async fn admit(hosts: &Hosts, request: Request) -> Result<Visit, Refusal> {
+    let user = user(request.headers()).ok_or(Refusal::Login)?.to_owned();
+    let form = match *request.method() {
+        Method::GET | Method::HEAD => None,
+        Method::POST => {
+            require_own_site(hosts, request.headers())?;
+            Some(read_form(request).await?)
+        }
+        _ => return Err(Refusal::Method),
+    };
+    Ok(Visit { user, form })
+}
+
+fn user(headers: &HeaderMap) -> Option<&str> {
+    single(headers, "remote-user")
+        .map(str::trim)
+        .filter(|user| {
+            // Proxies join repeated headers with commas, and Apache writes an unset variable as "(null)".
+            (1..=USER_BYTES_MAX).contains(&user.len())
+                && !user.contains(',')
+                && *user != "(null)"
+                && !terminal::is_altered(user)
+        })
+}
+
+fn require_own_site(hosts: &Hosts, headers: &HeaderMap) -> Result<(), Refusal> {
+    let host = single(headers, "host")
+        .filter(|host| hosts.lists(host))
+        .ok_or(Refusal::Host)?;
+    let origin = single(headers, "origin").ok_or(Refusal::Origin)?;
+    let is_ours =
+        [("https://", ":443"), ("http://", ":80")]
+            .iter()
+            .any(|(scheme, default_port)| {
+                let host = host.strip_suffix(default_port).unwrap_or(host);
+                origin.eq_ignore_ascii_case(&format!("{scheme}{host}"))
+            });
+    // Browsers send this header over HTTPS only.
+    let is_same_origin = headers
+        .get_all("sec-fetch-site")
+        .iter()
+        .all(|site| site == "same-origin");
+    (is_ours && is_same_origin)
+        .then_some(())
+        .ok_or(Refusal::Origin)
+}
+
+async fn read_form(request: Request) -> Result<Vec<u8>, Refusal> {
+    let media_type =
+        single(request.headers(), "content-type").and_then(|value| value.split(';').next());
+    if !media_type.is_some_and(|given| given.trim().eq_ignore_ascii_case(FORM)) {
+        return Err(Refusal::Body);
+    }
+    match timeout(
+        BODY_WITHIN,
+        Limited::new(request.into_body(), BODY_BYTES_MAX).collect(),
+    )
+    .await
+    {
+        Ok(Ok(body)) => Ok(body.to_bytes().into()),
+        Ok(Err(error)) if error.is::<LengthLimitError>() => Err(Refusal::Size),
+        _ => Err(Refusal::Body),
+    }
+}
+
+/// Returns the value of a header that occurs exactly once and is UTF-8.
+fn single<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+    let mut values = headers.get_all(name).iter();
+    let value = values.next().filter(|_| values.next().is_none())?;
+    str::from_utf8(value.as_bytes()).ok()
+}
