@@ -93,6 +93,12 @@ pub trait Service: Reading + 'static {
         list: Result<FetchData, Failure>,
     ) -> impl Future<Output = Result<kreisnetz_web::Response, Failure>> + Send;
 
+    /// Returns a form for the staff, or stores what they propose with it.
+    fn contribute(
+        &self,
+        request: kreisnetz_web::Request,
+        visit: Result<kreisnetz_web::Visit, kreisnetz_web::Refusal>,
+    ) -> impl Future<Output = Result<kreisnetz_web::Outcome, Failure>> + Send;
     /// Plans or publishes drafts.
     fn publish(
         &self,

@@ -189,6 +189,7 @@ pub const KEYS: &[Key] = &[
     key("web.enabled", Kind::Switch, "false"),
     key("web.listen", Kind::HostPort, r#""127.0.0.1:8480""#),
     key("web.socket", Kind::Text, r#""""#),
+    key("web.proposals", Kind::Text, r#""""#),
     key("web.allowed_hosts", Kind::List, "[]"),
     live("web.lang", Kind::Choice(&["auto", "de", "en"]), r#""auto""#),
     live("web.feedback", Kind::Mailbox, r#""""#),

@@ -35,6 +35,7 @@ use super::settings::{InForce, Settings};
 use super::{Stored, dial_back, network_memory, peers};
 use crate::assets::{AssetFiles, Assets, Chosen, NamedAsset, OwnFiles};
 use crate::authoring::Authoring;
+use crate::authoring::drafts::{DraftsFolder, Intake};
 use crate::bundle::chunks::ChunkReader;
 use crate::bundle::{Export, Importing};
 use crate::home::{Home, Room, read_key};
@@ -482,6 +483,26 @@ impl Service for Node {
         let settings = self.web_settings();
         self.with_context(move |context| {
             kreisnetz_web::respond_with_files(context, &settings, &request, list)
+        })
+        .await
+    }
+
+    async fn contribute(
+        &self,
+        request: kreisnetz_web::Request,
+        visit: Result<kreisnetz_web::Visit, kreisnetz_web::Refusal>,
+    ) -> Result<kreisnetz_web::Outcome, Failure> {
+        let (settings, web, clock) = (self.settings(), self.web_settings(), self.clock);
+        self.with_context(move |context| {
+            let place = DraftsFolder {
+                loaded: &settings.loaded,
+                clock,
+            };
+            let intake = Intake {
+                place,
+                catalogs: context,
+            };
+            kreisnetz_web::contribute(context, &intake, &web, &request, visit)
         })
         .await
     }

@@ -10,6 +10,7 @@ mod fetches;
 mod files;
 mod hosts;
 mod pages;
+pub(crate) mod proposals;
 mod rdf;
 mod software;
 

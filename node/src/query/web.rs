@@ -42,6 +42,7 @@ impl kreisnetz_web::Source for Context<'_> {
     }
 
     fn show_brief(&self, request: &ShowRequest) -> Answered<ShowData> {
+        self.refuse_strangers(&[&request.reference])?;
         self.with_files(self.catalogs.show_brief(request)?)
     }
 

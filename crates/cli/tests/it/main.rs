@@ -38,6 +38,7 @@ mod paper;
 mod play;
 mod portals;
 mod proofs;
+mod proposals;
 mod proxy;
 mod reach;
 mod recall;
