@@ -32,9 +32,9 @@ export async function crawl (origin, paths, full) {
 }
 
 function kindOf ({ pathname, searchParams }, full) {
-  const route = pathname.replace(/^\/(entries|publishers)\/.*/, '/$1/*')
+  const route = pathname.replace(/^\/(entries|publishers)(\/[^/]+){1,2}/, '/$1/*')
   if (!full) return route.replace(/accessibility|easy/, 'about').replace(/(contribute).*/, '$1')
   if (searchParams.get('show') === 'topic') return `${route} by topic`
-  const views = { '/map': ['land', 'ref'], '/entries': ['q', 'topic'] }[route]
+  const views = { '/map': ['land', 'ref'], '/entries': ['q', 'topic'], '/contribute/adoption': ['ref'] }[route]
   return `${route} ${views?.find(name => searchParams.has(name))}`
 }

@@ -3,7 +3,7 @@
 use std::process::Command;
 use std::sync::Arc;
 
-use axum::body::Body;
+use axum::body::{Body, Bytes};
 use axum::extract::State;
 use axum::http::{Response, Uri, header};
 
@@ -24,7 +24,7 @@ fn the_pages_are_usable_in_chromium() {
     world.withdraw("12069", "evil-asset", "recall");
     let routes = axum::Router::new()
         .fallback(serve)
-        .with_state(Arc::new(Site::new(&world, demo::DAYS)));
+        .with_state(Arc::new(Site::new(&world, demo::DAYS).with_forms()));
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let listener = runtime
         .block_on(tokio::net::TcpListener::bind("127.0.0.1:0"))
@@ -47,16 +47,22 @@ fn the_pages_are_usable_in_chromium() {
             "/paper?ref=loerrach/evil-asset&ref=uelzen/kuubu",
             "/map?ref=loerrach/evil-asset",
             "/publishers/loerrach",
+            "/contribute/asset",
+            "/contribute/thanks",
         ])
         .status();
     assert!(status.unwrap().success());
 }
 
-async fn serve(State(site): State<Arc<Site>>, uri: Uri) -> Response<Body> {
+async fn serve(State(site): State<Arc<Site>>, uri: Uri, form: Bytes) -> Response<Body> {
     let (status, content_type, body) = match kreisnetz_web::asset(uri.path()) {
         Some(asset) => (200, asset.content_type, asset.bytes.to_vec()),
         None => {
-            let page = site.respond(&uri.to_string(), "");
+            let page = site.send(
+                &uri.to_string(),
+                "",
+                (!form.is_empty()).then(|| form.into()),
+            );
             (page.status, page.content_type, page.body)
         }
     };

@@ -227,3 +227,38 @@ fn the_name_that_a_member_gave_itself_stays_text() {
         );
     }
 }
+
+#[test]
+fn what_was_typed_into_a_form_comes_back_as_text() {
+    let world = World::with_kuubu();
+    let site = Site::new(&world, 0).with_forms();
+    for language in LANGUAGES {
+        let mut pages = site.crawl(
+            &["/contribute/asset", "/contribute/thanks"],
+            language,
+            |link| link.starts_with("/contribute"),
+        );
+        pages.retain(|_, page| {
+            page.all("form")
+                .iter()
+                .any(|form| form.attribute("method") == Some("post"))
+        });
+        assert!(pages.len() >= 3);
+        for (address, page) in pages {
+            let fields = [page.all("input"), page.all("textarea")].concat();
+            let typed = fields
+                .iter()
+                .filter_map(|field| Some((field.attribute("name")?, MARKUP)));
+            let form = form_urlencoded::Serializer::new(String::new())
+                .extend_pairs(typed)
+                .finish();
+            let page = super::rules::check(&site.send(&address, language, Some(form.into())));
+            assert!(
+                page.all("input")
+                    .iter()
+                    .any(|field| field.attribute("value") == Some(MARKUP)),
+                "{address}"
+            );
+        }
+    }
+}

@@ -3,8 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use kreisnetz_web::{Request, Response, Settings};
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{FetchData, Problem};
+use kreisnetz_web::{Outcome, Proposal, Proposals, Request, Response, Settings, Visit};
+use serde_json::json;
 
+use super::attack::MARKUP;
 use super::html::Element;
 use super::rules;
 use crate::config::Config;
@@ -16,6 +20,20 @@ pub(super) const LANGUAGES: [&str; 2] = ["de", "en"];
 pub(super) struct Site {
     catalogs: QueryView,
     home: HomeView,
+    has_forms: bool,
+}
+
+/// Leaves the checks to the form itself, and cannot store anything.
+struct NoStorage;
+
+impl Proposals for NoStorage {
+    fn check(&self, _: &Proposal) -> Result<Vec<Problem>, Failure> {
+        Ok(Vec::new())
+    }
+
+    fn save(&self, _: &Proposal, _: &str) -> Result<(), Failure> {
+        Err(Failure::internal("no storage"))
+    }
 }
 
 impl Site {
@@ -24,11 +42,25 @@ impl Site {
         Self {
             catalogs: world.catalogs(days),
             home: HomeView::new(&world.home(), world.network.clone(), &Config::default()),
+            has_forms: false,
+        }
+    }
+
+    /// The pages as somebody sees them who is signed in.
+    pub(super) fn with_forms(self) -> Self {
+        Self {
+            has_forms: true,
+            ..self
         }
     }
 
     /// Returns the response, unchecked, to a browser that prefers a language.
     pub(super) fn respond(&self, address: &str, language: &str) -> Response {
+        self.send(address, language, None)
+    }
+
+    /// The same with the body of a POST, if there is one.
+    pub(super) fn send(&self, address: &str, language: &str, form: Option<Vec<u8>>) -> Response {
         let (path, query) = address.split_once('?').unwrap_or((address, ""));
         let context = Context {
             catalogs: &self.catalogs,
@@ -40,7 +72,23 @@ impl Site {
             query: query.to_owned(),
             accept_language: language.to_owned(),
         };
-        kreisnetz_web::respond(&context, &Settings::default(), &request).unwrap()
+        let settings = Settings::default();
+        if let Some(entry) = path.strip_suffix("/files") {
+            let list = file_list(entry.trim_start_matches("/entries/"));
+            return kreisnetz_web::respond_with_files(&context, &settings, &request, Ok(list))
+                .unwrap();
+        }
+        if !self.has_forms {
+            return kreisnetz_web::respond(&context, &settings, &request).unwrap();
+        }
+        let visit = Visit {
+            user: MARKUP.to_owned(),
+            form,
+        };
+        match kreisnetz_web::contribute(&context, &NoStorage, &settings, &request, Ok(visit)) {
+            Ok(Outcome::Page(page)) => page,
+            other => panic!("{other:?}"),
+        }
     }
 
     /// Returns a page that has this status and keeps the rules.
@@ -89,13 +137,27 @@ impl Site {
     }
 }
 
-/// Returns the links within the site, but for the one to the other language.
+/// What a node might get from its peers.
+fn file_list(reference: &str) -> FetchData {
+    let files = [MARKUP, "\u{202e}fdp.exe", &"W".repeat(200)].map(|path| {
+        json!({
+            "path": path, "size_bytes": u64::MAX, "held_bytes": 0, "sha256": "", "blake3": "",
+        })
+    });
+    let list = json!({
+        "ref": reference, "files": files, "dry_run": true, "holders": [],
+        "total_bytes": 0, "fetched_bytes": 0, "resumed_bytes": 0,
+    });
+    serde_json::from_value(list).unwrap()
+}
+
+/// Returns the links within the site, except to the other language and to the files of assets.
 pub(super) fn local_links(page: &Element) -> impl Iterator<Item = &str> {
     page.all("a")
         .into_iter()
         .filter(|link| link.attribute("hreflang").is_none())
         .filter_map(|link| link.attribute("href")?.split('#').next())
-        .filter(|href| href.starts_with('/'))
+        .filter(|href| href.starts_with('/') && !href.contains("/files/"))
 }
 
 /// Returns the path and the names of the parameters, with the values of those that choose a page.
