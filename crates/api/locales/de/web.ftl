@@ -191,6 +191,7 @@ web-step-paper = Vorlage schreiben
 web-step-paper-text = Kosten, Erfahrungen und offene Fragen stehen schon darin.
 web-step-adopt = Nachnutzen
 web-step-adopt-text = Die IT holt die geprüften Dateien und meldet die Nachnutzung:
+web-step-report = Nutzung im Haus melden
 web-command-adopt = kreisnetz nachnutzen { $value }
 web-command-update = kreisnetz nachnutzen { $value } --update
 web-files-and-proof = Dateien und Prüfung

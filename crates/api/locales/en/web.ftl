@@ -195,6 +195,7 @@ web-step-paper = Write the paper
 web-step-paper-text = Costs, experience and open questions are already in it.
 web-step-adopt = Adopt
 web-step-adopt-text = IT fetches the verified files and declares the adoption:
+web-step-report = Report our use in-house
 web-command-adopt = kreisnetz adopt { $value }
 web-command-update = kreisnetz adopt { $value } --update
 web-files-and-proof = Files and verification

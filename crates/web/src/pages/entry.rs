@@ -8,7 +8,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{args, day_of, size};
 use kreisnetz_api::wording::text::{capital, joined, line, quoted};
 use kreisnetz_api::wording::{self, findings, labels};
-use kreisnetz_api::{Admission, Answer, Freshness, InboxKind, ShowData};
+use kreisnetz_api::{Admission, Answer, Freshness, InboxKind, PublisherRequest, ShowData};
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, REL, STATE};
 use kreisnetz_identity::PublisherId;
 
@@ -100,11 +100,21 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let is_offered = entry.is_adoptable()
         && entry.publisher.admission != Admission::Own
         && matches!(entry.freshness, Freshness::Current | Freshness::Stale);
+    // Only these can be frozen, and asking verifies the publisher's whole history.
+    let conflict = match entry.publisher.admission {
+        Admission::Frozen | Admission::Own => {
+            let request = PublisherRequest {
+                county: entry.publisher.id.clone(),
+            };
+            super::publisher::warning(ui, &ui.source.publisher(&request)?.data)
+        }
+        _ => None,
+    };
     let id: PublisherId = entry.publisher.id.parse().map_err(Failure::internal)?;
     Response::html(&Page {
         ui,
         data,
-        notices: notices(ui, &answer, super::publisher::warning(ui, &identity)),
+        notices: notices(ui, &answer, conflict),
         kicker: joined(kinds.into_iter().chain(topics), " · "),
         publisher: Link::new(full_name(&entry.publisher), ui.publisher_href(&entry.publisher)),
         meta: meta.into_iter().flatten().collect(),
