@@ -11,6 +11,7 @@ mod dial_back;
 mod disk;
 mod log;
 mod network_memory;
+mod notify;
 mod parts;
 mod peers;
 mod proposal_expiry;
@@ -19,9 +20,11 @@ mod renewal;
 mod service;
 mod settings;
 mod signals;
+mod status_line;
 pub mod storing;
+mod watchdog;
 
-pub use log::Verbosity;
+pub use log::{Verbosity, as_journal_error};
 pub(crate) use log::{last_lines, without_addresses};
 
 use std::collections::BTreeMap;
@@ -69,6 +72,7 @@ use admission::PolicyFile;
 use announcer::Announcer;
 use log::LogControl;
 use log::flood::Flood;
+use notify::{Notifier, Starting};
 use parts::Parts;
 use reach::Reach;
 use signals::Signals;
@@ -103,6 +107,8 @@ pub fn run(loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure> {
     }
     let proxy = loaded.proxy()?;
     home.require_initialised()?;
+    let notifier = Notifier::new(loaded.variables());
+    let starting = notifier.starting();
     let _lock = patiently(|| HomeLock::acquire(&home))?;
     // A store that is opened writes, and what comes first on a full disk is the node.
     Room::of(&home).claim();
@@ -111,7 +117,7 @@ pub fn run(loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure> {
         .enable_all()
         .build()
         .map_err(Failure::internal)?;
-    let ended = runtime.block_on(serve(loaded, home, proxy, log));
+    let ended = runtime.block_on(serve(loaded, home, proxy, log, notifier, starting));
     runtime.shutdown_timeout(THREADS_END_MAX);
     ended
 }
@@ -137,7 +143,14 @@ struct Stored {
     thread: JoinHandle<Result<(), Failure>>,
 }
 
-async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Result<(), Failure> {
+async fn serve(
+    loaded: Loaded,
+    home: Home,
+    proxy: Proxy,
+    log: LogControl,
+    notifier: Notifier,
+    starting: Starting,
+) -> Result<(), Failure> {
     for setting in loaded.removed() {
         tracing::warn!(
             event = "setting_removed",
@@ -301,6 +314,21 @@ async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Res
         );
     }
 
+    if let Some(limit) = notifier.watchdog() {
+        let probes = watchdog::probes(
+            net.clone(),
+            stored.handle.clone(),
+            stored.store_view.index(),
+            Node::clone(&node),
+            settings.borrow().loaded.control_socket(),
+        );
+        parts.require_until_stop("watchdog", watchdog::feed(notifier.clone(), limit, probes));
+    }
+    if notifier.is_connected() {
+        let line = status_line::keep(notifier.clone(), Node::clone(&node), Arc::clone(&settings));
+        parts.require_until_stop("status_line", line);
+    }
+
     parts.keep(Part::Files, assets, move |assets, stop| {
         assets::work(assets, is_steward, stop)
     });
@@ -345,10 +373,15 @@ async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Res
     parts.keep(Part::Disk, room, |(room, settings, net), stop| {
         disk::keep_room(room, settings, net, stop)
     });
-    let with = (settings, reload, (log, net, stored.store_view.clone()));
+    drop(starting);
+    notifier.ready();
+    let told = (log, net, stored.store_view.clone(), notifier.clone());
+    let with = (settings, reload, told);
     parts.keep(Part::Settings, with, |(settings, reload, told), stop| {
         settings::follow(settings, reload, told, stop)
     });
+    stop.cancelled().await;
+    notifier.stopping();
     finish(&parts, stored).await
 }
 

@@ -5,3 +5,4 @@ pub mod clock;
 pub mod entropy;
 pub mod hardening;
 pub mod panics;
+pub(crate) mod threads;

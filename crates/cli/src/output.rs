@@ -158,6 +158,7 @@ impl Output<'_> {
             OutputFormat::Text => {
                 let text = failure_text(failure, self.language, self.accessible);
                 let text = fit::lines(&self.addressed(&text), self.widths.stderr);
+                let text = kreisnetz_node::daemon::as_journal_error(&text).unwrap_or(text);
                 let _ = self.stderr.write_all(text.as_bytes());
                 return;
             }

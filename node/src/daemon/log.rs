@@ -18,6 +18,7 @@ use crate::config::{Log, LogFormat};
 use crate::home::Home;
 use flood::Flood;
 use recent::Recent;
+pub use stderr::as_journal_error;
 use stderr::{Stderr, is_journal};
 
 /// The amount of output on stderr.

@@ -125,6 +125,18 @@ impl Parts {
         });
     }
 
+    /// Like [`Self::require`], for an endless task that can be dropped when the node stops.
+    pub(super) fn require_until_stop(
+        &self,
+        name: &'static str,
+        task: impl Future<Output = ()> + Send + 'static,
+    ) {
+        let stop = self.stop.clone();
+        self.require(name, async move {
+            stop.run_until_cancelled(task).await;
+        });
+    }
+
     /// Tells all of them to end.
     pub(super) fn stop(&self) {
         self.stop.cancel();

@@ -259,7 +259,7 @@ impl Node {
     }
 
     /// Reads the catalogs on a thread that may block.
-    async fn read<T: Send + 'static>(
+    pub(super) async fn read<T: Send + 'static>(
         &self,
         read: impl FnOnce(&QueryView) -> Result<T, Failure> + Send + 'static,
     ) -> Result<T, Failure> {

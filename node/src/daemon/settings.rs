@@ -9,6 +9,7 @@ use tokio::sync::{Notify, watch};
 use tokio_util::sync::CancellationToken;
 
 use super::log::LogControl;
+use super::notify::Notifier;
 use crate::config::{Loaded, Reloaded};
 use crate::storage::StoreView;
 
@@ -31,7 +32,7 @@ pub(super) fn begin(loaded: Loaded) -> InForce {
 pub(super) async fn follow(
     settings: InForce,
     asked: Arc<Notify>,
-    (log, net, store_view): (LogControl, NetworkHandle, StoreView),
+    (log, net, store_view, notifier): (LogControl, NetworkHandle, StoreView, Notifier),
     stop: CancellationToken,
 ) {
     loop {
@@ -39,6 +40,7 @@ pub(super) async fn follow(
             () = stop.cancelled() => return,
             () = asked.notified() => {}
         }
+        notifier.reloading();
         let before = Arc::clone(&settings.borrow());
         let running = Arc::clone(&before);
         let Ok(read) = tokio::task::spawn_blocking(move || running.loaded.reload()).await else {
@@ -68,8 +70,11 @@ pub(super) async fn follow(
             }
             Err(failure) => {
                 tell(&failure);
+                // The status line tells of the refusal.
+                settings.send_modify(|_| {});
             }
         }
+        notifier.ready();
     }
 }
 

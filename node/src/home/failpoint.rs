@@ -3,7 +3,8 @@
 //!
 //! Only builds with debug assertions read `KREISNETZ_TEST_KILL`. It names a file; a write that
 //! begins while the file names it (`publication 250`: 250 µs after the beginning) ends with
-//! SIGKILL. With `publication wait` the write begins once the file says something else.
+//! SIGKILL. With `publication wait` the write begins once the file says something else;
+//! with `publication hang` its thread never runs again.
 
 use std::path::PathBuf;
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
@@ -44,6 +45,9 @@ impl Failpoint {
     pub(crate) fn during<T>(self, write: impl FnOnce() -> T) -> T {
         while self.is_held() {
             std::thread::sleep(Duration::from_millis(10));
+        }
+        if self.order().is_some_and(|order| order == "hang") {
+            std::thread::sleep(Duration::MAX);
         }
         let Some(delay) = self
             .order()

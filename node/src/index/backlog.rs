@@ -52,6 +52,8 @@ struct State {
     answers: Vec<Answer>,
     /// Who waits until the whole log of changes is followed.
     followers: Vec<Answer>,
+    /// Who waits for a sign of life from the index thread.
+    pings: Vec<Answer>,
     ended: Option<Instant>,
     /// The index looks at nothing but what a person waits for.
     paused: bool,
@@ -114,6 +116,12 @@ impl Backlog {
         if !state.is_working() {
             state.followers.drain(..).for_each(|answer| answer());
         }
+        self.0.1.notify_one();
+    }
+
+    /// Has the index thread answer between two steps of its work.
+    pub(crate) fn ping(&self, answer: Answer) {
+        self.lock().pings.push(answer);
         self.0.1.notify_one();
     }
 
@@ -183,6 +191,7 @@ impl Backlog {
     pub(crate) fn rest(&self, time: Duration) -> bool {
         let (until, mut state) = (Instant::now() + time, self.lock());
         while state.ended.is_none() {
+            state.pings.drain(..).for_each(|answer| answer());
             let left = until.saturating_duration_since(Instant::now());
             if left.is_zero() {
                 return true;
@@ -201,6 +210,7 @@ impl Backlog {
     pub(crate) fn next(&self, seen: u64) -> Work {
         let mut state = self.lock();
         loop {
+            state.pings.drain(..).for_each(|answer| answer());
             if let Some(why) = state.complaint.take() {
                 return Work::Reopen(why);
             }

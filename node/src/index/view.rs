@@ -66,6 +66,17 @@ impl IndexView {
         }
     }
 
+    /// Waits for a sign of life from the index thread, if there is one.
+    pub(crate) async fn ping(&self) {
+        if let Some(backlog) = &self.backlog {
+            let (reply, answer) = tokio::sync::oneshot::channel();
+            backlog.ping(Box::new(move || {
+                let _ = reply.send(());
+            }));
+            let _ = answer.await;
+        }
+    }
+
     /// Returns how the index was.
     #[must_use]
     pub const fn state(&self) -> IndexState {

@@ -98,12 +98,7 @@ impl Write for Line {
         self.keep(&without_addresses(&text));
         let text = mask_addresses(&text, self.addresses);
         let text = match self.priority {
-            // The journal makes an entry of each line.
-            Some(priority) => Cow::Owned(
-                text.lines()
-                    .map(|line| format!("<{priority}>{line}\n"))
-                    .collect(),
-            ),
+            Some(priority) => Cow::Owned(with_priority(&text, priority)),
             None => text,
         };
         io::stderr().lock().write_all(text.as_bytes())?;
@@ -122,6 +117,19 @@ pub(super) fn is_journal() -> bool {
         return false;
     };
     fstat(io::stderr()).is_ok_and(|file| connected == format!("{}:{}", file.st_dev, file.st_ino))
+}
+
+/// Marks a text as an error for `journalctl -p err`; nothing unless stderr goes to the journal.
+#[must_use]
+pub fn as_journal_error(text: &str) -> Option<String> {
+    is_journal().then(|| with_priority(text, priority(Level::ERROR)))
+}
+
+/// The journal makes an entry of each line.
+fn with_priority(text: &str, priority: u8) -> String {
+    text.lines()
+        .map(|line| format!("<{priority}>{line}\n"))
+        .collect()
 }
 
 /// Returns the priority of syslog (RFC 5424, section 6.2.1).

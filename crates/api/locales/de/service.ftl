@@ -1,0 +1,3 @@
+# Der Knoten als Dienst von systemd.
+
+service-status = { $state }: { $county }, verbundene Knoten: { $peers }, Einträge: { $entries }

@@ -1,0 +1,55 @@
+//! Keeps the line that `systemctl status` shows up to date.
+
+use std::time::Duration;
+
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{Level, NodeState, StatusData, StatusRequest};
+use tokio::time::timeout;
+
+use super::notify::Notifier;
+use super::service::Node;
+use super::settings::InForce;
+use crate::service::Reading;
+
+/// Time until the first update after a start or a reload, when much changes. It doubles from there.
+const UPDATE_MIN: Duration = Duration::from_secs(1);
+/// The longest time between two updates.
+const UPDATE_MAX: Duration = Duration::from_secs(60);
+
+/// Updates the line, in the language of `ui.lang`, else in that of the log. Never returns.
+pub(super) async fn keep(notifier: Notifier, node: Node, settings: InForce) {
+    let (mut reloads, mut wait) = (settings.subscribe(), UPDATE_MIN);
+    let language = settings.borrow().loaded.config.ui.lang.parse();
+    let language = language.unwrap_or(Language::English);
+    loop {
+        let lang = Some(language.tag().to_owned());
+        notifier.status(&match node.ask(StatusRequest { lang }).await {
+            Ok(answer) => line(&answer.data, language),
+            Err(failure) => failure.message(language),
+        });
+        wait = match timeout(wait, reloads.changed()).await {
+            Ok(_) => UPDATE_MIN,
+            Err(_) => (wait * 2).min(UPDATE_MAX),
+        };
+    }
+}
+
+/// Returns state and figures, and the most serious of the checks that fail.
+fn line(status: &StatusData, language: Language) -> String {
+    let state = language.say(match status.state {
+        NodeState::Ready => "status-state-ready",
+        NodeState::Degraded => "status-state-degraded",
+        _ => "status-state-not-ready",
+    });
+    let figures = args![
+        "state" => state,
+        "county" => &status.publisher.slug,
+        "peers" => status.peers.connected,
+        "entries" => status.replica.entries,
+    ];
+    let line = language.text("service-status", &figures);
+    match status.checks.iter().find(|check| check.level != Level::Ok) {
+        Some(check) => format!("{line}; {}", check.message),
+        None => line,
+    }
+}
