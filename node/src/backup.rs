@@ -15,6 +15,7 @@ mod create;
 mod fresh_store;
 mod from_identity;
 mod members;
+mod rehearse;
 mod restore;
 mod signature;
 mod verify;
@@ -45,7 +46,7 @@ pub enum BackupRequest {
         /// Current time.
         now: Moment,
     },
-    /// Verify a backup.
+    /// Verify a backup, and rehearse restoring it.
     Verify {
         /// Path of the file.
         file: PathBuf,
@@ -81,7 +82,9 @@ pub fn perform(loaded: &Loaded, request: BackupRequest) -> Result<BackupData, Fa
             target,
             now,
         } => create::create(loaded, &slug, catalog, &target, now),
-        BackupRequest::Verify { file } => Ok(verify::verify(&file)?.require_signed()?.data),
+        BackupRequest::Verify { file } => {
+            rehearse::rehearse(loaded, verify::verify(&file)?.require_signed()?)
+        }
         BackupRequest::Restore {
             file,
             replace,

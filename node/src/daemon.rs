@@ -16,6 +16,7 @@ mod parts;
 mod peers;
 mod proposal_expiry;
 mod reach;
+mod readers;
 mod renewal;
 mod service;
 mod settings;
@@ -30,7 +31,7 @@ pub(crate) use log::{last_lines, without_addresses};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::thread::JoinHandle;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -75,12 +76,9 @@ use log::flood::Flood;
 use notify::{Notifier, Starting};
 use parts::Parts;
 use reach::Reach;
+use readers::{after_readers, patiently};
 use signals::Signals;
 
-/// How long a reading command may keep a stopped node's store from being opened.
-const READERS_GONE_AFTER: Duration = Duration::from_secs(3);
-/// Time between two tries to open it.
-const READERS_LOOK_EVERY: Duration = Duration::from_millis(20);
 /// Bytes of the file with the token of a monitoring at most.
 const TOKEN_BYTES_MAX: u64 = 4 * 1024;
 /// Jobs waiting for the storage thread at most.
@@ -96,7 +94,7 @@ const THREADS_END_MAX: Duration = Duration::from_secs(5);
 /// `home_in_use`, `address_in_use`, `network_mismatch`, those of keys, store and configuration), or
 /// what failed while it ran: `disk_full`, `store_damaged`, `internal`.
 pub fn run(loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure> {
-    let home = Home::new(loaded.home());
+    let home = Home::new(loaded.home()).with_credential(loaded.variables());
     home.require_owner()?;
     let log = log::start(&loaded.config.log, verbosity, &home)?;
     parts::log_panics();
@@ -120,20 +118,6 @@ pub fn run(loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure> {
     let ended = runtime.block_on(serve(loaded, home, proxy, log, notifier, starting));
     runtime.shutdown_timeout(THREADS_END_MAX);
     ended
-}
-
-/// Tries again for a short time where the home is in use: a reader of the stopped node's store has
-/// it for a moment only.
-fn patiently<T>(open: impl Fn() -> Result<T, Failure>) -> Result<T, Failure> {
-    let end = Instant::now() + READERS_GONE_AFTER;
-    loop {
-        match open() {
-            Err(failure) if failure.slug() == ErrorCode::HomeInUse && Instant::now() < end => {
-                std::thread::sleep(READERS_LOOK_EVERY)
-            }
-            opened => return opened,
-        }
-    }
 }
 
 /// The storage thread and what talks to it.
@@ -168,8 +152,11 @@ async fn serve(
     let clock = Clock::of_environment()?;
     let network = founding::configured(&home, &loaded.config)?;
     let policy = policy::read(&policy::path(&home, &loaded.config))?;
-    let (mut storage, store_view) =
-        patiently(|| storage::open(&home, &network, policy.clone(), clock))?;
+    let open = || storage::open(&home, &network, policy.clone(), clock);
+    let Some((mut storage, store_view)) = after_readers(&home, &stop, open)? else {
+        return Ok(());
+    };
+    home.note_credential();
     store_view
         .index()
         .set_stale_after(loaded.config.search.stale_after.duration());

@@ -4,6 +4,7 @@
 //! This module does not interpret the store, the guard or drafts; their own modules do.
 
 mod atomic_file;
+mod credential;
 pub(crate) mod disk_space;
 pub(crate) mod failpoint;
 pub mod identity_file;
@@ -39,7 +40,7 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 
 /// Mode of folders that hold keys or data.
-pub(crate) const FOLDER_MODE: u32 = 0o700;
+pub const FOLDER_MODE: u32 = 0o700;
 /// Mode of files that others must not read.
 pub const SECRET_MODE: u32 = 0o600;
 /// Mode of files that say nothing secret.
@@ -49,13 +50,18 @@ pub const PLAIN_MODE: u32 = 0o644;
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Home {
     root: PathBuf,
+    /// The signing key, where systemd provides it.
+    credential: Option<PathBuf>,
 }
 
 impl Home {
     /// Names a home; nothing is made or looked at.
     #[must_use]
     pub fn new(root: impl Into<PathBuf>) -> Self {
-        Self { root: root.into() }
+        Self {
+            root: root.into(),
+            credential: None,
+        }
     }
 
     /// Returns the folder itself.

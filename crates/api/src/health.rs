@@ -87,6 +87,8 @@ checks! {
     DiskScarce "disk_scarce" Warning;
     /// Less is free on the disk than the settings want.
     DiskLow "disk_low" Warning;
+    /// The newest backup is older than the settings want.
+    BackupOld "backup_old" Warning;
     /// The search index is being made anew.
     IndexRebuilding "index_rebuilding" Warning;
     /// Settings were changed that the running node has not read again.

@@ -1,5 +1,7 @@
 //! Connects a command to the running node, or to the store if no node runs.
 
+use std::time::{Duration, Instant};
+
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{CatalogueRequest, ExportRequest, PubliccodeRequest, Source};
 use kreisnetz_node::bundle::Export;
@@ -11,6 +13,9 @@ use super::args::Global;
 use super::backend::Backend;
 use super::session::{Session, client};
 use crate::client::Client;
+
+/// How often a command looks whether the node has started.
+const START_LOOK_EVERY: Duration = Duration::from_millis(200);
 
 /// The running node, or the store of a stopped one.
 pub(super) enum Access<L> {
@@ -81,6 +86,25 @@ pub(super) async fn open<B: Backend>(
             ErrorCode::HomeInUse => Failure::new(ErrorCode::NodeStarting),
             _ => failure,
         })
+}
+
+/// Like [`open`], but waits for a node that is starting, for as long as `--timeout` allows.
+pub(super) async fn open_after_start<B: Backend>(
+    session: &Session<'_, B>,
+) -> Result<Access<B::Local>, Failure> {
+    let began = Instant::now();
+    let has_time = || {
+        session
+            .timeout()
+            .is_none_or(|limit| began.elapsed() < limit)
+    };
+    loop {
+        match open(session).await {
+            Err(failure) if failure.slug() == ErrorCode::NodeStarting && has_time() => {}
+            opened => return opened,
+        }
+        tokio::time::sleep(START_LOOK_EVERY).await;
+    }
 }
 
 /// Returns the node, which has to run.

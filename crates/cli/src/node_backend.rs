@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     Answer, BackupData, Document, DraftData, DraftImportRequest, DraftListData, DraftNewRequest,
-    DrillData, KeyEventData, LintData, LintRequest, Source,
+    DrillData, KeyEventData, KeyStep, LintData, LintRequest, Source,
 };
 use kreisnetz_identity::KeyRole;
 use kreisnetz_node::authoring::drafts::{self, DraftsFolder};
@@ -93,13 +93,18 @@ impl Backend for NodeBackend {
         officer: &mut dyn Officer,
     ) -> Result<Answer<KeyEventData>, Failure> {
         let clock = Clock::of_environment()?;
-        let data = keys::perform(&Home::new(loaded.home()), request, officer, clock)?;
+        let home = Home::new(loaded.home()).with_credential(loaded.variables());
+        let data = keys::perform(&home, request, officer, clock)?;
         let files: Vec<PathBuf> = data.files.iter().map(PathBuf::from).collect();
-        Ok(with_custody(
-            Answer::new(data, moment_of(clock.now()), Source::Node),
-            loaded.home(),
-            files,
-        ))
+        let has_new_key = data.step == KeyStep::Applied && data.signer.is_some();
+        let mut answer = Answer::new(data, moment_of(clock.now()), Source::Node);
+        if has_new_key && home.uses_credential() {
+            answer = answer.warn(
+                "renew_credential",
+                Some(home.signing_key().display().to_string()),
+            );
+        }
+        Ok(with_custody(answer, loaded.home(), files))
     }
 
     fn drill(

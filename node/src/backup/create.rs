@@ -6,14 +6,13 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{BackupData, BackupNote, Moment};
-use kreisnetz_identity::KeyRole;
 
 use super::archive::Writer;
 use super::members::of_home;
 use super::{ABOUT, About, CATALOG, SCHEMA, signature};
 use crate::backup::verify::verify;
 use crate::config::Loaded;
-use crate::home::{AtomicFile, Home, SECRET_MODE, io_failure, open_file, read_key};
+use crate::home::{AtomicFile, Home, SECRET_MODE, io_failure, open_file};
 
 /// What the names of backups begin with.
 const PREFIX: &str = "kreisnetz-";
@@ -54,12 +53,15 @@ fn moment_in(name: &str, slug: &str) -> Option<Moment> {
 }
 
 /// Returns when the newest backup of this county in a folder was made; nothing where there is none,
-/// or the folder cannot be read.
-pub fn newest(folder: &Path, slug: &str) -> Option<Moment> {
+/// or the folder cannot be read. One that a wrong clock dated ahead does not count.
+pub fn newest(folder: &Path, slug: &str, now: Moment) -> Option<Moment> {
     let names = fs::read_dir(folder)
         .ok()?
         .filter_map(|entry| entry.ok()?.file_name().into_string().ok());
-    names.filter_map(|name| moment_in(&name, slug)).max()
+    names
+        .filter_map(|name| moment_in(&name, slug))
+        .filter(|made| *made <= now)
+        .max()
 }
 
 fn fits(sign: char, form: char) -> bool {
@@ -122,8 +124,12 @@ pub(super) fn create(
                 .map_err(|error| io_failure(&member.path, &error))?;
         }
         // Without its key the home makes a backup all the same, and the answer says that nobody
-        // signed it.
-        let key = read_key(&Home::new(loaded.home()).signing_key(), KeyRole::Signing).ok();
+        // signed it. Not so if the key exists and this process was merely not given it.
+        let home = Home::new(loaded.home()).with_credential(loaded.variables());
+        let key = match home.read_signing_key() {
+            Err(failure) if home.uses_credential() => return Err(failure),
+            key => key.ok(),
+        };
         let sign = |sums: &str| key.map(|key| signature::sign(sums, &key));
         writer
             .finish(sign)

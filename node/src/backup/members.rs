@@ -58,7 +58,7 @@ pub(super) fn of_home(loaded: &Loaded) -> Result<Members, Failure> {
 }
 
 /// Returns the name of a path that stays in the home.
-fn below_home(path: &Path) -> Option<String> {
+pub(super) fn below_home(path: &Path) -> Option<String> {
     let is_below = path
         .components()
         .all(|part| matches!(part, Component::Normal(_)));

@@ -22,14 +22,7 @@ pub(super) struct Refusal {
 }
 
 pub(super) fn check(key: &Key, value: &Value) -> Result<(), Refusal> {
-    check_kind(key.kind, value)?;
-    if !key.built && default_value(key).as_ref() != Some(value) {
-        return refuse(
-            "config_not_built",
-            vec![("default", key.default.to_owned())],
-        );
-    }
-    Ok(())
+    check_kind(key.kind, value)
 }
 
 /// Returns the built-in value of a setting; the table's literals are TOML, a test reads them all.
@@ -247,15 +240,6 @@ mod tests {
         assert_eq!(
             refused("replication.reconcile_every", "\"300\""),
             Some("config_wrong_duration")
-        );
-    }
-
-    #[test]
-    fn what_is_not_built_is_accepted_at_its_default_only() {
-        assert_eq!(refused("web.enabled", "true"), None);
-        assert_eq!(
-            refused("health.backup_max_age", "\"1d\""),
-            Some("config_not_built")
         );
     }
 

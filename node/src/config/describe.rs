@@ -108,9 +108,6 @@ fn property(key: &Key) -> Value {
         }
     };
     let default = serde_json::to_value(default_value(key)).unwrap_or(Value::Null);
-    if key.built {
-        property["default"] = default;
-        return property;
-    }
-    json!({ "const": default, "description": "not in this version" })
+    property["default"] = default;
+    property
 }

@@ -54,8 +54,6 @@ pub struct Key {
     pub default: &'static str,
     /// Whether SIGHUP puts a change into force.
     pub reload: bool,
-    /// Whether this version has the feature; if not, only the default is accepted.
-    pub built: bool,
 }
 
 /// Returns the variable of the environment that sets `section.key`.
@@ -98,7 +96,6 @@ const fn key(name: &'static str, kind: Kind, default: &'static str) -> Key {
         kind,
         default,
         reload: false,
-        built: true,
     }
 }
 
@@ -108,17 +105,6 @@ const fn live(name: &'static str, kind: Kind, default: &'static str) -> Key {
         kind,
         default,
         reload: true,
-        built: true,
-    }
-}
-
-const fn later(name: &'static str, kind: Kind, default: &'static str) -> Key {
-    Key {
-        name,
-        kind,
-        default,
-        reload: false,
-        built: false,
     }
 }
 
@@ -204,7 +190,7 @@ pub const KEYS: &[Key] = &[
     ),
     live("health.lag_max", Kind::Duration("1s", "365d"), r#""24h""#),
     live("health.disk_free_min", Kind::Share, r#""10%""#),
-    later(
+    live(
         "health.backup_max_age",
         Kind::Duration("1s", "3650d"),
         r#""7d""#,
@@ -229,8 +215,8 @@ pub const KEYS: &[Key] = &[
         Kind::Choice(&["short", "full", "none"]),
         r#""short""#,
     ),
-    key("backup.dir", Kind::Text, r#""""#),
-    key("backup.keep", Kind::Count(1, 1000), "7"),
+    live("backup.dir", Kind::Text, r#""""#),
+    live("backup.keep", Kind::Count(1, 1000), "7"),
     key("ui.lang", Kind::Choice(&["auto", "de", "en"]), r#""auto""#),
     key(
         "ui.color",

@@ -163,6 +163,14 @@ impl Loaded {
         &self.sources.place.home
     }
 
+    /// Returns the settings that would be in force if the home held the `config.toml` of `folder`.
+    /// Errors as [`load`].
+    pub(crate) fn config_of(&self, folder: &Path) -> Result<Config, Failure> {
+        let mut sources = self.sources.clone();
+        folder.clone_into(&mut sources.place.home);
+        Ok(finish(layers(&sources)?, self.sources.clone())?.config)
+    }
+
     /// Returns the socket for everything.
     #[must_use]
     pub fn control_socket(&self) -> PathBuf {

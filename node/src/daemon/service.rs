@@ -20,7 +20,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_catalog::{NetworkFile, Position};
 use kreisnetz_entries::ThisNode;
-use kreisnetz_identity::{Digest, KeyRole, PublisherId};
+use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped};
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_store::GuardState;
@@ -38,7 +38,7 @@ use crate::authoring::Authoring;
 use crate::authoring::drafts::{DraftsFolder, Intake};
 use crate::bundle::chunks::ChunkReader;
 use crate::bundle::{Export, Importing};
-use crate::home::{Home, Room, read_key};
+use crate::home::{Home, Room};
 use crate::network::address_book::AddressBook;
 use crate::network::policy;
 use crate::query::{
@@ -362,9 +362,7 @@ impl NodeState {
             },
             failed,
             lost_files: self.lost_files(),
-            signing_key: read_key(&self.home.signing_key(), KeyRole::Signing)
-                .ok()
-                .map(|key| key.public()),
+            signing_key: self.home.read_signing_key().ok().map(|key| key.public()),
             space: self.room.space(),
             changed_settings: settings.loaded.reload().ok().map(|read| ChangedSettings {
                 to_reload: read.changed,
@@ -378,7 +376,7 @@ impl NodeState {
             .home
             .resolve(&self.settings().loaded.config.node.network_file);
         let needed = [
-            self.home.signing_key(),
+            self.home.signing_key_in_use(),
             self.home.transport_key(),
             network,
             self.home.blobs(),

@@ -22,6 +22,15 @@ pub const OPEN_TO_OTHERS: u32 = 0o077;
 /// `key_missing` without the file; `permission_denied` where it cannot be read, or where its mode
 /// lets others read it, with the mode; `config_invalid` where it is no such key.
 pub fn read_key(path: &Path, role: KeyRole) -> Result<SecretKey, Failure> {
+    read_key_unless(path, role, OPEN_TO_OTHERS)
+}
+
+/// Reads a key as [`read_key`] does, unless the mode of its file has one of the `forbidden` bits.
+pub(super) fn read_key_unless(
+    path: &Path,
+    role: KeyRole,
+    forbidden: u32,
+) -> Result<SecretKey, Failure> {
     let file = open_file(path).map_err(|error| match error.kind() {
         ErrorKind::NotFound => Failure::new(ErrorCode::KeyMissing)
             .with("path", path.display())
@@ -38,7 +47,7 @@ pub fn read_key(path: &Path, role: KeyRole) -> Result<SecretKey, Failure> {
         .permissions()
         .mode()
         & 0o7777;
-    if mode & OPEN_TO_OTHERS != 0 {
+    if mode & forbidden != 0 {
         return Err(Failure::new(ErrorCode::PermissionDenied)
             .with("path", path.display())
             .with("mode", format!("{mode:04o}")));

@@ -1,18 +1,21 @@
 //! Makes sure that one process at a time writes to a home, with an exclusive file lock that the
-//! system releases when the process ends.
+//! system releases when the process ends. Readers share the lock, and a writer waits for them.
 
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{Read, Seek, SeekFrom, Write};
 use std::os::unix::fs::OpenOptionsExt;
+use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 
-use super::{FOLDER_MODE, Home, SECRET_MODE, create_folder, io_failure};
+use super::{FOLDER_MODE, Home, SECRET_MODE, create_folder, io_failure, open_file};
 
 /// Digits of a process id at most.
 const PID_DIGITS_MAX: u64 = 20;
+/// Time between two tries to take the lock while readers have it.
+const READERS_LOOK_EVERY: Duration = Duration::from_millis(20);
 
-/// The exclusive right to write to a home, for as long as the value lives.
+/// Keeps other writers out of a home, for as long as the value lives.
 #[derive(Debug)]
 pub struct HomeLock {
     /// Closing it gives the lock back.
@@ -20,29 +23,17 @@ pub struct HomeLock {
 }
 
 impl HomeLock {
-    /// Takes the lock, and makes the folder of sockets and locks if it is not there.
+    /// Takes the lock once no reader has it, and makes its folder if it is not there.
     ///
     /// # Errors
     ///
     /// `home_in_use` with the process that has it, `permission_denied` where the file cannot be
     /// opened.
     pub fn acquire(home: &Home) -> Result<Self, Failure> {
-        create_folder(&home.run(), FOLDER_MODE)?;
-        let path = home.lock_file();
-        let mut options = OpenOptions::new();
-        let options = options
-            .create(true)
-            .truncate(false)
-            .read(true)
-            .write(true)
-            .mode(SECRET_MODE);
-        let mut file = options
-            .open(&path)
-            .map_err(|error| io_failure(&path, &error))?;
-        match file.try_lock() {
-            Ok(()) => {}
-            Err(TryLockError::WouldBlock) => return Err(in_use(home, &mut file)),
-            Err(TryLockError::Error(error)) => return Err(io_failure(&path, &error)),
+        let mut file = open(home)?;
+        while !succeeded(home, file.try_lock())? {
+            drop(Self::for_reading(home)?);
+            std::thread::sleep(READERS_LOOK_EVERY);
         }
         // The number is for people who look for the owner; the lock does not rest on it, and can be
         // taken on a full disk.
@@ -54,6 +45,45 @@ impl HomeLock {
             tracing::debug!(%error, "the lock does not name its process");
         }
         Ok(Self { _file: file })
+    }
+
+    /// Shares the lock, for a reader that has to repair the store first. Errors as [`Self::acquire`].
+    pub(crate) fn for_reading(home: &Home) -> Result<Self, Failure> {
+        Self::share(home, open(home)?)
+    }
+
+    /// Fails with `home_in_use` if a writer has the lock, such as a node that waits for the store.
+    pub(crate) fn require_no_writer(home: &Home) -> Result<(), Failure> {
+        open_file(&home.lock_file()).map_or(Ok(()), |file| Self::share(home, file).map(drop))
+    }
+
+    fn share(home: &Home, mut file: File) -> Result<Self, Failure> {
+        if succeeded(home, file.try_lock_shared())? {
+            Ok(Self { _file: file })
+        } else {
+            Err(in_use(home, &mut file))
+        }
+    }
+}
+
+fn open(home: &Home) -> Result<File, Failure> {
+    create_folder(&home.run(), FOLDER_MODE)?;
+    let path = home.lock_file();
+    OpenOptions::new()
+        .create(true)
+        .truncate(false)
+        .read(true)
+        .write(true)
+        .mode(SECRET_MODE)
+        .open(&path)
+        .map_err(|error| io_failure(&path, &error))
+}
+
+fn succeeded(home: &Home, tried: Result<(), TryLockError>) -> Result<bool, Failure> {
+    match tried {
+        Ok(()) => Ok(true),
+        Err(TryLockError::WouldBlock) => Ok(false),
+        Err(TryLockError::Error(error)) => Err(io_failure(&home.lock_file(), &error)),
     }
 }
 
@@ -71,6 +101,18 @@ fn in_use(home: &Home, file: &mut File) -> Failure {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_writer_waits_for_a_reader_that_repairs_the_store() {
+        let folder = tempfile::tempdir().unwrap();
+        let home = Home::new(folder.path());
+        let reader = HomeLock::for_reading(&home).unwrap();
+        let writer = std::thread::spawn(move || HomeLock::acquire(&home));
+        std::thread::sleep(5 * READERS_LOOK_EVERY);
+        assert!(!writer.is_finished());
+        drop(reader);
+        writer.join().unwrap().unwrap();
+    }
 
     #[test]
     fn a_second_writer_is_refused_until_the_first_has_gone() {

@@ -22,7 +22,7 @@ pub fn open_reader(home: &Home) -> Result<Reader, Failure> {
     match Reader::open_read_only(&path) {
         Ok(reader) => Ok(reader),
         Err(OpenError::NeedsRepair) => {
-            let _lock = HomeLock::acquire(home)?;
+            let _lock = HomeLock::for_reading(home)?;
             drop(Store::open(&path).map_err(|error| open_failure(&path, &error))?);
             Reader::open_read_only(&path).map_err(|error| open_failure(&path, &error))
         }

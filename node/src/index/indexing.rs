@@ -448,12 +448,14 @@ impl Indexing {
 
 /// Makes an index of the whole store in memory: for questions to a stopped node whose index does
 /// not stand where its store stands.
+/// An error of `give_way`, which is called now and then, ends the work.
 pub(crate) fn index_in_memory(
     reader: &Reader,
     derived: &Derived,
     membership: &MembershipView,
     today: Date,
     stale_after_seconds: u64,
+    give_way: impl Fn() -> Result<(), Failure>,
 ) -> Result<Searcher, Failure> {
     let index = Index::in_memory().map_err(IndexingError::from)?;
     let writer = index.writer().map_err(IndexingError::from)?;
@@ -478,6 +480,9 @@ pub(crate) fn index_in_memory(
     };
     for publisher in derived.publishers.keys() {
         for leaf in reader.leaves(publisher).map_err(read_failure)? {
+            if indexing.uncommitted.is_multiple_of(CHANGES_AT_ONCE as u64) {
+                give_way()?;
+            }
             indexing.index_subject(&(*publisher, leaf.slug().clone()), &round)?;
         }
     }

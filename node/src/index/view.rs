@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
+use kreisnetz_api::failure::Failure;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_search::{Answer, PublisherKey, Query, SearchError, Searcher};
 
@@ -30,7 +32,12 @@ pub struct IndexView {
     state: IndexState,
     /// Who is told that the index does not answer, where somebody can mend it.
     backlog: Option<Backlog>,
+    /// The index of a stopped node, which most questions do not need.
+    on_demand: Option<Arc<OnDemand>>,
 }
+
+type Opened = Result<IndexView, Failure>;
+type OnDemand = LazyLock<Opened, Box<dyn FnOnce() -> Opened + Send>>;
 
 impl IndexView {
     pub(crate) fn new(indexing: Option<&Indexing>, backlog: Backlog) -> Self {
@@ -43,6 +50,7 @@ impl IndexView {
             searcher: indexing.map(Indexing::searcher),
             state,
             backlog: Some(backlog),
+            on_demand: None,
         }
     }
 
@@ -56,6 +64,28 @@ impl IndexView {
             searcher: Some(searcher),
             state: IndexState::Complete,
             backlog: None,
+            on_demand: None,
+        }
+    }
+
+    /// Takes an index that nobody writes and that [`Self::opened`] opens when first called.
+    pub(crate) fn on_demand(
+        open: impl FnOnce() -> Result<Searcher, Failure> + Send + 'static,
+    ) -> Self {
+        let index = OnDemand::new(Box::new(|| open().map(Self::of_stopped)));
+        Self {
+            searcher: None,
+            state: IndexState::Complete,
+            backlog: None,
+            on_demand: Some(Arc::new(index)),
+        }
+    }
+
+    /// Returns the index, ready to be searched.
+    pub(crate) fn opened(&self) -> Result<&Self, Failure> {
+        match &self.on_demand {
+            Some(index) => LazyLock::force(index).as_ref().map_err(Failure::clone),
+            None => Ok(self),
         }
     }
 

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{KeyEventData, KeyStep};
-use kreisnetz_identity::{GuardianKey, KeyRole, cosign_event, signers_of};
+use kreisnetz_identity::{GuardianKey, cosign_event, signers_of};
 
 use super::Ceremony;
 use super::ceremony::parsed;
@@ -13,7 +13,7 @@ use super::errors::refused;
 use super::event_file::EventFile;
 use super::officers::Officer;
 use super::summary::summarize;
-use crate::home::{Home, PLAIN_MODE, read_key, replace};
+use crate::home::{Home, PLAIN_MODE, replace};
 use crate::keys::offline_home::OfflineHome;
 use crate::keys::recovery;
 use crate::system::clock::Clock;
@@ -51,7 +51,7 @@ pub(super) fn consent(
     };
     log.missing(&event, &offline)
         .map_err(|error| refused(error, &log, &event))?;
-    let key = read_key(&home.signing_key(), KeyRole::Signing)?;
+    let key = home.read_signing_key()?;
     if offline.log.key_at(&own.tip) != GuardianKey::Key(key.public()) {
         return Err(Failure::new(ErrorCode::KeyMissing)
             .detail("guardian")

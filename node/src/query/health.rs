@@ -1,16 +1,16 @@
 //! Runs the health checks on the data of a home and the report of its running node.
 
-use std::path::Path;
-
 use kreisnetz_api::health::{CheckId, Checks, Part};
 use kreisnetz_api::i18n::{Args, Language, ago, args, day_of, size};
 use kreisnetz_api::{Check, OwnHead, Unreached};
 use kreisnetz_identity::{SETTLED_SECONDS, Timestamp};
 
 use super::status::{Disk, own_head_of};
+use super::stopped::last_written;
 use super::{ChangedSettings, NetworkView, QueryView, StatusContext, Thresholds};
 use crate::config::Share;
 use crate::derived::{KnownPublisher, Subject, recalled};
+use crate::home::signing_key::holds;
 use crate::home::{Home, Space};
 use crate::index::IndexState;
 use crate::keys::in_home;
@@ -64,11 +64,13 @@ impl QueryView {
             clock.others(),
             context.thresholds.key_warn_seconds,
         );
-        check_own_key(&mut checks, own, context.node);
+        let home = Home::new(context.store.parent().unwrap_or(context.store));
+        check_own_key(&mut checks, own, context.node, &home);
         self.check_standing(&mut checks, own);
         self.check_others(&mut checks, own);
         check_disk(&mut checks, disk, context.thresholds.disk_free_min);
-        check_root_keys(&mut checks, context.store);
+        check_root_keys(&mut checks, &home);
+        self.check_backup(&mut checks, own, context, &home);
         checks.finish(context.node.is_some())
     }
 
@@ -152,6 +154,36 @@ impl QueryView {
             checks.report(
                 CheckId::Lag,
                 &args!["ago" => last.unwrap_or_else(|| "never".to_owned())],
+            );
+        }
+    }
+
+    /// Checks that backups arrive in their folder, where one is set and there is a catalog.
+    fn check_backup(
+        &self,
+        checks: &mut Checks,
+        own: &KnownPublisher,
+        context: &StatusContext<'_>,
+        home: &Home,
+    ) {
+        let Some(folder) = context.backups.filter(|_| own.head.is_some()) else {
+            return;
+        };
+        let (last, now) = (
+            self.last_backup(own, Some(folder)).last_at,
+            moment_of(self.now),
+        );
+        // A new home is given the same time for its first backup. It is as old as its transport key.
+        let since = last.or_else(|| last_written(&home.transport_key()));
+        let age = since.and_then(|since| u64::try_from(now.unix() - since.unix()).ok());
+        if age > Some(context.thresholds.backup_max_age_seconds) {
+            let day = last.map_or_else(
+                || "never".to_owned(),
+                |last| day_of(checks.language(), last),
+            );
+            checks.report(
+                CheckId::BackupOld,
+                &args!["day" => day, "folder" => folder.display().to_string()],
             );
         }
     }
@@ -292,7 +324,12 @@ fn check_key(checks: &mut Checks, own: &KnownPublisher, now: Timestamp, warn_sec
 }
 
 /// An older copy of a home brings its key along, though another one may be delegated since.
-fn check_own_key(checks: &mut Checks, own: &KnownPublisher, node: Option<&NetworkView>) {
+fn check_own_key(
+    checks: &mut Checks,
+    own: &KnownPublisher,
+    node: Option<&NetworkView>,
+    home: &Home,
+) {
     let (delegated, here) = (
         own.log.delegation().map(|delegation| delegation.signer),
         node.and_then(|node| node.signing_key),
@@ -301,16 +338,23 @@ fn check_own_key(checks: &mut Checks, own: &KnownPublisher, node: Option<&Networ
         .zip(here)
         .is_some_and(|(delegated, here)| delegated != here)
     {
-        checks.report(CheckId::KeyOther, &Args::default());
+        let key = home.signing_key();
+        let is_in_file = delegated.is_some_and(|delegated| holds(&key, delegated).unwrap_or(false));
+        let stale = if is_in_file && home.uses_credential() {
+            "credential"
+        } else {
+            "file"
+        };
+        checks.report(
+            CheckId::KeyOther,
+            &args!["stale" => stale, "where" => key.display().to_string()],
+        );
     }
 }
 
 /// Whoever breaks into the node must not find what could replace its keys.
-fn check_root_keys(checks: &mut Checks, store: &Path) {
-    let folders = store
-        .parent()
-        .map(|home| in_home(&Home::new(home)))
-        .unwrap_or_default();
+fn check_root_keys(checks: &mut Checks, home: &Home) {
+    let folders = in_home(home);
     if !folders.is_empty() {
         let folders: Vec<String> = folders
             .iter()

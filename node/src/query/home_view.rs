@@ -57,6 +57,8 @@ pub struct Thresholds {
     pub disk_free_min: Share,
     /// Seconds before the end of the signing key's delegation.
     pub key_warn_seconds: u64,
+    /// Seconds that the newest backup may be old.
+    pub backup_max_age_seconds: u64,
 }
 
 impl From<&Health> for Thresholds {
@@ -66,6 +68,7 @@ impl From<&Health> for Thresholds {
             no_peers_after_seconds: settings.no_peers_after.duration().as_secs(),
             lag_max_seconds: settings.lag_max.duration().as_secs(),
             disk_free_min: settings.disk_free_min,
+            backup_max_age_seconds: settings.backup_max_age.duration().as_secs(),
             key_warn_seconds: settings
                 .key_warn
                 .iter()

@@ -14,6 +14,7 @@ impl QueryView {
     /// `usage` for a query beyond the limits of the index, `node_busy` while it cannot be read.
     pub(super) fn search_index(&self, query: &Query) -> Result<Found, Failure> {
         self.index
+            .opened()?
             .search(query)
             .map_err(|error| search_failure(&error))
     }

@@ -123,6 +123,7 @@ impl QueryView {
         };
         let is_other = |id: &PublisherId| id != own && self.membership.is_searched(id);
         self.index
+            .opened()?
             .linked(&link, SAME_MAX, is_other)
             .map_err(|error| search_failure(&error))
     }

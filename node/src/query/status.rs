@@ -87,10 +87,14 @@ impl QueryView {
         Ok(self.answer(data))
     }
 
-    fn last_backup(&self, known: &KnownPublisher, folder: Option<&Path>) -> BackupStatus {
-        let last_at = folder.and_then(|folder| newest(folder, &known.slug()));
-        let age_s =
-            last_at.map(|made| u64::try_from(self.as_of.unix() - made.unix()).unwrap_or_default());
+    pub(super) fn last_backup(
+        &self,
+        known: &KnownPublisher,
+        folder: Option<&Path>,
+    ) -> BackupStatus {
+        let now = moment_of(self.now);
+        let last_at = folder.and_then(|folder| newest(folder, &known.slug(), now));
+        let age_s = last_at.map(|made| u64::try_from(now.unix() - made.unix()).unwrap_or_default());
         BackupStatus { last_at, age_s }
     }
 

@@ -13,15 +13,16 @@ use kreisnetz_search::{Index, Searcher};
 use kreisnetz_store::Reader;
 
 use crate::derived::derive;
-use crate::home::Home;
 use crate::home::store::{open_reader, own_log_of, read_failure};
+use crate::home::{Home, HomeLock};
 use crate::index::{IndexView, index_in_memory, synonyms};
 use crate::query::{QuerySettings, QueryView};
 use crate::storage::membership_of;
 use crate::system::clock::{day_of, moment_of};
 
-/// Opens what a stopped node left behind, for reading: the store, repaired after a crash, and the
-/// index, made anew in memory where it does not stand where the store stands.
+/// Opens what a stopped node left behind, for reading: the store, repaired after a crash. The
+/// index is opened by the first question that needs it. If it lags it is built in memory, which is
+/// given up with `node_starting` when a node wants the store.
 ///
 /// # Errors
 ///
@@ -34,6 +35,7 @@ pub fn open_stopped(
     settings: QuerySettings,
     now: Timestamp,
 ) -> Result<QueryView, Failure> {
+    HomeLock::require_no_writer(home)?;
     let reader = open_reader(home)?;
     if reader.network() != network.id() {
         let failure = Failure::new(ErrorCode::NetworkMismatch)
@@ -44,24 +46,37 @@ pub fn open_stopped(
     let own = own_log_of(&reader)?.publisher();
     let derived = derive(&reader)?;
     let membership = membership_of(own, network, policy, (&derived, &reader), day_of(now))?;
-    let searcher = match held_index(&home.index(), &reader)? {
-        Some(searcher) => searcher,
-        None => index_in_memory(
-            &reader,
-            &derived,
-            &membership,
-            day_of(now),
-            settings.stale_after_seconds,
-        )?
-        .with_synonyms(synonyms(&home.index())),
+    let (derived, membership) = (Arc::new(derived), Arc::new(membership));
+    let index = {
+        let (home, reader) = (home.clone(), reader.clone());
+        let (derived, membership) = (Arc::clone(&derived), Arc::clone(&membership));
+        IndexView::on_demand(move || {
+            if let Some(searcher) = held_index(&home.index(), &reader)? {
+                return Ok(searcher);
+            }
+            let give_way = || {
+                HomeLock::require_no_writer(&home)
+                    .map_err(|_| Failure::new(ErrorCode::NodeStarting))
+            };
+            let searcher = index_in_memory(
+                &reader,
+                &derived,
+                &membership,
+                day_of(now),
+                settings.stale_after_seconds,
+                give_way,
+            )?;
+            Ok(searcher.with_synonyms(synonyms(&home.index())))
+        })
     };
+    // The store's file changes with every commit, the last one when the node stops.
     let as_of = last_written(&home.store()).unwrap_or(moment_of(now));
     Ok(QueryView {
         reader,
-        index: IndexView::of_stopped(searcher),
+        index,
         blobs: home.blobs().into(),
-        derived: Arc::new(derived),
-        membership: Arc::new(membership),
+        derived,
+        membership,
         settings,
         now,
         as_of,
@@ -81,9 +96,9 @@ fn held_index(folder: &Path, reader: &Reader) -> Result<Option<Searcher>, Failur
         .then(|| index.searcher().with_synonyms(synonyms(folder))))
 }
 
-/// The store's file changes with every commit, the last one when the node stops.
-fn last_written(store: &Path) -> Option<Moment> {
-    let written = std::fs::metadata(store)
+/// Returns when a file was last changed.
+pub(super) fn last_written(file: &Path) -> Option<Moment> {
+    let written = std::fs::metadata(file)
         .ok()?
         .modified()
         .ok()?

@@ -68,7 +68,7 @@ help-command-backup =
       backup list [ORDNER]     Sicherungen eines Ordners, die neueste zuerst
       backup create [ORDNER]   schreiben; der Knoten darf laufen. Ohne ORDNER:
                                backup.dir, davon bleiben backup.keep erhalten
-      backup verify DATEI      ob sie vollständig und vom Kreis signiert ist
+      backup verify [DATEI]    prüfen und zur Probe zurückspielen; sonst die neueste
       backup restore DATEI     in einen leeren Ordner, bei angehaltenem Knoten
           --replace            in einen benutzten; sein Inhalt kommt beiseite
           --unsigned           auch eine, die der Kreis nicht signiert hat

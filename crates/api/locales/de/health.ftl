@@ -100,7 +100,15 @@ part-settings = die Einstellungen
 part-log = das Protokoll
 check-files_lost = der Knoten läuft, aber diese Dateien liegen nicht mehr an ihrem Platz oder wurden ausgetauscht: { $files }; er arbeitet nur noch zum Teil, und der nächste Start scheitert
 check-files_lost-hint = die Dateien wiederherstellen und den Knoten neu starten; wenn es sie nicht mehr gibt: kreisnetz hilfe backup
-check-key_other = bevollmächtigt ist ein anderer Signierschlüssel als der unter keys/signing.key, wie nach dem Zurückspielen einer älteren Kopie; Sie können nichts veröffentlichen
-check-key_other-hint = den Knoten anhalten, dann: kreisnetz key delegate --new-epoch --root-dir ORDNER
+check-key_other =
+    { $stale ->
+        [credential] das Credential von systemd enthält noch einen früheren Signierschlüssel; Sie können nichts veröffentlichen
+       *[file] bevollmächtigt ist ein anderer Signierschlüssel als der unter keys/signing.key, wie nach dem Zurückspielen einer älteren Kopie; Sie können nichts veröffentlichen
+    }
+check-key_other-hint =
+    { $stale ->
+        [credential] sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
+       *[file] den Knoten anhalten, dann: kreisnetz key delegate --new-epoch --root-dir ORDNER
+    }
 check-own_head_expired = der eigene Katalog galt bis { $until }; andere finden seine Einträge nicht mehr
 check-own_head_expired-hint = der Knoten erneuert ihn binnen einer Minute, nachdem andere Kreise den eigenen Stand bestätigt haben; sonst: kreisnetz veröffentlichen

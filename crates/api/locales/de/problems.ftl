@@ -260,7 +260,6 @@ problem-config_wrong_proxy = „{ $key }“ ist { $value }; erlaubt: env, none o
 problem-config_wrong_host_port = „{ $key }“ ist { $value }; erlaubt: eine Adresse mit Port, wie 127.0.0.1:8480
 problem-config_wrong_range = „{ $key }“ ist { $value }; erlaubt: Bereiche wie 10.0.0.0/8 oder fd00::/8
 problem-config_path_too_long = „{ $key }“ ergibt einen Pfad von { $actual } Bytes; ein Socket hat höchstens { $limit }
-problem-config_not_built = „{ $key }“ gibt es in dieser Version noch nicht; lassen Sie es bei { $default }
 
 problem-draft_withdrawn = der Eintrag ist zurückgezogen, der Entwurf wird übersprungen; erneut veröffentlichen: kreisnetz veröffentlichen { $slug }
 problem-draft_behind = der Entwurf wurde übersprungen, weil er neuere Änderungen am Eintrag überschreiben würde. Vergleichen: kreisnetz zeige { $slug }; trotzdem veröffentlichen: kreisnetz veröffentlichen { $slug }

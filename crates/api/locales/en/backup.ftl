@@ -68,7 +68,7 @@ help-command-backup =
       backup list [DIR]        backups of a folder, the newest first
       backup create [DIR]      write one; the node may run. Without DIR: backup.dir,
                                of which backup.keep are kept
-      backup verify FILE       whether it is whole, and signed by the county
+      backup verify [FILE]     check it (default: the newest), rehearse a restore
       backup restore FILE      into an empty home, while no node runs
           --replace            into a used one, whose content is moved aside
           --unsigned           even one that the county did not sign

@@ -100,7 +100,15 @@ part-settings = settings
 part-log = log
 check-files_lost = the node runs, but these files are gone from their place or were exchanged: { $files }; parts of it do not work, and the next start will fail
 check-files_lost-hint = put the files back and restart the node; where they are lost: kreisnetz help backup
-check-key_other = another signing key is delegated than the one in keys/signing.key, as after an older copy was put back; nothing can be published
-check-key_other-hint = stop the node, then: kreisnetz key delegate --new-epoch --root-dir DIR
+check-key_other =
+    { $stale ->
+        [credential] the credential from systemd still holds a former signing key; nothing can be published
+       *[file] another signing key is delegated than the one in keys/signing.key, as after an older copy was put back; nothing can be published
+    }
+check-key_other-hint =
+    { $stale ->
+        [credential] sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
+       *[file] stop the node, then: kreisnetz key delegate --new-epoch --root-dir DIR
+    }
 check-own_head_expired = your own catalog was valid until { $until }; others do not find its entries any more
 check-own_head_expired-hint = the node renews it within a minute after other counties have confirmed your own head; else: kreisnetz publish

@@ -239,7 +239,6 @@ problem-config_wrong_proxy = "{ $key }" is { $value }; allowed: env, none, or an
 problem-config_wrong_host_port = "{ $key }" is { $value }; allowed: an address with its port, such as 127.0.0.1:8480
 problem-config_wrong_range = "{ $key }" is { $value }; allowed: ranges such as 10.0.0.0/8 or fd00::/8
 problem-config_path_too_long = "{ $key }" makes a path of { $actual } bytes; a socket has at most { $limit }
-problem-config_not_built = "{ $key }" is not in this version; leave it at { $default }
 
 problem-draft_withdrawn = withdrawn, so the draft is left alone; `kreisnetz publish { $slug }` publishes it again
 problem-draft_behind = nothing of this draft was published, because the entry was changed from elsewhere since the draft was last published, and the draft would undo that. Compare: `kreisnetz show { $slug }`. Publish the draft all the same: `kreisnetz publish { $slug }`

@@ -23,6 +23,9 @@ pub struct BackupData {
     /// Whether the key that its root keys delegated signed all of it; else settings, policy and
     /// drafts may be another's.
     pub signed: bool,
+    /// Whether it was restored into a temporary folder, and opened there as a node would.
+    #[serde(default)]
+    pub rehearsed: bool,
     /// When it was written.
     pub created: Option<Moment>,
     /// Epoch of the catalog in it.

@@ -44,7 +44,7 @@ pub(crate) enum BackupAction {
     #[command(alias = "pruefen")]
     Verify {
         #[arg(value_name = "FILE")]
-        file: PathBuf,
+        file: Option<PathBuf>,
     },
     #[command(alias = "zurueckspielen")]
     Restore {

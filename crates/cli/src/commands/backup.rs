@@ -9,12 +9,12 @@ use kreisnetz_api::{Answer, BackupData, BackupListData, ExportRequest, Publisher
 use kreisnetz_node::backup::{BackupRequest, KeysAlone, file_name, is_of, list};
 use kreisnetz_node::bundle::Export;
 use kreisnetz_node::bundle::chunks::{self, ChunkReader};
-use kreisnetz_node::home::{AtomicFile, Home, SECRET_MODE};
+use kreisnetz_node::home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
 use kreisnetz_node::service::Reading;
 
 use crate::args::{BackupAction, BackupArgs};
 use crate::backend::Backend;
-use crate::connect::open;
+use crate::connect::open_after_start;
 use crate::render;
 use crate::session::Session;
 
@@ -32,6 +32,7 @@ pub(crate) async fn run<B: Backend>(
         Some(BackupAction::List { dir }) => listed(session, dir),
         Some(BackupAction::Create { dir }) => create(session, dir).await,
         Some(BackupAction::Verify { file }) => {
+            let file = file.map_or_else(|| last_written(session), Ok)?;
             let data = session
                 .backend
                 .backup(session.loaded, BackupRequest::Verify { file })?;
@@ -88,8 +89,9 @@ async fn create<B: Backend>(
     session: &mut Session<'_, B>,
     dir: Option<PathBuf>,
 ) -> Result<u8, Failure> {
+    let is_configured = dir.is_none();
     let folder = folder(session, dir)?;
-    let access = open(session).await?;
+    let access = open_after_start(session).await?;
     let own = access
         .ask(PublisherRequest {
             county: OWN.to_owned(),
@@ -115,7 +117,15 @@ async fn create<B: Backend>(
         .export(ExportRequest {
             publisher: vec![own.slug.clone()],
         })
-        .await?;
+        .await
+        .map_err(|failure| match failure.slug() {
+            ErrorCode::NotFound => failure.detail("unpublished").hint("unpublished"),
+            _ => failure,
+        })?;
+    // Outside the home, a missing folder may be a disk that is not mounted.
+    if is_configured && folder.starts_with(session.home()) {
+        create_folder(&folder, FOLDER_MODE)?;
+    }
     let mut spool = AtomicFile::beside(&target.with_extension("catalog"), SECRET_MODE)?;
     let catalog = spool
         .file()
@@ -164,11 +174,13 @@ fn thin_out<B>(
             .and_then(|name| name.to_str())
             .is_some_and(|name| is_of(name, &made.slug))
     };
-    let own = list(folder)?
+    // The new one stays, even if a wrong clock dated others later.
+    let others = list(folder)?
         .into_iter()
-        .filter(|note| is_own(Path::new(&note.file)));
+        .filter(|note| note.file != made.file && is_own(Path::new(&note.file)));
     let mut removed = Vec::new();
-    for note in own.skip(usize::try_from(settings.keep).unwrap_or(usize::MAX)) {
+    for note in others.skip(usize::try_from(settings.keep.saturating_sub(1)).unwrap_or(usize::MAX))
+    {
         std::fs::remove_file(&note.file)
             .map_err(|error| kreisnetz_node::home::io_failure(Path::new(&note.file), &error))?;
         removed.push(note.file);
@@ -184,6 +196,27 @@ fn listed<B: Backend>(session: &mut Session<'_, B>, dir: Option<PathBuf>) -> Res
         render::backup::list(&answer, screen)
     })?;
     Ok(0)
+}
+
+/// Returns the backup that was written last into the folder of the settings.
+fn last_written<B>(session: &Session<'_, B>) -> Result<PathBuf, Failure> {
+    let folder =
+        folder(session, None).map_err(|failure| failure.with("flag", "FILE").hint("flag"))?;
+    list(&folder)?
+        .into_iter()
+        .map(|note| PathBuf::from(note.file))
+        .max_by_key(|file| {
+            (
+                file.metadata().and_then(|file| file.modified()).ok(),
+                file.clone(),
+            )
+        })
+        .ok_or_else(|| {
+            Failure::new(ErrorCode::NotFound)
+                .detail("no_backup")
+                .hint("no_backup")
+                .with("folder", folder.display())
+        })
 }
 
 /// Returns the folder that was named, else that of the settings.

@@ -56,7 +56,8 @@ pub fn verified(answer: &Answer<BackupData>, screen: &Screen) -> String {
         Mark::Good,
         "backup-holds",
         &message_args(&answer.data, screen),
-    ) + &facts(screen, &[digits])
+    ) + &marked(screen, Mark::Good, "backup-rehearsed", &Args::default())
+        + &facts(screen, &[digits])
 }
 
 /// Returns what was put back, where the former content is, and what has to be done before the node

@@ -52,6 +52,7 @@ mod signing;
 mod software_api;
 mod suggestions;
 mod survival;
+mod systemd;
 mod terminal;
 mod town;
 mod typing;

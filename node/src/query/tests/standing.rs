@@ -282,6 +282,26 @@ fn a_home_that_a_crash_left_is_not_repaired_while_another_process_has_it() {
 }
 
 #[test]
+fn status_builds_no_index_and_a_search_gives_way_to_a_node_that_starts() {
+    let world = World::with_kuubu();
+    let (_kept, home) = world.killed();
+    let catalogs = open_stopped(
+        &home,
+        &world.network,
+        Policy::default(),
+        QuerySettings::default(),
+        START,
+    )
+    .unwrap();
+    assert_eq!(warnings(&status(&world, &catalogs, None)), ["stopped"]);
+    let _starting = HomeLock::acquire(&home).unwrap();
+    assert_eq!(
+        catalogs.index.opened().unwrap_err().slug(),
+        ErrorCode::NodeStarting
+    );
+}
+
+#[test]
 fn an_index_that_lags_behind_the_store_is_not_believed() {
     let world = World::with_kuubu();
     let (_kept, home) = world.killed();

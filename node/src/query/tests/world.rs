@@ -279,6 +279,7 @@ impl World {
             &membership,
             day_of(now),
             settings.stale_after_seconds,
+            || Ok(()),
         )
         .unwrap();
         QueryView {

@@ -1,0 +1,231 @@
+//! The node as a service: what it tells systemd, its credential, the backups of the timer, and
+//! commands that run while it starts.
+
+use std::fs::{self, File};
+use std::os::linux::net::SocketAddrExt;
+use std::os::unix::fs::{MetadataExt, PermissionsExt};
+use std::os::unix::net::{SocketAddr, UnixDatagram};
+use std::process::Stdio;
+use std::time::Duration;
+
+use kreisnetz_node::home::{Home, open_reader};
+use serde_json::Value;
+
+use crate::town::{Node, Ran, Town, service, wait_for};
+
+/// The end of `NOTIFY_SOCKET` that systemd holds.
+struct Systemd(UnixDatagram);
+
+impl Systemd {
+    /// Starts a node with a watchdog of 0.6 s, and with the file `failpoint` in its home.
+    fn start(node: &mut Node, name: &str) -> Self {
+        let address = match name.strip_prefix('@') {
+            Some(name) => SocketAddr::from_abstract_name(name),
+            None => SocketAddr::from_pathname(name),
+        };
+        let socket = UnixDatagram::bind_addr(&address.unwrap()).unwrap();
+        socket.set_nonblocking(true).unwrap();
+        let failpoint = node.home.join("failpoint");
+        node.start_with(&[
+            ("NOTIFY_SOCKET", name),
+            ("WATCHDOG_USEC", "600000"),
+            ("KREISNETZ_TEST_KILL", failpoint.to_str().unwrap()),
+        ]);
+        Self(socket)
+    }
+
+    fn messages(&self) -> impl Iterator<Item = String> {
+        std::iter::from_fn(|| {
+            let mut bytes = [0; 4096];
+            let length = self.0.recv(&mut bytes).ok()?;
+            Some(String::from_utf8_lossy(&bytes[..length]).into_owned())
+        })
+    }
+
+    fn hears(&self, text: &str) {
+        wait_for(text, || {
+            self.messages().any(|message| message.contains(text))
+        });
+    }
+}
+
+fn failed_check(node: &Node, id: &str) -> Option<Value> {
+    let status = node.run(&["status", "--json"]).json();
+    let mut checks = status["data"]["checks"].as_array().unwrap().iter();
+    checks
+        .find(|check| check["id"] == id && check["level"] != "ok")
+        .cloned()
+}
+
+#[test]
+fn uelzen_waits_for_a_slow_reader_and_tells_systemd_of_start_reload_and_stop() {
+    let mut town = Town::founded(1);
+    let socket = town.folder().join("notify");
+    let uelzen = &mut town.nodes[0];
+    let reader = open_reader(&Home::new(&uelzen.home)).unwrap();
+    let systemd = Systemd::start(uelzen, socket.to_str().unwrap());
+    systemd.hears("EXTEND_TIMEOUT_USEC=");
+    wait_for("Uelzen to wait", || {
+        uelzen.log().contains("waiting_for_reader")
+    });
+    let status = uelzen.run(&["status"]);
+    assert!(status.err.contains("node_starting"), "{status:?}");
+    assert!(systemd.messages().all(|message| message != "READY=1"));
+
+    drop(reader);
+    systemd.hears("READY=1");
+    assert_eq!(uelzen.run(&["status", "--json"]).json()["source"], "node");
+    systemd.hears("uelzen, connected nodes: 0");
+    // A reload ends even if the settings are refused.
+    fs::write(uelzen.home.join("config.toml"), "[log").unwrap();
+    uelzen.signal("-HUP");
+    systemd.hears("RELOADING=1\nMONOTONIC_USEC=");
+    systemd.hears("READY=1");
+    systemd.hears("STATUS=degraded");
+    uelzen.signal("-TERM");
+    systemd.hears("STOPPING=1");
+    assert_eq!(uelzen.wait_end(), Some(0));
+}
+
+#[test]
+fn the_watchdog_is_fed_while_a_part_is_busy_and_not_once_it_is_stuck() {
+    for (write, part) in [("publication", "storage"), ("index-commit", "index")] {
+        let mut town = Town::founded(1);
+        let uelzen = &mut town.nodes[0];
+        let systemd = Systemd::start(uelzen, &format!("@{}", uelzen.home.display()));
+        systemd.hears("WATCHDOG=1");
+        let order = |order: &str| {
+            let next = uelzen.home.join("failpoint.next");
+            fs::write(&next, format!("{write} {order}")).unwrap();
+            fs::rename(next, uelzen.home.join("failpoint")).unwrap();
+        };
+        order("wait");
+        uelzen.draft("landraeume", &service("LandRäume"));
+        let mut publish = uelzen.command(&["publish", "--yes", "--json"]);
+        let mut publish = publish.stdout(Stdio::null()).spawn().unwrap();
+        for _ in 0..15 {
+            systemd.hears("WATCHDOG=1");
+        }
+
+        let logged = uelzen.log().len();
+        order("hang");
+        wait_for("the stuck part to be named", || {
+            let is_named = uelzen.log()[logged..].contains(&format!("part=\"{part}\""));
+            systemd.messages().for_each(drop);
+            is_named
+        });
+        std::thread::sleep(Duration::from_millis(600));
+        assert!(systemd.messages().all(|message| message != "WATCHDOG=1"));
+        uelzen.kill();
+        publish.wait().unwrap();
+    }
+}
+
+#[test]
+fn why_the_node_does_not_start_is_an_error_in_the_journal() {
+    let town = Town::founded(1);
+    let (uelzen, path) = (&town.nodes[0], town.folder().join("journal"));
+    fs::write(uelzen.home.join("config.toml"), "[log").unwrap();
+    let journal = File::create(&path).unwrap();
+    let file = journal.metadata().unwrap();
+    let mut run = uelzen.command(&["run"]);
+    run.env("JOURNAL_STREAM", format!("{}:{}", file.dev(), file.ino()));
+    assert!(!run.stderr(journal).status().unwrap().success());
+    let text = fs::read_to_string(path).unwrap();
+    assert!(
+        text.contains("config.toml") && text.lines().all(|line| line.starts_with("<3>")),
+        "{text}"
+    );
+}
+
+#[test]
+fn uelzen_signs_with_a_credential_and_is_told_when_to_renew_it() {
+    let mut town = Town::founded(1);
+    let credential = town.folder().join("signing.key");
+    let folder = town.folder().display().to_string();
+    let variables = [("CREDENTIALS_DIRECTORY", folder.as_str())];
+    let uelzen = &mut town.nodes[0];
+    let key = uelzen.home.join("keys/signing.key");
+    let renew = || {
+        fs::rename(&key, &credential).unwrap();
+        fs::set_permissions(&credential, fs::Permissions::from_mode(0o440)).unwrap();
+    };
+    renew();
+    uelzen.start_with(&variables);
+    uelzen.wait_ready();
+    uelzen.publish();
+    let create = ["backup", "create", &folder, "--json"];
+    uelzen.run(&create).fails(24, "key_missing");
+    let made = Ran::from(uelzen.command(&create).envs(variables).output().unwrap());
+    assert_eq!(made.ok().json()["data"]["signed"], true);
+
+    uelzen.stop();
+    let roots = uelzen.home.join("root").display().to_string();
+    let delegated = uelzen
+        .run(&["key", "delegate", "--root-dir", &roots, "--yes"])
+        .ok();
+    assert!(
+        delegated.err.contains("systemd-creds encrypt"),
+        "{delegated:?}"
+    );
+    uelzen.start_with(&variables);
+    uelzen.wait_answers();
+    let check = failed_check(uelzen, "key_other").unwrap();
+    assert!(check["hint"].to_string().contains("systemd-creds encrypt"));
+
+    uelzen.stop();
+    renew();
+    uelzen.start_with(&variables);
+    uelzen.wait_ready();
+    uelzen.draft("landraeume", &service("LandRäume"));
+    uelzen.publish();
+}
+
+#[test]
+fn status_warns_when_the_folder_for_backups_gets_none_for_a_week() {
+    let mut town = Town::of(1);
+    let warns = |town: &Town| failed_check(&town.nodes[0], "backup_old").is_some();
+    town.nodes[0].publish();
+    town.nodes[0].stop();
+    town.nodes[0]
+        .run(&["config", "set", "backup.dir", "sicherungen"])
+        .ok();
+    assert!(!warns(&town), "the node is new");
+    town.pass_days(8);
+    assert!(warns(&town), "there never was one");
+    town.nodes[0].run(&["backup", "create"]).ok();
+    assert!(!warns(&town));
+    town.pass_days(8);
+    assert!(warns(&town), "it is too old");
+    town.nodes[0]
+        .run(&["config", "set", "health.backup_max_age", "30d"])
+        .ok();
+    assert!(!warns(&town));
+}
+
+#[test]
+fn a_backup_that_is_whole_fails_the_rehearsal_if_no_node_would_start_from_it() {
+    let town = Town::of(1);
+    let (uelzen, scratch) = (&town.nodes[0], town.folder().join("tmp"));
+    fs::create_dir(&scratch).unwrap();
+    let back_up_and_verify = |folder| {
+        uelzen.run(&["config", "set", "backup.dir", folder]).ok();
+        uelzen.run(&["backup", "create"]).ok();
+        let mut verify = uelzen.command(&["backup", "verify", "--json"]);
+        Ran::from(verify.env("TMPDIR", &scratch).output().unwrap())
+    };
+    let early = uelzen.run(&["backup", "create", scratch.to_str().unwrap()]);
+    assert!(early.err.contains("no catalog to back up"), "{early:?}");
+    uelzen.publish();
+    assert_eq!(
+        back_up_and_verify("montag").ok().json()["data"]["rehearsed"],
+        true
+    );
+    fs::write(uelzen.home.join("network.toml"), "kaputt").unwrap();
+    let failed = back_up_and_verify("dienstag");
+    assert!(
+        failed.code != 0 && failed.out.contains("network.toml"),
+        "{failed:?}"
+    );
+    assert_eq!(fs::read_dir(&scratch).unwrap().count(), 0);
+}

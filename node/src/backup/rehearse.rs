@@ -1,0 +1,49 @@
+//! Rehearses a restore: restores a backup into a temporary folder and opens that as a start of the
+//! node would, without the network.
+
+use std::fs::Permissions;
+use std::os::unix::fs::PermissionsExt;
+use std::path::Path;
+
+use kreisnetz_api::BackupData;
+use kreisnetz_api::failure::Failure;
+
+use super::members::below_home;
+use super::restore::restore;
+use super::verify::WholeBackup;
+use crate::config::Loaded;
+use crate::home::{FOLDER_MODE, Home, Scratch, io_failure};
+use crate::network::{founding, policy};
+use crate::storage;
+use crate::system::clock::{Clock, moment_of};
+
+/// Restores and opens a backup. The home of `loaded` is not changed, and nothing is left behind.
+///
+/// # Errors
+///
+/// What the restore, or the start after it, would fail with.
+pub(super) fn rehearse(loaded: &Loaded, backup: WholeBackup) -> Result<BackupData, Failure> {
+    let folder = tempfile::Builder::new()
+        .prefix("kreisnetz-restored-")
+        .permissions(Permissions::from_mode(FOLDER_MODE))
+        .tempdir()
+        .map_err(|error| io_failure(&std::env::temp_dir(), &error))?;
+    let _scratch = Scratch::mark(folder.path());
+    let (data, clock) = (backup.data.clone(), Clock::of_environment()?);
+    restore(folder.path(), backup, false, false, moment_of(clock.now()))
+        .and_then(|_| open(loaded, folder.path(), clock))
+        .map_err(|failure| failure.with("rehearsal", &data.file).hint("rehearsal"))?;
+    Ok(BackupData {
+        rehearsed: true,
+        ..data
+    })
+}
+
+fn open(loaded: &Loaded, folder: &Path, clock: Clock) -> Result<(), Failure> {
+    let config = loaded.config_of(folder)?;
+    // What lies outside the home is in no backup, and is looked for where a real restore finds it.
+    let home_of = |path| Home::new(below_home(path).map_or(loaded.home(), |_| folder));
+    let network = founding::configured(&home_of(&config.node.network_file), &config)?;
+    let policy = policy::read(&policy::path(&home_of(&config.node.policy_file), &config))?;
+    storage::open(&Home::new(folder), &network, policy, clock).map(drop)
+}

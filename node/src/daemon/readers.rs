@@ -1,0 +1,57 @@
+//! Waits at the start for other commands that use the home of the stopped node.
+
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_store::{OpenError, Reader};
+use tokio_util::sync::CancellationToken;
+
+use crate::home::Home;
+
+/// How long a process that writes is given to end.
+const WRITER_GONE_AFTER: Duration = Duration::from_secs(3);
+/// Time between two tries.
+const TRY_EVERY: Duration = Duration::from_millis(20);
+
+/// Tries again for a short time where the home is in use.
+pub(super) fn patiently<T>(open: impl Fn() -> Result<T, Failure>) -> Result<T, Failure> {
+    let end = Instant::now() + WRITER_GONE_AFTER;
+    loop {
+        match open() {
+            Err(failure) if failure.slug() == ErrorCode::HomeInUse && Instant::now() < end => {
+                sleep(TRY_EVERY)
+            }
+            opened => return opened,
+        }
+    }
+}
+
+/// Opens the store once its readers are gone, however long they take; nothing if the node is told to
+/// stop meanwhile. The caller holds the lock of the home, which turns new queries away.
+pub(super) fn after_readers<T>(
+    home: &Home,
+    stop: &CancellationToken,
+    open: impl Fn() -> Result<T, Failure>,
+) -> Result<Option<T>, Failure> {
+    let has_writer = || {
+        matches!(
+            Reader::open_read_only(&home.store()),
+            Err(OpenError::AlreadyOpen)
+        )
+    };
+    let mut is_logged = false;
+    while !stop.is_cancelled() {
+        match patiently(&open) {
+            Err(failure) if failure.slug() == ErrorCode::HomeInUse && !has_writer() => {}
+            opened => return opened.map(Some),
+        }
+        if !std::mem::replace(&mut is_logged, true) {
+            tracing::warn!(
+                event = "waiting_for_reader",
+                "another command reads the store; the node starts when it has ended"
+            );
+        }
+    }
+    Ok(None)
+}
