@@ -25,6 +25,7 @@ pub use key::OPEN_TO_OTHERS;
 pub(crate) use key::{bad_key, read_key_file};
 pub use key::{peer_id, read_key};
 pub use lock::HomeLock;
+pub(crate) use owner::MACHINE_HOME;
 pub use read::{open_file, read_beginning, read_file, read_text};
 pub use scratch::Scratch;
 pub(crate) use signing_key::settle;

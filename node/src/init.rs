@@ -323,7 +323,7 @@ fn data(
         passphrases_shown: false,
         undo: None,
         next: vec![
-            "kreisnetz run".to_owned(),
+            home.start_command().to_owned(),
             "kreisnetz publish".to_owned(),
             "kreisnetz draft new".to_owned(),
         ],

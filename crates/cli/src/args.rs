@@ -182,6 +182,7 @@ pub(super) enum Command {
     Web(WebArgs),
     Version,
     Completions(CompletionsArgs),
+    Man(ManArgs),
     #[command(alias = "hilfe")]
     Help(HelpArgs),
 }
@@ -212,6 +213,14 @@ pub(super) struct InitArgs {
     pub(super) proxy: Option<String>,
     #[arg(long, value_name = "COUNTY", value_delimiter = ',')]
     pub(super) from: Vec<String>,
+}
+
+impl InitArgs {
+    /// Returns the folders that are named for keys and passphrases.
+    pub(super) fn folders(&self) -> impl Iterator<Item = &PathBuf> {
+        let single = [&self.next_dir, &self.root_dir, &self.passphrase_dir];
+        self.officer.iter().chain(single.into_iter().flatten())
+    }
 }
 
 #[derive(Args, Debug)]
@@ -316,6 +325,12 @@ pub(super) enum Shell {
     Bash,
     Zsh,
     Fish,
+}
+
+#[derive(Args, Debug)]
+pub(super) struct ManArgs {
+    #[arg(long, value_name = "DIR")]
+    pub(super) to: Option<PathBuf>,
 }
 
 #[derive(Args, Debug)]

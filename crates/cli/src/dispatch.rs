@@ -79,6 +79,14 @@ pub(super) fn run<B: Backend>(
             Command::Run | Command::Verify(_) | Command::Version
         )
     {
+        home.give_to_service_user()?;
+        if let Command::Init(given) = &command
+            && !global.dry_run
+        {
+            given
+                .folders()
+                .try_for_each(|folder| home.create_for_owner(folder))?;
+        }
         home.become_owner()?;
     }
     take_counties(&home)?;
@@ -244,6 +252,7 @@ async fn ask<B: Backend>(session: &mut Session<'_, B>, command: Command) -> Resu
         | Command::Network(_)
         | Command::Version
         | Command::Completions(_)
+        | Command::Man(_)
         | Command::Help(_) => Err(Failure::internal(
             "a local command was taken for one of the node's",
         )),

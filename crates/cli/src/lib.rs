@@ -25,6 +25,7 @@ mod fields;
 mod fit;
 mod help;
 mod interrupt;
+mod man;
 pub mod node_backend;
 mod officer;
 mod output;
@@ -128,6 +129,15 @@ fn attempt(backend: &impl Backend, process: &mut Process<'_>) -> Result<u8, Fail
     match command {
         Command::Help(topic) => help(process, topic.topic.first().map(String::as_str)).map(|()| 0),
         Command::Completions(shell) => completions(process, shell.shell).map(|()| 0),
+        Command::Man(given) => {
+            let language = style::language_of_words(process);
+            match given.to {
+                Some(_) if global.dry_run => {}
+                Some(folder) => man::write(&folder, language)?,
+                None => plain(process, language).text(&man::overview(language)?)?,
+            }
+            Ok(0)
+        }
         command => {
             let monitor = command.monitor();
             let done = dispatch::run(backend, process, global, command);

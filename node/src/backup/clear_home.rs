@@ -61,7 +61,10 @@ fn content(home: &Home) -> Result<Vec<PathBuf>, Failure> {
         .map_err(|error| io_failure(home.root(), &error))?;
     paths.retain(|path| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        *path != home.run() && !name.starts_with(REPLACED) && !name.ends_with(".log")
+        *path != home.run()
+            && !name.starts_with(REPLACED)
+            && !name.ends_with(".log")
+            && name != "lost+found"
     });
     paths.sort();
     Ok(paths)

@@ -49,6 +49,7 @@ impl Loaded {
         // The machine's settings are root's; the node's own user has no right to them.
         if system && let Some(folder) = path.parent().filter(|folder| !folder.exists()) {
             create_folder(folder, SYSTEM_FOLDER_MODE).map_err(|failure| failure.hint("system"))?;
+            set_mode(folder, SYSTEM_FOLDER_MODE)?;
         }
         let root = |failure: Failure| {
             if system && failure.slug() == ErrorCode::PermissionDenied {
@@ -130,5 +131,12 @@ fn write(path: &Path, text: &str, mode: u32) -> Result<(), Failure> {
     replace(path, mode, text.as_bytes()).map_err(|failure| match failure.slug() {
         ErrorCode::NotFound => Failure::new(ErrorCode::NotInitialised),
         _ => failure,
-    })
+    })?;
+    set_mode(path, mode)
+}
+
+/// Overrides the umask: a strict one of root would hide the machine's settings from the service.
+fn set_mode(path: &Path, mode: u32) -> Result<(), Failure> {
+    std::fs::set_permissions(path, PermissionsExt::from_mode(mode))
+        .map_err(|error| io_failure(path, &error))
 }

@@ -12,9 +12,9 @@ use toml::{Table, Value};
 use super::check::default_value;
 use super::keys::{KEYS, Key};
 use super::layer::{Layers, Origin, Placed};
-use super::place::{HomeLocation, MACHINE_HOME, find_home, first_folder};
+use super::place::{HomeLocation, find_home, first_folder};
 use super::settings::Config;
-use crate::home::Home;
+use crate::home::{Home, MACHINE_HOME};
 
 /// Bytes of a path of a Unix socket at most (`sun_path` of unix(7), without its final zero).
 const SOCKET_PATH_BYTES_MAX: usize = 107;
@@ -222,7 +222,11 @@ impl Loaded {
                 .get(name)
                 .and_then(|folders: &String| folders.split(':').next())
         };
+        // `init` must leave its record where the service will look, not in root's session.
+        let is_machine =
+            self.home() == Path::new(MACHINE_HOME) && Path::new(MACHINE_RUNTIME).is_dir();
         let folder = variable("RUNTIME_DIRECTORY")
+            .or(is_machine.then_some(MACHINE_RUNTIME))
             .or_else(|| variable("XDG_RUNTIME_DIR"))
             .map(PathBuf::from);
         folder.filter(|folder| folder.is_absolute())

@@ -5,6 +5,8 @@ use std::path::{Path, PathBuf};
 
 use uzers::os::unix::UserExt;
 
+use crate::home::MACHINE_HOME;
+
 /// The home folder, and whether it was named.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct HomeLocation {
@@ -13,9 +15,6 @@ pub struct HomeLocation {
     /// Named by flag or `KREISNETZ_HOME`: then the machine's files are not read.
     pub named: bool,
 }
-
-/// The home of the machine's node.
-pub(super) const MACHINE_HOME: &str = "/var/lib/kreisnetz";
 
 /// Finds the home: flag, `KREISNETZ_HOME`, `STATE_DIRECTORY`, `/var/lib/kreisnetz` where the
 /// machine is set up for it or has one, else the user's data folder (XDG Base Directory

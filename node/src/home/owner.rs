@@ -2,14 +2,22 @@
 //! cannot read or replace.
 
 use std::fs;
-use std::os::unix::fs::MetadataExt;
+use std::os::unix::fs::{MetadataExt, lchown};
 use std::os::unix::process::CommandExt;
+use std::path::Path;
 use std::process::Command;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use rustix::process::geteuid;
 
-use super::Home;
+use super::{FOLDER_MODE, Home, create_folder, io_failure};
+
+/// The home of the machine's node.
+pub(crate) const MACHINE_HOME: &str = "/var/lib/kreisnetz";
+/// The user that runs the machine's node.
+const SERVICE_USER: &str = "kreisnetz";
+/// Exists while systemd is the service manager (`sd_booted(3)`).
+const SYSTEMD: &str = "/run/systemd/system";
 
 /// This program, also where its file was replaced or lies in a folder that the owner cannot enter
 /// (proc(5)).
@@ -22,7 +30,82 @@ struct Owner {
     group: u32,
 }
 
+impl Owner {
+    /// Creates a folder if it is missing, and takes it over without its content.
+    fn take(self, folder: &Path) -> Result<(), Failure> {
+        create_folder(folder, FOLDER_MODE)?;
+        lchown(folder, Some(self.user), Some(self.group))
+            .map_err(|error| io_failure(folder, &error))
+    }
+}
+
 impl Home {
+    /// Returns the service user, if there is one and this is the home of the machine's node.
+    fn service_user(&self) -> Option<Owner> {
+        if self.root() != Path::new(MACHINE_HOME) {
+            return None;
+        }
+        uzers::get_user_by_name(SERVICE_USER).map(|user| Owner {
+            user: user.uid(),
+            group: user.primary_group_id(),
+        })
+    }
+
+    /// Returns the command that starts the node of this home.
+    pub fn start_command(&self) -> &'static str {
+        if self.service_user().is_some() && Path::new(SYSTEMD).exists() {
+            "sudo systemctl start kreisnetz"
+        } else {
+            "kreisnetz run"
+        }
+    }
+
+    /// Gives the machine's home to the service user if it was deleted or is a freshly mounted disk.
+    /// Root would otherwise fill it with files that the service cannot read. Does nothing for other
+    /// homes and other callers.
+    ///
+    /// # Errors
+    ///
+    /// As [`io_failure`].
+    pub fn give_to_service_user(&self) -> Result<(), Failure> {
+        let is_unused = self.owner().is_none_or(|owner| owner.user == 0) && !self.store().exists();
+        match self.service_user() {
+            Some(user) if is_unused && geteuid().is_root() => {
+                // The home may be a link to another disk.
+                user.take(&fs::canonicalize(self.root()).unwrap_or_else(|_| self.root().into()))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Lets root create a folder for the owner of the home in a place where only root may, such as
+    /// `/run`. Existing folders keep their owner.
+    ///
+    /// # Errors
+    ///
+    /// As [`io_failure`].
+    pub fn create_for_owner(&self, folder: &Path) -> Result<(), Failure> {
+        let Some(owner) = self
+            .owner()
+            .filter(|owner| geteuid().is_root() && owner.user != 0)
+        else {
+            return Ok(());
+        };
+        let folder = std::path::absolute(folder).map_err(|error| io_failure(folder, &error))?;
+        // Others may pass through, but not write: nobody can swap the folder for a link meanwhile.
+        let is_roots = |path: &Path| {
+            fs::metadata(path).is_ok_and(|above| above.uid() == 0 && above.mode() & 0o023 == 0o001)
+        };
+        let first_missing = folder
+            .ancestors()
+            .take_while(|path| path.symlink_metadata().is_err())
+            .last();
+        match first_missing {
+            Some(missing) if missing.ancestors().skip(1).all(is_roots) => owner.take(missing),
+            _ => Ok(()),
+        }
+    }
+
     /// Returns the owner; nothing where there is no home yet, or nobody may look.
     fn owner(&self) -> Option<Owner> {
         let of = |file: fs::Metadata| Owner {

@@ -19,7 +19,7 @@ help-top =
       proof · verify               einen Nachweis erstellen · prüfen
     Für die IT
       init · run · status · doctor · peers · config · key · backup
-      web · export · import · version · completions · help
+      web · export · import · version · completions · man · help
 
     Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern oder zu flags, environment,
     exit-codes, formats, accessibility, admission, officers, reachability, recovery

@@ -91,7 +91,7 @@ hint-permission_denied-owner =
     sudo systemctl start kreisnetz
     sudo -u { $owner } kreisnetz run
 hint-permission_denied-system = Die Einstellungen des Rechners gehören root: sudo kreisnetz config set --system …
-hint-permission_denied-runs_as = dieser Befehl läuft als { $runs_as }, dem Eigentümer der Daten des Knotens, auch wenn root ihn aufruft: { $runs_as } braucht Zugriff auf die Datei oder den Ordner
+hint-permission_denied-runs_as = dieser Befehl läuft als { $runs_as }, dem Eigentümer der Daten des Knotens, auch wenn root ihn aufruft: { $runs_as } braucht Zugriff auf die Datei oder den Ordner (chown { $runs_as }, bei einem FAT-Stick mount -o uid={ $runs_as }); /root ist dafür ungeeignet
 hint-permission_denied-passphrase = gemeint ist das Kennwort, das beim Anlegen des Schlüssels notiert wurde; Sie können auch einen anderen Wurzelschlüssel verwenden
 hint-signature_invalid = aus anderer Quelle noch einmal holen
 hint-signature_invalid-event = auf dem Knoten neu entwerfen: kreisnetz key delegate --to DATEI

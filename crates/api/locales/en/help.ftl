@@ -19,7 +19,7 @@ help-top =
       proof · verify            write a proof file · check it offline
     Run a node
       init · run · status · doctor · peers · config · key · backup
-      web · export · import · version · completions
+      web · export · import · version · completions · man
 
     More: kreisnetz help COMMAND, or an error's name, or flags, environment,
     exit-codes, formats, accessibility, admission, officers, reachability, recovery

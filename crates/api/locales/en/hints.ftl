@@ -91,7 +91,7 @@ hint-permission_denied-owner =
     sudo systemctl start kreisnetz
     sudo -u { $owner } kreisnetz run
 hint-permission_denied-system = the settings of the machine are root's: sudo kreisnetz config set --system …
-hint-permission_denied-runs_as = this command runs as { $runs_as }, who owns the node's data, also when root calls it: let { $runs_as } use the file or folder
+hint-permission_denied-runs_as = this command runs as { $runs_as }, who owns the node's data, also when root calls it: let { $runs_as } use the file or folder (chown { $runs_as }, for a FAT stick mount -o uid={ $runs_as }), and keep it outside /root
 hint-permission_denied-passphrase = use the passphrase written down when the key was created, or another root key
 hint-signature_invalid = fetch it again from another source
 hint-signature_invalid-event = draft it again on the node: kreisnetz key delegate --to FILE

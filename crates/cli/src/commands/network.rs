@@ -132,7 +132,7 @@ fn take<B: Backend>(
     Ok(NetworkFileData {
         written: true,
         file: target.display().to_string(),
-        next: vec!["kreisnetz run".to_owned()],
+        next: vec![Home::new(loaded.home()).start_command().to_owned()],
         ..planned
     })
 }

@@ -1,0 +1,140 @@
+//! `man`: writes manual pages in the format of man(7), from the grammar and the texts of `help`.
+
+use std::path::Path;
+
+use clap::CommandFactory;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_node::home::{PLAIN_MODE, create_folder, replace};
+
+use crate::args::Call;
+use crate::help;
+use crate::parse_errors::commands;
+
+/// Returns kreisnetz(1), which lists the commands and contains all topics.
+pub(super) fn overview(language: Language) -> Result<String, Failure> {
+    let mut page = title("kreisnetz", &language.say("man-summary"), language);
+    page += &section(
+        &language.say("man-description"),
+        &help::text(None, language)?,
+    );
+    for topic in help::TOPICS {
+        page += &section(
+            &language.say(&format!("man-topic-{topic}")),
+            &help::text(Some(topic), language)?,
+        );
+    }
+    page += &section(&language.say("man-files"), &language.say("man-files-list"));
+    let others: Vec<_> = commands()
+        .iter()
+        .map(|command| format!("kreisnetz-{command}(1)"))
+        .collect();
+    Ok(page + &section(&language.say("man-see"), &others.join(",\n")))
+}
+
+/// Returns all pages with their file names.
+pub(super) fn pages(language: Language) -> Result<Vec<(String, String)>, Failure> {
+    let mut pages = vec![("kreisnetz.1".to_owned(), overview(language)?)];
+    let mut grammar = Call::command();
+    grammar.build();
+    for command in grammar.get_subcommands_mut() {
+        let name = format!("kreisnetz-{}", command.get_name());
+        let text = help::text(Some(command.get_name()), language)?;
+        let page = [
+            title(&name, &summary(&text), language),
+            section(&language.say("man-synopsis"), &synopsis(command)),
+            section(&language.say("man-description"), &text),
+            section(&language.say("man-see"), "kreisnetz(1)"),
+        ];
+        pages.push((format!("{name}.1"), page.concat()));
+    }
+    Ok(pages)
+}
+
+/// Writes all pages into a folder, replacing those of the same name.
+pub(super) fn write(folder: &Path, language: Language) -> Result<(), Failure> {
+    create_folder(folder, 0o755)?;
+    pages(language)?
+        .iter()
+        .try_for_each(|(name, page)| replace(&folder.join(name), PLAIN_MODE, page.as_bytes()))
+}
+
+/// Returns the first sentence of a help text, which begins with "kreisnetz COMMAND: ".
+fn summary(text: &str) -> String {
+    let text = text.split_once(": ").map_or(text, |(_, rest)| rest);
+    let lines: Vec<_> = text
+        .lines()
+        .take_while(|line| !line.is_empty() && !line.starts_with("kreisnetz "))
+        .collect();
+    let paragraph = lines.join(" ");
+    paragraph.split(". ").next().unwrap_or_default().to_owned()
+}
+
+fn synopsis(command: &mut clap::Command) -> String {
+    let usage = command.render_usage().to_string();
+    let mut forms = vec![usage.trim_start_matches("Usage: ").to_owned()];
+    forms.extend(command.get_subcommands_mut().map(synopsis));
+    forms.join("\n\n")
+}
+
+/// Has no date, so that one version always gives the same bytes.
+fn title(name: &str, summary: &str, language: Language) -> String {
+    let version = env!("CARGO_PKG_VERSION");
+    format!(
+        ".\\\" -*- coding: UTF-8 -*-\n.TH {} 1 \"\" \"kreisnetz {version}\"\n.nh\n.ad l\n.SH {}\n{name} \\- {}\n",
+        name.to_uppercase(),
+        language.say("man-name"),
+        escaped(summary)
+    )
+}
+
+/// Prose is filled to the reader's window; paragraphs with columns or commands keep their lines.
+fn section(heading: &str, text: &str) -> String {
+    let paragraphs: Vec<_> = text
+        .split("\n\n")
+        .map(|paragraph| {
+            let lines: String = paragraph.lines().map(|line| escaped(line) + "\n").collect();
+            if paragraph.contains("  ") || paragraph.contains("\nkreisnetz ") {
+                format!(".nf\n{lines}.fi\n")
+            } else {
+                lines
+            }
+        })
+        .collect();
+    // The help is laid out for 80 columns and has no room for the usual indentation.
+    format!(".SH {heading}\n.RS -5\n{}.RE\n", paragraphs.join(".PP\n"))
+}
+
+/// Keeps roff from reading a line as a request, and from changing characters that readers copy.
+fn escaped(line: &str) -> String {
+    let guard = if line.starts_with('.') { "\\&" } else { "" };
+    let line = line
+        .replace('\\', "\\e")
+        .replace('-', "\\-")
+        .replace('\'', "\\(aq")
+        .replace('`', "\\(ga");
+    format!("{guard}{line}")
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_command_has_a_page_with_its_forms_and_flags_in_both_languages() {
+        for language in Language::ALL {
+            let pages = std::collections::BTreeMap::from_iter(pages(language).unwrap());
+            assert_eq!(pages.len(), commands().len() + 1);
+            assert!(!pages["kreisnetz.1"].contains(".SH man-"));
+            let config = &pages["kreisnetz-config.1"];
+            assert!(config.contains("\nkreisnetz config set [OPTIONS] <KEY> <VALUE>\n"));
+            assert!(config.contains(r"\-\-origin"));
+        }
+    }
+
+    #[test]
+    fn text_is_never_taken_for_roff() {
+        assert_eq!(escaped(r".csv 'a' \"), r"\&.csv \(aqa\(aq \e");
+    }
+}
