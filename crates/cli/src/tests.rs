@@ -894,3 +894,21 @@ fn an_empty_inbox_says_how_much_was_read_and_reading_needs_the_node() {
     assert_eq!(piped(&["inbox", "read", "0123abcd"]).exit, 11);
     assert_eq!(piped(&["watch"]).exit, 11);
 }
+
+/// `packaging/trial/run` also runs them, but needs root and several minutes.
+#[test]
+fn every_command_in_the_operating_manual_parses() {
+    let manual = include_str!("../../../docs/operating.md").replace("\\\n", " ");
+    let command = regex::Regex::new(r"(?m)(?:^ *|`)(?:sudo )?kreisnetz ([^`#|>\n]+)").unwrap();
+    let word = regex::Regex::new(r#"'([^']*)'|"([^"]*)"|(\S+)"#).unwrap();
+    assert!(command.find_iter(&manual).count() > 50);
+    for (_, [line]) in command.captures_iter(&manual).map(|found| found.extract()) {
+        let words: Vec<_> = word
+            .captures_iter(line)
+            .map(|found| found.extract::<1>().1[0].to_owned())
+            .collect();
+        if let Err(error) = crate::args::Call::read(&words) {
+            panic!("kreisnetz {line}: {error}");
+        }
+    }
+}

@@ -1,0 +1,50 @@
+"""Follows the manual inside the container that `run` has booted."""
+
+import sys
+import traceback
+from functools import partial
+
+import county
+import manual
+import service
+from sections import BY_HEADING, HOME
+from shell import sh
+
+# All other sections build on these.
+INSTALLATION = ["Installing", "Joining the network", "Users, files and settings"]
+
+
+def follow(section):
+    BY_HEADING.get(section.heading, manual.Section.run)(section)
+    assert not section.commands, f"not run: {section.commands}"
+    foreign = sh(f"if [ -d {HOME} ]; then find {HOME} /run/kreisnetz* /var/backups/kreisnetz ! -user kreisnetz; fi")
+    assert not foreign, f"not the service user's: {foreign}"
+
+
+if sh("systemd-detect-virt --container", exits=None) != "systemd-nspawn":
+    sys.exit("This deletes the machine's node. Call packaging/trial/run instead.")
+
+steps = [(section.heading, partial(follow, section)) for section in manual.sections() if section.commands]
+steps[len(INSTALLATION):len(INSTALLATION)] = [(check.__name__.replace("_", " "), check) for check in service.CHECKS]
+if unknown := {*BY_HEADING, *sys.argv[1:]} - {name for name, _ in steps}:
+    sys.exit(f"No such sections: {unknown}")
+
+county.prepare()
+failed = []
+for name, step in steps:
+    if sys.argv[1:] and name not in INSTALLATION + sys.argv[1:]:
+        continue
+    print(name)
+    # No person restarts a service often enough to meet systemd's start limit.
+    sh("systemctl reset-failed")
+    try:
+        step()
+    except Exception:
+        print("FAILED", traceback.format_exc(), sh("journalctl -u 'kreisnetz*' -n 10 -o cat", exits=None), sep="\n")
+        failed.append(name)
+        if name == "Installing":
+            break
+        sh("systemctl start kreisnetz", exits=None)
+
+print(f"Failed: {'; '.join(failed)}" if failed else "Everything passed.")
+sys.exit(bool(failed))

@@ -1,0 +1,56 @@
+"""Extracts the commands of docs/operating.md."""
+
+import re
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from shell import ADMIN, type_in
+
+REPOSITORY = Path(__file__).parents[2]
+PARTS = re.compile(
+    r"^#+ (?P<heading>[^\n]+)|^ *```(?P<language>\w*)\n(?P<block>.*?)```|`(?P<inline>[^`]+)`", re.MULTILINE | re.DOTALL
+)
+PLACEHOLDERS = {
+    "REF REF": "coesfeld/kuubu celle/kuubu", "REF…": "coesfeld/kuubu", "REF": "coesfeld/kuubu",
+    "COMMAND": "search", "COUNTY": "coesfeld", "LOGIN": ADMIN, "WORD": "ehrenamt",
+}
+
+
+@dataclass
+class Section:
+    heading: str
+    # Those that have not been run yet.
+    commands: list = field(default_factory=list)
+    nginx: str = ""
+
+    def run(self, until=None, **placeholders):
+        """Types the remaining commands, up to and including the first that contains `until`."""
+        output = ""
+        while self.commands:
+            command = self.commands.pop(0)
+            for name, value in (PLACEHOLDERS | placeholders).items():
+                command = re.sub(rf"\b{name}(?!\w)", value, command)
+            output += type_in(command)
+            if until and until in command:
+                return output
+        assert not until, f"the section has no command with {until!r}"
+        return output
+
+
+def sections():
+    parts = list(PARTS.finditer((REPOSITORY / "docs/operating.md").read_text()))
+    blocks = "".join(part["block"] or "" for part in parts)
+    found = []
+    for part in parts:
+        inline = " ".join((part["inline"] or "").split())
+        if part["heading"]:
+            found.append(Section(part["heading"]))
+        elif part["language"] == "nginx":
+            found[-1].nginx += part["block"]
+        elif part["language"] == "":
+            lines = re.sub(r"\\\n *| +# .*", "", part["block"]).splitlines()
+            found[-1].commands += filter(None, map(str.strip, lines))
+        # Without sudo, a sentence may just be naming a command that a block shows in full.
+        elif inline.startswith("sudo ") or re.match("(kreisnetz|systemctl|journalctl) ", inline) and inline not in blocks:
+            found[-1].commands.append(inline)
+    return found

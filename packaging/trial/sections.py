@@ -1,0 +1,193 @@
+"""What sections of the manual need before their commands, and what must be true afterwards."""
+
+import time
+from contextlib import contextmanager
+from pathlib import Path
+from unittest.mock import patch
+
+from county import FOUNDERS, HOST, founder, mount_sticks
+from manual import REPOSITORY
+from service import pid, restart
+from shell import STICKS, expect, passphrases, sh
+
+HOME = "/var/lib/kreisnetz"
+CURL = "curl --silent --show-error --include --cacert /etc/ssl/certs/kreisnetz.pem"
+BY_HEADING = {}
+
+
+def section(*headings):
+    return lambda function: BY_HEADING.update(dict.fromkeys(headings, function))
+
+
+def publishes():
+    """Another county receives what this node signs now."""
+    title = f"Portal {time.monotonic_ns() % 10000}"
+    sh(f"""sed -i 's/^title = .*/title = "{title}"/' {HOME}/drafts/kuubu.toml""")
+    expect("success", "kreisnetz publish kuubu --yes; echo success")
+    expect(title, f"{founder('celle')} show uelzen/kuubu")
+
+
+@contextmanager
+def settings_put_back():
+    settings = Path(HOME, "config.toml")
+    before = settings.read_text()
+    try:
+        yield
+    finally:
+        settings.write_text(before)
+        restart()
+
+
+@contextmanager
+def nginx(locations):
+    Path("/etc/nginx/conf.d/public.conf").write_text(f"server {{ listen 8080; {locations} }}")
+    sh("systemctl start nginx")
+    try:
+        yield "http://127.0.0.1:8080"
+    finally:
+        sh("systemctl stop nginx; rm /etc/nginx/conf.d/public.conf")
+
+
+@section("Installing")
+def installing(text):
+    start = time.monotonic()
+    assert "[Y/n]" not in text.run(until="apt install")
+    # As at a reboot before `init`.
+    sh("systemctl is-enabled kreisnetz; systemctl start kreisnetz; ! systemctl is-active kreisnetz kreisnetz-backup.timer")
+    sh("""mkdir /etc/kreisnetz/conf.d; echo 'network.private_ranges = ["127.0.0.0/8"]' >/etc/kreisnetz/conf.d/trial.toml""")
+    mount_sticks(*STICKS, "/media/new-safe", "/media/third-safe")
+    assert "sudo systemctl start kreisnetz" in text.run()
+    expect("kuubu", "kreisnetz search ehrenamt")
+    print(f"  {time.monotonic() - start:.1f} s from apt to the first hit from another county (the aim is 30 s)")
+
+
+@section("Joining the network")
+def joining(text):
+    text.run()
+    for name in FOUNDERS:
+        expect("success", f"{founder(name)} vouch uelzen; echo success")
+    sh(f"cp -r {REPOSITORY}/testnet/content/uelzen/kuubu{{,.toml}} {HOME}/drafts; chown -R kreisnetz: {HOME}/drafts/kuubu*")
+    publishes()
+
+
+@section("Users, files and settings", "Network")
+def settings(text):
+    Path("proxy.txt").write_text("name:password\n")
+    with settings_put_back():
+        text.run()
+        restart()
+
+
+@section("Being reachable")
+def reachable(text):
+    with settings_put_back(), nginx(text.nginx) as address:
+        text.run()
+        restart()
+        expect("12D3", f"{CURL} {address}/kreisnetz/1")
+
+
+@section("Monitoring")
+def monitoring(text):
+    sh("mkdir -p /usr/lib/check_mk_agent/local")
+    text.run()
+    restart()
+    expect("peers=", "/usr/lib/check_mk_agent/local/kreisnetz")
+    for metric in sh(r"grep -o 'kreisnetz_\w*' /usr/share/kreisnetz/alerts.yml").split():
+        expect(f"# TYPE {metric} ", f"{CURL} http://127.0.0.1:8481/metrics")
+
+
+@section("Cloned machines")
+def cloned(text):
+    text.run(until="disable")
+    assert pid() == 0
+    sh("systemctl enable --now kreisnetz kreisnetz-backup.timer")
+    text.run()
+    publishes()
+
+
+@section("Everyday work")
+def everyday(text):
+    text.run(until="draft new", SLUG="termine")
+    sh(f"sed '/^files = /,/^]/d' {HOME}/drafts/kuubu.toml >{HOME}/drafts/termine.toml")
+    text.run(DIR="/tmp/adopted", FILE="kuubu")
+    sh("cd /tmp/adopted; sha256sum --check SHA256SUMS")
+
+
+@section("nginx", "Apache")
+def web_server(text):
+    form = f"https://{HOST}/contribute/asset -H 'Origin: https://{HOST}' -H 'Remote-User: landrat'"
+    description = "Die Wartezeit sank von vierzig auf zehn Minuten. " * 4
+    fields = (
+        f"title={text.heading}&summary=Termine der Zulassungsstelle selbst buchen&type=guide&description={description}"
+        "&topics=mobility&contact-role=Fachdienst Verkehr&contact-email=verkehr@kreis.example"
+    )
+    try:
+        text.run()
+        expect("kuubu", f"{CURL} --fail --location 'https://{HOST}/search?q=ehrenamt'")
+        expect("HTTP/1.1 401", f"{CURL} {form} --data '{fields}'")
+        expect("/contribute/thanks", f"{CURL} {form} --data '{fields}' --user m.muster:geheim", seconds=0)
+        expect("m.muster", f"kreisnetz draft take {text.heading.lower()} --dry-run", seconds=0)
+        sh("systemctl stop kreisnetz")
+        expect(Path("/usr/share/kreisnetz/stopped.html").read_text().strip(), f"{CURL} https://{HOST}/")
+    finally:
+        sh("systemctl stop nginx apache2; systemctl start kreisnetz")
+
+
+@section("Proposals by form")
+def proposals(text):
+    text.run(until="--dry-run", SLUG="nginx")
+    text.run(until="take", SLUG="nginx")
+    text.run(SLUG="apache")
+    sh(f"rm {HOME}/drafts/nginx.toml; ! ls {HOME}/drafts/proposals/*")
+
+
+@section("Without a network")
+def bundles(text):
+    text.run(until="import")
+    sh("install -m 644 /tmp/kreise.bundle /var/www/html")
+    with nginx("root /var/www/html;") as address:
+        text.run(URL=f"{address}/kreise.bundle")
+
+
+@section("Data portals and other catalogs")
+def portals(text):
+    text.run()
+    with nginx(text.nginx) as address:
+        for path, status in ("dcat/catalog.ttl", 200), ("api/v1/software", 200), ("status", 404):
+            expect(f"HTTP/1.1 {status}", f"{CURL} {address}/{path}")
+
+
+@section("First start", "Without a terminal", "To try the program out")
+def first_start(text):
+    """Root begins without any data folder. The second Uelzen stays away from the network."""
+    sh(f"systemctl stop kreisnetz; mv {HOME} {HOME}.aside")
+    mount_sticks(*STICKS)
+    try:
+        with patch.dict(passphrases):
+            text.run()
+        assert sh(f"find {HOME} ! -user kreisnetz") == ""
+        sh("kreisnetz config set network.private_ranges '[]'; systemctl start kreisnetz")
+    finally:
+        sh(f"systemctl stop kreisnetz; umount {' '.join(STICKS)}; rm -rf {HOME}; mv {HOME}.aside {HOME}")
+        restart()
+
+
+@section("Twice a year: renew the signing key", "A stick is lost", "An officer leaves")
+def ceremony(text):
+    text.run()
+    publishes()
+
+
+@section("Removing")
+def removing(text):
+    sh("systemctl start kreisnetz-backup")
+    text.run(until="remove")
+    sh(f"ls {HOME}/store.redb /etc/kreisnetz/config.toml; ! pgrep --uid kreisnetz")
+    output = text.run()
+    assert f"Deleting {HOME}" in output and "Keeping /var/backups/kreisnetz" in output, output
+    left = sh("""
+        systemctl list-units --all --no-legend 'kreisnetz*'
+        find /etc/systemd /lib/systemd /var/lib/systemd /usr/share -name 'kreisnetz*'
+        find /etc /var /run/kreisnetz* -path /etc/kreisnetz -print -o -user kreisnetz -prune -print 2>/dev/null || true
+    """)
+    assert left == "/var/backups/kreisnetz", left
