@@ -96,6 +96,33 @@ def monitoring(text):
         expect(f"# TYPE {metric} ", f"{CURL} http://127.0.0.1:8481/metrics")
 
 
+@section("Backup")
+def backup(text):
+    text.run(FILE="$(sudo find /srv/backup -type f)")
+
+
+@section("Restoring to a new machine")
+def restoring(text):
+    sh("""
+        kreisnetz backup create /tmp/carried; cp -r /etc/kreisnetz/{conf.d,network.toml} /root
+        dpkg --purge kreisnetz; dpkg --install kreisnetz_*.deb; mv /root/{conf.d,network.toml} /etc/kreisnetz
+    """)
+    text.run(until="start", FILE=sh("find /tmp/carried -type f"))
+    expect("celle/kuubu", "kreisnetz search ehrenamt")
+    # Not ready until the new epoch is open.
+    text.run(until="status", status="status || [ $? = 1 ]")
+    text.run()
+    publishes()
+
+
+@section("The signing key as a credential")
+def credential(text):
+    text.run(until="shred")
+    publishes()
+    text.run()
+    publishes()
+
+
 @section("Cloned machines")
 def cloned(text):
     text.run(until="disable")
