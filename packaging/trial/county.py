@@ -20,7 +20,9 @@ def prepare():
     sh(f"""
         useradd --create-home {ADMIN}; chown {ADMIN} .
         echo '{ADMIN} ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/admin
-        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN={HOST} -keyout /etc/ssl/private/kreisnetz.key -out /etc/ssl/certs/kreisnetz.pem
+        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN={HOST} -addext subjectAltName=DNS:{HOST} -addext basicConstraints=CA:FALSE \
+            -keyout /etc/ssl/private/kreisnetz.key -out /etc/ssl/certs/kreisnetz.pem
+        cp /etc/ssl/certs/kreisnetz.pem /usr/local/share/ca-certificates/county.crt; update-ca-certificates
         dpkg-deb --extract kreisnetz_*.deb /srv/unpacked
         {founder("celle")} network new heide -o founding.toml
     """)
@@ -32,6 +34,7 @@ def prepare():
             {founder(name)} config set network.listen '["/ip4/127.0.0.1/tcp/{port}"]'
             {founder(name)} config set network.private_ranges '["127.0.0.0/8"]'
             cp -r {REPOSITORY}/testnet/content/uelzen/kuubu{{,.toml}} /srv/{name}/home/drafts
+            sed -i '1i repository = "https://git.example.org/{name}/kuubu"' /srv/{name}/home/drafts/kuubu.toml
         """)
         peer = sh(rf"grep -om1 '12D3\w*' /srv/{name}/home/drafts/node.toml")
         addresses += f" --address {name}=/ip4/127.0.0.1/tcp/{port}/p2p/{peer}"

@@ -40,7 +40,7 @@ for name, step in steps:
     try:
         step()
     except Exception:
-        print("FAILED", traceback.format_exc(), sh("journalctl -u 'kreisnetz*' -n 10 -o cat", exits=None), sep="\n")
+        print("FAILED", traceback.format_exc(), sh("journalctl -u 'kreisnetz*' -p warning -n 5 -o cat", exits=None), sep="\n")
         failed.append(name)
         if name == "Installing":
             break

@@ -6,12 +6,11 @@ from pathlib import Path
 from unittest.mock import patch
 
 from county import FOUNDERS, HOST, founder, mount_sticks
-from manual import REPOSITORY
 from service import pid, restart
 from shell import STICKS, expect, passphrases, sh
 
 HOME = "/var/lib/kreisnetz"
-CURL = "curl --silent --show-error --include --cacert /etc/ssl/certs/kreisnetz.pem"
+CURL = "curl --silent --show-error --include"
 BY_HEADING = {}
 
 
@@ -66,7 +65,7 @@ def joining(text):
     text.run()
     for name in FOUNDERS:
         expect("success", f"{founder(name)} vouch uelzen; echo success")
-    sh(f"cp -r {REPOSITORY}/testnet/content/uelzen/kuubu{{,.toml}} {HOME}/drafts; chown -R kreisnetz: {HOME}/drafts/kuubu*")
+    sh(f"cp -r /srv/celle/home/drafts/kuubu* {HOME}/drafts; chown -R kreisnetz: {HOME}/drafts/kuubu*")
     publishes()
 
 
@@ -104,7 +103,8 @@ def backup(text):
 @section("Restoring to a new machine")
 def restoring(text):
     sh("""
-        kreisnetz backup create /tmp/carried; cp -r /etc/kreisnetz/{conf.d,network.toml} /root
+        install -d -o kreisnetz /tmp/carried; kreisnetz backup create /tmp/carried
+        cp -r /etc/kreisnetz/{conf.d,network.toml} /root
         dpkg --purge kreisnetz; dpkg --install kreisnetz_*.deb; mv /root/{conf.d,network.toml} /etc/kreisnetz
     """)
     text.run(until="start", FILE=sh("find /tmp/carried -type f"))
@@ -172,8 +172,9 @@ def proposals(text):
 def bundles(text):
     text.run(until="import")
     sh("install -m 644 /tmp/kreise.bundle /var/www/html")
-    with nginx("root /var/www/html;") as address:
-        text.run(URL=f"{address}/kreise.bundle")
+    tls = "listen 443 ssl; ssl_certificate /etc/ssl/certs/kreisnetz.pem; ssl_certificate_key /etc/ssl/private/kreisnetz.key;"
+    with nginx(f"{tls} root /var/www/html;"):
+        text.run(URL=f"https://{HOST}/kreise.bundle")
 
 
 @section("Data portals and other catalogs")

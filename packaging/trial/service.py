@@ -18,7 +18,7 @@ def restart():
     sh("systemctl reset-failed; systemctl restart kreisnetz")
 
 
-def the_unit_is_valid_and_exposed_at_most_1_5():
+def the_unit_is_valid_and_hardened():
     assert sh("systemd-analyze verify /lib/systemd/system/kreisnetz*") == ""
     print(" ", sh("systemd-analyze security --threshold=15 kreisnetz").splitlines()[-1])
     sh(f"grep 'Seccomp:.2' /proc/{pid()}/status; ! nsenter --target {pid()} --mount touch /etc/kreisnetz/x")
@@ -73,6 +73,7 @@ def the_watchdog_restarts_a_node_with_a_stuck_part():
 
 def the_timer_is_set_and_its_service_writes_a_backup():
     sh("systemctl is-active kreisnetz-backup.timer; systemctl start kreisnetz-backup; ls /var/backups/kreisnetz/*")
+    sh("mv /var/backups/{kreisnetz,away}; trap 'mv /var/backups/{away,kreisnetz}' EXIT; ! systemctl start kreisnetz-backup")
 
 
 def a_new_package_restarts_a_running_node_and_leaves_a_disabled_one_alone():
@@ -85,7 +86,7 @@ def a_new_package_restarts_a_running_node_and_leaves_a_disabled_one_alone():
 
 
 CHECKS = [
-    the_unit_is_valid_and_exposed_at_most_1_5,
+    the_unit_is_valid_and_hardened,
     only_root_and_the_group_see_the_status,
     manual_pages_and_completions_work,
     a_reload_keeps_the_process_and_changes_the_log_level,
