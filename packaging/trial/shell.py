@@ -42,7 +42,7 @@ def expect(text, script, seconds=30):
 def type_in(command):
     print(f"  $ {command}")
     child = pexpect.spawn(
-        "runuser", ["-u", ADMIN, "--", "bash", "-o", "pipefail", "-c", command], encoding="utf-8", timeout=180, dimensions=(500, 500),
+        "runuser", ["-u", ADMIN, "--", "bash", "-o", "pipefail", "-c", command], encoding="utf-8", timeout=600, dimensions=(500, 500),
         env={"PATH": "/usr/bin:/usr/sbin", "TERM": "dumb", "LANG": "C.UTF-8", "PAGER": "cat"},
     )
     patterns = [pexpect.EOF, SHOWS_PASSPHRASE, ASKS_PASSPHRASE, *ANSWERS]
