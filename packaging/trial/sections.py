@@ -54,7 +54,8 @@ def installing(text):
     # As at a reboot before `init`.
     sh("systemctl is-enabled kreisnetz; systemctl start kreisnetz; ! systemctl is-active kreisnetz kreisnetz-backup.timer")
     sh("""mkdir /etc/kreisnetz/conf.d; echo 'network.private_ranges = ["127.0.0.0/8"]' >/etc/kreisnetz/conf.d/trial.toml""")
-    mount_sticks(*STICKS, "/media/new-safe", "/media/third-safe")
+    # The other folders are missing, so that `init` has to create them.
+    mount_sticks("/media/new-safe", "/media/third-safe")
     assert "sudo systemctl start kreisnetz" in text.run()
     expect("kuubu", "kreisnetz search ehrenamt")
     print(f"  {time.monotonic() - start:.1f} s from apt to the first hit from another county (the aim is 30 s)")
@@ -150,7 +151,7 @@ def web_server(text):
     )
     try:
         text.run()
-        expect("kuubu", f"{CURL} --fail --location 'https://{HOST}/search?q=ehrenamt'")
+        expect("kuubu", f"{CURL} --fail --location 'https://{HOST}/entries?q=ehrenamt'")
         expect("HTTP/1.1 401", f"{CURL} {form} --data '{fields}'")
         expect("/contribute/thanks", f"{CURL} {form} --data '{fields}' --user m.muster:geheim", seconds=0)
         expect("m.muster", f"kreisnetz draft take {text.heading.lower()} --dry-run", seconds=0)

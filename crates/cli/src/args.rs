@@ -215,14 +215,6 @@ pub(super) struct InitArgs {
     pub(super) from: Vec<String>,
 }
 
-impl InitArgs {
-    /// Returns the folders that are named for keys and passphrases.
-    pub(super) fn folders(&self) -> impl Iterator<Item = &PathBuf> {
-        let single = [&self.next_dir, &self.root_dir, &self.passphrase_dir];
-        self.officer.iter().chain(single.into_iter().flatten())
-    }
-}
-
 #[derive(Args, Debug)]
 pub(super) struct StatusArgs {
     #[arg(long)]

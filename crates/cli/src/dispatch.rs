@@ -80,14 +80,13 @@ pub(super) fn run<B: Backend>(
         )
     {
         home.give_to_service_user()?;
-        if let Command::Init(given) = &command
-            && !global.dry_run
-        {
-            given
-                .folders()
-                .try_for_each(|folder| home.create_for_owner(folder))?;
-        }
-        home.become_owner()?;
+        let answers = match &command {
+            Command::Init(given) if home.is_used_by_root() => {
+                init::prepare_as_root(process, &global, &loaded, given)?
+            }
+            _ => Vec::new(),
+        };
+        home.become_owner(&answers)?;
     }
     take_counties(&home)?;
     if matches!(command, Command::Run) {

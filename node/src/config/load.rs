@@ -171,6 +171,13 @@ impl Loaded {
         Ok(finish(layers(&sources)?, self.sources.clone())?.config)
     }
 
+    /// Returns `network.toml` beside the machine's settings, if it exists and those apply.
+    #[must_use]
+    pub fn machine_network_file(&self) -> Option<PathBuf> {
+        let file = self.sources.system.join("network.toml");
+        (!self.sources.place.named && file.exists()).then_some(file)
+    }
+
     /// Returns the socket for everything.
     #[must_use]
     pub fn control_socket(&self) -> PathBuf {

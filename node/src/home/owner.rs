@@ -85,10 +85,7 @@ impl Home {
     ///
     /// As [`io_failure`].
     pub fn create_for_owner(&self, folder: &Path) -> Result<(), Failure> {
-        let Some(owner) = self
-            .owner()
-            .filter(|owner| geteuid().is_root() && owner.user != 0)
-        else {
+        let Some(owner) = self.owner_for_root() else {
             return Ok(());
         };
         let folder = std::path::absolute(folder).map_err(|error| io_failure(folder, &error))?;
@@ -120,6 +117,16 @@ impl Home {
         Some(store.unwrap_or(folder))
     }
 
+    fn owner_for_root(&self) -> Option<Owner> {
+        self.owner()
+            .filter(|owner| geteuid().is_root() && owner.user != 0)
+    }
+
+    /// Says whether root runs this program on the home of another user.
+    pub fn is_used_by_root(&self) -> bool {
+        self.owner_for_root().is_some()
+    }
+
     /// Says whether the home belongs to the user that runs this program.
     pub fn is_own(&self) -> bool {
         self.owner()
@@ -148,20 +155,20 @@ impl Home {
     }
 
     /// Goes on as the owner of the home where root called: the program is started again with the
-    /// same words, as that user. Whatever it writes belongs to the owner then.
+    /// same words and `more`, as that user. Whatever it writes belongs to the owner then.
     ///
     /// # Errors
     ///
     /// `internal` where the system refuses that.
-    pub fn become_owner(&self) -> Result<(), Failure> {
-        let Some(owner) = self
-            .owner()
-            .filter(|owner| geteuid().is_root() && owner.user != 0)
-        else {
+    pub fn become_owner(&self, more: &[String]) -> Result<(), Failure> {
+        let Some(owner) = self.owner_for_root() else {
             return Ok(());
         };
         let mut program = Command::new(THIS_PROGRAM);
-        program.args(std::env::args_os().skip(1)).arg0("kreisnetz");
+        program
+            .args(std::env::args_os().skip(1))
+            .args(more)
+            .arg0("kreisnetz");
         // Returns only if it fails.
         let error = program.gid(owner.group).uid(owner.user).exec();
         Err(Failure::internal(format!(

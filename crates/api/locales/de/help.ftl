@@ -57,7 +57,7 @@ help-command-init =
                            am Terminal zu zeigen
       --root-keys 2/3      wie viele Schlüssel ein Satz hat, höchstens 9, und wie
                            viele signieren müssen, immer mehr als die Hälfte
-      --network DATEI      die Netzdatei
+      --network DATEI      die Netzdatei; sonst /etc/kreisnetz/network.toml
       --proxy ADRESSE      der Proxy auf dem Weg ins Internet, none für keinen
       --from KREIS         an wessen Stelle diese Identität tritt: help recovery
 

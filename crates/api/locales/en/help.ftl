@@ -57,7 +57,7 @@ help-command-init =
                            showing it on the terminal
       --root-keys 2/3      how many keys a set has, 9 at most, and how many of
                            them must sign, always more than half
-      --network FILE       the network file
+      --network FILE       the network file; else /etc/kreisnetz/network.toml
       --proxy ADDRESS      the proxy on the way to the internet, none for no proxy
       --from COUNTY        the predecessor of this identity: see help recovery
 
