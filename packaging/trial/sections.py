@@ -158,7 +158,7 @@ def web_server(text):
         sh("systemctl stop kreisnetz")
         expect(Path("/usr/share/kreisnetz/stopped.html").read_text().strip(), f"{CURL} https://{HOST}/")
     finally:
-        sh("systemctl stop nginx apache2; systemctl start kreisnetz")
+        sh("systemctl stop nginx apache2; rm -f /etc/nginx/conf.d/kreisnetz.conf; systemctl start kreisnetz")
 
 
 @section("Proposals by form")
