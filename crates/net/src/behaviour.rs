@@ -11,6 +11,7 @@ use libp2p::identity::PublicKey;
 use libp2p::swarm::NetworkBehaviour;
 use libp2p::{PeerId, identify, ping};
 
+use super::agent::AGENT;
 use super::clock::Clock;
 use super::connection_limits::{ConnectionLimits, NewlyRefused};
 use super::dial_rules::DialRules;
@@ -21,9 +22,6 @@ use super::pings::Pings;
 use super::reputation::{Sentence, Standing};
 use super::streams::{Dialect, Spoken, StreamEvent, Streams};
 use super::traffic::Traffic;
-
-/// What identify tells others that we are; no version, no addresses.
-const AGENT: &str = "kreisnetz/1";
 
 /// The protocol family in identify.
 const PROTOCOL_FAMILY: &str = "/kreisnetz/1";
@@ -70,8 +68,8 @@ pub enum Event {
     Stream(StreamEvent),
     /// Something happened to a stream of files.
     Files(StreamEvent),
-    /// A peer said what it is; nothing of it is believed.
-    Identify,
+    /// A peer said what it is; its version is shown, and nothing is believed.
+    Identify(Box<identify::Event>),
     /// A round trip, or a failed one.
     Ping(ping::Event),
 }
@@ -222,8 +220,8 @@ impl From<Spoken> for Event {
 }
 
 impl From<identify::Event> for Event {
-    fn from(_: identify::Event) -> Self {
-        Self::Identify
+    fn from(event: identify::Event) -> Self {
+        Self::Identify(Box::new(event))
     }
 }
 

@@ -251,6 +251,8 @@ pub struct PeerReport {
     pub addresses: Vec<Multiaddr>,
     /// Why there is no connection, where that is known.
     pub unreached: Option<Unreached>,
+    /// Version of its program, by its own word: at most 24 ASCII letters, digits and `.-+`.
+    pub version: Option<String>,
     /// Time to it and back, at the last ping.
     pub round_trip: Option<Duration>,
     /// Heads that it had newer, and heads that we had newer, when frontiers were last compared.

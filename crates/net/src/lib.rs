@@ -9,6 +9,7 @@
 //! `libp2p-stream` (see [`streams`]).
 
 pub mod addresses;
+mod agent;
 pub mod anchors;
 mod arrivals;
 pub mod behaviour;

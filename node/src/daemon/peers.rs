@@ -38,6 +38,7 @@ fn item(report: &PeerReport, owners: &BTreeMap<String, Publisher>) -> PeerItem {
     PeerItem {
         publisher: owners.get(&peer_id).cloned(),
         peer_id,
+        version: report.version.clone(),
         state: if report.addresses.is_empty() && report.link == Link::Idle {
             PeerState::Unreachable
         } else {

@@ -19,6 +19,8 @@ pub struct PeerItem {
     pub publisher: Option<Publisher>,
     /// libp2p peer id of the node.
     pub peer_id: String,
+    /// Version of its program, by its own word; `null` if it is not connected or does not tell.
+    pub version: Option<String>,
     /// How the connection is.
     pub state: PeerState,
     /// Over what it goes.

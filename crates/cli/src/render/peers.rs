@@ -25,6 +25,7 @@ pub fn text(answer: &Answer<PeersData>, screen: &Screen) -> String {
         Column::text(screen, "column-address"),
         Column::text(screen, "column-peer").beyond_terminal(),
         Column::text(screen, "column-reason").for_programs(),
+        Column::text(screen, "column-version"),
     ];
     let mut table = Table::new(screen, columns);
     for item in &answer.data.items {
@@ -80,6 +81,7 @@ fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {
         Cell::same(item.address.as_deref().unwrap_or_default()),
         Cell::same(&item.peer_id),
         Cell::same(reason),
+        Cell::same(item.version.as_deref().unwrap_or_default()),
     ]
 }
 

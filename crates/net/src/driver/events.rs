@@ -4,7 +4,7 @@ use kreisnetz_protocol::{Failure, Input, RequestId, StreamToken, Topic};
 use libp2p::core::ConnectedPoint;
 use libp2p::gossipsub::{self, MessageId};
 use libp2p::swarm::{ConnectionId, DialError, SwarmEvent};
-use libp2p::{PeerId, ping};
+use libp2p::{PeerId, identify, ping};
 use tokio::time::Instant;
 
 use super::Driver;
@@ -74,6 +74,11 @@ impl Driver {
             SwarmEvent::Behaviour(Event::Gossip(event)) => self.gossip_event(*event),
             SwarmEvent::Behaviour(Event::Stream(event)) => self.stream_event(event),
             SwarmEvent::Behaviour(Event::Files(event)) => self.files_event(event),
+            SwarmEvent::Behaviour(Event::Identify(event)) => {
+                if let identify::Event::Received { peer_id, info, .. } = *event {
+                    self.peers.identified(peer_id, &info.agent_version);
+                }
+            }
             SwarmEvent::Behaviour(Event::Ping(event)) => self.pinged(event),
             SwarmEvent::Behaviour(Event::Refused(refused)) => {
                 tracing::warn!(peer = %refused.peer, "peer refused for its conduct");

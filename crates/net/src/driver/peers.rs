@@ -8,6 +8,7 @@ use kreisnetz_identity::Timestamp;
 use libp2p::{Multiaddr, PeerId};
 
 use super::Clocks;
+use crate::agent::version_in;
 use crate::behaviour::Behaviour;
 use crate::dialler::Dialler;
 use crate::handle::{Company, Link, PeerReport};
@@ -18,6 +19,7 @@ struct Facts {
     direction: Direction,
     address: Multiaddr,
     since: Timestamp,
+    version: Option<String>,
     round_trip: Option<Duration>,
     compared: Option<(usize, usize, Timestamp)>,
 }
@@ -45,6 +47,7 @@ impl PeerTable {
                 direction,
                 address,
                 since,
+                version: None,
                 round_trip: None,
                 compared: None,
             },
@@ -67,6 +70,12 @@ impl PeerTable {
                 .map(|(count, at)| (*count, now.saturating_sub(*at)))
                 .collect(),
         )
+    }
+
+    pub(super) fn identified(&mut self, peer: PeerId, agent: &str) {
+        if let Some(facts) = self.connected.get_mut(&peer) {
+            facts.version = version_in(agent).map(str::to_owned);
+        }
     }
 
     pub(super) fn pinged(&mut self, peer: PeerId, round_trip: Duration) {
@@ -142,6 +151,7 @@ impl PeerTable {
             } else {
                 None
             },
+            version: facts.and_then(|facts| facts.version.clone()),
             round_trip: facts.and_then(|facts| facts.round_trip),
             compared: facts
                 .and_then(|facts| facts.compared)
