@@ -7,6 +7,7 @@
 
 mod admission;
 mod announcer;
+mod copy_expiry;
 mod dial_back;
 mod disk;
 mod log;
@@ -55,6 +56,7 @@ use crate::assets::{self, Assets, FileServing};
 use crate::config::{Config, Loaded, Web};
 use crate::daemon::service::Node;
 use crate::home::proposals::ProposalFolder;
+use crate::home::store_copy::StoreCopy;
 use crate::home::{Home, HomeLock, Room, io_failure, peer_id, read_key, read_text};
 use crate::http::control::{self, Sockets};
 use crate::http::metrics;
@@ -281,6 +283,10 @@ async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Res
     parts.require(
         "proposal_expiry",
         proposal_expiry::run(proposals, clock, stop.clone()),
+    );
+    parts.require(
+        "copy_expiry",
+        copy_expiry::run(StoreCopy::of(&home), stop.clone()),
     );
     if let Some(socket) = web_socket {
         parts.require(

@@ -15,6 +15,7 @@ mod read;
 mod scratch;
 pub(crate) mod signing_key;
 pub(crate) mod store;
+pub(crate) mod store_copy;
 mod text;
 mod write;
 

@@ -6,7 +6,7 @@
 
 pub(crate) mod backlog;
 mod document;
-mod folder;
+pub(crate) mod folder;
 pub(crate) mod indexer;
 pub(crate) mod indexing;
 mod view;

@@ -16,7 +16,8 @@
 //! - [`authoring`] turns drafts, adoptions and vouches into signed entries of the county's own
 //!   catalog.
 //! - [`home`] and [`config`] know the files of a home and its settings. [`init`], [`keys`],
-//!   [`backup`] and [`drill`] work on a home without a running node, [`doctor`] also without a home.
+//!   [`backup`], [`migrate`] and [`drill`] work on a home without a running node, [`doctor`] also
+//!   without a home.
 //!
 //! The verified data types and the protocol live in their own crates below this one:
 //! `kreisnetz-identity`, `kreisnetz-catalog`, `kreisnetz-entries`, `kreisnetz-store`,
@@ -40,6 +41,7 @@ pub mod http;
 pub mod index;
 pub mod init;
 pub mod keys;
+pub mod migrate;
 pub mod network;
 pub mod own_head;
 pub mod query;

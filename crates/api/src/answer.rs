@@ -19,6 +19,7 @@ pub(super) mod fetch;
 pub(super) mod inbox;
 pub(super) mod init;
 pub(super) mod key;
+pub(super) mod migrate;
 pub(super) mod mirror;
 pub(super) mod network;
 pub(super) mod overview;

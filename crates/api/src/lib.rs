@@ -54,6 +54,7 @@ pub use answer::fetch::{FetchData, FetchProgress};
 pub use answer::inbox::{InboxData, InboxItem, InboxKind};
 pub use answer::init::{InitData, InitFile, InitNetwork};
 pub use answer::key::{KeyClaim, KeyData, KeyEventData, KeyHead, KeyStep, SigningKey, SigningNote};
+pub use answer::migrate::MigrateData;
 pub use answer::mirror::{MirrorImportData, MirrorItem, MirrorOutcome, MirrorsData};
 pub use answer::network::{FounderNote, NetworkFileData};
 pub use answer::overview::OverviewData;

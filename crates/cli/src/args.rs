@@ -176,6 +176,8 @@ pub(super) enum Command {
     Import(ImportArgs),
     #[command(alias = "sicherung")]
     Backup(BackupArgs),
+    #[command(alias = "umstellen")]
+    Migrate(MigrateArgs),
     #[command(alias = "einstellungen")]
     Config(ConfigArgs),
     #[command(alias = "seite")]
@@ -220,6 +222,12 @@ pub(super) struct StatusArgs {
     pub(super) wait: bool,
     #[arg(long, value_name = "text|checkmk|nagios")]
     pub(super) format: Option<StatusFormat>,
+}
+
+#[derive(Args, Debug)]
+pub(super) struct MigrateArgs {
+    #[arg(long)]
+    pub(super) undo: bool,
 }
 
 #[derive(Args, Debug)]

@@ -20,6 +20,7 @@ pub(crate) mod import;
 pub(crate) mod inbox;
 pub(crate) mod init;
 pub(crate) mod key;
+pub(crate) mod migrate;
 pub(crate) mod network;
 mod output_file;
 pub(crate) mod paper;

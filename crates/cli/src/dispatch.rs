@@ -21,8 +21,8 @@ use crate::commands::draft::{self, DraftInput};
 use crate::commands::verify::{self, VerifyInput};
 use crate::commands::{
     adopt, adopters, adoptions, backup, compare, config, doctor, export, import, inbox, init, key,
-    network, paper, peers, pending, proof, publish, publisher, search, show, status, trust,
-    version, vouch, watch, web, withdraw,
+    migrate, network, paper, peers, pending, proof, publish, publisher, search, show, status,
+    trust, version, vouch, watch, web, withdraw,
 };
 use crate::draft_paths::DraftPaths;
 use crate::output::is_closed;
@@ -200,6 +200,7 @@ fn perform<B: Backend>(session: &mut Session<'_, B>, prepared: Prepared) -> Resu
         Prepared::Trusted(answer) => trust::print(session, &answer),
         Prepared::Network(answer) => network::print(session, &answer),
         Prepared::Command(Command::Config(given)) => config::run(session, given),
+        Prepared::Command(Command::Migrate(given)) => migrate::run(session, &given),
         Prepared::Command(Command::Version) => version::run(session),
         Prepared::Command(command) => runtime()?.block_on(ask(session, command)),
     }
@@ -241,6 +242,7 @@ async fn ask<B: Backend>(session: &mut Session<'_, B>, command: Command) -> Resu
         | Command::Draft(_)
         | Command::Config(_)
         | Command::Verify(_)
+        | Command::Migrate(_)
         | Command::Network(_)
         | Command::Version
         | Command::Completions(_)

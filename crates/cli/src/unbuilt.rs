@@ -2,7 +2,7 @@
 //! with their own message.
 
 /// Commands of later versions.
-pub(super) const COMMANDS: &[&str] = &["evaluate", "migrate", "man"];
+pub(super) const COMMANDS: &[&str] = &["evaluate", "man"];
 
 /// Subcommands of later versions, after their command.
 pub(super) const ACTIONS: &[(&str, &str)] =

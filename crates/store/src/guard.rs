@@ -91,6 +91,9 @@ pub enum GuardError {
     /// Peers have not confirmed yet that the last head known here is the newest.
     #[error("peers have not confirmed yet which own head is the newest")]
     Unconfirmed,
+    /// The store lacks the head that was signed last, and the next one would silently undo it.
+    #[error("the store lacks the own head that was signed last")]
+    Missing(Position),
     /// An earlier reservation was neither completed nor discarded: close store and guard and open
     /// them again.
     #[error("an earlier signature was not completed")]
@@ -312,8 +315,7 @@ impl Guard {
         Ok(())
     }
 
-    /// The store lost the last head, or got an older copy of itself: signing goes on after the
-    /// number that the guard knows.
+    /// The store lost the last head, or got an older copy of itself.
     const fn quarantine_without(&mut self, signed: Position) -> GuardState {
         self.missing = Some(signed);
         GuardState::Quarantine
@@ -325,11 +327,11 @@ impl Guard {
         self.state
     }
 
-    /// Returns the place of a signed head that the store does not hold any more: its entries are to
-    /// be fetched or listed before the next publication, which would silently undo them.
+    /// Returns the place of a signed head that the store does not hold any more, unless `epoch` is
+    /// a later one. Nothing is signed until a peer has brought that head.
     #[must_use]
-    pub const fn missing_from_store(&self) -> Option<Position> {
-        self.missing
+    pub fn missing_from_store(&self, epoch: u64) -> Option<Position> {
+        self.missing.filter(|missing| missing.epoch >= epoch)
     }
 
     /// Returns the bytes of the last head that was signed and stored.
@@ -406,6 +408,9 @@ impl Guard {
         // Root keys opened an epoch in which this county has signed nothing: no number of it can
         // come twice.
         let is_new_epoch = last.is_some_and(|last| epoch > last.epoch);
+        if let Some(missing) = self.missing_from_store(epoch) {
+            return Err(GuardError::Missing(missing));
+        }
         if self.state == GuardState::Quarantine && !is_new_epoch {
             return Err(GuardError::Unconfirmed);
         }

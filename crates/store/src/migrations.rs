@@ -3,6 +3,9 @@
 //! Each migration is a function `migration_00n_what_it_does` that reads the old tables, writes new
 //! ones under a higher number and deletes the old ones. To add one, append it to [`STEPS`] and
 //! increase [`FORMAT`] by one. Migrations are never changed or removed.
+//!
+//! Going back reads the tables `meta_1` and `identity_events_1` in every layout (see `layout`), so
+//! these keep their form.
 
 mod places_of_entries;
 

@@ -9,11 +9,11 @@ use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, IdentityLog, NetworkId, PublisherId, Timestamp, Verified};
 use redb::{ReadTransaction, ReadableDatabase, ReadableTable, ReadableTableMetadata};
 
-use crate::open::needs_migration;
+use crate::layout::require_current;
 use crate::rows::{decode_leaf, leaf_range, read_entry, verified_head};
 use crate::tables::{
-    ENTRIES, ENTRY_PLACES, EVENTS, EVENTS_SEEN, FORMAT, HEAD_HISTORY, HEADS, LEAVES, META,
-    META_FORMAT, META_INCARNATION, META_NETWORK, META_OWN, META_SEQUENCE, PEER_MEMORY,
+    ENTRIES, ENTRY_PLACES, EVENTS, EVENTS_SEEN, HEAD_HISTORY, HEADS, LEAVES, META,
+    META_INCARNATION, META_NETWORK, META_OWN, META_SEQUENCE, PEER_MEMORY,
 };
 use crate::{
     Base, Changes, HeldCatalog, Incarnation, Incidents, OpenError, ReadError, Serving,
@@ -53,18 +53,7 @@ impl Reader {
     /// the others.
     pub fn open_read_only(path: &Path) -> Result<Self, OpenError> {
         let database = database::open_read_only(path)?;
-        let transaction = database.begin_read().map_err(StorageFault::from)?;
-        let found = record::read_number(
-            &transaction.open_table(META).map_err(StorageFault::from)?,
-            META_FORMAT,
-        )?;
-        drop(transaction);
-        if needs_migration(found)? {
-            return Err(OpenError::MigrationNeeded {
-                found,
-                known: FORMAT,
-            });
-        }
+        require_current(&database)?;
         Ok(Self::of(Arc::new(database))?)
     }
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::{Equivocation, FrontierItem, VerifiedUpdate, VerifiedWitness};
 use kreisnetz_identity::{Digest, IdentityLog, NetworkId, PublisherId, Timestamp};
-use redb::{Database, ReadableDatabase, StorageBackend};
+use redb::{Database, StorageBackend};
 
 use crate::open::needs_migration;
 use crate::tables::{
@@ -16,7 +16,7 @@ use crate::tables::{
 };
 use crate::{
     Applied, Base, Group, Incarnation, Kept, OpenError, PutEquivocationError, Reader, Refusal,
-    StorageFault, WitnessKept, apply, database, equivocations, events, kept, migrations,
+    StorageFault, WitnessKept, apply, database, equivocations, events, kept, layout, migrations,
     own_frontiers, record, witnesses,
 };
 
@@ -83,6 +83,17 @@ impl Store {
         Self::begin(database::open(path)?)
     }
 
+    /// Opens a store as [`open`](Self::open) does, but leaves an older layout as it is.
+    ///
+    /// # Errors
+    ///
+    /// [`OpenError::MigrationNeeded`], and the others.
+    pub fn open_current(path: &Path) -> Result<Self, OpenError> {
+        let database = database::open(path)?;
+        layout::require_current(&database)?;
+        Self::begin(database)
+    }
+
     /// Opens a store in another kind of storage, as [`open`](Self::open) does.
     ///
     /// # Errors
@@ -93,13 +104,7 @@ impl Store {
     }
 
     fn begin(database: Database) -> Result<Self, OpenError> {
-        let found = {
-            let transaction = database.begin_read().map_err(StorageFault::from)?;
-            record::read_number(
-                &transaction.open_table(META).map_err(StorageFault::from)?,
-                META_FORMAT,
-            )?
-        };
+        let found = layout::read(&database)?;
         if needs_migration(found)? {
             let transaction = database::begin_write(&database)?;
             migrations::migrate(&transaction, found)?;

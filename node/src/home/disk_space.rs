@@ -151,6 +151,11 @@ pub(crate) fn is_full(folder: &Path) -> bool {
     disk.is_some_and(|disk| disk.free < FREE_MIN)
 }
 
+/// Returns the free bytes of the disk under a folder, if the system tells them.
+pub(super) fn free_bytes(folder: &Path) -> Option<u64> {
+    Disk::under(folder).map(|disk| disk.free)
+}
+
 /// Bytes of a disk.
 #[derive(Clone, Copy, Debug)]
 struct Disk {

@@ -37,6 +37,8 @@ pub(crate) enum Failpoint {
     Replication,
     /// A commit of the search index.
     IndexCommit,
+    /// Copying and migrating the store, or putting the copy back.
+    Migration,
 }
 
 impl Failpoint {
@@ -85,6 +87,7 @@ impl Failpoint {
             Self::Publication => "publication",
             Self::Replication => "replication",
             Self::IndexCommit => "index-commit",
+            Self::Migration => "migration",
         }
     }
 }

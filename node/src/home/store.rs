@@ -4,10 +4,33 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::{IdentityLog, Timestamp, Verified};
-use kreisnetz_store::{OpenError, ReadError, Reader, StorageFault, Store};
+use kreisnetz_store::{FORMAT, OpenError, ReadError, Reader, StorageFault, Store, layout_of};
 
+use crate::home::failpoint::Failpoint;
+use crate::home::store_copy::StoreCopy;
 use crate::home::{Home, HomeLock};
 use crate::system::panics::catching;
+
+/// Opens the store for writing, under the lock of the home. One of an older layout is copied, then
+/// migrated.
+///
+/// # Errors
+///
+/// `disk_full` without room for the copy, `store_damaged`, `store_newer`, `permission_denied`.
+pub(crate) fn open(home: &Home) -> Result<Store, Failure> {
+    let path = home.store();
+    let failed = |error| open_failure(&path, &error);
+    let found = match Store::open_current(&path) {
+        Err(OpenError::MigrationNeeded { found, .. }) => found,
+        opened => return opened.map_err(failed),
+    };
+    let copy = StoreCopy::of(home);
+    tracing::info!(event = "store_migrating", from = found, to = FORMAT, copy = %copy.path().display(), "the store is copied, then migrated");
+    Failpoint::Migration.during(|| {
+        copy.make(found)?;
+        Store::open(&path).map_err(failed)
+    })
+}
 
 /// Opens the store for reading while no node runs. After a crash it is repaired first, under the
 /// lock of the home.
@@ -23,7 +46,8 @@ pub fn open_reader(home: &Home) -> Result<Reader, Failure> {
         Ok(reader) => Ok(reader),
         Err(OpenError::NeedsRepair) => {
             let _lock = HomeLock::acquire(home)?;
-            drop(Store::open(&path).map_err(|error| open_failure(&path, &error))?);
+            // This repairs the store without migrating it.
+            layout_of(&path).map_err(|error| open_failure(&path, &error))?;
             Reader::open_read_only(&path).map_err(|error| open_failure(&path, &error))
         }
         Err(error) => Err(open_failure(&path, &error)),

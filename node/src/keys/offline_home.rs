@@ -29,8 +29,7 @@ impl OfflineHome {
     pub(super) fn open(home: &Home, now: Timestamp) -> Result<Self, Failure> {
         home.require_initialised()?;
         let lock = HomeLock::acquire(home)?;
-        let mut store = Store::open(&home.store())
-            .map_err(|error| store::open_failure(&home.store(), &error))?;
+        let mut store = store::open(home)?;
         let log = store::own_log_at(&mut store, now)?;
         let others = store.reader().heads().map_err(store::read_failure)?;
         let newest = others

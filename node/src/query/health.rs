@@ -260,6 +260,9 @@ fn check_own_head(
                 CheckId::OwnHeadUnconfirmed,
                 &own_head::message_args(&wait, now),
             ),
+            None if node.is_some() => {
+                checks.report(CheckId::OwnHeadUnconfirmed, &args!["waits" => "store"])
+            }
             None => {}
         },
         OwnHead::Confirmed => {}

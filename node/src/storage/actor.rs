@@ -50,7 +50,7 @@ impl Storage {
     /// Returns what is certain of the last own head before anybody was asked.
     #[must_use]
     pub fn own_line(&self) -> OwnLineStart {
-        if self.guard.is_continued() {
+        if self.guard.is_continued() && self.guard.missing_from_store(self.log.epoch()).is_none() {
             return OwnLineStart::Continued;
         }
         if let Some(Position { epoch, seq }) = self.guard.set_back_from() {
@@ -92,6 +92,15 @@ impl Storage {
 
     /// Lets own heads be signed, since peers know no newer one.
     pub fn confirm(&mut self) {
+        if let Some(Position { epoch, seq }) = self.guard.missing_from_store(self.log.epoch()) {
+            tracing::warn!(
+                event = "own_head_missing",
+                epoch,
+                seq,
+                "nothing is signed until a peer brings the own head that the store lacks"
+            );
+            return;
+        }
         if self.guard.state() == GuardState::Quarantine {
             tracing::info!(event = "own_head_confirmed", "peers know no newer own head");
         }

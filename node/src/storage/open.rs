@@ -61,8 +61,7 @@ pub(crate) fn open_lagging(
     lag_max: u64,
 ) -> Result<(Storage, StoreView), Failure> {
     home.require_initialised()?;
-    let mut store =
-        Store::open(&home.store()).map_err(|error| store::open_failure(&home.store(), &error))?;
+    let mut store = store::open(home)?;
     let log = store::own_log_at(&mut store, clock.now())?;
     if log.network() != network.id() {
         let failure = Failure::new(ErrorCode::NetworkMismatch)

@@ -92,6 +92,9 @@ pub(crate) fn moved(expected: Option<Position>, actual: Option<Position>) -> Fai
 pub(crate) fn guard_failure(error: &GuardError) -> Failure {
     match error {
         GuardError::Storage(fault) => store::fault_failure(fault),
+        GuardError::Missing(head) => Failure::new(ErrorCode::OwnHeadUnconfirmed)
+            .detail("missing")
+            .with("newer", head.seq),
         GuardError::Unconfirmed => Failure::new(ErrorCode::OwnHeadUnconfirmed),
         error => Failure::new(ErrorCode::SeqReserved).with("reason", error),
     }

@@ -22,6 +22,7 @@ check-own_head_voided = der neueste eigene Stand zählt nicht mehr, denn die Wur
 check-own_head_voided-hint = kreisnetz veröffentlichen; vorher, falls noch kein neuer Schlüssel bevollmächtigt ist: kreisnetz key delegate --new-epoch --root-dir ORDNER
 check-own_head_unconfirmed =
     { $waits ->
+        [store] der Knoten wartet auf den zuletzt signierten Katalog; bleibt es dabei, nennt kreisnetz publish die Abhilfe
         [ahead] ein anderer Kreis hat einen neueren Stand des eigenen Katalogs; er wird geholt, und vorher wird nichts signiert
         [nobody] seit dem Start war kein Knoten eines anderen Kreises zu erreichen, der den eigenen Stand bestätigen könnte; vorher wird nichts signiert
         [soon] die verbundenen Kreise werden noch nach dem eigenen Stand gefragt; das dauert wenige Sekunden, und vorher wird nichts signiert

@@ -18,7 +18,7 @@ help-top =
       pending · vouch · trust      Aufnahmeanträge · bürgen · Prüfziffern
       proof · verify               einen Nachweis erstellen · prüfen
     Für die IT
-      init · run · status · doctor · peers · config · key · backup
+      init · run · status · doctor · peers · config · key · backup · migrate
       web · export · import · version · completions · help
 
     Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern oder zu flags, environment,

@@ -144,8 +144,10 @@ hint-quota = kreisnetz config show
 hint-store_damaged = den Knoten anhalten und den Ordner zur Prüfung aufheben
 hint-store_damaged-lost = die Datei wiederherstellen und den Knoten neu starten; sonst: kreisnetz hilfe backup
 hint-store_damaged-missing = die Datei wiederherstellen, oder eine Sicherung einspielen: kreisnetz backup restore --replace DATEI
-hint-store_newer = das neuere kreisnetz wieder installieren
-hint-migration_needed = mit der Programmversion starten, von der die Datenbank stammt
+hint-store_newer =
+    das neuere kreisnetz wieder installieren
+    oder am ersten Tag nach der Aktualisierung: kreisnetz migrate --undo
+hint-migration_needed = den Knoten starten oder: kreisnetz migrate
 hint-scenario_failed = mit dem ausgegebenen Startwert wiederholen
 hint-interrupted = noch einmal ausführen; Erledigtes bleibt erhalten
 hint-terminated = noch einmal ausführen; Erledigtes bleibt erhalten

@@ -22,6 +22,7 @@ check-own_head_voided = the newest own head does not count any more, because roo
 check-own_head_voided-hint = kreisnetz publish; before it, where no new key is delegated yet: kreisnetz key delegate --new-epoch --root-dir DIR
 check-own_head_unconfirmed =
     { $waits ->
+        [store] the node waits for the catalog that it signed last; if this lasts, kreisnetz publish says what to do
         [ahead] another county holds a newer own catalog; it is being fetched, and nothing is signed before
         [nobody] since the start no other county's node was reached that could confirm your own head; nothing is signed before
         [soon] the connected counties are being asked about your own head, which takes a few seconds; nothing is signed before

@@ -18,7 +18,7 @@ help-top =
       pending · vouch · trust   who awaits admission · vouch · check digits
       proof · verify            write a proof file · check it offline
     Run a node
-      init · run · status · doctor · peers · config · key · backup
+      init · run · status · doctor · peers · config · key · backup · migrate
       web · export · import · version · completions
 
     More: kreisnetz help COMMAND, or an error's name, or flags, environment,

@@ -144,8 +144,10 @@ hint-quota = kreisnetz config show
 hint-store_damaged = stop the node and keep the home for inspection
 hint-store_damaged-lost = put the file back and restart the node; else: kreisnetz help backup
 hint-store_damaged-missing = put the file back, or restore a backup: kreisnetz backup restore --replace FILE
-hint-store_newer = install the newer kreisnetz again
-hint-migration_needed = start the node once with the version that wrote it, then ask its makers
+hint-store_newer =
+    install the newer kreisnetz again
+    or, within a day of the upgrade: kreisnetz migrate --undo
+hint-migration_needed = start the node, or: kreisnetz migrate
 hint-scenario_failed = run it again with the printed seed
 hint-interrupted = run it again; what was finished stays
 hint-terminated = run it again; what was finished stays

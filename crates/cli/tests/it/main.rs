@@ -55,4 +55,5 @@ mod survival;
 mod terminal;
 mod town;
 mod typing;
+mod upgrades;
 mod window;

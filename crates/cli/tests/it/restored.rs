@@ -32,7 +32,7 @@ fn restore_folder(node: &Node, image: &Path) {
     copy(image, &node.home);
 }
 
-fn publish(node: &Node, name: &str) -> (u64, u64) {
+pub(crate) fn publish(node: &Node, name: &str) -> (u64, u64) {
     node.draft(name, &service(&format!("Dienst {name}")));
     let answer = node.publish();
     (
@@ -41,7 +41,7 @@ fn publish(node: &Node, name: &str) -> (u64, u64) {
     )
 }
 
-fn contradictions(node: &Node) -> usize {
+pub(crate) fn contradictions(node: &Node) -> usize {
     let known = node
         .run(&["publisher", "show", "uelzen", "--json"])
         .ok()
@@ -50,7 +50,7 @@ fn contradictions(node: &Node) -> usize {
 }
 
 /// Returns the health checks of a weight that fail.
-fn failing(node: &Node, level: &str) -> Vec<String> {
+pub(crate) fn failing(node: &Node, level: &str) -> Vec<String> {
     let status = node.run(&["status", "--json"]).json();
     let checks = status["data"]["checks"]
         .as_array()
@@ -62,7 +62,7 @@ fn failing(node: &Node, level: &str) -> Vec<String> {
         .collect()
 }
 
-fn holds(node: &Node, name: &str) -> bool {
+pub(crate) fn holds(node: &Node, name: &str) -> bool {
     node.run(&["show", &format!("uelzen/{name}"), "--json"])
         .code
         == 0

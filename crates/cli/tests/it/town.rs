@@ -17,6 +17,7 @@ use tempfile::TempDir;
 const PATIENCE: Duration = Duration::from_secs(400);
 /// The user that owns nothing.
 pub(crate) const NOBODY: u32 = 65_534;
+pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_kreisnetz");
 /// AGS and slug of the counties, in the order in which towns take them.
 pub(crate) const COUNTIES: [(&str, &str); 8] = [
     ("03360", "uelzen"),
@@ -38,6 +39,7 @@ pub(crate) struct Node {
     pub(crate) slug: &'static str,
     pub(crate) home: PathBuf,
     pub(crate) port: u16,
+    pub(crate) program: PathBuf,
     process: Option<Child>,
     ahead: u32,
     /// Whether keys that commands make are thrown away after the test: in clear, without a
@@ -108,6 +110,11 @@ impl Town {
 
     /// As [`Self::founded`]; the last county is the successor of the one at a place.
     pub(crate) fn founded_after(count: usize, predecessor: Option<usize>) -> Self {
+        Self::founded_by(PROGRAM.as_ref(), count, predecessor)
+    }
+
+    /// As [`Self::founded_after`], with another build of the program.
+    pub(crate) fn founded_by(program: &Path, count: usize, predecessor: Option<usize>) -> Self {
         let folder = tempfile::Builder::new().prefix("kn").tempdir().unwrap();
         let file = folder.path().join("network.toml");
         let head = "name = \"testnet\"\nsalt = \"000102030405060708090a0b0c0d0e0f\"\n";
@@ -121,6 +128,7 @@ impl Town {
                 slug,
                 home,
                 port: free_port(),
+                program: program.into(),
                 process: None,
                 ahead: 0,
                 seeded: false,
@@ -159,6 +167,7 @@ impl Town {
                 slug,
                 home,
                 port: free_port(),
+                program: PROGRAM.into(),
                 process: None,
                 ahead: 0,
                 seeded: true,
@@ -232,6 +241,7 @@ impl Town {
             slug: node.slug,
             home,
             port: free_port(),
+            program: PROGRAM.into(),
             process: None,
             ahead: node.ahead,
             seeded: node.seeded,
@@ -254,6 +264,7 @@ impl Town {
             slug,
             home,
             port: free_port(),
+            program: PROGRAM.into(),
             process: None,
             ahead: 0,
             seeded: false,
@@ -316,7 +327,7 @@ impl Node {
     }
 
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kreisnetz"));
+        let mut command = Command::new(&self.program);
         command
             .env("KREISNETZ_HOME", &self.home)
             .args(arguments)

@@ -250,7 +250,7 @@ fn an_older_copy_of_the_guard_is_an_orphan() {
 }
 
 #[test]
-fn an_older_copy_of_the_store_goes_on_after_the_last_number_and_says_what_is_missing() {
+fn an_older_copy_of_the_store_signs_nothing_until_the_last_head_is_back() {
     let machine = Machine::default();
     let (mut store, mut guard) = home(&machine);
     uelzen()
@@ -265,11 +265,13 @@ fn an_older_copy_of_the_store_goes_on_after_the_last_number_and_says_what_is_mis
         .head;
     drop((store, guard));
     let [_, guard] = machine.files();
-    let (_store, guard) = reopened(&Machine::with_files([old, guard]));
-    assert_eq!(
-        (guard.state(), guard.missing_from_store()),
-        (GuardState::Ready, Some(last.position()))
+    let (_store, mut guard) = reopened(&Machine::with_files([old, guard]));
+    assert!(
+        matches!(guard.next_position(1), Err(GuardError::Missing(head)) if head == last.position())
     );
+    assert!(guard.next_position(2).is_ok(), "root keys lead past it");
+    guard.follow(&last).unwrap();
+    guard.confirm();
     assert_eq!(
         guard.next_position(1).unwrap(),
         Next {

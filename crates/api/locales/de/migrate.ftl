@@ -1,0 +1,33 @@
+help-command-migrate =
+    kreisnetz migrate: stellt die Datenbank auf das Format dieser Version um
+
+      --undo               den Stand vor der letzten Umstellung wiederherstellen
+      --dry-run            nur anzeigen, was geschehen würde
+
+    Halten Sie den Knoten vorher an. Beim Start stellt er auch von selbst um.
+    Zuvor wird eine Kopie angelegt, die 24 Betriebsstunden erhalten bleibt.
+    Nach --undo kommt das seither Veröffentlichte von anderen Kreisen zurück.
+    Prüfen Sie mit kreisnetz status, ob diese Ihren neuesten Katalog haben.
+migrate-current = Die Datenbank hat Format { $format }; eine Umstellung ist nicht nötig.
+migrate-planned = Die Datenbank würde Format { $format } erhalten. Es wurde nichts geändert.
+migrate-done =
+    Die Datenbank hat jetzt Format { $format }.
+    Rückgängig machen, innerhalb von 24 Betriebsstunden: kreisnetz migrate --undo
+migrate-no-copy =
+    Es gibt nichts wiederherzustellen: Die Datenbank wurde nicht umgestellt, oder
+    der Knoten ist seitdem einen Tag gelaufen. Sie behält Format { $format }.
+migrate-undone =
+    Die Datenbank hat wieder den Stand vor der Aktualisierung (Format { $format }).
+    Installieren Sie die vorherige Version und starten Sie dann den Knoten.
+    Er ruft das inzwischen Veröffentlichte bei anderen Kreisen ab.
+migrate-undone-damaged =
+    { migrate-undone }
+    Die neuere Datenbank war nicht lesbar. Falls Sie seit der Aktualisierung
+    Schlüssel geändert haben, warten Sie mit weiteren Änderungen, bis
+    kreisnetz key diese wieder anzeigt.
+error-disk_full-upgrade = Zu wenig Platz, um { $path } vor der Umstellung zu kopieren: { $needed_mib } MiB sind nötig, { $free_mib } MiB sind frei
+hint-disk_full-upgrade = Platz schaffen und wiederholen oder die vorherige Version installieren; die Datenbank ist unverändert
+error-own_head_unconfirmed-missing = In der Datenbank fehlt Ihr hier signierter Katalog Nr. { $newer }; bis er wieder vorliegt, wird nichts signiert
+hint-own_head_unconfirmed-missing =
+    warten, bis ein anderer Kreis ihn liefert: kreisnetz peers
+    falls ihn niemand erhalten hat: kreisnetz key delegate --new-epoch --root-dir DIR

@@ -1,0 +1,32 @@
+help-command-migrate =
+    kreisnetz migrate: brings the store to the format of this version
+
+      --undo               put back the store from before the last migration
+      --dry-run            only say what would happen
+
+    Stop the node first. It also migrates by itself when it starts. The store is
+    copied before, and the copy is kept until the node has run for 24 hours.
+    After --undo, what was published since comes back from other counties:
+    make sure with kreisnetz status that they hold your newest catalog.
+migrate-current = The store has format { $format } and needs no migration.
+migrate-planned = The store would get format { $format }. Nothing was changed.
+migrate-done =
+    The store now has format { $format }.
+    To go back within the node's next 24 hours of running: kreisnetz migrate --undo
+migrate-no-copy =
+    There is nothing to put back: the store was not migrated, or the node has run
+    for a day since. It keeps format { $format }.
+migrate-undone =
+    The store from before the upgrade is back, in format { $format }.
+    Install the previous version, then start the node. It fetches what was
+    published meanwhile from other counties.
+migrate-undone-damaged =
+    { migrate-undone }
+    The newer store was unreadable. If you changed keys after the upgrade, do not
+    use the root keys until kreisnetz key shows that change again.
+error-disk_full-upgrade = no room to copy { $path } before its migration: { $needed_mib } MiB are needed, { $free_mib } MiB are free
+hint-disk_full-upgrade = free some space and try again, or install the previous version; the store is unchanged
+error-own_head_unconfirmed-missing = the store lacks your catalog No. { $newer }, which was signed here; nothing is signed until it is back
+hint-own_head_unconfirmed-missing =
+    wait until another county brings it: kreisnetz peers
+    if nobody received it: kreisnetz key delegate --new-epoch --root-dir DIR

@@ -1,0 +1,38 @@
+//! `migrate`: brings the store to the format of this version, or back.
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{Answer, Source};
+use kreisnetz_node::home::Home;
+use kreisnetz_node::migrate;
+
+use crate::args::MigrateArgs;
+use crate::session::Session;
+
+pub(crate) fn run<B>(session: &mut Session<'_, B>, given: &MigrateArgs) -> Result<u8, Failure> {
+    session.start("migrate")?;
+    let (home, dry_run) = (Home::new(session.loaded.home()), session.global.dry_run);
+    let data = if given.undo {
+        migrate::undo(&home, dry_run)?
+    } else {
+        migrate::apply(&home, dry_run)?
+    };
+    let is_unchanged = data.format_before == Some(data.format_after);
+    let key = match (is_unchanged, given.undo) {
+        (true, true) => "migrate-no-copy",
+        (true, false) => "migrate-current",
+        _ if dry_run => "migrate-planned",
+        (false, true) if data.format_before.is_none() => "migrate-undone-damaged",
+        (false, true) => "migrate-undone",
+        (false, false) => "migrate-done",
+    };
+    let text = session
+        .output
+        .language
+        .text(key, &args!["format" => data.format_after]);
+    let answer = Answer::new(data, session.output.now, Source::Store);
+    session
+        .output
+        .answer(&answer, &session.global.fields, || format!("{text}\n"))?;
+    Ok(0)
+}

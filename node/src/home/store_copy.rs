@@ -1,0 +1,128 @@
+//! The copy of the store that is made before a migration, so that the migration can be undone.
+//!
+//! The signer guard is never copied: it has to remember what the new version signs.
+
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_store::layout_of;
+
+use super::disk_space::free_bytes;
+use super::{AtomicFile, Home, SECRET_MODE, io_failure, open_file, read_text, replace};
+
+/// Hours that the node runs before the copy is deleted.
+const KEPT_HOURS: u64 = 24;
+const MIB: u64 = 1 << 20;
+/// Bytes that must remain free beside the copy, for the migration itself.
+const SPARE_BYTES: u64 = 8 * MIB;
+
+/// The place of the copy in a home. Changing it takes the lock of the home.
+#[derive(Clone, Debug)]
+pub(crate) struct StoreCopy {
+    store: PathBuf,
+    path: PathBuf,
+    /// Counts the hours that the node has run since the migration.
+    hours: PathBuf,
+}
+
+impl StoreCopy {
+    pub(crate) fn of(home: &Home) -> Self {
+        Self {
+            store: home.store(),
+            path: home.resolve("store.before-upgrade.redb"),
+            hours: home.resolve("store.before-upgrade.hours"),
+        }
+    }
+
+    pub(crate) fn path(&self) -> &Path {
+        &self.path
+    }
+
+    /// Copies the closed store, which has this layout. Fails with `disk_full` and both sizes where
+    /// there is no room.
+    pub(crate) fn make(&self, layout: u64) -> Result<(), Failure> {
+        // What an interrupted attempt left may be outdated, and takes the room.
+        if layout_of(&self.path).is_ok_and(|copied| copied == layout) {
+            self.discard()?;
+        }
+        self.remove_unfinished()?;
+        self.require_room()?;
+        let mut store = open_file(&self.store).map_err(|error| io_failure(&self.store, &error))?;
+        let mut copy = AtomicFile::beside(&self.path, SECRET_MODE)?;
+        if let Some(file) = copy.file() {
+            io::copy(&mut store, file).map_err(|error| io_failure(&self.path, &error))?;
+        }
+        remove(&self.hours)?;
+        copy.finish(&self.path)
+    }
+
+    pub(crate) fn require_room(&self) -> Result<(), Failure> {
+        let store = fs::metadata(&self.store).map_err(|error| io_failure(&self.store, &error))?;
+        let needed = store.len() + SPARE_BYTES;
+        match self.path.parent().and_then(free_bytes) {
+            Some(free) if free < needed => Err(Failure::new(ErrorCode::DiskFull)
+                .detail("upgrade")
+                .with("path", self.store.display())
+                .with("needed_mib", needed.div_ceil(MIB))
+                .with("free_mib", free / MIB)),
+            _ => Ok(()),
+        }
+    }
+
+    /// Notes that the node has run for another hour, and deletes the copy after a day of them.
+    pub(crate) fn count_hour(&self) -> Result<(), Failure> {
+        if !self.path.exists() {
+            return Ok(());
+        }
+        let counted = read_text(&self.hours, 16).ok();
+        let hours = counted.and_then(|text| text.parse().ok()).unwrap_or(0) + 1_u64;
+        if hours < KEPT_HOURS {
+            return replace(&self.hours, SECRET_MODE, hours.to_string().as_bytes());
+        }
+        self.discard()?;
+        tracing::info!(
+            event = "store_copy_deleted",
+            "the node has run for a day; the migration can no longer be undone"
+        );
+        Ok(())
+    }
+
+    pub(crate) fn discard(&self) -> Result<(), Failure> {
+        self.remove_unfinished()?;
+        remove(&self.path)?;
+        remove(&self.hours)
+    }
+
+    fn remove_unfinished(&self) -> Result<(), Failure> {
+        remove(&self.path.with_added_extension("unfinished"))
+    }
+}
+
+fn remove(path: &Path) -> Result<(), Failure> {
+    match fs::remove_file(path) {
+        Err(error) if error.kind() != ErrorKind::NotFound => Err(io_failure(path, &error)),
+        _ => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_copy_is_kept_for_a_day_of_running_after_the_last_migration() {
+        let folder = tempfile::tempdir().unwrap();
+        let home = Home::new(folder.path());
+        fs::write(home.store(), "Uelzen").unwrap();
+        let copy = || StoreCopy::of(&home);
+        for layout in [5, 6] {
+            copy().make(layout).unwrap();
+            (0..23).for_each(|_| copy().count_hour().unwrap());
+            assert_eq!(fs::read(copy().path()).unwrap(), b"Uelzen");
+        }
+        copy().count_hour().unwrap();
+        assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 1);
+    }
+}

@@ -1,0 +1,90 @@
+//! Migrates the store of a stopped node, or undoes its last migration.
+
+use std::fs;
+use std::path::Path;
+
+use kreisnetz_api::MigrateData;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_store::{FORMAT, OpenError, OwnEvents, layout_of};
+
+use crate::home::failpoint::Failpoint;
+use crate::home::store::{self, ask_store, open_failure};
+use crate::home::store_copy::StoreCopy;
+use crate::home::{Home, HomeLock, io_failure, sync_folder_of};
+use crate::index;
+
+/// Brings the store to the layout of this version, as a start of the node does.
+///
+/// # Errors
+///
+/// `not_initialised`, `home_in_use`, `disk_full`, `store_newer`, `store_damaged`.
+pub fn apply(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
+    home.require_initialised()?;
+    let _lock = HomeLock::acquire(home)?;
+    let (found, known) = (ask_store(home, || layout(&home.store()))?, FORMAT);
+    if found > known {
+        let newer = OpenError::StoreNewer { found, known };
+        return Err(open_failure(&home.store(), &newer));
+    }
+    if !dry_run {
+        ask_store(home, || store::open(home))?;
+    } else if found < known {
+        StoreCopy::of(home).require_room()?;
+    }
+    Ok(MigrateData {
+        format_before: Some(found),
+        format_after: known,
+        dry_run,
+    })
+}
+
+/// Puts the copy from before the last migration in the place of the store, also of a damaged one.
+/// Without a copy the store stays as it is. An interrupted call can be repeated.
+///
+/// # Errors
+///
+/// `not_initialised`, `home_in_use`; `store_damaged` for a damaged copy.
+pub fn undo(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
+    home.require_initialised()?;
+    let _lock = HomeLock::acquire(home)?;
+    let (store, copy) = (home.store(), StoreCopy::of(home));
+    let current = ask_store(home, || {
+        let events = OwnEvents::read(&store).map_err(|error| open_failure(&store, &error))?;
+        Ok((Some(layout(&store)?), events))
+    });
+    let has_copy = copy.path().exists();
+    let (format_before, events) = match current {
+        Err(failure) if has_copy && failure.slug() == ErrorCode::StoreDamaged => {
+            (None, OwnEvents::default())
+        }
+        current => current?,
+    };
+    let format_after = layout(if has_copy { copy.path() } else { &store })?;
+    if !dry_run {
+        // With equal layouts the migration never happened, and the store may have moved on since.
+        if format_before != Some(format_after) {
+            Failpoint::Migration.during(|| put_back(home, copy.path(), &events))?;
+        }
+        copy.discard()?;
+    }
+    Ok(MigrateData {
+        format_before,
+        format_after,
+        dry_run,
+    })
+}
+
+fn put_back(home: &Home, copy: &Path, events: &OwnEvents) -> Result<(), Failure> {
+    // Root keys must not sign a second event in the place of one made since the migration.
+    events
+        .add_to(copy)
+        .map_err(|error| open_failure(copy, &error))?;
+    // The index has seen changes whose numbers the copy will give to others.
+    index::folder::clear(&home.index()).map_err(|error| io_failure(&home.index(), &error))?;
+    fs::rename(copy, home.store()).map_err(|error| io_failure(copy, &error))?;
+    sync_folder_of(&home.store())
+}
+
+fn layout(path: &Path) -> Result<u64, Failure> {
+    layout_of(path).map_err(|error| open_failure(path, &error))
+}
