@@ -2,7 +2,7 @@
 //! with their own message.
 
 /// Commands of later versions.
-pub(super) const COMMANDS: &[&str] = &["evaluate", "migrate"];
+pub(super) const COMMANDS: &[&str] = &["evaluate"];
 
 /// Subcommands of later versions, after their command.
 pub(super) const ACTIONS: &[(&str, &str)] =

@@ -56,4 +56,5 @@ mod systemd;
 mod terminal;
 mod town;
 mod typing;
+mod upgrades;
 mod window;
