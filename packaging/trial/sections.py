@@ -133,6 +133,19 @@ def cloned(text):
     publishes()
 
 
+@section("Upgrade")
+def upgrade(text):
+    """The same program under a higher version: migrations have their own tests."""
+    sh("""
+        cp kreisnetz_*.deb OLD.deb; dpkg-deb --raw-extract OLD.deb new
+        sed -i 's/^Version: .*/&+next/' new/DEBIAN/control; dpkg-deb -Znone --build new NEW.deb
+    """)
+    before = pid()
+    text.run()
+    assert pid() != before
+    publishes()
+
+
 @section("Everyday work")
 def everyday(text):
     text.run(until="draft new", SLUG="termine")
@@ -201,8 +214,8 @@ def first_start(text):
         restart()
 
 
-@section("Twice a year: renew the signing key", "A stick is lost", "An officer leaves")
-def ceremony(text):
+@section("Going back", "Twice a year: renew the signing key", "A stick is lost", "An officer leaves")
+def still_publishes(text):
     text.run()
     publishes()
 
