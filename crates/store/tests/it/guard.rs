@@ -342,7 +342,12 @@ fn an_older_copy_of_the_whole_home_follows_the_heads_of_its_other_life_and_repea
     );
     drop(guard);
     // The power goes before the catalog of that head is stored.
-    let (_older, guard) = reopened(&machine);
+    let (_older, mut guard) = reopened(&machine);
+    assert!(
+        matches!(guard.next_position(1), Err(GuardError::Missing(head)) if head == newest.position())
+    );
+    guard.follow(&newest).unwrap();
+    guard.confirm();
     let next = guard.next_position(1).unwrap();
     assert_eq!(
         (next.position.seq, next.prev),
