@@ -257,7 +257,7 @@ fn only_a_signed_in_user_on_our_own_site_can_propose() {
     }
     post(county, "asset", &"x".repeat(64 * 1024 + 1), 413);
     post(county, "thanks", body, 405);
-    assert!(send(county, "page.sock", line, BROWSER, body).0 >= 400);
+    assert_eq!(send(county, "page.sock", line, BROWSER, body).0, 405);
     let (_, page) = send(county, "page.sock", "GET /contribute/asset", BROWSER, "");
     assert!(!page.contains("method=\"post\""));
     assert!(waiting(county).is_empty());

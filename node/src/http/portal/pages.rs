@@ -84,7 +84,7 @@ pub(super) fn request(uri: &Uri, headers: &HeaderMap) -> Request {
     }
 }
 
-fn answer(page: Response) -> Reply {
+pub(super) fn answer(page: Response) -> Reply {
     let status = StatusCode::from_u16(page.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
     let headers = [
         ("content-type", page.content_type),

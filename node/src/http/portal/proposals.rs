@@ -10,6 +10,7 @@ use std::time::Duration;
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode};
+use axum::middleware;
 use axum::response::{IntoResponse, Redirect};
 use axum::serve::Listener;
 use http_body_util::{BodyExt, LengthLimitError, Limited};
@@ -18,7 +19,7 @@ use kreisnetz_web::{Outcome, Refusal, Visit};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
-use super::{HEADERS, Hosts, misdirected};
+use super::{HEADERS, Hosts, encoding, misdirected, pages};
 use crate::http::reply::{self, Reply};
 use crate::service::Service;
 
@@ -27,13 +28,8 @@ const BODY_BYTES_MAX: usize = 64 * 1024;
 const BODY_WITHIN: Duration = Duration::from_secs(10);
 const USER_BYTES_MAX: usize = 256;
 const FORM: &str = "application/x-www-form-urlencoded";
-/// Headers that differ from those of the other pages.
-const FORM_HEADERS: [(&str, &str); 2] = [
-    // Under `no-referrer` a browser posts `Origin: null` (Fetch Standard, "`Origin` header").
-    ("referrer-policy", "same-origin"),
-    // The page names its reader. `no-store` would lose what was typed on the way back to it.
-    ("cache-control", "private, no-cache"),
-];
+/// Under `no-referrer`, as on the other pages, a browser would post `Origin: null` (Fetch Standard).
+const REFERRER_POLICY: (&str, &str) = ("referrer-policy", "same-origin");
 
 /// Serves until told to stop; answers under way are finished.
 pub(crate) async fn serve<S: Service>(
@@ -44,6 +40,7 @@ pub(crate) async fn serve<S: Service>(
 ) {
     let router = Router::new()
         .fallback(handle::<S>)
+        .layer(middleware::from_fn(encoding::encode))
         .with_state((service, hosts));
     crate::http::serve(listener, router, CONNECTIONS_MAX, stop).await;
 }
@@ -55,7 +52,7 @@ async fn handle<S: Service>(
     let mut reply = answer(&*service, &hosts, request).await;
     let allow =
         (reply.status() == StatusCode::METHOD_NOT_ALLOWED).then_some(("allow", "GET, HEAD, POST"));
-    for (name, value) in HEADERS.into_iter().chain(FORM_HEADERS).chain(allow) {
+    for (name, value) in HEADERS.into_iter().chain([REFERRER_POLICY]).chain(allow) {
         reply
             .headers_mut()
             .insert(name, HeaderValue::from_static(value));
@@ -68,13 +65,7 @@ async fn answer(service: &impl Service, hosts: &Hosts, request: Request) -> Repl
     if !hosts.knows(host) {
         return misdirected(host);
     }
-    let page = kreisnetz_web::Request {
-        path: request.uri().path().to_owned(),
-        query: request.uri().query().unwrap_or_default().to_owned(),
-        accept_language: single(request.headers(), "accept-language")
-            .unwrap_or_default()
-            .to_owned(),
-    };
+    let page = pages::request(request.uri(), request.headers());
     let visit = admit(hosts, request).await.inspect_err(|reason| {
         tracing::info!(
             event = "proposal_refused",
@@ -87,11 +78,7 @@ async fn answer(service: &impl Service, hosts: &Hosts, request: Request) -> Repl
         return reply::with_type(StatusCode::OK, asset.content_type, asset.bytes.to_vec());
     }
     match service.contribute(page, visit).await {
-        Ok(Outcome::Page(page)) => {
-            let status =
-                StatusCode::from_u16(page.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
-            reply::with_type(status, page.content_type, page.body)
-        }
+        Ok(Outcome::Page(page)) => pages::answer(page),
         Ok(Outcome::SeeOther(address)) => Redirect::to(&address).into_response(),
         Err(failure) => reply::failed(&failure),
     }
