@@ -44,6 +44,7 @@ mod reach;
 mod recall;
 mod reconnecting;
 mod recovery;
+mod release;
 mod replication;
 mod restored;
 mod revoked;

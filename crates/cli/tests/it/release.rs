@@ -1,0 +1,72 @@
+//! Signing and verifying a release, with throw-away keys. Needs `ssh-keygen`.
+
+use std::process::Command;
+
+/// Three maintainers and a stranger, and a release that Uelzen's maintainer has signed.
+const SETUP: &str = r#"
+    for name in uelzen coesfeld loerrach stranger; do ssh-keygen -q -t ed25519 -N "" -f $name; done
+    for name in uelzen coesfeld loerrach; do
+        echo "$name namespaces=\"kreisnetz-release\" $(cat $name.pub)"
+    done >maintainers
+    pack() { (cd dist && echo "$1" >kreisnetz.deb && sha256sum kreisnetz.deb >SHA256SUMS); }
+    sign() { "$RELEASE" sign dist "$1"; }
+    mkdir dist
+    pack program
+    sign uelzen
+"#;
+
+/// Runs shell commands after the setup, verifies, and returns the last line of a refusal.
+fn verify_after(steps: &str) -> Result<(), String> {
+    let folder = tempfile::tempdir().unwrap();
+    let output = Command::new("bash")
+        .args([
+            "-ec",
+            &format!("{SETUP}\n{steps}\n\"$RELEASE\" verify dist maintainers"),
+        ])
+        .env(
+            "RELEASE",
+            concat!(env!("CARGO_MANIFEST_DIR"), "/../../packaging/release"),
+        )
+        .current_dir(folder.path())
+        .output()
+        .unwrap();
+    if output.status.success() {
+        return Ok(());
+    }
+    Err(String::from_utf8_lossy(&output.stderr)
+        .lines()
+        .last()
+        .unwrap()
+        .to_owned())
+}
+
+#[test]
+fn a_release_counts_only_as_two_different_maintainers_signed_it() {
+    if Command::new("ssh-keygen").arg("-?").output().is_err() {
+        eprintln!("skipped: ssh-keygen is missing");
+        return;
+    }
+    assert_eq!(verify_after("sign coesfeld"), Ok(()));
+    assert_eq!(verify_after("sign loerrach; sign stranger"), Ok(()));
+    for (steps, refusal) in [
+        ("", "signed by 1 "),
+        ("sign stranger", "signed by 1 "),
+        ("cp dist/*.sig dist/SHA256SUMS.copy.sig", "signed by 1 "),
+        (
+            "echo uelzen $(cat stranger.pub) >>maintainers; sign stranger",
+            "signed by 1 ",
+        ),
+        (
+            "ssh-keygen -Y sign -n git -f coesfeld <dist/SHA256SUMS >dist/SHA256SUMS.git.sig",
+            "signed by 1 ",
+        ),
+        ("pack other; sign coesfeld", "signed by 1 "),
+        ("sign coesfeld; pack other", "signed by 0 "),
+        ("sign coesfeld; echo >>dist/kreisnetz.deb", "do not match"),
+        ("sign coesfeld; touch dist/kreisnetz_9.deb", "is not listed"),
+        ("sign \"$RELEASE\"", "lies in the repository"),
+    ] {
+        let said = verify_after(steps).unwrap_err();
+        assert!(said.contains(refusal), "{steps}: {said}");
+    }
+}
