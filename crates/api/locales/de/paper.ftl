@@ -28,6 +28,7 @@ paper-all = Alle Lösungen
 paper-decision = Beschlussvorschlag
 paper-decision-text = Der [Kreistag] beauftragt die Verwaltung, { $name } nach Klärung der offenen Punkte einzuführen. Dafür werden einmalig bis zu { $once } und jährlich bis zu { $year } unter [Produktkonto] bereitgestellt.
 paper-budget = Grundlage ist die höchste gemeldete Summe für fünf Jahre: { $sum } ({ $name }).
+paper-reserve = Einzelne gemeldete Beträge liegen über diesem Ansatz (siehe Tabelle); eine Reserve ist zu erwägen.
 paper-amount = [Betrag]
 paper-sources = Quellen
 paper-retrieved = Signierte Einträge in kreisnetz, abgerufen am { $day }: { $sources }.

@@ -15,7 +15,7 @@ web-foot =
     } aus { $catalogs ->
         [one] 1 Katalog
        *[other] { $catalogs } Katalogen
-    }, gespeichert im eigenen Haus. Kein Konto, keine Cookies.
+    }, gespeichert im eigenen Haus. Lesen ohne Konto und ohne Cookies.
 web-starting =
     Dieser Knoten lernt das Netz gerade erst kennen. Bisher { $held ->
         [one] ist
@@ -159,7 +159,7 @@ web-what = Was es ist
 web-needs = Was ein Kreis dafür braucht
 web-key-data = Eckdaten
 web-licence-permissive = frei nutzbar und veränderbar
-web-licence-copyleft = frei, Änderungen bleiben frei
+web-licence-copyleft = frei nutzbar; Änderungen nur unter gleicher Lizenz weiterzugeben
 web-licence-public-domain = frei, ohne Bedingungen
 web-licence-open-data = frei nutzbar, meist mit Quellenangabe
 web-licence-not-open = Bedingungen beim Anbieter erfragen
@@ -177,7 +177,7 @@ web-stage = Stand
 web-course = Verlauf { $value }
 web-ask = Nachfragen
 web-costs = Was es kostet
-web-costs-caption = Alle Beträge { $value }; Festpreise sind unverändert übernommen. Fünf Jahre sind die einmaligen Kosten und fünfmal die jährlichen.
+web-costs-caption = Alle Beträge { $value }. Umgerechnet sind nur Preise je Einwohner. Die Summe für fünf Jahre ist aus einmaligen und jährlichen Kosten hochgerechnet.
 web-costs-source = Angabe von
 web-costs-once = Einmalig
 web-costs-year = Im Jahr
@@ -186,7 +186,7 @@ web-costs-five = In fünf Jahren
 web-findings = Was andere herausgefunden haben
 web-steps = So übernehmen Sie es
 web-step-talk = Sprechen
-web-step-closest = Am ähnlichsten ist uns { $value }:
+web-step-closest = Nach Größe und Lage ist uns { $value } am ähnlichsten:
 web-step-paper = Vorlage schreiben
 web-step-paper-text = Kosten, Erfahrungen und offene Fragen stehen schon darin.
 web-step-adopt = Nachnutzen

@@ -28,6 +28,7 @@ paper-all = All solutions
 paper-decision = Proposed decision
 paper-decision-text = The [county council] instructs the administration to introduce { $name } once the open points are settled. A one-off sum of up to { $once } and up to { $year } a year are provided under [budget item].
 paper-budget = This is based on the highest sum reported for five years: { $sum } ({ $name }).
+paper-reserve = Some of the reported amounts exceed this budget (see the table); consider a reserve.
 paper-amount = [amount]
 paper-sources = Sources
 paper-retrieved = Signed entries in kreisnetz, retrieved on { $day }: { $sources }.

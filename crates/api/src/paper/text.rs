@@ -194,6 +194,16 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
             &args!["name" => source, "sum" => costs::money(language, sum)],
         )));
     }
+    if let [(_, shown)] = solutions {
+        let budgeted = [once.zip(shown.costs.once), year.zip(shown.costs.year)];
+        if budgeted
+            .iter()
+            .flatten()
+            .any(|(amount, range)| amount.cents < range.max_cents)
+        {
+            blocks.push(Block::Note(language.say("paper-reserve")));
+        }
+    }
     (title, blocks)
 }
 

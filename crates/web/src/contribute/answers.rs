@@ -83,12 +83,11 @@ impl Answers {
         (last.unwrap_or(0) + 1 + usize::from(self.wants_cost_row())).min(COST_ROWS_MAX)
     }
 
-    /// Iterates over the rows of costs into which something was typed.
+    /// Iterates over the rows of costs into which more than a bare 0 was typed.
     fn filled_rows(&self) -> impl Iterator<Item = usize> {
         (0..self.cost_rows()).filter(|row| {
-            ["what", "eur"]
-                .iter()
-                .any(|part| !self.one(&cost_control(*row, part)).is_empty())
+            let [what, euros] = ["what", "eur"].map(|part| self.one(&cost_control(*row, part)));
+            !what.is_empty() || !euros.chars().all(|sign| "0,.-€ ".contains(sign))
         })
     }
 

@@ -256,9 +256,27 @@ fn files(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     data.files
         .iter()
         .take(LISTED_MAX)
-        .map(|file| super::files::link(ui, reference, file))
+        .map(|file| {
+            let mut link = super::files::link(ui, reference, file);
+            if let Some(label) = file_label(ui, data, file.path.as_untrusted()) {
+                link.note = format!("{}, {}", link.text, link.note);
+                link.text = label;
+            }
+            link
+        })
         .chain(all)
         .collect()
+}
+
+fn file_label(ui: &Ui<'_>, data: &ShowData, path: &str) -> Option<String> {
+    let described = data
+        .body
+        .get("files")?
+        .as_array()?
+        .iter()
+        .find(|file| file["path"] == path)?;
+    let (_, label) = fields::translated(ui, &described["label"])?;
+    Some(line(&label.into())).filter(|label| label.contains(char::is_alphanumeric))
 }
 
 fn links(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {

@@ -311,6 +311,7 @@ fn the_proposed_budget_adds_up_to_the_highest_sum_in_the_table() {
             "23 500–27 500 €",
             "3 500 € und jährlich bis zu 4 800 €",
             "27 500 € (Uelzen)",
+            "eine Reserve ist zu erwägen",
         ],
     );
 }

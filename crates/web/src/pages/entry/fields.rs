@@ -78,7 +78,7 @@ impl Fields {
 }
 
 /// Returns the language and the text that a reader gets of a text in several languages.
-fn translated<'a>(ui: &Ui<'_>, texts: &'a Value) -> Option<(String, &'a str)> {
+pub(super) fn translated<'a>(ui: &Ui<'_>, texts: &'a Value) -> Option<(String, &'a str)> {
     let (lang, text) = texts
         .as_object()?
         .iter()
