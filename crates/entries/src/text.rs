@@ -243,6 +243,7 @@ pub fn slug_of(name: &str) -> String {
             'ö' | 'ø' | 'œ' => slug.push_str("oe"),
             'ü' => slug.push_str("ue"),
             'ß' => slug.push_str("ss"),
+            'a'..='z' => slug.push(c),
             c => match std::iter::once(c).nfd().next() {
                 Some(base) if base.is_ascii_alphanumeric() => slug.push(base),
                 _ if slug.is_empty() || slug.ends_with('-') => {}

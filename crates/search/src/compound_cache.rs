@@ -107,7 +107,7 @@ mod tests {
             words.map(|word| cache.get(word).is_some()),
             [false, true, true]
         );
-        for number in 0..100_000 {
+        for number in 0..200_000 {
             cache.keep(&number.to_string(), &Arc::default());
         }
         assert!(cache.get("rad").is_none() && cache.get("99999").is_some());

@@ -48,8 +48,8 @@ pub const COMPOUND_BASE_LETTERS_MIN: usize = 3;
 pub const COMPOUNDS_MAX: usize = 1_024;
 
 /// Bytes of compounds that are remembered at most, over all words that were asked for: 5 a
-/// document, so for some dozens to some hundreds of words.
-pub const COMPOUND_BYTES_REMEMBERED: usize = 8 * 1024 * 1024;
+/// document, so for some hundreds of common words among 100,000 entries.
+pub const COMPOUND_BYTES_REMEMBERED: usize = 32 * 1024 * 1024;
 
 /// Bytes of one description kept for snippets; matches behind it are found, but not shown.
 pub const SNIPPET_SOURCE_BYTES_MAX: usize = 2_048;

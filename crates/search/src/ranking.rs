@@ -56,7 +56,7 @@ pub(crate) fn page(
         let Some(references) = segment.fast_fields().str(column::REFERENCE)? else {
             continue;
         };
-        let mut floor = ranked.get(keep - 1).map(|(Reverse(key), ..)| *key);
+        let mut floor = ranked.get(keep - 1).map(|(key, ..)| (*key, u32::MAX));
         let mut best = BinaryHeap::new();
         for &document in here {
             let Some(found) = matches[document] else {
@@ -76,14 +76,14 @@ pub(crate) fn page(
                 tier: found.tier,
                 score: (f64::from(found.score) * lift * SCORE_STEPS + 0.5) as i64,
             };
-            if Some(key) < floor {
+            if floor.is_some_and(|floor| (Reverse(key), row.reference).cmp(&floor).is_gt()) {
                 continue;
             }
             let candidate = (Reverse(key), row.reference, document);
             if best.len() < keep {
                 best.push(candidate);
             } else if let Some(mut worst) = best.peek_mut() {
-                floor = Some(worst.0.0);
+                floor = Some((worst.0, worst.1));
                 if candidate < *worst {
                     *worst = candidate;
                 }

@@ -132,6 +132,16 @@ impl Search<'_> {
     fn facets(&self, selection: &Selection) -> tantivy::Result<FacetCounts> {
         let table = self.snapshot.facet_table()?;
         let mut facets = table.count(&selection.shown, &selection.folded);
+        // If the filters removed nothing, there is nothing more to count without them.
+        if selection.shown.len() + selection.folded.len()
+            == self
+                .ages
+                .iter()
+                .filter(|age| **age == Some(Age::Shown))
+                .count()
+        {
+            return Ok(facets);
+        }
         for (name, _) in self.filters() {
             let wider = self.select(Some(name))?;
             facets.extend(table.count(&wider.shown, &wider.folded).remove_entry(name));

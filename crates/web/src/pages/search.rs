@@ -77,7 +77,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         count,
         notes,
         places: places(ui, words),
-        tabs: tabs(ui, &request, data)?,
+        tabs: tabs(ui, data),
         orders: orders.into(),
         chosen,
         hits: Teaser::list(ui, &data.items),
@@ -135,26 +135,14 @@ fn page_number(ui: &Ui<'_>) -> u64 {
         .clamp(1, PAGES_MAX)
 }
 
-fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<Link>, Failure> {
+fn tabs(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
     let (chosen, listed) = (ui.parameter("kind"), ui.search_request(0).kind);
-    // The counts of kinds do not add up to this: a solution stands for its services.
-    let total = match chosen {
-        Some(_) => {
-            ui.source
-                .search(&SearchRequest {
-                    kind: listed.clone(),
-                    limit: Some(0),
-                    sort: None,
-                    ..request.clone()
-                })?
-                .data
-                .total
-        }
-        None => data.total,
-    };
+    // With a kind chosen, this would take a second search: the counts of kinds do not add up to
+    // it, because a solution stands for its services.
+    let total = chosen.map_or_else(|| ui.number(data.total), |_| String::new());
     let mut tabs = vec![
         Link::new(ui.say("web-everything"), ui.with("kind", ""))
-            .note(ui.number(total))
+            .note(total)
             .current(chosen.is_none()),
     ];
     for kind in data
@@ -173,7 +161,7 @@ fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<L
                 .current(chosen == Some(&kind.value)),
         );
     }
-    Ok(tabs)
+    tabs
 }
 
 fn more(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
