@@ -11,23 +11,27 @@ mod dial_back;
 mod disk;
 mod log;
 mod network_memory;
+mod notify;
 mod parts;
 mod peers;
 mod proposal_expiry;
 mod reach;
+mod readers;
 mod renewal;
 mod service;
 mod settings;
 mod signals;
+mod status_line;
 pub mod storing;
+mod watchdog;
 
-pub use log::Verbosity;
+pub use log::{Verbosity, as_journal_error};
 pub(crate) use log::{last_lines, without_addresses};
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::thread::JoinHandle;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -69,14 +73,12 @@ use admission::PolicyFile;
 use announcer::Announcer;
 use log::LogControl;
 use log::flood::Flood;
+use notify::{Notifier, Starting};
 use parts::Parts;
 use reach::Reach;
+use readers::{after_readers, patiently};
 use signals::Signals;
 
-/// How long a reading command may keep a stopped node's store from being opened.
-const READERS_GONE_AFTER: Duration = Duration::from_secs(3);
-/// Time between two tries to open it.
-const READERS_LOOK_EVERY: Duration = Duration::from_millis(20);
 /// Bytes of the file with the token of a monitoring at most.
 const TOKEN_BYTES_MAX: u64 = 4 * 1024;
 /// Jobs waiting for the storage thread at most.
@@ -92,7 +94,7 @@ const THREADS_END_MAX: Duration = Duration::from_secs(5);
 /// `home_in_use`, `address_in_use`, `network_mismatch`, those of keys, store and configuration), or
 /// what failed while it ran: `disk_full`, `store_damaged`, `internal`.
 pub fn run(loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure> {
-    let home = Home::new(loaded.home());
+    let home = Home::new(loaded.home()).with_credential(loaded.variables());
     home.require_owner()?;
     let log = log::start(&loaded.config.log, verbosity, &home)?;
     parts::log_panics();
@@ -103,6 +105,8 @@ pub fn run(loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure> {
     }
     let proxy = loaded.proxy()?;
     home.require_initialised()?;
+    let notifier = Notifier::new(loaded.variables());
+    let starting = notifier.starting();
     let _lock = patiently(|| HomeLock::acquire(&home))?;
     // A store that is opened writes, and what comes first on a full disk is the node.
     Room::of(&home).claim();
@@ -111,23 +115,9 @@ pub fn run(loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure> {
         .enable_all()
         .build()
         .map_err(Failure::internal)?;
-    let ended = runtime.block_on(serve(loaded, home, proxy, log));
+    let ended = runtime.block_on(serve(loaded, home, proxy, log, notifier, starting));
     runtime.shutdown_timeout(THREADS_END_MAX);
     ended
-}
-
-/// Tries again for a short time where the home is in use: a reader of the stopped node's store has
-/// it for a moment only.
-fn patiently<T>(open: impl Fn() -> Result<T, Failure>) -> Result<T, Failure> {
-    let end = Instant::now() + READERS_GONE_AFTER;
-    loop {
-        match open() {
-            Err(failure) if failure.slug() == ErrorCode::HomeInUse && Instant::now() < end => {
-                std::thread::sleep(READERS_LOOK_EVERY)
-            }
-            opened => return opened,
-        }
-    }
 }
 
 /// The storage thread and what talks to it.
@@ -137,7 +127,14 @@ struct Stored {
     thread: JoinHandle<Result<(), Failure>>,
 }
 
-async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Result<(), Failure> {
+async fn serve(
+    loaded: Loaded,
+    home: Home,
+    proxy: Proxy,
+    log: LogControl,
+    notifier: Notifier,
+    starting: Starting,
+) -> Result<(), Failure> {
     for setting in loaded.removed() {
         tracing::warn!(
             event = "setting_removed",
@@ -155,8 +152,11 @@ async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Res
     let clock = Clock::of_environment()?;
     let network = founding::configured(&home, &loaded.config)?;
     let policy = policy::read(&policy::path(&home, &loaded.config))?;
-    let (mut storage, store_view) =
-        patiently(|| storage::open(&home, &network, policy.clone(), clock))?;
+    let open = || storage::open(&home, &network, policy.clone(), clock);
+    let Some((mut storage, store_view)) = after_readers(&home, &stop, open)? else {
+        return Ok(());
+    };
+    home.note_credential();
     store_view
         .index()
         .set_stale_after(loaded.config.search.stale_after.duration());
@@ -301,6 +301,21 @@ async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Res
         );
     }
 
+    if let Some(limit) = notifier.watchdog() {
+        let probes = watchdog::probes(
+            net.clone(),
+            stored.handle.clone(),
+            stored.store_view.index(),
+            Node::clone(&node),
+            settings.borrow().loaded.control_socket(),
+        );
+        parts.require_until_stop("watchdog", watchdog::feed(notifier.clone(), limit, probes));
+    }
+    if notifier.is_connected() {
+        let line = status_line::keep(notifier.clone(), Node::clone(&node), Arc::clone(&settings));
+        parts.require_until_stop("status_line", line);
+    }
+
     parts.keep(Part::Files, assets, move |assets, stop| {
         assets::work(assets, is_steward, stop)
     });
@@ -345,10 +360,15 @@ async fn serve(loaded: Loaded, home: Home, proxy: Proxy, log: LogControl) -> Res
     parts.keep(Part::Disk, room, |(room, settings, net), stop| {
         disk::keep_room(room, settings, net, stop)
     });
-    let with = (settings, reload, (log, net, stored.store_view.clone()));
+    drop(starting);
+    notifier.ready();
+    let told = (log, net, stored.store_view.clone(), notifier.clone());
+    let with = (settings, reload, told);
     parts.keep(Part::Settings, with, |(settings, reload, told), stop| {
         settings::follow(settings, reload, told, stop)
     });
+    stop.cancelled().await;
+    notifier.stopping();
     finish(&parts, stored).await
 }
 
