@@ -37,6 +37,7 @@ pub mod render;
 mod row_numbers;
 mod runtime;
 mod session;
+mod shell;
 mod style;
 #[cfg(test)]
 mod tests;
@@ -187,7 +188,7 @@ fn plain<'a>(process: &'a mut Process<'_>, language: Language) -> Output<'a> {
         .variable("ACCESSIBLE")
         .is_some_and(|value| value != "0");
     let (is_terminal, now) = (process.terminals.stdout, process.now);
-    let home = style::value_of("--home", process).map(output::shell_word);
+    let home = style::value_of("--home", process).map(shell::shell_word);
     Output {
         widths: style::widths(process, accessible),
         stdout: process.stdout,

@@ -206,17 +206,6 @@ impl Output<'_> {
     }
 }
 
-/// Returns a word as a shell takes it, in quotes where it needs them (POSIX.1-2017, Shell Command
-/// Language, 2.2.2).
-pub(super) fn shell_word(text: &str) -> String {
-    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "-_./:@%+=,".contains(letter);
-    if !text.is_empty() && text.chars().all(is_plain) {
-        text.to_owned()
-    } else {
-        format!("'{}'", text.replace('\'', r"'\''"))
-    }
-}
-
 /// Names a home in all commands of a text.
 fn commands_for(text: &str, home: &str) -> String {
     const PROGRAM: &str = "kreisnetz ";
@@ -337,7 +326,7 @@ pub(crate) fn problem_line(problem: &Problem, language: Language, accessible: bo
 
 #[cfg(test)]
 mod tests {
-    use super::{commands_for, shell_word};
+    use super::commands_for;
 
     #[test]
     fn a_command_that_is_told_goes_to_the_home_that_was_named() {
@@ -349,16 +338,5 @@ mod tests {
             told,
             "hint: kreisnetz --home /srv/u peers, kreisnetz help reachability\n  sudo -u kreisnetz kreisnetz --home /srv/u run"
         );
-    }
-
-    #[test]
-    fn a_word_of_several_is_one_to_a_shell() {
-        assert_eq!(shell_word("127.0.0.1:8480"), "127.0.0.1:8480");
-        assert_eq!(shell_word(""), "''");
-        assert_eq!(
-            shell_word(r#"["/ip4/203.0.113.10/tcp/443"]"#),
-            r#"'["/ip4/203.0.113.10/tcp/443"]'"#
-        );
-        assert_eq!(shell_word("Amt d'Or"), r"'Amt d'\''Or'");
     }
 }

@@ -9,9 +9,10 @@ use kreisnetz_node::config::{Config, Loaded};
 
 use crate::args::Global;
 use crate::client::Client;
-use crate::output::{Output, OutputFormat, shell_word};
+use crate::output::{Output, OutputFormat};
 use crate::process::Process;
 use crate::render::screen::Screen;
+use crate::shell::shell_word;
 use crate::{command_names, row_numbers, style};
 
 /// How long one answer of the node may take, unless `--timeout` says otherwise.

@@ -10,9 +10,9 @@ use kreisnetz_node::home::{Home, io_failure, open_file};
 
 use crate::args::{ConfigAction, ConfigArgs};
 use crate::backend::Backend;
-use crate::output::shell_word;
 use crate::render;
 use crate::session::Session;
+use crate::shell::shell_word;
 
 /// Runs `config` and returns its exit code.
 pub(crate) fn run<B: Backend>(

@@ -10,9 +10,9 @@ use kreisnetz_node::service::Reading;
 use crate::args::ShowArgs;
 use crate::backend::Backend;
 use crate::connect::open;
-use crate::output::shell_word;
 use crate::render;
 use crate::session::Session;
+use crate::shell::shell_word;
 
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,

@@ -9,7 +9,7 @@ use super::layout::{Fact, facts, hanging, marked, next, said};
 use super::screen::{Layout, Mark, Screen};
 use super::table::{Cell, Column, Table};
 use super::{difference, labels, problem, proposal};
-use crate::output::shell_word;
+use crate::shell::shell_word;
 
 /// Returns all drafts, a row each, and the proposals that wait.
 #[must_use]
