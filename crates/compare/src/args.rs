@@ -59,6 +59,8 @@ pub(crate) struct Sync {
     pub(crate) common: Common,
 }
 
+/// Changes of one entry after a first sync, of which the median is reported.
+pub(crate) const CHANGES: u64 = 9;
 /// Heads that a node takes from a publisher at once, but for the first one and those signed while
 /// the index is filled.
 const CHANGES_MAX: u64 = HEADS_BURST as u64 - 1 - CHANGES_BEFORE;

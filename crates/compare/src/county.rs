@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 use std::thread::JoinHandle;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context, anyhow};
 use kreisnetz_api::failure::Failure;
@@ -24,6 +24,7 @@ use kreisnetz_node::home::{Home, peer_id, read_key};
 use kreisnetz_node::storage::{self, PublishOrder, Signed, StorageHandle, StoreView};
 use kreisnetz_node::system::clock::Clock;
 use kreisnetz_protocol::{Config, Knowledge, NodeOwners};
+use kreisnetz_search::Query;
 use tokio::runtime::Runtime;
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;
@@ -84,7 +85,9 @@ impl County {
             .worker_threads(WORKERS)
             .enable_all()
             .build()?;
-        let (storage, shelf) = storage::open(home, network, Policy::default(), Clock::System)?;
+        let (mut storage, shelf) = storage::open(home, network, Policy::default(), Clock::System)?;
+        // The home was made a moment ago, so no copy of it can have signed anything.
+        storage.confirm();
         if index == Index::Paused {
             storage.pause_index();
         }
@@ -233,6 +236,28 @@ impl County {
         self.runtime
             .block_on(async { tokio::time::timeout(PATIENCE, waiting).await })
             .context("nothing came within ten minutes")?
+    }
+
+    /// Searches until the words find an entry, and returns when they did.
+    pub(crate) fn found(&self, words: &str, slug: &str) -> anyhow::Result<Instant> {
+        let query = Query {
+            text: words.to_owned(),
+            limit: 3,
+            ..Query::default()
+        };
+        let begun = Instant::now();
+        while !self
+            .shelf
+            .index()
+            .search(&query)?
+            .hits
+            .iter()
+            .any(|hit| hit.slug == slug)
+        {
+            anyhow::ensure!(begun.elapsed() < PATIENCE, "{slug} is not found");
+            std::thread::sleep(Duration::from_millis(5));
+        }
+        Ok(Instant::now())
     }
 
     /// Waits until everything stored can be found.

@@ -54,11 +54,21 @@ pub(crate) fn slug(number: usize) -> String {
 
 /// Returns the bytes of an entry; another `version` gives another text of the same length.
 pub(crate) fn entry(catalog: usize, number: usize, version: u64) -> Vec<u8> {
-    let seed = (catalog as u64) << 40 | (number as u64) << 16 | version;
+    let seed = seed(catalog, number, version);
     let short = kreisnetz_canonical::encode(&asset(number, seed, 200));
     let entry = kreisnetz_canonical::encode(&asset(number, seed, 200 + ENTRY_BYTES - short.len()));
     debug_assert_eq!(entry.len(), ENTRY_BYTES);
     entry
+}
+
+/// Returns the first three words of an entry's title, which no other entry or version has.
+pub(crate) fn title_words(catalog: usize, number: usize, version: u64) -> String {
+    let title = asset(number, seed(catalog, number, version), 200).title.de;
+    title.split(' ').take(3).collect::<Vec<_>>().join(" ")
+}
+
+const fn seed(catalog: usize, number: usize, version: u64) -> u64 {
+    (catalog as u64) << 40 | (number as u64) << 16 | version
 }
 
 fn asset(number: usize, seed: u64, description_bytes: usize) -> Asset {

@@ -170,8 +170,13 @@ impl Filled {
         quiet::wait();
         let second = Node::start(folder)?;
         let (first, doc, heard) = self.first_sync(&second)?;
-        quiet::wait();
-        let change = self.one_change(&second, &heard)?;
+        let mut changes = Vec::new();
+        for _ in 0..crate::args::CHANGES {
+            quiet::wait();
+            changes.push(self.one_change(&second, &heard)?);
+        }
+        changes.sort_by_key(|cost| cost.time);
+        let change = changes[changes.len() / 2];
         drop((doc, heard));
         second.stop()?;
         // Its blob store may still write a file for a moment; the folder of the run is removed in

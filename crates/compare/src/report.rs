@@ -157,6 +157,8 @@ pub(crate) struct Row {
     /// Of redb's rate with keys in random order.
     pub(crate) share_of_redb_bulk: f64,
     pub(crate) one_change_kreisnetz_ms: f64,
+    /// From then until a search on the second node finds it.
+    pub(crate) one_change_kreisnetz_found_ms: f64,
     pub(crate) one_change_kreisnetz_wire_bytes: u64,
     /// Bytes of our streams, requests and answers.
     pub(crate) one_change_kreisnetz_payload_bytes: u64,
@@ -243,6 +245,9 @@ impl Row {
             share_of_redb_bulk: rate / line.redb_bulk_entries_per_s,
             one_change_kreisnetz_ms: median(
                 ours.iter().map(|run| run.change.time.as_secs_f64() * 1e3),
+            ),
+            one_change_kreisnetz_found_ms: median(
+                ours.iter().map(|run| run.found.as_secs_f64() * 1e3),
             ),
             one_change_kreisnetz_wire_bytes: of(|run| run.change.wire.bytes),
             one_change_kreisnetz_payload_bytes: of(|run| run.change_traffic.stream_bytes),

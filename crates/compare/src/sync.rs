@@ -10,13 +10,13 @@ use kreisnetz_net::handle::{NetworkEvent, NetworkStatus};
 use kreisnetz_net::traffic::TrafficFigures;
 use kreisnetz_node::home::Home;
 
-use crate::args::{self, Transport};
+use crate::args::{self, CHANGES, Transport};
 use crate::catalogs::{Sizes, change, filling};
 use crate::county::{County, Index};
 use crate::machine::Machine;
 use crate::metering::{Cost, Mark};
 use crate::report::{Document, Row};
-use crate::{beside, home, iroh_docs, quiet, table};
+use crate::{beside, entries, home, iroh_docs, quiet, table};
 
 /// After this time the first node serves its peer, which has the same name in every run, as many
 /// catalogs as at the first time: it gives out so many within ten seconds
@@ -28,8 +28,11 @@ const QUOTAS_FULL: Duration = Duration::from_secs(10);
 pub(crate) struct Measured {
     pub(crate) first: Cost,
     pub(crate) first_traffic: Pair,
+    /// The change with the median time.
     pub(crate) change: Cost,
     pub(crate) change_traffic: Pair,
+    /// Median time from a change being stored until a search finds it.
+    pub(crate) found: Duration,
 }
 
 /// What both nodes counted between two moments: payload of streams and gossip.
@@ -180,9 +183,38 @@ fn measure(
     let after = [uelzen.status()?, coesfeld.status()?];
     let first_traffic = Pair::between(&before, &after);
 
+    coesfeld.settle()?;
+    let mut changes = (0..CHANGES)
+        .map(|number| one_change(uelzen, &coesfeld, run as u64 * CHANGES + number, index))
+        .collect::<anyhow::Result<Vec<_>>>()?;
+    coesfeld.stop()?;
+    let times: Vec<Duration> = changes.iter().map(|(cost, ..)| cost.time).collect();
+    let mut found: Vec<Duration> = changes.iter().map(|(.., found)| *found).collect();
+    eprintln!("  changes: {times:.1?}\n  found later: {found:.1?}");
+    found.sort();
+    changes.sort_by_key(|(cost, ..)| cost.time);
+    let (change, change_traffic, _) = changes[changes.len() / 2];
+    Ok(Measured {
+        first,
+        first_traffic,
+        change,
+        change_traffic,
+        found: found[found.len() / 2],
+    })
+}
+
+/// Changes one entry. Returns what it cost until both nodes held it durably, and how much later a
+/// search found it on the second one.
+fn one_change(
+    uelzen: &County,
+    coesfeld: &County,
+    version: u64,
+    index: Index,
+) -> anyhow::Result<(Cost, Pair, Duration)> {
     quiet::wait();
     let before = [uelzen.status()?, coesfeld.status()?];
-    let changes = change(0, 0, run as u64).into_iter().collect();
+    let mut events = coesfeld.events()?;
+    let changes = change(0, 0, version).into_iter().collect();
     let mark = Mark::now()?;
     let signed = uelzen.publish(changes)?;
     let end = coesfeld.until(&mut events, |event| match event {
@@ -193,19 +225,18 @@ fn measure(
         }
         _ => None,
     })?;
+    let found = match index {
+        Index::Follows => {
+            coesfeld.found(&entries::title_words(0, 0, version), &entries::slug(0))?
+        }
+        Index::Paused => end,
+    };
     // What is still on its way then (acknowledgements, the end of the stream) belongs to the
     // change.
     std::thread::sleep(Duration::from_millis(200));
-    let change = mark.cost_at(end)?;
+    let cost = mark.cost_at(end)?;
     let after = [uelzen.status()?, coesfeld.status()?];
-    let change_traffic = Pair::between(&before, &after);
-    coesfeld.stop()?;
-    Ok(Measured {
-        first,
-        first_traffic,
-        change,
-        change_traffic,
-    })
+    Ok((cost, Pair::between(&before, &after), found - end))
 }
 
 impl Pair {
