@@ -161,17 +161,23 @@ impl<N: Announce> Authoring<N> {
             .map_or(Ok(()), |own| clock.require_for(&own.log))
     }
 
-    /// Signs, and tells the network.
+    /// Signs, tells the network, and then waits until a search finds the changes.
     async fn sign(&self, order: PublishOrder) -> Result<Signed, Failure> {
         let is_recall = order
             .changes
             .iter()
             .any(|change| matches!(change, Change::Withdraw { reason, .. } if reason == RECALL));
+        let slugs = order.changes.iter().map(Change::slug).cloned().collect();
         let signed = self.storage.publish(order).await?;
-        self.network.announce(&signed.head);
+        self.network.announce(&signed);
         if is_recall {
             self.network.urge();
         }
+        self.sources
+            .store_view
+            .index()
+            .indexed(signed.head.publisher, slugs)
+            .await;
         Ok(signed)
     }
 }

@@ -83,8 +83,11 @@ use signals::Signals;
 
 /// Bytes of the file with the token of a monitoring at most.
 const TOKEN_BYTES_MAX: u64 = 4 * 1024;
-/// Jobs waiting for the storage thread at most.
-pub const STORE_JOBS_MAX: usize = 64;
+/// Threads for asynchronous tasks. Storing, searching and hashing have threads of their own; a second
+/// one here mostly wakes the first, which cost 400 starting nodes a third more processor time.
+pub const WORKER_THREADS: usize = 1;
+/// Jobs waiting for the storage thread at most: the identities and catalogs of two full batches.
+pub const STORE_JOBS_MAX: usize = 4 * kreisnetz_protocol::limits::BATCH_CATALOGS_MAX;
 /// How long a thread may go on at the end that reads or writes for somebody who is gone.
 const THREADS_END_MAX: Duration = Duration::from_secs(5);
 
@@ -113,7 +116,7 @@ pub fn run(loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure> {
     // A store that is opened writes, and what comes first on a full disk is the node.
     Room::of(&home).claim();
     let runtime = tokio::runtime::Builder::new_multi_thread()
-        .worker_threads(2)
+        .worker_threads(WORKER_THREADS)
         .enable_all()
         .build()
         .map_err(Failure::internal)?;

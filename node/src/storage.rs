@@ -27,6 +27,7 @@ mod witnesses;
 pub(crate) use admission::membership_of;
 pub(crate) use boot::boot_record;
 pub use command::{Import, Imported};
+pub(crate) use handle::Writes;
 pub use handle::{COMMANDS_MAX, StorageHandle, StorageStopped};
 pub use open::open;
 #[cfg(test)]

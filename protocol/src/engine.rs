@@ -4,6 +4,8 @@
 mod announcements;
 mod answers;
 mod asking;
+mod batches;
+mod changes;
 mod clocks;
 mod duplicate_node;
 mod equivocation;
@@ -23,6 +25,7 @@ use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::SeedableRng;
 
 use crate::backoff::Backoff;
+use crate::catch_up::CatchUp;
 use crate::clocks::Clocks;
 use crate::duplicate_node::{Processes, Twins};
 use crate::fetch::Fetches;
@@ -35,13 +38,14 @@ use crate::newcomers::Newcomers;
 use crate::own_head::{OwnLine, OwnLineStart};
 use crate::quota::Bucket;
 use crate::reconcile::{ReconcileStep, Reconciles};
+use crate::relays::Relays;
 use crate::session::Sessions;
 use crate::unknown_identities::UnknownIdentities;
 use crate::verdict_cache::VerdictCache;
 use crate::waiting_requests::WaitingRequests;
 use crate::{
     ClockDifference, Frontier, HeadCheck, Hello, Input, Knowledge, Moment, NodeOwners, Notice,
-    Offence, Output, Patience, Reason, RequestId, Response, Topic, UncachedHeadCheck,
+    Offence, Output, Patience, Reason, RequestId, Response, SMALL_DELTAS, Topic, UncachedHeadCheck,
 };
 
 /// What an engine is made for.
@@ -94,12 +98,17 @@ pub struct Engine<P> {
     outbox: VecDeque<Output<P>>,
     admission: Arc<Admission>,
     owners: NodeOwners<P>,
+    /// How many other members there are, and of how many a node is known.
+    other_members: usize,
+    known_members: usize,
     clocks: Clocks<P>,
     knowledge: Knowledge,
     /// The newest heads that gossip brought and whose catalogs are not held yet.
     announced: BTreeMap<PublisherId, Verified<Head>>,
     rates: BTreeMap<PublisherId, Bucket>,
     verdicts: VerdictCache,
+    relays: Relays<P>,
+    catch_up: CatchUp,
     sessions: Sessions<P>,
     backoff: Backoff<P>,
     reconciles: Reconciles<P>,
@@ -140,11 +149,15 @@ impl<P: Clone + Ord> Engine<P> {
             outbox: VecDeque::new(),
             admission,
             owners: NodeOwners::default(),
+            other_members: 0,
+            known_members: 0,
             clocks: Clocks::new(),
             knowledge,
             announced: BTreeMap::new(),
             rates: BTreeMap::new(),
             verdicts: VerdictCache::default(),
+            relays: Relays::new(),
+            catch_up: CatchUp::new(now.millis),
             sessions: Sessions::new(),
             backoff: Backoff::new(PEERS_MAX),
             reconciles: Reconciles::new(now.millis + config.reconcile_every_ms),
@@ -174,6 +187,7 @@ impl<P: Clone + Ord> Engine<P> {
         };
         engine.backoff.restore(patience, now.millis);
         engine.know_newcomers();
+        engine.count_members();
         engine
     }
 
@@ -207,7 +221,7 @@ impl<P: Clone + Ord> Engine<P> {
             Input::Received { request, frame } => self.received(request, &frame),
             Input::Failed { request, failure } => self.request_failed(request, failure),
             Input::Stored { publisher, outcome } => self.stored(publisher, outcome),
-            Input::Published { head } => self.published(head),
+            Input::Published { head, change } => self.published(head, change),
             Input::Examined { peer, proof } => self.examined(&peer, proof),
             Input::Imported { head } => self.imported(head),
             Input::IdentityExtended { log } => self.identity_extended(log),
@@ -248,6 +262,8 @@ impl<P: Clone + Ord> Engine<P> {
             .min(self.unknown_identities.deadline())
             .min(self.processes.deadline())
             .min(self.knock_deadline())
+            .min(self.relays.deadline())
+            .min(self.catch_up.deadline())
             .min(self.clocks.deadline());
         self.fetches
             .deadline(self.now.millis)
@@ -296,6 +312,12 @@ impl<P: Clone + Ord> Engine<P> {
         self.fetches.len()
     }
 
+    /// Says whether the first catalogs of many members are coming in.
+    #[must_use]
+    pub const fn is_catching_up(&self) -> bool {
+        self.catch_up.is_active()
+    }
+
     /// Returns a publisher's identity, where it is known.
     #[must_use]
     pub fn identity(&self, publisher: &PublisherId) -> Option<&Arc<IdentityLog>> {
@@ -309,6 +331,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.next_knock = self.next_knock.min(self.now.millis + KNOCK_MS_MIN);
         self.clocks.plan(peer);
         if outbound {
+            self.sessions.dialled(peer, self.now.millis);
             self.reconciles.plan(peer, ReconcileStep::Greet);
         }
     }
@@ -366,7 +389,7 @@ impl<P: Clone + Ord> Engine<P> {
         let (fingerprint, count) = (frontier.fingerprint(), frontier.len() as u64);
         Hello {
             network,
-            features: 0,
+            features: SMALL_DELTAS,
             fingerprint,
             count,
             run: self.config.run,
@@ -380,10 +403,22 @@ impl<P: Clone + Ord> Engine<P> {
         self.newcomers
             .admitted(|publisher| admission.membership(publisher).is_relayed());
         self.admission = admission;
+        self.count_members();
         if is_grown {
             // Peers may hold the catalogs of new members, or lack our own.
             self.greet_all();
         }
+    }
+
+    fn count_members(&mut self) {
+        let counts = |publisher: &_| self.is_other_member(publisher);
+        (self.other_members, self.known_members) = (
+            self.admission.members().filter(counts).count(),
+            self.owners
+                .publishers()
+                .filter(|owner| counts(owner))
+                .count(),
+        );
     }
 
     /// Takes a stored head into what is known.

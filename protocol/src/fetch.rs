@@ -1,26 +1,32 @@
 //! Keeps track of the catalogs that are wanted and of the pulls under way: at most one for each
 //! publisher, and a few for each peer.
 
+mod batches;
+
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_catalog::{Position, Since};
+use kreisnetz_catalog::{Delta, Position, Since};
 use kreisnetz_identity::PublisherId;
 
 use crate::RequestId;
 use crate::backoff::doubled;
 use crate::limits::{
-    IDLE_MS_MAX, PULL_BYTES_IN_FLIGHT, REQUEST_MS_MAX, RETRY_MS_MAX, RETRY_MS_MIN, SOURCES_MAX,
-    TRIES_MAX, WANTS_MAX,
+    BATCH_CATALOGS_MAX, IDLE_MS_MAX, PULL_BYTES_IN_FLIGHT, REQUEST_MS_MAX, RETRY_MS_MAX,
+    RETRY_MS_MIN, SOURCES_MAX, TRIES_MAX, WANTS_MAX,
 };
 use crate::pull::Pull;
 use crate::sources::{Coming, Sources};
 use crate::window::Window;
+pub(crate) use batches::Batch;
 
 /// Wanted catalogs.
 #[derive(Debug)]
 pub(crate) struct Fetches<P> {
     wants: BTreeMap<PublisherId, Want<P>>,
     requests: BTreeMap<RequestId, PublisherId>,
+    batches: BTreeMap<RequestId, Batch<P>>,
+    /// Catalogs in the next batch at most; fewer after one took too long, for the line may be slow.
+    batch_size: usize,
     sources: Sources<P>,
     /// Wanted catalogs of which nobody is known who has them.
     orphans: BTreeSet<PublisherId>,
@@ -41,6 +47,8 @@ struct Want<P> {
     identity_first: bool,
     /// The leaves did not give the root: the next try asks for all of them.
     whole: bool,
+    /// It needs a request of its own.
+    alone: bool,
     by_gossip: bool,
     phase: Phase<P>,
 }
@@ -48,6 +56,7 @@ struct Want<P> {
 #[derive(Debug)]
 enum Phase<P> {
     Waiting,
+    Batched(RequestId),
     Identity {
         answer: Answering<P>,
         events: Vec<Vec<u8>>,
@@ -62,6 +71,10 @@ enum Phase<P> {
         peer: P,
         since: Since,
         bytes: u64,
+        /// Bytes of the entries that came.
+        entry_bytes: u64,
+        /// Whether it came in one message, and not by a pull of its own.
+        is_small: bool,
     },
 }
 
@@ -108,6 +121,8 @@ impl<P: Ord + Clone> Fetches<P> {
         Self {
             wants: BTreeMap::new(),
             requests: BTreeMap::new(),
+            batches: BTreeMap::new(),
+            batch_size: BATCH_CATALOGS_MAX,
             sources: Sources::new(),
             orphans: BTreeSet::new(),
             due: BTreeSet::new(),
@@ -136,6 +151,7 @@ impl<P: Ord + Clone> Fetches<P> {
             tries: 0,
             identity_first: false,
             whole: false,
+            alone: false,
             by_gossip,
             phase,
         };
@@ -167,6 +183,13 @@ impl<P: Ord + Clone> Fetches<P> {
     pub(crate) fn need_identity(&mut self, publisher: &PublisherId) {
         if let Some(want) = self.wants.get_mut(publisher) {
             want.identity_first = true;
+        }
+    }
+
+    /// Notes that the identity log has come.
+    pub(crate) fn has_identity(&mut self, publisher: &PublisherId) {
+        if let Some(want) = self.wants.get_mut(publisher) {
+            want.identity_first = false;
         }
     }
 
@@ -303,7 +326,7 @@ impl<P: Ord + Clone> Fetches<P> {
                     Stage::Head
                 },
             ),
-            Phase::Waiting | Phase::Storing { .. } => return None,
+            Phase::Waiting | Phase::Batched(_) | Phase::Storing { .. } => return None,
         };
         self.window.answered(request, answer.late);
         self.due.remove(&(answer.due, publisher));
@@ -335,9 +358,7 @@ impl<P: Ord + Clone> Fetches<P> {
         let Some((publisher, Phase::Identity { events, .. })) = self.end(request) else {
             return Vec::new();
         };
-        if let Some(want) = self.wants.get_mut(&publisher) {
-            want.identity_first = false;
-        }
+        self.has_identity(&publisher);
         self.sources.resume(&publisher);
         events
     }
@@ -374,7 +395,8 @@ impl<P: Ord + Clone> Fetches<P> {
     }
 
     /// Ends the request: the catalog is whole and on its way to the store.
-    pub(crate) fn storing(&mut self, request: RequestId, since: Since, bytes: u64) {
+    pub(crate) fn storing(&mut self, request: RequestId, delta: &Delta) {
+        let bytes = delta.head.bytes;
         let Some((publisher, Phase::Delta { answer, .. })) = self.end(request) else {
             return;
         };
@@ -382,10 +404,34 @@ impl<P: Ord + Clone> Fetches<P> {
             self.bytes += bytes;
             want.phase = Phase::Storing {
                 peer: answer.peer,
-                since,
+                since: delta.since,
                 bytes,
+                entry_bytes: delta.entry_bytes(),
+                is_small: false,
             };
         }
+    }
+
+    /// Notes that a catalog came in one message and goes to the store. Returns false if it is not wanted,
+    /// or is already on its way.
+    pub(crate) fn arrived(&mut self, peer: &P, delta: &Delta) -> bool {
+        let (publisher, bytes) = (&delta.head.publisher, delta.entry_bytes());
+        let is_open =
+            |want: &&mut Want<P>| matches!(want.phase, Phase::Waiting | Phase::Batched(_));
+        let Some(want) = self.wants.get_mut(publisher).filter(is_open) else {
+            return false;
+        };
+        want.phase = Phase::Storing {
+            peer: peer.clone(),
+            since: delta.since,
+            bytes,
+            entry_bytes: bytes,
+            is_small: true,
+        };
+        self.bytes += bytes;
+        self.sources.suspend(publisher);
+        self.orphans.remove(publisher);
+        true
     }
 
     /// The store has it. Returns whether the head is to be announced again, for it did not come by
@@ -421,6 +467,14 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
+    /// Returns the bytes of the entries that came for the catalog that is with the store.
+    pub(crate) fn storing_bytes(&self, publisher: &PublisherId) -> u64 {
+        match self.wants.get(publisher).map(|want| &want.phase) {
+            Some(Phase::Storing { entry_bytes, .. }) => *entry_bytes,
+            _ => 0,
+        }
+    }
+
     /// Returns who sent the catalog that is with the store.
     pub(crate) fn storing_from(&self, publisher: &PublisherId) -> Option<P> {
         match &self.wants.get(publisher)?.phase {
@@ -432,11 +486,19 @@ impl<P: Ord + Clone> Fetches<P> {
     /// The store did not take it. Returns who sent it, and whether it was the whole list already.
     pub(crate) fn not_stored(&mut self, publisher: &PublisherId, now: u64) -> Option<(P, bool)> {
         let want = self.wants.get_mut(publisher)?;
-        let Phase::Storing { peer, since, .. } = &want.phase else {
+        let Phase::Storing {
+            peer,
+            since,
+            is_small,
+            ..
+        } = &want.phase
+        else {
             return None;
         };
         let (peer, was_whole) = (peer.clone(), *since == Since::Nothing);
-        want.whole = true;
+        // A false message of a few bytes must not cost a whole catalog.
+        want.whole |= !is_small;
+        want.alone = true;
         leave_store(&mut want.phase, &mut self.bytes);
         self.retry(publisher, &peer, now);
         Some((peer, was_whole))
@@ -459,7 +521,7 @@ impl<P: Ord + Clone> Fetches<P> {
         leave_store(&mut want.phase, &mut self.bytes);
         let request = match &want.phase {
             Phase::Identity { answer, .. } | Phase::Delta { answer, .. } => Some(answer.request),
-            Phase::Waiting | Phase::Storing { .. } => None,
+            Phase::Waiting | Phase::Batched(_) | Phase::Storing { .. } => None,
         };
         request.and_then(|request| self.end(request));
         self.wants.remove(publisher);
@@ -473,8 +535,8 @@ impl<P: Ord + Clone> Fetches<P> {
         self.sources.put_off(publisher, until, Some(peer));
     }
 
-    /// Forgets a peer that is gone; returns the requests that it will not answer.
-    pub(crate) fn forget(&mut self, peer: &P, now: u64) -> Vec<RequestId> {
+    /// Forgets a peer that is gone, and the requests that it will not answer.
+    pub(crate) fn forget(&mut self, peer: &P, now: u64) {
         let gone: Vec<RequestId> = self
             .requests
             .iter()
@@ -484,30 +546,45 @@ impl<P: Ord + Clone> Fetches<P> {
         for request in &gone {
             self.failed(*request, now);
         }
+        let batches: Vec<RequestId> = self
+            .batches
+            .iter()
+            .filter(|(_, batch)| batch.peer == *peer)
+            .map(|(request, _)| *request)
+            .collect();
+        for request in batches {
+            if let Some(batch) = self.end_batch(request) {
+                self.batch_failed(&batch, now);
+            }
+        }
         let orphans = self.sources.drop_peer(peer);
-        self.orphans.extend(
-            orphans
-                .into_iter()
-                .filter(|publisher| self.wants.contains_key(publisher)),
-        );
-        gone
+        self.orphans.extend(orphans.into_iter().filter(|publisher| {
+            self.wants
+                .get(publisher)
+                .is_some_and(|want| matches!(want.phase, Phase::Waiting))
+        }));
     }
 
     /// Returns requests whose time is up; what is late only makes others wait.
     pub(crate) fn overdue(&mut self, now: u64) -> Vec<RequestId> {
         self.window.expire(now);
         let late = self.due.iter().take_while(|(due, _)| *due <= now);
+        let batches = self.batches.iter().filter(|(_, batch)| batch.due <= now);
         late.filter_map(|(_, publisher)| match &self.wants.get(publisher)?.phase {
             Phase::Identity { answer, .. } | Phase::Delta { answer, .. } => Some(answer.request),
-            Phase::Waiting | Phase::Storing { .. } => None,
+            Phase::Waiting | Phase::Batched(_) | Phase::Storing { .. } => None,
         })
+        .chain(batches.map(|(request, _)| *request))
         .collect()
     }
 
     /// Returns when something here next wants attention.
     pub(crate) fn deadline(&self, now: u64) -> u64 {
         let overdue = self.due.first().map_or(u64::MAX, |(due, _)| *due);
-        overdue
+        self.batches
+            .values()
+            .map(|batch| batch.due)
+            .fold(overdue, u64::min)
             .min(self.sources.deadline(now))
             .min(self.window.deadline())
     }
@@ -571,6 +648,7 @@ impl<P: Ord + Clone> Fetches<P> {
     pub(crate) fn answering(&self, publisher: &PublisherId) -> Option<&P> {
         match &self.wants.get(publisher)?.phase {
             Phase::Identity { answer, .. } | Phase::Delta { answer, .. } => Some(&answer.peer),
+            Phase::Batched(request) => Some(&self.batches.get(request)?.peer),
             Phase::Waiting | Phase::Storing { .. } => None,
         }
     }

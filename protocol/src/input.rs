@@ -6,7 +6,7 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Admission, Equivocation, Head};
 use kreisnetz_identity::{IdentityLog, PublisherId, Verified};
 
-use crate::{NodeOwners, RequestId, Topic};
+use crate::{NodeOwners, RequestId, SmallDelta, Topic};
 
 /// Names a stream on which a peer waits for an answer; given by the driver.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
@@ -80,6 +80,8 @@ pub enum Input<P> {
     Published {
         /// The new head, as it was stored.
         head: Verified<Head>,
+        /// What it changed, if that is little.
+        change: Option<SmallDelta>,
     },
     /// The store has compared a head with those that it keeps; see
     /// [`Output::Examine`](crate::Output::Examine).

@@ -15,6 +15,7 @@
 
 mod backoff;
 mod buckets;
+mod catch_up;
 mod check;
 mod clocks;
 mod duplicate_node;
@@ -39,8 +40,10 @@ mod owners;
 mod pull;
 mod quota;
 mod reconcile;
+mod relays;
 mod serve;
 mod session;
+mod small_delta;
 mod sources;
 mod time;
 mod transfer;
@@ -59,15 +62,17 @@ pub use input::{Failure, Input, StoreOutcome, StreamToken};
 pub use judge::reason_of;
 pub use knowledge::Knowledge;
 pub use message::{
-    DialledBack, HEARD_TWICE, Hello, MessageError, Request, RequestId, Response, Topic,
+    Announcement, BatchPart, DialledBack, HEARD_TWICE, Hello, MessageError, Request, RequestId,
+    Response, SMALL_DELTAS, Topic,
 };
 pub use offered::Offered;
-pub use output::{Doubt, Notice, Offence, Output, Over, Reading, Reason, Verdict};
+pub use output::{BatchReading, Doubt, Notice, Offence, Output, Over, Reading, Reason, Verdict};
 pub use own_head::{OwnLineStart, OwnLineWait};
 pub use owners::NodeOwners;
 pub use pull::{Progress, Pull};
 pub use quota::{Bucket, Taken};
 pub use serve::{Answer, DeltaFrames};
+pub use small_delta::SmallDelta;
 pub use time::Moment;
 pub use transfer::{
     Download, DownloadInput, DownloadOutput, Have, TransferAnswer, TransferId, TransferRequest,

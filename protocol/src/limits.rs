@@ -8,12 +8,37 @@ use kreisnetz_entries::ENTRY_BYTES_MAX;
 pub use kreisnetz_identity::CLOCK_TOLERANCE_SECONDS;
 use kreisnetz_identity::{EVENT_BYTES_MAX, LOG_EVENTS_MAX};
 
-/// Bytes of one gossip message at most.
-pub const GOSSIP_MESSAGE_BYTES_MAX: usize = 2 * 1024;
+/// Bytes of one gossip message at most. A larger change costs fewer bytes if it is pulled, because
+/// gossip delivers some messages twice.
+pub const GOSSIP_MESSAGE_BYTES_MAX: usize = 3 * 1024;
+/// A stored change waits a random time before it is relayed, at most a millisecond for so many bytes
+/// of its message: the larger it is, the more a duplicate costs.
+pub const RELAY_BYTES_PER_MS: u64 = 7;
+/// Milliseconds after which a node announces the head of a change that it cannot relay. Heads are
+/// relayed at once, so an earlier one would overtake the change and make everybody pull.
+pub const HEAD_DELAY_MS: u64 = 1_000;
 /// Bytes of one frame on a stream at most, without its four bytes of length.
 pub const FRAME_BYTES_MAX: usize = 256 * 1024;
-/// Bytes of one request at most; the longest names a publisher and a place.
-pub const REQUEST_BYTES_MAX: usize = 128;
+/// Bytes of one request at most; the longest is a batch.
+pub const REQUEST_BYTES_MAX: usize = 4 * 1024;
+/// Catalogs in one batch at most.
+pub const BATCH_CATALOGS_MAX: usize = 64;
+/// Bytes of the head, leaves and entries of one catalog in a batch at most.
+pub const BATCH_CATALOG_BYTES_MAX: usize = 32 * 1024;
+/// Leaves of a catalog whose changes are looked up for a batch at most.
+pub const BATCH_CATALOG_LEAVES_MAX: u64 = 1_000;
+/// Bytes of one identity log in a batch at most.
+pub const BATCH_LOG_BYTES_MAX: usize = 16 * 1024;
+/// Members whose catalogs a node lacks, above which a first catalog makes it begin to catch up.
+pub const CATCH_UP_AFTER: usize = 32;
+/// Milliseconds between its comparisons while first catalogs keep coming.
+pub const CATCH_UP_MS_MIN: u64 = 1_000;
+/// Milliseconds between them at most; then it is left to the usual rounds.
+pub const CATCH_UP_MS_MAX: u64 = 64_000;
+/// Milliseconds between two first heads that it passes on.
+pub const CATCH_UP_ANNOUNCE_EVERY_MS: u64 = 60_000;
+/// Milliseconds for which it lets a first catalog that gossip announces wait for a batch.
+pub const GATHER_MS: u64 = 10_000;
 /// Publishers in a frontier at most.
 pub const PUBLISHERS_MAX: usize = 16_384;
 /// Parts into which a frontier falls for comparison, by the first byte of the publisher's id.
@@ -215,7 +240,8 @@ pub const HOLDERS_MAX: usize = 16;
 pub const HAVE_BYTES_MAX: usize = 64 * 1024;
 /// Milliseconds without a group after which a holder's work is given to another, if one has it.
 pub const TRANSFER_STALLED_MS: u64 = 5_000;
-/// Milliseconds after which work is taken from a holder when another one has nothing to do.
+/// Milliseconds after which work is taken from a holder when another one has nothing to do; doubled
+/// each time, or two slow holders would take it from each other for ever.
 pub const TRANSFER_STEAL_MS: u64 = 2_000;
 /// Milliseconds until a holder that failed is asked again; doubled each time.
 pub const TRANSFER_REST_MS: u64 = 1_000;
@@ -287,4 +313,9 @@ const _: () = assert!(
 const _: () = assert!(TRANSFER_STEAL_MS < TRANSFER_STALLED_MS && TRANSFER_STALLED_MS < IDLE_MS_MAX);
 const _: () = assert!(
     RETRY_MS_MIN < RETRY_MS_MAX && BACKOFF_MS_MIN < BACKOFF_MS_MAX && IDLE_MS_MAX < REQUEST_MS_MAX
+);
+const _: () = assert!(
+    BATCH_CATALOGS_MAX * (34 + 9 * 2 + 2) + 8 <= REQUEST_BYTES_MAX
+        && 2 * (BATCH_CATALOG_BYTES_MAX + BATCH_LOG_BYTES_MAX) <= ENTRY_BYTES_PER_FRAME,
+    "a batch fits a request, and its first part always fits the answer"
 );

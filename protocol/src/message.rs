@@ -13,9 +13,11 @@ use serde_bytes::ByteBuf;
 
 use crate::buckets::Buckets;
 use crate::limits::{
-    BUCKETS, DIALLED_BACK_MAX, EVENTS_PER_FRAME, FRAME_BYTES_MAX, FRONTIER_ITEMS_PER_FRAME,
-    HEADS_PER_FRAME, LEAVES_PER_FRAME, PROOFS_PER_PUBLISHER, REQUEST_BYTES_MAX, WITNESS_BYTES_MAX,
+    BATCH_CATALOGS_MAX, BUCKETS, DIALLED_BACK_MAX, EVENTS_PER_FRAME, FRAME_BYTES_MAX,
+    FRONTIER_ITEMS_PER_FRAME, GOSSIP_MESSAGE_BYTES_MAX, HEADS_PER_FRAME, LEAVES_PER_FRAME,
+    PROOFS_PER_PUBLISHER, REQUEST_BYTES_MAX, WITNESS_BYTES_MAX,
 };
+use crate::small_delta::SmallDelta;
 
 /// Names a request within one engine; never sent.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
@@ -27,8 +29,7 @@ pub struct RequestId(pub(crate) u64);
 pub struct Hello {
     /// First eight bytes of the network's id.
     pub network: [u8; 8],
-    /// Bits of what the sender can do beyond this version, [`HEARD_TWICE`] and `UNCERTAIN`; unknown
-    /// bits are ignored.
+    /// [`HEARD_TWICE`], `UNCERTAIN` and [`SMALL_DELTAS`]; unknown bits are ignored.
     pub features: u64,
     /// What the sender's frontier comes to, its own head included.
     pub fingerprint: Fingerprint,
@@ -44,6 +45,10 @@ pub const HEARD_TWICE: u64 = 1;
 /// Bit of the features in a greeting: the sender may be an older copy of itself: it has just
 /// started, or does not know yet whether it holds the newest head of its own.
 pub(crate) const UNCERTAIN: u64 = 2;
+
+/// Bit of the features in a greeting: the sender understands [`Announcement::Change`] and
+/// [`Request::Batch`]. Older nodes count both as offences.
+pub const SMALL_DELTAS: u64 = 4;
 
 type HelloRow = (u64, u64, Fingerprint, u64, u64);
 
@@ -100,6 +105,8 @@ pub enum Request {
         /// The head held; none asks for the whole catalog.
         since: Option<Position>,
     },
+    /// What changed in these catalogs since the heads that I hold? From 1 to [`BATCH_CATALOGS_MAX`].
+    Batch(Vec<(PublisherId, Option<Position>)>),
     /// The identity log of this publisher.
     Identity {
         /// The publisher whose log is requested.
@@ -151,6 +158,8 @@ pub enum Response {
         /// Leaves with a higher `rev` follow; 0 where all do.
         since: u64,
     },
+    /// The whole answer to a batch: a part for each of its first publishers, in their order.
+    Batch(Vec<BatchPart>),
     /// Leaves of a delta, sorted by slug over all parts.
     Leaves(Vec<Leaf>),
     /// Bytes of entries of a delta.
@@ -182,6 +191,73 @@ pub enum Response {
     Busy(u64),
     /// The answer is complete; without it an answer was cut off.
     End,
+}
+
+/// One publisher's part of the answer to a batch: CBOR `[[event, …], [delta]]`. What is left out has
+/// to be asked for on its own.
+#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(from = "PartRow", into = "PartRow")]
+pub struct BatchPart {
+    /// The identity log, if the request named no head and the log is short.
+    pub events: Vec<Vec<u8>>,
+    /// What changed, if that is little.
+    pub delta: Option<SmallDelta>,
+}
+
+type PartRow = (Vec<ByteBuf>, Vec<SmallDelta>);
+
+impl From<PartRow> for BatchPart {
+    // A part with two deltas would be encoded differently, so the decoder refuses it.
+    fn from((events, mut deltas): PartRow) -> Self {
+        Self {
+            events: vectors(events),
+            delta: deltas.pop(),
+        }
+    }
+}
+
+impl From<BatchPart> for PartRow {
+    fn from(part: BatchPart) -> Self {
+        (
+            part.events.into_iter().map(ByteBuf::from).collect(),
+            part.delta.into_iter().collect(),
+        )
+    }
+}
+
+/// A message on [`Topic::Heads`].
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub enum Announcement<'a> {
+    /// A head as it was signed; not parsed yet.
+    Head(&'a [u8]),
+    /// A head with what it changed since the one before.
+    Change(SmallDelta),
+}
+
+impl<'a> Announcement<'a> {
+    /// Returns the bytes of the message.
+    #[must_use]
+    pub fn encode(&self) -> Vec<u8> {
+        match self {
+            Self::Head(head) => head.to_vec(),
+            Self::Change(change) => kreisnetz_canonical::encode(&(kind::CHANGE, change)),
+        }
+    }
+
+    /// Reads a message of at most [`GOSSIP_MESSAGE_BYTES_MAX`] bytes.
+    ///
+    /// # Errors
+    ///
+    /// [`MessageError`].
+    pub fn decode(bytes: &'a [u8]) -> Result<Self, MessageError> {
+        if bytes.first() != Some(&ARRAY_OF_TWO) {
+            return Ok(Self::Head(bytes));
+        }
+        match peek(bytes, GOSSIP_MESSAGE_BYTES_MAX)? {
+            kind::CHANGE => body(bytes, GOSSIP_MESSAGE_BYTES_MAX).map(Self::Change),
+            unknown => Err(MessageError::UnknownType(unknown)),
+        }
+    }
 }
 
 /// An address at which a node was dialled back.
@@ -217,6 +293,9 @@ pub enum MessageError {
     Malformed(String),
 }
 
+/// The first byte of `[type, body]` (RFC 8949 §3.1).
+const ARRAY_OF_TWO: u8 = 0x82;
+
 mod kind {
     pub(super) const HELLO: u64 = 0;
     pub(super) const FRONTIER: u64 = 1;
@@ -235,6 +314,8 @@ mod kind {
     pub(super) const CLOCK: u64 = 14;
     pub(super) const PROCESSES: u64 = 15;
     pub(super) const DIAL_BACK: u64 = 16;
+    pub(super) const BATCH: u64 = 17;
+    pub(super) const CHANGE: u64 = 18;
 }
 
 impl Request {
@@ -245,11 +326,14 @@ impl Request {
             Self::Hello(hello) => kreisnetz_canonical::encode(&(kind::HELLO, hello)),
             Self::Frontier => kreisnetz_canonical::encode(&(kind::FRONTIER, NOTHING)),
             Self::Delta { publisher, since } => {
-                let since: Vec<u64> = since
+                kreisnetz_canonical::encode(&(kind::DELTA, (publisher, numbers(*since))))
+            }
+            Self::Batch(wanted) => {
+                let rows: Vec<_> = wanted
                     .iter()
-                    .flat_map(|position| [position.epoch, position.seq])
+                    .map(|(publisher, since)| (publisher, numbers(*since)))
                     .collect();
-                kreisnetz_canonical::encode(&(kind::DELTA, (publisher, since)))
+                kreisnetz_canonical::encode(&(kind::BATCH, rows))
             }
             Self::Identity { publisher } => {
                 kreisnetz_canonical::encode(&(kind::IDENTITY, publisher))
@@ -281,16 +365,20 @@ impl Request {
             kind::FRONTIER => body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::Frontier),
             kind::DELTA => {
                 let (publisher, since): (PublisherId, Vec<u64>) = body(bytes, REQUEST_BYTES_MAX)?;
-                let since = match since[..] {
-                    [] => None,
-                    [epoch, seq] => Some(Position { epoch, seq }),
-                    _ => {
-                        return Err(MessageError::Malformed(
-                            "a place has an epoch and a number".into(),
-                        ));
-                    }
-                };
-                Ok(Self::Delta { publisher, since })
+                Ok(Self::Delta {
+                    publisher,
+                    since: position(&since)?,
+                })
+            }
+            kind::BATCH => {
+                let rows: Vec<(PublisherId, Vec<u64>)> = list(bytes, BATCH_CATALOGS_MAX)?;
+                if rows.is_empty() {
+                    return Err(MessageError::Malformed("an empty batch".into()));
+                }
+                let wanted = rows
+                    .iter()
+                    .map(|(publisher, since)| Ok((*publisher, position(since)?)));
+                wanted.collect::<Result<_, _>>().map(Self::Batch)
             }
             kind::IDENTITY => {
                 body(bytes, REQUEST_BYTES_MAX).map(|publisher| Self::Identity { publisher })
@@ -322,6 +410,20 @@ impl Request {
     }
 }
 
+fn numbers(position: Option<Position>) -> Vec<u64> {
+    position.map_or_else(Vec::new, |position| vec![position.epoch, position.seq])
+}
+
+fn position(numbers: &[u64]) -> Result<Option<Position>, MessageError> {
+    match *numbers {
+        [] => Ok(None),
+        [epoch, seq] => Ok(Some(Position { epoch, seq })),
+        _ => Err(MessageError::Malformed(
+            "a place has an epoch and a number".into(),
+        )),
+    }
+}
+
 const NOTHING: [u64; 0] = [];
 
 impl Response {
@@ -334,6 +436,7 @@ impl Response {
             Self::Head { head, since } => {
                 kreisnetz_canonical::encode(&(kind::DELTA, (serde_bytes::Bytes::new(head), since)))
             }
+            Self::Batch(parts) => kreisnetz_canonical::encode(&(kind::BATCH, parts)),
             Self::Leaves(leaves) => kreisnetz_canonical::encode(&(kind::LEAVES, leaves)),
             Self::Entries(entries) => {
                 kreisnetz_canonical::encode(&(kind::ENTRIES, byte_strings(entries)))
@@ -369,7 +472,12 @@ impl Response {
     ///
     /// [`MessageError`].
     pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
-        match peek(bytes, FRAME_BYTES_MAX)? {
+        let kind = match *bytes {
+            // Peeking would read a large frame once more; `body` checks its form anyway.
+            [ARRAY_OF_TWO, kind, ..] if u64::from(kind) <= kind::ENTRIES => u64::from(kind),
+            _ => peek(bytes, FRAME_BYTES_MAX)?,
+        };
+        match kind {
             kind::HELLO => body(bytes, REQUEST_BYTES_MAX).map(Self::Hello),
             kind::FRONTIER => list(bytes, FRONTIER_ITEMS_PER_FRAME).map(Self::Frontier),
             kind::DELTA => {
@@ -379,6 +487,7 @@ impl Response {
                     since,
                 })
             }
+            kind::BATCH => list(bytes, BATCH_CATALOGS_MAX).map(Self::Batch),
             kind::LEAVES => list(bytes, LEAVES_PER_FRAME).map(Self::Leaves),
             kind::ENTRIES => {
                 list(bytes, FRAME_BYTES_MAX).map(|entries| Self::Entries(vectors(entries)))
@@ -492,7 +601,7 @@ fn malformed(error: kreisnetz_canonical::DecodeError) -> MessageError {
 /// What gossip is about.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Topic {
-    /// Heads, one a message.
+    /// Heads, one [`Announcement`] a message.
     Heads,
     /// Proofs of contradictions, one a message.
     Proofs,
@@ -540,6 +649,8 @@ mod tests {
             },
             Request::Identity { publisher },
             Request::Fingerprints,
+            Request::Batch(vec![(publisher, None)]),
+            Request::Batch(vec![(publisher, since); BATCH_CATALOGS_MAX]),
             Request::Lists([0, 9, 255].into_iter().collect()),
             Request::Heads {
                 publisher,

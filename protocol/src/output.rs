@@ -9,8 +9,10 @@ use kreisnetz_identity::{IdentityLog, PublisherId, Verified};
 use crate::{RequestId, StreamToken, Topic};
 
 /// What is read from the store for a peer.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+#[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Reading {
+    /// Several small deltas, as [`Answer::batch`](crate::Answer::batch).
+    Batch(Vec<BatchReading>),
     /// A delta, streamed as [`DeltaFrames`](crate::DeltaFrames).
     Delta {
         /// The publisher of the catalog.
@@ -33,6 +35,15 @@ pub enum Reading {
     },
 }
 
+/// What is read of one publisher for a batch.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct BatchReading {
+    pub(crate) publisher: PublisherId,
+    pub(crate) events: Vec<Vec<u8>>,
+    /// From where its delta counts; `None` if none is sent.
+    pub(crate) since: Option<Since>,
+}
+
 /// Which connection with a peer a request goes over, where there are several.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Over {
@@ -45,7 +56,7 @@ pub enum Over {
 /// Something to do outside of the engine, in this order.
 #[derive(Debug)]
 pub enum Output<P> {
-    /// Say what becomes of a gossip message.
+    /// Say what becomes of a gossip message. For a change, this comes after the store has answered.
     Judge {
         /// The token that came with the message.
         token: u64,
@@ -58,7 +69,7 @@ pub enum Output<P> {
     Announce {
         /// The gossip topic to publish on.
         topic: Topic,
-        /// The signed head, or the proof.
+        /// The [`Announcement`](crate::Announcement), or the proof.
         bytes: Vec<u8>,
     },
     /// Connect to a peer, whatever else is connected, to ask it: it is the node of a publisher

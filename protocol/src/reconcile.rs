@@ -139,6 +139,10 @@ impl<P: Ord + Clone> Reconciles<P> {
         );
     }
 
+    pub(crate) fn is_busy(&self) -> bool {
+        !self.asking.is_empty()
+    }
+
     pub(crate) fn peer(&self, request: RequestId) -> Option<&P> {
         self.asking.get(&request).map(|asking| &asking.peer)
     }

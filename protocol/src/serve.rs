@@ -1,12 +1,13 @@
 //! Splits answers into frames. The node and the simulator share this code.
 
 use kreisnetz_catalog::{Fingerprint, FrontierItem, Leaf, Since};
-use kreisnetz_identity::Timestamp;
+use kreisnetz_identity::{PublisherId, Timestamp};
 
-use crate::Response;
 use crate::limits::{
-    ENTRY_BYTES_PER_FRAME, EVENTS_PER_FRAME, FRONTIER_ITEMS_PER_FRAME, LEAVES_PER_FRAME,
+    ENTRY_BYTES_PER_FRAME, EVENTS_PER_FRAME, FRAME_BYTES_MAX, FRONTIER_ITEMS_PER_FRAME,
+    LEAVES_PER_FRAME,
 };
+use crate::{BatchPart, BatchReading, Response, SmallDelta};
 
 /// Whole answers that are put together from memory.
 pub enum Answer {}
@@ -19,6 +20,27 @@ impl Answer {
             .chunks(FRONTIER_ITEMS_PER_FRAME)
             .map(|part| Response::Frontier(part.to_vec()).encode());
         parts.chain([Response::End.encode()]).collect()
+    }
+
+    /// Returns the frame of a batch, with as many parts as fit. `read` returns a delta of at most
+    /// [`BATCH_CATALOG_BYTES_MAX`](crate::limits::BATCH_CATALOG_BYTES_MAX) bytes, if there is one.
+    pub fn batch(
+        readings: Vec<BatchReading>,
+        mut read: impl FnMut(&PublisherId, Since) -> Option<SmallDelta>,
+    ) -> Vec<Vec<u8>> {
+        // One byte more, for the length of a long list.
+        let mut bytes = Response::Batch(Vec::new()).encode().len() + 1;
+        let parts = readings.into_iter().map(|reading| BatchPart {
+            events: reading.events,
+            delta: reading
+                .since
+                .and_then(|since| read(&reading.publisher, since)),
+        });
+        let fitting = parts.take_while(|part| {
+            bytes += kreisnetz_canonical::encode(part).len();
+            bytes <= FRAME_BYTES_MAX
+        });
+        vec![Response::Batch(fitting.collect()).encode()]
     }
 
     /// Returns the frames of an identity log.
@@ -99,10 +121,7 @@ impl DeltaFrames {
     /// Returns the frames that come before the entries: the head, and the leaves sorted by slug.
     #[must_use]
     pub fn opening(head: &[u8], since: Since, leaves: &[Leaf]) -> Vec<Vec<u8>> {
-        let since = match since {
-            Since::Nothing => 0,
-            Since::Held(seq) => seq,
-        };
+        let since = since.seq();
         let head = Response::Head {
             head: head.to_vec(),
             since,

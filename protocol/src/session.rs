@@ -7,6 +7,7 @@ use crate::limits::{
     INQUIRIES_PER_TEN_SECONDS, KNOCKS_PER_MINUTE, LISTS_PER_TEN_SECONDS, PEERS_MAX,
     PROOFS_PER_MINUTE, QUOTA_OFFENCE_FACTOR, RETURN_MS_MIN,
 };
+use crate::message::SMALL_DELTAS;
 use crate::quota::{Bucket, Taken};
 
 /// What kind of request a quota is for.
@@ -39,6 +40,10 @@ pub(crate) struct Sessions<P> {
 #[derive(Debug)]
 struct Session {
     connected: bool,
+    /// Whether it has greeted with [`SMALL_DELTAS`] since it connected.
+    takes_small_deltas: bool,
+    /// Whether we dialled it and no greetings were exchanged since.
+    owes_greeting: bool,
     /// The block of addresses that it is in; 0 where none was told.
     block: u64,
     hello: Bucket,
@@ -61,6 +66,8 @@ impl Session {
     const fn new(now: u64) -> Self {
         Self {
             connected: false,
+            takes_small_deltas: false,
+            owes_greeting: false,
             block: 0,
             hello: Bucket::full(HELLOS_PER_MINUTE, 60_000 / HELLOS_PER_MINUTE as u64, now),
             frontier: Bucket::full(
@@ -108,7 +115,36 @@ impl<P: Ord + Clone> Sessions<P> {
     }
 
     pub(crate) fn disconnected(&mut self, peer: &P, now: u64) {
-        self.session(peer, now).connected = false;
+        let session = self.session(peer, now);
+        (session.connected, session.takes_small_deltas) = (false, false);
+    }
+
+    pub(crate) fn greeted(&mut self, peer: &P, features: u64, now: u64) {
+        let session = self.session(peer, now);
+        session.takes_small_deltas = features & SMALL_DELTAS != 0;
+        session.owes_greeting = false;
+    }
+
+    pub(crate) fn dialled(&mut self, peer: &P, now: u64) {
+        self.session(peer, now).owes_greeting = true;
+    }
+
+    pub(crate) fn owes_greeting(&self, peer: &P) -> bool {
+        self.peers
+            .get(peer)
+            .is_some_and(|session| session.owes_greeting)
+    }
+
+    pub(crate) fn takes_small_deltas(&self, peer: &P) -> bool {
+        self.peers
+            .get(peer)
+            .is_some_and(|session| session.takes_small_deltas)
+    }
+
+    pub(crate) fn all_take_small_deltas(&self) -> bool {
+        self.peers
+            .values()
+            .all(|session| session.takes_small_deltas || !session.connected)
     }
 
     pub(crate) fn located(&mut self, peer: &P, block: u64, now: u64) {

@@ -103,6 +103,14 @@ impl<P: Ord + Clone> Sources<P> {
         Some(publisher)
     }
 
+    /// Returns what a peer can be asked for and from when on, the earliest first.
+    pub(crate) fn queued(&self, peer: &P) -> impl Iterator<Item = (u64, PublisherId)> {
+        self.peers
+            .get(peer)
+            .into_iter()
+            .flat_map(|peer| peer.queue.iter().copied())
+    }
+
     /// Takes one of these publishers where the peer has a free place, whatever else waits for it or
     /// is on its way.
     pub(crate) fn take_of(

@@ -66,6 +66,11 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         has_room
     }
 
+    /// Says whether no log waits to be asked for.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.vouched.is_empty() && self.knocking.is_empty()
+    }
+
     /// Begins a round: whoever knew nothing may know something now.
     pub(crate) fn begin_round(&mut self) {
         self.round = self.round.wrapping_add(1);

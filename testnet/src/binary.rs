@@ -8,10 +8,12 @@ use std::path::{Path, PathBuf};
 use std::process::{ChildStdout, Command, Stdio};
 use std::sync::mpsc;
 use std::thread;
+use std::time::Duration;
 
 use serde_json::Value;
 
 use crate::interrupt;
+use crate::node::{CallError, Node};
 use crate::progress::Progress;
 use crate::terminal::Terminal;
 
@@ -46,6 +48,26 @@ pub(crate) fn provide(terminal: Terminal) -> Result<PathBuf, BuildError> {
     match std::env::var_os(BINARY_VARIABLE) {
         Some(path) => given(PathBuf::from(path)),
         None => build(terminal, workspace()),
+    }
+}
+
+/// Returns a development build to run `init` with, if `binary` is a release. A release refuses keys
+/// that follow from a seed, and takes seconds to encrypt real ones.
+///
+/// # Errors
+///
+/// The build fails; cargo has said why.
+pub(crate) fn key_maker(binary: &Path, home: &Path) -> Result<Option<PathBuf>, BuildError> {
+    let probe = Node::new(binary, home).json_seeded(
+        0,
+        &["config", "get", "log.level"],
+        Duration::from_secs(30),
+    );
+    match probe {
+        Err(CallError::Failed { message, .. }) if message.ends_with("[config_unknown_key]") => {
+            build(Terminal::detect(), workspace()).map(Some)
+        }
+        _ => Ok(None),
     }
 }
 

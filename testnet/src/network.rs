@@ -115,11 +115,10 @@ impl Network {
         &self,
         wanted: impl Fn(&Draft) -> bool + Sync,
     ) -> Result<Vec<u64>, Failure> {
-        let all: Vec<usize> = (0..self.testnet.nodes.len()).collect();
         // The first publications of hundreds of nodes meet the pulls of all the others on the same
         // processors.
         let patience = PUBLISH_PATIENCE + self.testnet.nodes.len() as u32 * PATIENCE_PER_NODE;
-        self.each(&all, |member, node| {
+        let publish = |member: &Member| {
             for draft in content::of(&member.slug)?
                 .iter()
                 .filter(|draft| wanted(draft))
@@ -127,7 +126,7 @@ impl Network {
                 draft.copy_to(&member.home.join("drafts"))?;
             }
             let timeout = format!("{}s", (patience - ANSWERED_WITHIN).as_secs());
-            let answer = node.json(
+            let answer = self.node(member).json(
                 &["publish", "--yes", "--no-input", "--timeout", &timeout],
                 patience,
             )?;
@@ -135,6 +134,12 @@ impl Network {
                 command: "publish",
                 field: "count",
             })
+        };
+        // A few at a time, each would wait for the network to digest the ones before, and the time
+        // until all are equal would be that of this queue.
+        let members = &self.testnet.nodes;
+        parallel::with_workers(members.len(), members, |member| {
+            publish(member).map_err(|failure| failure.at(&member.slug))
         })
     }
 

@@ -13,8 +13,9 @@ use serde_json::Value;
 
 use crate::interrupt;
 
-/// Between two looks at a command under way.
+/// Between two looks at a command under way, at first and at most: hundreds may be.
 const POLL: Duration = Duration::from_millis(3);
+const POLL_MAX: Duration = Duration::from_millis(500);
 /// Between two questions to a node about the same thing, at first; later a twentieth of the time
 /// waited so far, for each question costs a process, and hundreds of nodes are asked; but not more
 /// seldom than the last of these.
@@ -247,7 +248,8 @@ impl Node {
 
 /// Waits for the end of `child`: `None` when time is up or the launcher was interrupted.
 fn wait(child: &mut Child, patience: Duration) -> io::Result<Option<ExitStatus>> {
-    let deadline = Instant::now() + patience;
+    let began = Instant::now();
+    let deadline = began + patience;
     loop {
         if let Some(status) = child.try_wait()? {
             return Ok(Some(status));
@@ -255,7 +257,7 @@ fn wait(child: &mut Child, patience: Duration) -> io::Result<Option<ExitStatus>>
         if Instant::now() >= deadline || interrupt::is_pending() {
             return Ok(None);
         }
-        thread::sleep(POLL);
+        thread::sleep((began.elapsed() / WAITED_SHARE).clamp(POLL, POLL_MAX));
     }
 }
 

@@ -19,10 +19,23 @@ pub(crate) fn for_all<I: Sync, T: Send>(
     items: &[I],
     work: impl Fn(&I) -> Result<T, Failure> + Sync,
 ) -> Result<Vec<T>, Failure> {
+    with_workers(WORKERS, items, work)
+}
+
+/// Does `work` as [`for_all`] does, for so many items at a time.
+///
+/// # Errors
+///
+/// As [`for_all`].
+pub(crate) fn with_workers<I: Sync, T: Send>(
+    workers: usize,
+    items: &[I],
+    work: impl Fn(&I) -> Result<T, Failure> + Sync,
+) -> Result<Vec<T>, Failure> {
     let next = AtomicUsize::new(0);
     let done = Mutex::new(Vec::with_capacity(items.len()));
     thread::scope(|scope| {
-        for _ in 0..WORKERS.min(items.len()) {
+        for _ in 0..workers.min(items.len()) {
             scope.spawn(|| {
                 while let Some((index, item)) = take(&next, items) {
                     let result = work(item);

@@ -165,10 +165,15 @@ pub(crate) fn make_homes(
     // `init` wants the network's file, and the founders it is to name exist only after `init`.
     let file = network.folder.network_file();
     home::write(&file, &founding.to_toml().map_err(home::HomeError::from)?)?;
+    let key_maker = binary::key_maker(&network.testnet.binary, network.folder.path())?;
     let numbered: Vec<(usize, &County)> = counties.iter().enumerate().collect();
     let identities = parallel::for_all(&numbered, |(place, county)| {
         let home = network.folder.home(&county.slug);
-        let node = Node::new(network.testnet.binary_of(*place), &home);
+        let binary = network.testnet.binary_of(*place);
+        let key_maker = key_maker
+            .as_deref()
+            .filter(|_| binary == network.testnet.binary);
+        let node = Node::new(key_maker.unwrap_or(binary), &home);
         let identity = home::create(
             &node,
             &home,

@@ -1,19 +1,23 @@
 //! A file that is not complete yet. Each group is verified before it is written.
 
 use std::fs::{File, OpenOptions};
-use std::io::{self, Read};
+use std::io::{self, IoSlice, Read};
 use std::ops::Range;
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use bao_tree::io::sync::{DecodeResponseIter, OutboardMut, encode_ranges_validated};
-use bao_tree::io::{BaoContentItem, DecodeError, EncodeError, Parent};
-use kreisnetz_catalog::groups::{Groups, group_count};
+use bao_tree::io::{BaoContentItem, DecodeError, EncodeError, Leaf, Parent};
+use kreisnetz_catalog::groups::{GROUP_BYTES, Groups, group_count};
+use rustix::io::{pwritev, retry_on_intr};
 
 use crate::blob::{GROUP_CHUNKS, chunks};
 use crate::outboard::Hashes;
 use crate::{Blob, WriteError};
+
+/// Groups that are written at once; the file system charges mostly by the call.
+const RUN_GROUPS: usize = 16;
 
 /// What is known of a partial file; shared by all who have it open.
 #[derive(Debug, Default)]
@@ -122,7 +126,11 @@ impl Partial {
         }
         let ranges = chunks(groups);
         let mut hashes = Hashes::new(&self.blob, self.hashes.as_ref());
+        let mut run: Vec<Leaf> = Vec::new();
         for item in DecodeResponseIter::new(self.blob.hash(), self.blob.tree(), source, &ranges) {
+            if item.is_err() {
+                self.write_run(&mut run, &mut step)?;
+            }
             match item.map_err(refused)? {
                 BaoContentItem::Parent(Parent { node, pair }) => {
                     hashes
@@ -130,19 +138,39 @@ impl Partial {
                         .map_err(|error| WriteError::at(&beside(&self.path), error))?;
                 }
                 BaoContentItem::Leaf(leaf) => {
-                    self.data
-                        .write_all_at(&leaf.data, leaf.offset)
-                        .map_err(|error| WriteError::at(&self.path, error))?;
-                    let group = leaf.offset / (GROUP_CHUNKS * 1024);
-                    if !leaf.data.is_empty() {
-                        lock(&self.known.held)
-                            .get_or_insert_default()
-                            .insert(group..group + 1);
-                        step(group);
+                    if run
+                        .last()
+                        .is_some_and(|last| last.offset + GROUP_BYTES != leaf.offset)
+                    {
+                        self.write_run(&mut run, &mut step)?;
+                    }
+                    run.push(leaf);
+                    if run.len() == RUN_GROUPS {
+                        self.write_run(&mut run, &mut step)?;
                     }
                 }
             }
         }
+        Ok(self.write_run(&mut run, step)?)
+    }
+
+    /// Writes verified groups that follow each other, and empties `run`.
+    fn write_run(&self, run: &mut Vec<Leaf>, step: impl FnMut(u64)) -> Result<(), WriteError> {
+        let start = run.first().map_or(0, |leaf| leaf.offset);
+        let mut slices: Vec<_> = run.iter().map(|leaf| IoSlice::new(&leaf.data)).collect();
+        let (mut left, mut end) = (slices.as_mut_slice(), start);
+        while !left.is_empty() {
+            let written = retry_on_intr(|| pwritev(&self.data, left, end))
+                .map_err(|error| WriteError::at(&self.path, error))?;
+            IoSlice::advance_slices(&mut left, written);
+            end += written as u64;
+        }
+        let groups = group_count(start)..group_count(end);
+        run.clear();
+        lock(&self.known.held)
+            .get_or_insert_default()
+            .insert(groups.clone());
+        groups.for_each(step);
         Ok(())
     }
 

@@ -15,7 +15,8 @@ use serde::Serialize;
 /// its first test shows.
 #[must_use]
 pub fn encode<T: Serialize + ?Sized>(value: &T) -> Vec<u8> {
-    let mut bytes = Vec::new();
+    // Room for a leaf or an item of a frontier, which are encoded by the thousand.
+    let mut bytes = Vec::with_capacity(128);
     if let Err(error) = ciborium::into_writer(value, &mut bytes) {
         panic!("a plain value serialises into memory: {error}");
     }

@@ -77,6 +77,10 @@ fn item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
 
 /// Reads one header and checks that it is the shortest way to write it.
 fn header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
+    // Most items are keys and other texts of under 24 bytes, whose head is one byte (RFC 8949 §3).
+    if let [first @ 0x60..=0x77, rest @ ..] = bytes {
+        return Ok((Header::Text(Some(usize::from(first - 0x60))), rest));
+    }
     let mut decoder = Decoder::from(bytes);
     let header = decoder.pull().map_err(|_| FormError::Malformed)?;
     let used = decoder.offset();

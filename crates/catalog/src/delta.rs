@@ -8,7 +8,7 @@ use kreisnetz_entries::{ENTRY_BYTES_MAX, Slug};
 use kreisnetz_identity::{Digest, Verified};
 
 use crate::revision::Summary;
-use crate::{ENTRIES_MAX, Head, LEAVES_MAX, Leaf};
+use crate::{ENTRIES_MAX, Head, LEAVES_MAX, Leaf, LeafTree};
 
 /// What a delta counts from.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -18,6 +18,17 @@ pub enum Since {
     /// From the held catalog, whose head has this `seq`: only leaves with a higher `rev` are
     /// listed.
     Held(u64),
+}
+
+impl Since {
+    /// Returns the `seq` after which leaves are listed; 0 if all are.
+    #[must_use]
+    pub const fn seq(self) -> u64 {
+        match self {
+            Self::Nothing => 0,
+            Self::Held(seq) => seq,
+        }
+    }
 }
 
 /// A newer head with what changed, as a holder sent it: the head is verified, the rest is not.
@@ -63,7 +74,7 @@ pub enum BadCatalog {
 #[derive(Clone, Debug)]
 pub struct VerifiedUpdate {
     head: Verified<Head>,
-    leaves: Vec<Leaf>,
+    tree: LeafTree,
     changed: Vec<Leaf>,
     removed: Vec<Slug>,
     entries: BTreeMap<Digest, Vec<u8>>,
@@ -85,6 +96,19 @@ impl Delta {
         held: &[Leaf],
         held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
     ) -> Result<VerifiedUpdate, BadCatalog> {
+        self.verify_on(&LeafTree::new(held), held_entry)
+    }
+
+    /// Checks as [`Self::verify`] does, and reuses the hashes of the tree.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::verify`].
+    pub fn verify_on(
+        self,
+        held: &LeafTree,
+        held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
+    ) -> Result<VerifiedUpdate, BadCatalog> {
         self.check_leaves()?;
         let Self {
             head,
@@ -92,18 +116,28 @@ impl Delta {
             leaves: listed,
             entries,
         } = self;
-        let base: &[Leaf] = if since == Since::Nothing { &[] } else { held };
-        let leaves = merge(base, &listed, head.purge_floor);
-        check_summary(&head, &leaves)?;
+        let base = if since == Since::Nothing {
+            &LeafTree::default()
+        } else {
+            held
+        };
+        let tree = base.merge(listed.iter(), head.purge_floor);
+        check_summary(&head, &tree)?;
         let entries = check_entries(&listed, entries, held_entry)?;
-        let (changed, removed) = difference(held, &leaves);
+        let (changed, removed) = difference(held, &tree);
         Ok(VerifiedUpdate {
             head,
-            leaves,
+            tree,
             changed,
             removed,
             entries,
         })
+    }
+
+    /// Returns the bytes of the entries that came with it.
+    #[must_use]
+    pub fn entry_bytes(&self) -> u64 {
+        self.entries.iter().map(|entry| entry.len() as u64).sum()
     }
 
     fn check_leaves(&self) -> Result<(), BadCatalog> {
@@ -113,10 +147,7 @@ impl Delta {
         if !self.leaves.is_sorted_by(|a, b| a.slug() < b.slug()) {
             return Err(BadCatalog::Order);
         }
-        let floor = match self.since {
-            Since::Nothing => 0,
-            Since::Held(seq) => seq,
-        };
+        let floor = self.since.seq();
         match self
             .leaves
             .iter()
@@ -138,7 +169,13 @@ impl VerifiedUpdate {
     /// Returns all leaves of the catalog, sorted by slug.
     #[must_use]
     pub fn leaves(&self) -> &[Leaf] {
-        &self.leaves
+        self.tree.leaves()
+    }
+
+    /// Returns the leaves with their hashes, on which the next update can be verified.
+    #[must_use]
+    pub const fn tree(&self) -> &LeafTree {
+        &self.tree
     }
 
     /// Returns the leaves that differ from those held before.
@@ -214,29 +251,16 @@ fn check_entries(
     }
 }
 
-/// Lays the changed leaves over the held ones, both sorted, and drops the tombstones under the
-/// floor.
-fn merge(held: &[Leaf], changed: &[Leaf], purge_floor: u64) -> Vec<Leaf> {
-    let mut merged = Vec::with_capacity(held.len() + changed.len());
-    let mut held = held.iter().peekable();
-    for leaf in changed {
-        merged.extend(
-            std::iter::from_fn(|| held.next_if(|older| older.slug() < leaf.slug())).cloned(),
-        );
-        held.next_if(|older| older.slug() == leaf.slug());
-        merged.push(leaf.clone());
-    }
-    merged.extend(held.cloned());
-    merged.retain(|leaf| leaf.entry().is_some() || leaf.rev() > purge_floor);
-    merged
-}
-
 /// Returns the leaves that are not held as they are, and the slugs held that are not listed any
 /// more; both lists are sorted.
-fn difference(held: &[Leaf], leaves: &[Leaf]) -> (Vec<Leaf>, Vec<Slug>) {
+fn difference(held: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
     let (mut changed, mut removed) = (Vec::new(), Vec::new());
-    let mut held = held.iter().peekable();
+    let leaves = tree.unshared(held);
+    let mut held = held.unshared(tree).peekable();
     for leaf in leaves {
+        if held.next_if_eq(&leaf).is_some() {
+            continue;
+        }
         removed.extend(
             std::iter::from_fn(|| held.next_if(|older| older.slug() < leaf.slug()))
                 .map(Leaf::slug)
@@ -250,11 +274,11 @@ fn difference(held: &[Leaf], leaves: &[Leaf]) -> (Vec<Leaf>, Vec<Slug>) {
     (changed, removed)
 }
 
-fn check_summary(head: &Head, leaves: &[Leaf]) -> Result<(), BadCatalog> {
-    if leaves.iter().filter(|leaf| leaf.entry().is_some()).count() > ENTRIES_MAX {
+fn check_summary(head: &Head, tree: &LeafTree) -> Result<(), BadCatalog> {
+    if tree.live() > ENTRIES_MAX {
         return Err(BadCatalog::TooMany);
     }
-    let summary = Summary::of(leaves, head.purge_floor);
+    let summary = Summary::of_tree(tree, head.purge_floor);
     if (summary.root, summary.count, summary.bytes) == (head.root, head.count, head.bytes) {
         Ok(())
     } else {

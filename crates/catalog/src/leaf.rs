@@ -1,6 +1,8 @@
 //! A leaf: the line of one entry in the catalog, which the Merkle root covers.
 
+use std::cmp::Ordering;
 use std::fmt;
+use std::sync::{Arc, OnceLock};
 
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::Digest;
@@ -8,17 +10,25 @@ use serde::de::{self, SeqAccess};
 use serde::ser::SerializeTuple;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use crate::merkle::leaf_hash;
+
 /// Bytes of a kind's or reason's name at most.
 const NAME_BYTES_MAX: usize = 32;
 
 /// CBOR `[slug, kind, rev, digest, length]`, or `[slug, kind, rev, reason]` for an entry that was
 /// withdrawn.
-#[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub struct Leaf {
+///
+/// Clones share the leaf and its hash, so the next state of a catalog hashes only the leaves that
+/// changed.
+#[derive(Clone)]
+pub struct Leaf(Arc<Shared>);
+
+struct Shared {
     slug: Slug,
     kind: String,
     rev: u64,
     content: Content,
+    hash: OnceLock<Digest>,
 }
 
 /// What a leaf says of its entry.
@@ -42,56 +52,57 @@ impl Leaf {
     /// Returns the leaf of a live entry.
     #[must_use]
     pub fn live(slug: Slug, kind: String, rev: u64, entry: &[u8]) -> Self {
-        Self {
-            slug,
-            kind,
-            rev,
-            content: Content::Live {
-                digest: Digest::of(entry),
-                length: entry.len() as u64,
-            },
-        }
+        let content = Content::Live {
+            digest: Digest::of(entry),
+            length: entry.len() as u64,
+        };
+        Self::new(slug, kind, rev, content)
     }
 
     /// Returns the tombstone of a withdrawn entry.
     #[must_use]
-    pub const fn withdrawn(slug: Slug, kind: String, rev: u64, reason: String) -> Self {
-        Self {
+    pub fn withdrawn(slug: Slug, kind: String, rev: u64, reason: String) -> Self {
+        Self::new(slug, kind, rev, Content::Withdrawn { reason })
+    }
+
+    fn new(slug: Slug, kind: String, rev: u64, content: Content) -> Self {
+        Self(Arc::new(Shared {
             slug,
             kind,
             rev,
-            content: Content::Withdrawn { reason },
-        }
+            content,
+            hash: OnceLock::new(),
+        }))
     }
 
     /// Returns the entry's name in its catalog.
     #[must_use]
-    pub const fn slug(&self) -> &Slug {
-        &self.slug
+    pub fn slug(&self) -> &Slug {
+        &self.0.slug
     }
 
     /// Returns the entry's kind; possibly one that this version does not know.
     #[must_use]
     pub fn kind(&self) -> &str {
-        &self.kind
+        &self.0.kind
     }
 
     /// Returns the `seq` of the head with which the entry last changed.
     #[must_use]
-    pub const fn rev(&self) -> u64 {
-        self.rev
+    pub fn rev(&self) -> u64 {
+        self.0.rev
     }
 
     /// Returns what the leaf says of its entry.
     #[must_use]
-    pub const fn content(&self) -> &Content {
-        &self.content
+    pub fn content(&self) -> &Content {
+        &self.0.content
     }
 
     /// Returns the entry's digest and length, where it is live.
     #[must_use]
-    pub const fn entry(&self) -> Option<(Digest, u64)> {
-        match &self.content {
+    pub fn entry(&self) -> Option<(Digest, u64)> {
+        match &self.0.content {
             Content::Live { digest, length } => Some((*digest, *length)),
             Content::Withdrawn { .. } => None,
         }
@@ -102,22 +113,57 @@ impl Leaf {
     pub fn encode(&self) -> Vec<u8> {
         kreisnetz_canonical::encode(self)
     }
+
+    /// Returns the hash of the leaf in the Merkle tree.
+    pub(crate) fn hash(&self) -> Digest {
+        *self.0.hash.get_or_init(|| leaf_hash(&self.encode()))
+    }
+
+    fn fields(&self) -> (&Slug, &str, u64, &Content) {
+        (self.slug(), self.kind(), self.rev(), self.content())
+    }
+}
+
+impl PartialEq for Leaf {
+    fn eq(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.0, &other.0) || self.fields() == other.fields()
+    }
+}
+
+impl Eq for Leaf {}
+
+impl Ord for Leaf {
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.fields().cmp(&other.fields())
+    }
+}
+
+impl PartialOrd for Leaf {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl fmt::Debug for Leaf {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "Leaf{:?}", self.fields())
+    }
 }
 
 impl Serialize for Leaf {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match &self.content {
+        match &self.0.content {
             Content::Live { digest, length } => {
                 let mut tuple = serializer.serialize_tuple(5)?;
-                tuple.serialize_element(&self.slug)?;
-                tuple.serialize_element(&self.kind)?;
-                tuple.serialize_element(&self.rev)?;
+                tuple.serialize_element(&self.0.slug)?;
+                tuple.serialize_element(&self.0.kind)?;
+                tuple.serialize_element(&self.0.rev)?;
                 tuple.serialize_element(digest)?;
                 tuple.serialize_element(length)?;
                 tuple.end()
             }
             Content::Withdrawn { reason } => {
-                (&self.slug, &self.kind, self.rev, reason).serialize(serializer)
+                (&self.0.slug, &self.0.kind, self.0.rev, reason).serialize(serializer)
             }
         }
     }
@@ -153,12 +199,7 @@ impl<'de> de::Visitor<'de> for LeafVisitor {
             },
         };
         match seq.next_element::<u64>()? {
-            None => Ok(Leaf {
-                slug,
-                kind,
-                rev,
-                content,
-            }),
+            None => Ok(Leaf::new(slug, kind, rev, content)),
             Some(_) => Err(de::Error::custom("too many elements")),
         }
     }

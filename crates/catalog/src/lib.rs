@@ -21,6 +21,7 @@ pub mod groups;
 mod head;
 mod inclusion;
 mod leaf;
+mod leaf_tree;
 mod merkle;
 mod network;
 mod proof;
@@ -42,6 +43,7 @@ pub use head::{
 };
 pub use inclusion::InclusionPath;
 pub use leaf::{Content, Leaf};
+pub use leaf_tree::LeafTree;
 pub use merkle::merkle_root;
 pub use network::{Founder, NetworkFile, NetworkFileError, name_of as network_name_of};
 pub use proof::{

@@ -12,12 +12,16 @@ const NODE_PREFIX: &[u8] = &[0x01];
 /// Returns the root over the encoded leaves in their order; over none it is the digest of nothing.
 #[must_use]
 pub fn merkle_root<L: AsRef<[u8]>>(leaves: impl IntoIterator<Item = L>) -> Digest {
+    root_of_hashes(leaves.into_iter().map(|leaf| leaf_hash(leaf.as_ref())))
+}
+
+/// Returns the root over the hashes of leaves.
+pub(crate) fn root_of_hashes(hashes: impl Iterator<Item = Digest>) -> Digest {
     // Perfect subtrees of falling size, as in a binary counter: no recursion, and log n memory
     // besides the leaves.
     let mut subtrees: Vec<(u32, Digest)> = Vec::new();
-    for leaf in leaves {
+    for mut root in hashes {
         let mut height = 0;
-        let mut root = leaf_hash(leaf.as_ref());
         while let Some((_, left)) = subtrees.pop_if(|(other, _)| *other == height) {
             root = node(left, root);
             height += 1;

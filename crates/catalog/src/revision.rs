@@ -1,9 +1,11 @@
 //! Applies changes to the own catalog and prepares its next state for signing.
 
+use std::collections::BTreeMap;
+
 use kreisnetz_entries::{ENTRY_BYTES_MAX, Slug};
 use kreisnetz_identity::Digest;
 
-use crate::{CATALOG_BYTES_MAX, ENTRIES_MAX, LEAVES_MAX, Leaf, merkle_root};
+use crate::{CATALOG_BYTES_MAX, ENTRIES_MAX, LEAVES_MAX, Leaf, LeafTree};
 
 /// One change to one's own catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -72,14 +74,14 @@ impl Summary {
     /// Returns the figures of sorted leaves.
     #[must_use]
     pub fn of(leaves: &[Leaf], purge_floor: u64) -> Self {
+        Self::of_tree(&LeafTree::new(leaves), purge_floor)
+    }
+
+    pub(crate) fn of_tree(tree: &LeafTree, purge_floor: u64) -> Self {
         Self {
-            root: merkle_root(leaves.iter().map(Leaf::encode)),
-            count: leaves.len() as u64,
-            bytes: leaves
-                .iter()
-                .filter_map(Leaf::entry)
-                .map(|(_, length)| length)
-                .sum(),
+            root: tree.root(),
+            count: tree.count() as u64,
+            bytes: tree.bytes(),
             purge_floor,
         }
     }
@@ -88,7 +90,7 @@ impl Summary {
 /// The next state of one's own catalog.
 #[derive(Clone, Debug)]
 pub struct Revision {
-    leaves: Vec<Leaf>,
+    tree: LeafTree,
     changed: Vec<Leaf>,
     entries: Vec<Vec<u8>>,
     summary: Summary,
@@ -106,11 +108,25 @@ impl Revision {
         seq: u64,
         purge_floor: u64,
     ) -> Result<Self, RevisionError> {
-        let mut leaves: std::collections::BTreeMap<Slug, Leaf> = held
-            .iter()
-            .map(|leaf| (leaf.slug().clone(), leaf.clone()))
-            .collect();
-        leaves.retain(|_, leaf| leaf.entry().is_some() || leaf.rev() > purge_floor);
+        Self::on(&LeafTree::new(held), changes, seq, purge_floor)
+    }
+
+    /// Applies changes as [`Self::of`] does, and reuses the hashes of the tree.
+    ///
+    /// # Errors
+    ///
+    /// [`RevisionError`]; nothing is changed.
+    pub fn on(
+        tree: &LeafTree,
+        changes: Vec<Change>,
+        seq: u64,
+        purge_floor: u64,
+    ) -> Result<Self, RevisionError> {
+        let mut newest: BTreeMap<Slug, Leaf> = BTreeMap::new();
+        let find = |slug: &Slug| {
+            let held = tree.leaves();
+            held.get(held.binary_search_by_key(&slug, Leaf::slug).ok()?)
+        };
         let (mut changed, mut entries) = (Vec::new(), Vec::new());
         for change in changes {
             let leaf = match change {
@@ -125,24 +141,28 @@ impl Revision {
                     entries.push(entry);
                     leaf
                 }
-                Change::Withdraw { slug, reason } => match leaves.get(&slug) {
-                    Some(leaf) if leaf.entry().is_some() => {
-                        Leaf::withdrawn(slug, leaf.kind().to_owned(), seq, reason)
+                Change::Withdraw { slug, reason } => {
+                    match newest.get(&slug).or_else(|| find(&slug)) {
+                        Some(leaf) if leaf.entry().is_some() => {
+                            Leaf::withdrawn(slug, leaf.kind().to_owned(), seq, reason)
+                        }
+                        _ => return Err(RevisionError::NotThere(slug)),
                     }
-                    _ => return Err(RevisionError::NotThere(slug)),
-                },
+                }
             };
-            leaves.insert(leaf.slug().clone(), leaf.clone());
+            newest.insert(leaf.slug().clone(), leaf.clone());
             changed.push(leaf);
         }
-        let leaves: Vec<Leaf> = leaves.into_values().collect();
-        let live = leaves.iter().filter(|leaf| leaf.entry().is_some()).count();
-        let summary = Summary::of(&leaves, purge_floor);
-        if live > ENTRIES_MAX || leaves.len() > LEAVES_MAX || summary.bytes > CATALOG_BYTES_MAX {
+        let tree = tree.merge(newest.values(), purge_floor);
+        let summary = Summary::of_tree(&tree, purge_floor);
+        if tree.live() > ENTRIES_MAX
+            || tree.count() > LEAVES_MAX
+            || summary.bytes > CATALOG_BYTES_MAX
+        {
             return Err(RevisionError::TooMany);
         }
         Ok(Self {
-            leaves,
+            tree,
             changed,
             entries,
             summary,
@@ -158,7 +178,7 @@ impl Revision {
     /// Returns all leaves, sorted by slug.
     #[must_use]
     pub fn leaves(&self) -> &[Leaf] {
-        &self.leaves
+        self.tree.leaves()
     }
 
     /// Returns the leaves that changed, and the bytes of the new entries, as a delta carries them.

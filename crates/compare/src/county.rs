@@ -19,7 +19,7 @@ use kreisnetz_net::memory::NetworkMemory;
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::storing::NoFiles;
 use kreisnetz_net::swarm::NetworkSettings;
-use kreisnetz_node::daemon::{STORE_JOBS_MAX, storing};
+use kreisnetz_node::daemon::{STORE_JOBS_MAX, WORKER_THREADS, storing};
 use kreisnetz_node::home::{Home, peer_id, read_key};
 use kreisnetz_node::storage::{self, PublishOrder, Signed, StorageHandle, StoreView};
 use kreisnetz_node::system::clock::Clock;
@@ -33,8 +33,6 @@ use tokio_util::sync::CancellationToken;
 
 use crate::args::Transport;
 
-/// Threads of a node's runtime, as the daemon has them.
-const WORKERS: usize = 2;
 /// Nothing is waited for longer.
 const PATIENCE: Duration = Duration::from_secs(600);
 
@@ -82,7 +80,7 @@ impl County {
         index: Index,
     ) -> anyhow::Result<Self> {
         let runtime = tokio::runtime::Builder::new_multi_thread()
-            .worker_threads(WORKERS)
+            .worker_threads(WORKER_THREADS)
             .enable_all()
             .build()?;
         let (mut storage, shelf) = storage::open(home, network, Policy::default(), Clock::System)?;
@@ -197,6 +195,7 @@ impl County {
 
     /// Signs, stores and announces changes to the own catalog.
     pub(crate) fn publish(&self, changes: Vec<Change>) -> anyhow::Result<Signed> {
+        let slugs = changes.iter().map(Change::slug).cloned().collect();
         let based_on = self
             .shelf
             .derived()
@@ -207,7 +206,12 @@ impl County {
                 .storage
                 .publish(PublishOrder { changes, based_on })
                 .await?;
-            self.network.published(signed.head.clone()).await?;
+            self.network
+                .published(signed.head.clone(), signed.change.clone())
+                .await?;
+            // A daemon answers the person after this, while the head travels.
+            let (index, own) = (self.shelf.index(), self.publisher);
+            tokio::spawn(async move { index.indexed(own, slugs).await });
             Ok(signed)
         })
     }

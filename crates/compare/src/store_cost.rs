@@ -37,12 +37,12 @@ pub(crate) fn measure(
             change(catalog, 17 * version % held.len(), version as u64).context("a change")?;
         let delta = publisher.sign(&held, vec![change], Clock::System.now())?;
         let before = thread_cpu();
-        let held = store.reader().leaves(&id)?;
+        let held = store.reader().held(&id)?;
         let reader = store.reader().clone();
-        let update = delta.verify(&held, |digest| reader.entry(digest).ok().flatten())?;
+        let update = delta.verify_on(held.tree(), |digest| reader.entry(digest).ok().flatten())?;
         let verified = thread_cpu();
         let begun = Instant::now();
-        let applied = store.put(&update)?;
+        let applied = store.put_on(&update, held.base())?;
         anyhow::ensure!(
             matches!(applied, Applied::Newer { changed: 1, .. }),
             "one entry was to change: {applied:?}"

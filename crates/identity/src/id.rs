@@ -1,13 +1,29 @@
 //! Ids of publishers and networks, which are digests, and the check digits that people compare.
 
+use std::cmp::Ordering;
 use std::fmt;
 
 use crate::Digest;
 use crate::bytes::byte_newtype;
+use crate::digest::compare;
 
 /// A publisher: the digest of its inception event, stable over all changes of keys.
-#[derive(Clone, Copy, Eq, Hash, Ord, PartialEq, PartialOrd)]
+#[derive(Clone, Copy, Eq, Hash, PartialEq)]
 pub struct PublisherId([u8; 32]);
+
+impl Ord for PublisherId {
+    #[inline]
+    fn cmp(&self, other: &Self) -> Ordering {
+        compare(&self.0, &other.0)
+    }
+}
+
+impl PartialOrd for PublisherId {
+    #[inline]
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
 
 byte_newtype!(PublisherId, 32);
 

@@ -101,7 +101,7 @@ impl Behaviour {
                 settings.connections_in.min(CONNECTIONS_IN_MAX) as usize,
                 settings.connections_out.min(CONNECTIONS_OUT_MAX) as usize,
                 settings.memory_bytes_max,
-                settings.rules,
+                settings.rules.clone(),
                 settings.standing,
                 monotonic.clone(),
             ),
@@ -113,7 +113,7 @@ impl Behaviour {
                     .with_interval(IDENTIFY_EVERY),
             ),
             ping: Pings::new(),
-            gossip: MeteredGossip::new(gossip::build(settings.topics)?, monotonic),
+            gossip: MeteredGossip::new(gossip::build(settings.topics)?, settings.rules, monotonic),
             streams: Streams::new(Dialect::Sync, traffic.clone()),
             files: Streams::new(Dialect::Files, traffic),
         })

@@ -8,6 +8,9 @@
 //! A peer that ends a connection at once has no place. A node that has dialled enough others leaves
 //! it alone for a while; by coming back sooner, it would take the place of another (see
 //! [`super::places`]).
+//!
+//! All nodes learn of a new address at the same moment. So that they do not all rush at it, a node
+//! that has the connections it needs and a choice of peers dials a further one only every minute or two.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -37,6 +40,8 @@ const TURNED_AWAY_WITHIN: Duration = Duration::from_secs(5);
 /// For how long such a peer is left alone by a node that does not need it.
 const LEFT_ALONE_FOR: Duration = Duration::from_secs(30 * 60);
 
+/// Milliseconds for which a node that needs no further peer pauses after a dial, before jitter.
+const SEEK_PAUSE_MS: u64 = 120_000;
 /// Contacts known at most; one for each publisher that a frontier can hold.
 const CONTACTS_MAX: usize = 16_384;
 
@@ -116,6 +121,8 @@ pub struct Dialler {
     tokens: u32,
     refilled: Duration,
     last_dial: Duration,
+    /// From when on it dials peers again that it does not need.
+    seeks_from: Duration,
 }
 
 impl Dialler {
@@ -130,6 +137,7 @@ impl Dialler {
             tokens: DIALS_AT_ONCE,
             refilled: now,
             last_dial: now,
+            seeks_from: now,
         }
     }
 
@@ -191,6 +199,7 @@ impl Dialler {
         let addresses = known.addresses.for_dial(&self.rules);
         self.tokens -= 1;
         self.last_dial = now;
+        self.seeks_from = now + Duration::from_millis(jitter(known.rank)(SEEK_PAUSE_MS));
         self.links.insert(peer, Link::Dialling);
         Some(Dial { peer, addresses })
     }
@@ -433,7 +442,9 @@ impl Dialler {
     /// Returns the peer to dial whose back-off is over.
     fn due(&self, now: Duration, is_refused: impl Fn(&PeerId) -> bool) -> Option<PeerId> {
         let (full, outbound) = (self.full_blocks(), self.outbound());
+        let is_seeking = self.is_seeking(now);
         self.open(is_refused)
+            .filter(|(_, known)| is_seeking || known.is_anchor)
             .filter(|(peer, known)| self.wait(peer, known, outbound) <= now)
             .min_by_key(|(peer, known)| {
                 (
@@ -444,6 +455,18 @@ impl Dialler {
                 )
             })
             .map(|(peer, _)| *peer)
+    }
+
+    /// Says whether peers other than anchors are dialled now.
+    fn is_seeking(&self, now: Duration) -> bool {
+        let dialling = self
+            .links
+            .values()
+            .filter(|link| **link == Link::Dialling)
+            .count();
+        self.outbound() - dialling < OUTBOUND_NEEDED
+            || self.contacts.len() <= OUTBOUND_WANTED
+            || self.seeks_from <= now
     }
 
     /// Returns the peer to dial although its back-off runs, for there is no connection at all.
@@ -750,6 +773,20 @@ mod tests {
             dialler.next(at(1_901), anyone).is_some(),
             "half an hour later"
         );
+    }
+
+    #[test]
+    fn a_node_with_the_connections_it_needs_does_not_rush_at_new_addresses() {
+        let mut dialler = dialler(30);
+        for number in 0..3 {
+            dialler.connected(at(0), numbered(number), Some(&address(number)));
+        }
+        let dial = dialler.next(at(100), anyone).unwrap();
+        assert_eq!(dialler.next(at(102), anyone), None);
+        dialler.connected(at(102), dial.peer, Some(&dial.addresses[0]));
+        dialler.disconnected(at(102), dial.peer, u64::MAX);
+        assert_eq!(dialler.next(at(110), anyone), None);
+        assert!(dialler.next(at(220), anyone).is_some());
     }
 
     #[test]

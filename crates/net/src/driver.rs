@@ -30,7 +30,7 @@ use futures::stream::FuturesUnordered;
 use kreisnetz_catalog::Admission;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_protocol::{
-    Config, Engine, Input, Knowledge, Moment, NodeOwners, RequestId, StreamToken,
+    Config, Engine, Input, Knowledge, Moment, NodeOwners, RequestId, StreamToken, Topic,
 };
 use libp2p::swarm::{ConnectionId, SwarmEvent};
 use libp2p::{Multiaddr, PeerId, Swarm};
@@ -431,6 +431,9 @@ impl Driver {
         }
         for told in self.verdicts.take_overdue(self.clocks.waiting.now()) {
             self.tell_gossip(&told);
+        }
+        for head in self.verdicts.take_replacements(self.clocks.waiting.now()) {
+            self.announce(Topic::Heads, head);
         }
         for peer in self.greetings.take_overdue(self.clocks.waiting.now()) {
             self.feed(Input::Connected {

@@ -17,7 +17,7 @@ use super::translate;
 /// News of streams waiting for the driver at most; each can hold a frame of 256 KiB.
 pub const NEWS_MAX: usize = 16;
 
-/// A request is 128 bytes at most; who needs longer is not asking.
+/// A request is 4 KiB at most; who needs longer is not asking.
 const REQUEST_WITHIN: Duration = Duration::from_secs(10);
 
 /// What a stream's task tells the driver.

@@ -15,7 +15,7 @@ use libp2p::gossipsub::{
 };
 
 /// Bytes of one gossiped message.
-pub const MESSAGE_BYTES_MAX: usize = 2048;
+pub const MESSAGE_BYTES_MAX: usize = kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 
 /// Bytes of protobuf around a message: topic name and lengths.
 const FRAMING_BYTES_MAX: usize = 128;
@@ -36,7 +36,7 @@ const _: () = assert!(
     "the longest IHAVE we send is one that we would take"
 );
 
-/// Messages waiting for one slow peer; 2 MiB of the largest.
+/// Messages waiting for one slow peer; 3 MiB of the largest.
 const QUEUE_MAX: usize = 1024;
 
 /// Messages taken from one RPC.
@@ -153,6 +153,7 @@ fn config(topics: &Topics) -> Result<Config, libp2p::gossipsub::ConfigBuilderErr
         .max_control_messages_sent(IDS_SENT_MAX)
         .max_publish_messages(MESSAGES_PER_RPC_MAX)
         .connection_handler_queue_len(QUEUE_MAX)
+        .idontwant_message_size_threshold(kreisnetz_catalog::HEAD_BYTES_MAX)
         .mesh_n(6)
         .mesh_n_low(4)
         .mesh_n_high(12)

@@ -9,6 +9,7 @@ use kreisnetz_catalog::{Admission, FrontierItem, Head, Position};
 use kreisnetz_identity::{IdentityLog, PublisherId, Timestamp, Verified};
 use kreisnetz_protocol::{
     ClockDifference, DialledBack, NodeOwners, Offence, OwnLineWait, Reason, Request, Response,
+    SmallDelta,
 };
 use libp2p::{Multiaddr, PeerId};
 use tokio::sync::{broadcast, mpsc, oneshot};
@@ -50,6 +51,7 @@ pub struct NetworkHandle {
 pub(super) enum Command {
     Published {
         head: Box<Verified<Head>>,
+        change: Option<SmallDelta>,
         done: oneshot::Sender<()>,
     },
     IdentityExtended {
@@ -160,6 +162,8 @@ pub struct NetworkStatus {
     pub publishers: usize,
     /// Newer catalogs known and not held yet.
     pub lag: usize,
+    /// Whether the first catalogs of many members are coming in.
+    pub is_catching_up: bool,
     /// What keeps the own head from being confirmed; nothing where it is.
     pub own_line: Option<OwnLineWait>,
     /// How far this machine's wall clock is from those of other members; nothing while none is
@@ -327,9 +331,14 @@ impl NetworkHandle {
     /// # Errors
     ///
     /// [`NetworkStopped`], here and below.
-    pub async fn published(&self, head: Verified<Head>) -> Result<(), NetworkStopped> {
+    pub async fn published(
+        &self,
+        head: Verified<Head>,
+        change: Option<SmallDelta>,
+    ) -> Result<(), NetworkStopped> {
         self.ask(|done| Command::Published {
             head: Box::new(head),
+            change,
             done,
         })
         .await

@@ -14,6 +14,7 @@ pub mod anchors;
 mod arrivals;
 pub mod behaviour;
 pub mod clock;
+mod coalescing;
 mod connection_limits;
 pub mod dial_failure;
 mod dial_filter;

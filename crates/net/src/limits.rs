@@ -165,6 +165,11 @@ impl GossipRate {
         burst: 200,
         per_second: 10,
     };
+    /// By one guest in a private range.
+    pub const PRIVATE_GUEST: Rate = Rate {
+        burst: 1_000,
+        per_second: 50,
+    };
     /// By all guests together. gossipsub keeps some 500 bytes of each message for two minutes: 12
     /// MiB.
     pub const GUESTS: Rate = Rate {

@@ -21,9 +21,14 @@ use libp2p::swarm::{
 use libp2p::{Multiaddr, PeerId, gossipsub};
 
 use super::clock::{Clock, millis};
+use super::dial_rules::DialRules;
 use super::gossip::Gossip;
 use super::ip_block::IpBlock;
 use super::limits::{GossipRate, SHUT_OUT_AFTER, SHUT_OUT_FOR};
+
+/// The first packets of a connection name the protocol, subscribe and graft. gossipsub never repeats
+/// them, so a peer whose neighbours have used up the budget would stay without gossip.
+const FREE_PACKETS: u32 = 4;
 
 /// A connection was refused, because guests of the same IP block have just said more than any
 /// honest node could.
@@ -35,11 +40,16 @@ struct ShutOut;
 pub struct MeteredGossip {
     gossip: Gossip,
     clock: Clock,
+    rules: DialRules,
     members: Arc<BTreeSet<PeerId>>,
     /// Whence each peer is connected; bounded by the limits of connections.
     blocks: BTreeMap<PeerId, IpBlock>,
+    /// Packets that each connected peer may still send without being charged.
+    free: BTreeMap<PeerId, u32>,
     /// Bounded by the number of connected members.
     of_members: BTreeMap<PeerId, Bucket>,
+    /// Bounded by the number of connected guests.
+    of_private_guests: BTreeMap<PeerId, Bucket>,
     /// Budgets that are not whole, and those who were shut out; each was used within the last
     /// minutes.
     of_blocks: BTreeMap<IpBlock, Guests>,
@@ -58,14 +68,17 @@ struct Guests {
 
 impl MeteredGossip {
     /// Meters gossip by a clock that never goes back.
-    pub(super) fn new(gossip: Gossip, clock: Clock) -> Self {
+    pub(super) fn new(gossip: Gossip, rules: DialRules, clock: Clock) -> Self {
         let of_all_guests = GossipRate::GUESTS.bucket(millis(clock.now()));
         Self {
             gossip,
             clock,
+            rules,
+            free: BTreeMap::new(),
             members: Arc::default(),
             blocks: BTreeMap::new(),
             of_members: BTreeMap::new(),
+            of_private_guests: BTreeMap::new(),
             of_blocks: BTreeMap::new(),
             of_all_guests,
             closing: VecDeque::new(),
@@ -88,6 +101,14 @@ impl MeteredGossip {
         &mut self.gossip
     }
 
+    fn is_free(&mut self, peer: &PeerId) -> bool {
+        let Some(left @ 1..) = self.free.get_mut(peer) else {
+            return false;
+        };
+        *left -= 1;
+        true
+    }
+
     /// Charges a peer for a packet, or for a message that one held. Says whether it is listened to.
     fn charge(&mut self, peer: &PeerId) -> bool {
         let now = millis(self.clock.now());
@@ -101,6 +122,14 @@ impl MeteredGossip {
         let Some(block) = self.blocks.get(peer).copied() else {
             return false;
         };
+        // As for connections, addresses in private ranges are not counted by block.
+        if matches!(block, IpBlock::Ip(ip) if self.rules.is_private_range(ip)) {
+            let budget = self
+                .of_private_guests
+                .entry(*peer)
+                .or_insert_with(|| GossipRate::PRIVATE_GUEST.bucket(now));
+            return budget.take(now) == Taken::Yes && self.of_all_guests.take(now) == Taken::Yes;
+        }
         if !self.of_blocks.contains_key(&block) {
             self.of_blocks
                 .retain(|_, guests| !guests.budget.is_full(now) || guests.shut_out_until > now);
@@ -174,6 +203,7 @@ impl NetworkBehaviour for MeteredGossip {
             }) => {
                 self.blocks
                     .insert(*peer_id, IpBlock::of(endpoint.get_remote_address()));
+                self.free.insert(*peer_id, FREE_PACKETS);
             }
             FromSwarm::ConnectionClosed(ConnectionClosed {
                 peer_id,
@@ -181,7 +211,9 @@ impl NetworkBehaviour for MeteredGossip {
                 ..
             }) => {
                 self.blocks.remove(peer_id);
+                self.free.remove(peer_id);
                 self.of_members.remove(peer_id);
+                self.of_private_guests.remove(peer_id);
             }
             _ => {}
         }
@@ -194,7 +226,7 @@ impl NetworkBehaviour for MeteredGossip {
         connection: ConnectionId,
         event: THandlerOutEvent<Self>,
     ) {
-        if self.charge(&peer) {
+        if self.is_free(&peer) || self.charge(&peer) {
             self.gossip
                 .on_connection_handler_event(peer, connection, event);
         }
@@ -272,7 +304,11 @@ mod tests {
         let seconds = Arc::new(AtomicU64::new(1));
         let source = Arc::clone(&seconds);
         let clock = Clock::new(move || Duration::from_secs(source.load(Ordering::Relaxed)));
-        let mut gossip = MeteredGossip::new(build(&Topics::new("heads", "proofs")).unwrap(), clock);
+        let mut gossip = MeteredGossip::new(
+            build(&Topics::new("heads", "proofs")).unwrap(),
+            crate::dial_rules::DialRules::default(),
+            clock,
+        );
         gossip.set_members(Arc::new([peer(UELZEN)].into()));
         for (ip, guest) in [("127.0.0.1", 1), ("127.0.0.1", 2), ("127.0.0.2", 3)] {
             assert!(arrive(&mut gossip, ip, numbered(guest)));

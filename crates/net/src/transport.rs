@@ -14,10 +14,12 @@ use libp2p::core::transport::{Boxed, OrTransport};
 use libp2p::core::upgrade::Version;
 use libp2p::identity::Keypair;
 use libp2p::{PeerId, Transport, quic, tcp, tls, yamux};
+use tokio::io::BufReader;
 use tokio::net::TcpStream;
 use tokio_io_timeout::TimeoutStream;
-use tokio_util::compat::{Compat, TokioAsyncReadCompatExt};
+use tokio_util::compat::TokioAsyncReadCompatExt;
 
+use super::coalescing::Coalesced;
 use super::dial_filter::DialFilter;
 use super::dial_rules::DialRules;
 use super::https::{HttpTransport, WebServers};
@@ -25,7 +27,10 @@ use super::limits::{
     CONNECTION_STREAMS_MAX, HANDSHAKE_IN_MAX, HANDSHAKE_OUT_MAX, QUIC_CONNECTION_BYTES_MAX,
     QUIC_IDLE_MAX, QUIC_KEEP_ALIVE, QUIC_STREAM_BYTES_MAX, TCP_SILENCE_MAX,
 };
-use super::turns::Turns;
+use super::turns::{Handshakes, Turns};
+
+/// Bytes that are read from a socket at once. By itself rustls makes a system call for every 4 KiB.
+const READ_BYTES: usize = 32 * 1024;
 
 /// The transport's certificate could not be made from the transport key.
 #[derive(Debug, thiserror::Error)]
@@ -57,17 +62,24 @@ pub(super) fn build(
                 io::Error::other(error)
             }
         });
+    let handshakes = Handshakes::default();
+    let begun = handshakes.clone();
     let tcp = DialFilter::new(
         tcp::tokio::Transport::new(tcp::Config::new().nodelay(true)),
         rules.clone(),
     )
-    .map(|stream, _| ended_by_silence(stream));
+    .map(move |stream, endpoint| {
+        if endpoint.is_dialer() {
+            begun.begin(endpoint.get_remote_address());
+        }
+        BufReader::with_capacity(READ_BYTES, ended_by_silence(stream)).compat()
+    });
     let http = HttpTransport::new(key.public().into(), rules.clone(), servers);
     let streams = OrTransport::new(tcp, http)
         .map_err(|error| NotOpened(error.into_inner()))
         .upgrade(Version::V1Lazy)
         .authenticate(tls::Config::new(key)?)
-        .multiplex(yamux_config())
+        .multiplex(Coalesced(yamux_config()))
         .map(|(peer, connection), _| (peer, StreamMuxerBox::new(connection)))
         .map_err(io::Error::other);
     let either = OrTransport::new(quic, streams)
@@ -77,7 +89,7 @@ pub(super) fn build(
         TransportTimeout::with_ingoing_timeout(either, HANDSHAKE_IN_MAX).map_err(without_layer);
     let outbound =
         TransportTimeout::with_outgoing_timeout(inbound, HANDSHAKE_OUT_MAX).map_err(without_layer);
-    Ok(Turns::new(outbound).boxed())
+    Ok(Turns::new(outbound, handshakes).boxed())
 }
 
 /// Tells a deadline as the operating system does, so that one look says why a dial failed.
@@ -89,11 +101,11 @@ fn without_layer(error: TransportTimeoutError<io::Error>) -> io::Error {
 }
 
 /// Lets reading and writing fail after a silence. QUIC notices by itself that a peer is gone.
-fn ended_by_silence(stream: tcp::tokio::TcpStream) -> Compat<Pin<Box<TimeoutStream<TcpStream>>>> {
+fn ended_by_silence(stream: tcp::tokio::TcpStream) -> Pin<Box<TimeoutStream<TcpStream>>> {
     let mut stream = TimeoutStream::new(TcpStream::from(stream));
     stream.set_read_timeout(Some(TCP_SILENCE_MAX));
     stream.set_write_timeout(Some(TCP_SILENCE_MAX));
-    Box::pin(stream).compat()
+    Box::pin(stream)
 }
 
 /// Draws a byte from the source that handshakes draw from. The first draw of a process gathers

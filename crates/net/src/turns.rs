@@ -7,9 +7,10 @@
 //! of 30 seconds. A proxy comes later, for others need it too, and requests come last. But what led
 //! out of this network the last time comes first the next time.
 
+use std::collections::BTreeMap;
 use std::pin::Pin;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicU8, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::task::{Context, Poll};
 use std::time::Duration;
 
@@ -17,8 +18,10 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use libp2p::core::transport::{DialOpts, ListenerId, TransportError, TransportEvent};
 use libp2p::multiaddr::Protocol;
-use libp2p::{Multiaddr, Transport};
+use libp2p::{Multiaddr, PeerId, Transport};
+use tokio::time::Instant;
 
+use super::limits::HANDSHAKE_IN_MAX;
 use super::translate::{Carrier, carrier};
 use super::web_address::PORT_HTTPS;
 
@@ -34,22 +37,60 @@ pub(super) struct Turns<T> {
     inner: T,
     /// The way that worked last, as a number; all ones where none did.
     last: Arc<AtomicU8>,
+    handshakes: Handshakes,
 }
 
 impl<T> Turns<T> {
     /// Wraps a transport.
-    pub(super) fn new(inner: T) -> Self {
+    pub(super) fn new(inner: T, handshakes: Handshakes) -> Self {
         Self {
             inner,
             last: Arc::new(AtomicU8::new(u8::MAX)),
+            handshakes,
         }
+    }
+}
+
+/// When peers lately accepted a TCP connection of ours. Clones share the record.
+///
+/// Such a peer is reachable, and at worst busy. A second handshake over QUIC would make it busier,
+/// and it might send its subscriptions over the connection that we then drop.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Handshakes(Arc<Mutex<BTreeMap<PeerId, Instant>>>);
+
+impl Handshakes {
+    /// Notes that the peer at the end of an address has accepted.
+    pub(super) fn begin(&self, address: &Multiaddr) {
+        let mut begun = self.lock();
+        begun.retain(|_, at| at.elapsed() < HANDSHAKE_IN_MAX);
+        begun.extend(peer_of(address).map(|peer| (peer, Instant::now())));
+    }
+
+    /// Waits until the peer has given up a handshake that is under way.
+    async fn wait_for(&self, peer: &PeerId) {
+        let begun = self.lock().get(peer).copied();
+        if let Some(begun) = begun {
+            tokio::time::sleep_until(begun + HANDSHAKE_IN_MAX).await;
+        }
+    }
+
+    fn lock(&self) -> MutexGuard<'_, BTreeMap<PeerId, Instant>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+fn peer_of(address: &Multiaddr) -> Option<PeerId> {
+    match address.iter().last()? {
+        Protocol::P2p(peer) => Some(peer),
+        _ => None,
     }
 }
 
 /// Returns how much later an address is dialled than the first one.
 fn turn(address: &Multiaddr, last: u8) -> Duration {
     let way = carrier(address);
-    if way as u8 == last {
+    // QUIC would begin together with TCP, and win again for ever.
+    if way as u8 == last && way != Carrier::Quic {
         return Duration::ZERO;
     }
     let turns = match way {
@@ -100,11 +141,16 @@ where
     ) -> Result<Self::Dial, TransportError<Self::Error>> {
         let way = carrier(&address) as u8;
         let later = turn(&address, self.last.load(Ordering::Relaxed));
+        let over_quic = peer_of(&address).filter(|_| way == Carrier::Quic as u8);
+        let handshakes = self.handshakes.clone();
         let dial = self.inner.dial(address, options)?;
         let last = Arc::clone(&self.last);
         Ok(async move {
             if !later.is_zero() {
                 tokio::time::sleep(later).await;
+            }
+            if let Some(peer) = over_quic {
+                handshakes.wait_for(&peer).await;
             }
             let connection = dial.await?;
             last.store(way, Ordering::Relaxed);
@@ -173,7 +219,10 @@ mod tests {
             .build()
             .unwrap()
             .block_on(async {
-                let mut turns = Turns::new(tcp::tokio::Transport::new(tcp::Config::new()));
+                let mut turns = Turns::new(
+                    tcp::tokio::Transport::new(tcp::Config::new()),
+                    super::Handshakes::default(),
+                );
                 turns.last.store(Carrier::Https as u8, Ordering::Relaxed);
                 let mut dial = turns.dial(address.clone(), options).unwrap();
                 assert!((&mut dial).now_or_never().is_none());
@@ -192,7 +241,7 @@ mod tests {
             role: Endpoint::Dialer,
             port_use: PortUse::New,
         };
-        let refused = Turns::new(DummyTransport::<()>::new())
+        let refused = Turns::new(DummyTransport::<()>::new(), super::Handshakes::default())
             .dial("/ip4/127.0.0.1/tcp/1".parse().unwrap(), options);
         assert!(matches!(
             refused,

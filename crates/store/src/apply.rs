@@ -3,6 +3,8 @@
 //! Refusals are found before the first write, so other updates in the same transaction can
 //! continue. The module `difference` computes what changes.
 
+use std::ops::Bound;
+
 use kreisnetz_catalog::{Head, Position, VerifiedUpdate, parse_head, stands};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, IdentityLog, Verified};
@@ -69,7 +71,9 @@ pub(crate) fn apply(
     if !is_identity_stored(transaction, update.head())? {
         return Ok(Err(Refusal::IdentityMissing));
     }
-    let difference = if base == held {
+    let difference = if held == Base::NOTHING {
+        Difference::of_first(update)
+    } else if base == held {
         Difference::as_verified(transaction, update)?
     } else {
         Difference::found(transaction, update)?
@@ -77,7 +81,11 @@ pub(crate) fn apply(
     if let Some(slug) = missing_entry(transaction, update, &difference)? {
         return Ok(Err(Refusal::EntryMissing(slug)));
     }
-    write_leaves(transaction, update.head(), &difference)?;
+    if held == Base::NOTHING {
+        append_leaves(transaction, update)?;
+    } else {
+        write_leaves(transaction, update.head(), &difference)?;
+    }
     entries::count(
         transaction,
         difference.put.iter().copied(),
@@ -195,6 +203,21 @@ fn missing_entry(
         }
     }
     Ok(None)
+}
+
+/// Writes the leaves of a publisher that has none yet. A cursor fills pages several times as fast as
+/// single inserts.
+fn append_leaves(
+    transaction: &WriteTransaction,
+    update: &VerifiedUpdate,
+) -> Result<(), StorageFault> {
+    let publisher = update.head().publisher.as_bytes();
+    let mut leaves = transaction.open_table(LEAVES)?;
+    let mut cursor = leaves.lower_bound_mut(Bound::Included((publisher, "")))?;
+    for leaf in update.leaves() {
+        cursor.insert_before((publisher, leaf.slug().as_str()), leaf.encode().as_slice())?;
+    }
+    Ok(cursor.close()?)
 }
 
 fn write_leaves(

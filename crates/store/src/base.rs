@@ -1,6 +1,6 @@
 //! The stored state of a catalog that an update was verified on.
 
-use kreisnetz_catalog::Leaf;
+use kreisnetz_catalog::{Leaf, LeafTree};
 use kreisnetz_identity::Digest;
 
 /// Names the state of one publisher's catalog in the store: the head that was the newest then.
@@ -35,12 +35,12 @@ impl Base {
 #[derive(Clone, Debug)]
 pub struct HeldCatalog {
     base: Base,
-    leaves: Vec<Leaf>,
+    tree: LeafTree,
 }
 
 impl HeldCatalog {
-    pub(crate) const fn new(base: Base, leaves: Vec<Leaf>) -> Self {
-        Self { base, leaves }
+    pub(crate) const fn new(base: Base, tree: LeafTree) -> Self {
+        Self { base, tree }
     }
 
     /// Returns which state of the catalog this is.
@@ -52,6 +52,12 @@ impl HeldCatalog {
     /// Returns the leaves, sorted by slug; none where no catalog is held.
     #[must_use]
     pub fn leaves(&self) -> &[Leaf] {
-        &self.leaves
+        self.tree.leaves()
+    }
+
+    /// Returns the leaves with their hashes, as far as these are known.
+    #[must_use]
+    pub const fn tree(&self) -> &LeafTree {
+        &self.tree
     }
 }

@@ -22,6 +22,16 @@ pub(crate) struct Difference<'a> {
 }
 
 impl<'a> Difference<'a> {
+    /// Takes all leaves, for a publisher of which nothing is held.
+    pub(crate) fn of_first(update: &'a VerifiedUpdate) -> Self {
+        let put: Vec<&Leaf> = update.leaves().iter().collect();
+        Self {
+            uses: uses(&put, &[]),
+            put,
+            gone: Vec::new(),
+        }
+    }
+
     /// Takes what the update says: right where it was verified on top of the very leaves that are
     /// held. Costs no more than the change.
     pub(crate) fn as_verified(

@@ -2,6 +2,7 @@
 //! more.
 
 use std::collections::BTreeMap;
+use std::ops::Bound;
 
 use kreisnetz_catalog::Leaf;
 use kreisnetz_identity::Digest;
@@ -46,14 +47,16 @@ pub(crate) fn count<'a>(
     }
     let mut next = entries.last()?.map_or(0, |(place, _)| place.value() + 1);
     let mut placed = Vec::new();
+    let mut end = entries.upper_bound_mut(Bound::<u64>::Unbounded)?;
     for (digest, _) in named_by.into_iter().filter_map(Leaf::entry) {
         let Some(uses) = new.remove(&digest) else {
             continue;
         };
-        entries.insert(next, came.get(&digest).ok_or_else(damaged)?.as_slice())?;
+        end.insert_before(next, came.get(&digest).ok_or_else(damaged)?.as_slice())?;
         placed.push((digest, (next, uses)));
         next += 1;
     }
+    end.close()?;
     // A tree is filled faster in its own order.
     placed.sort_unstable();
     for (digest, place) in placed {

@@ -1,11 +1,10 @@
 //! Groups changes into one commit, so that they share the cost of writing to disk.
 
-use std::marker::PhantomData;
-
 use kreisnetz_catalog::{FrontierItem, VerifiedUpdate};
 use kreisnetz_identity::IdentityLog;
 use redb::WriteTransaction;
 
+use crate::leaf_cache::LeafCache;
 use crate::{Applied, Base, Refusal, StorageFault, apply, events, own_frontiers};
 
 /// A transaction of the one writer. Dropped without [`commit`](Self::commit), nothing of it was
@@ -13,15 +12,15 @@ use crate::{Applied, Base, Refusal, StorageFault, apply, events, own_frontiers};
 pub struct Group<'store> {
     transaction: WriteTransaction,
     is_changed: bool,
-    store: PhantomData<&'store mut ()>,
+    leaf_cache: &'store LeafCache,
 }
 
-impl Group<'_> {
-    pub(crate) const fn new(transaction: WriteTransaction) -> Self {
+impl<'store> Group<'store> {
+    pub(crate) const fn new(transaction: WriteTransaction, leaf_cache: &'store LeafCache) -> Self {
         Self {
             transaction,
             is_changed: false,
-            store: PhantomData,
+            leaf_cache,
         }
     }
 
@@ -50,7 +49,10 @@ impl Group<'_> {
         base: Base,
     ) -> Result<Result<Applied, Refusal>, StorageFault> {
         let applied = apply::apply(&self.transaction, update, base)?;
-        self.is_changed |= matches!(applied, Ok(Applied::Newer { .. }));
+        if matches!(applied, Ok(Applied::Newer { .. })) {
+            self.is_changed = true;
+            self.leaf_cache.insert(update);
+        }
         Ok(applied)
     }
 

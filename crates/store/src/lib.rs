@@ -42,6 +42,7 @@ mod identities;
 mod incarnation;
 mod kept;
 mod layout;
+mod leaf_cache;
 mod migrations;
 mod open;
 mod own_frontiers;

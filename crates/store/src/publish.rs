@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 
 use kreisnetz_catalog::{
     Author, BadCatalog, Change, Delta, FrontierItem, Head, HeadClaims, HeadError, HeadRefused,
-    LEAVES_MAX, Revision, RevisionError, Since, TOMBSTONE_SECONDS, VerifiedUpdate, is_open,
-    parse_head, seen_root, verify_standing_head,
+    LEAVES_MAX, LeafTree, Revision, RevisionError, Since, TOMBSTONE_SECONDS, VerifiedUpdate,
+    is_open, parse_head, seen_root, verify_standing_head,
 };
 use kreisnetz_identity::{
-    Digest, FrozenBy, IdentityLog, NotDelegated, PublisherId, SecretKey, Timestamp, Verified,
+    Digest, FrozenBy, IdentityLog, NotDelegated, SecretKey, Timestamp, Verified,
 };
 
 use crate::guard::{Next, SignedHead};
@@ -41,6 +41,8 @@ pub struct Published {
     pub head: Verified<Head>,
     /// What changed in the store.
     pub applied: Applied,
+    /// What changed in the catalog.
+    pub update: VerifiedUpdate,
 }
 
 /// Why nothing was published. After [`PublishError::Storage`] store and guard are to be opened
@@ -112,7 +114,7 @@ pub fn publish(
     check_line(store.reader(), publication.identity)?;
     let next = guard.next_position(publication.identity.epoch())?;
     let held = store.reader().held(&own)?;
-    let floor = purge_floor(store.reader(), &own, publication.issued)?;
+    let floor = purge_floor(store.reader(), publication.identity, publication.issued)?;
     let Publication {
         identity,
         key,
@@ -122,10 +124,10 @@ pub fn publish(
         mut seen,
     } = publication;
     seen.sort_by_key(|item| item.publisher);
-    let revision = Revision::of(held.leaves(), changes, next.position.seq, floor)?;
+    let revision = Revision::on(held.tree(), changes, next.position.seq, floor)?;
     let head = next_head(next, &revision, identity, issued, expires, seen_root(&seen));
     let signed = guard.reserve(head)?.sign(key);
-    let update = match verify(store.reader(), &signed, identity, revision, held.leaves()) {
+    let update = match verify(store.reader(), &signed, identity, revision, held.tree()) {
         Ok(update) => update,
         Err(error) => {
             guard.discard(signed);
@@ -136,6 +138,7 @@ pub fn publish(
     Ok(Published {
         head: update.head().clone(),
         applied,
+        update,
     })
 }
 
@@ -206,7 +209,7 @@ fn verify(
     signed: &SignedHead,
     identity: &IdentityLog,
     revision: Revision,
-    held: &[kreisnetz_catalog::Leaf],
+    held: &LeafTree,
 ) -> Result<VerifiedUpdate, PublishError> {
     let head = verify_standing_head(parse_head(signed.bytes())?, identity)?;
     let (mut leaves, entries) = revision.into_delta_parts();
@@ -224,7 +227,7 @@ fn verify(
         leaves,
         entries,
     }
-    .verify(held, |digest| store.entry(digest).ok().flatten())?)
+    .verify_on(held, |digest| store.entry(digest).ok().flatten())?)
 }
 
 fn put(
@@ -250,11 +253,12 @@ fn put(
 }
 
 /// Returns the number of the newest own head that is old enough for its tombstones to go.
-fn purge_floor(store: &Reader, own: &PublisherId, now: Timestamp) -> Result<u64, PublishError> {
-    let Some(held) = store.head(own)? else {
+fn purge_floor(store: &Reader, own: &IdentityLog, now: Timestamp) -> Result<u64, PublishError> {
+    let Some(held) = store.head_of(own)? else {
         return Ok(0);
     };
-    let aged = store.last_issued_before(own, held.purge_floor, now, TOMBSTONE_SECONDS)?;
+    let aged =
+        store.last_issued_before(&held.publisher, held.purge_floor, now, TOMBSTONE_SECONDS)?;
     Ok(aged.unwrap_or(held.purge_floor).min(held.seq))
 }
 

@@ -4,12 +4,13 @@ use std::fmt;
 use std::path::Path;
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Equivocation, Head, Leaf, Since, parse_head};
+use kreisnetz_catalog::{Equivocation, Head, Leaf, LeafTree, Since, parse_head};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, IdentityLog, NetworkId, PublisherId, Timestamp, Verified};
 use redb::{ReadTransaction, ReadableDatabase, ReadableTable, ReadableTableMetadata};
 
 use crate::layout::require_current;
+use crate::leaf_cache::LeafCache;
 use crate::rows::{decode_leaf, leaf_range, read_entry, verified_head};
 use crate::tables::{
     ENTRIES, ENTRY_PLACES, EVENTS, EVENTS_SEEN, HEAD_HISTORY, HEADS, LEAVES, META,
@@ -27,6 +28,7 @@ pub struct Reader {
     database: Arc<dyn ReadableDatabase + Send + Sync>,
     incarnation: Incarnation,
     network: NetworkId,
+    pub(crate) leaf_cache: LeafCache,
 }
 
 /// How much the store holds.
@@ -71,6 +73,7 @@ impl Reader {
             database,
             incarnation: Incarnation::from_bytes(incarnation),
             network: NetworkId::from_bytes(network),
+            leaf_cache: LeafCache::default(),
         })
     }
 
@@ -216,6 +219,9 @@ impl Reader {
     ///
     /// [`ReadError`].
     pub fn incidents(&self, publisher: &PublisherId) -> Result<Incidents, ReadError> {
+        if !equivocations::accused(&self.begin()?)?.contains(publisher) {
+            return Ok(Incidents::default());
+        }
         match self.identity(publisher)? {
             Some(log) => self.incidents_of(&log),
             None => Ok(Incidents::default()),
@@ -320,10 +326,13 @@ impl Reader {
         let base = heads
             .get(publisher.as_bytes())?
             .map_or(Base::NOTHING, |head| Base::on(head.value()));
-        Ok(HeldCatalog::new(
-            base,
-            leaves_after(&transaction, publisher, 0)?,
-        ))
+        match self.leaf_cache.get(base) {
+            Some(held) => Ok(held),
+            None => Ok(HeldCatalog::new(
+                base,
+                LeafTree::new(&leaves_after(&transaction, publisher, 0)?),
+            )),
+        }
     }
 
     /// Returns one leaf, live or a tombstone.
@@ -398,11 +407,15 @@ impl Reader {
             return Ok(None);
         };
         let head = verified_head(bytes.value(), log)?;
-        let after = match since {
-            Since::Nothing => 0,
-            Since::Held(seq) => seq,
+        let leaves = match self.leaf_cache.get(Base::on(head.bytes())) {
+            Some(held) => held
+                .tree()
+                .iter()
+                .filter(|leaf| leaf.rev() > since.seq())
+                .cloned()
+                .collect(),
+            None => leaves_after(&transaction, publisher, since.seq())?,
         };
-        let leaves = leaves_after(&transaction, publisher, after)?;
         Ok(Some(Serving::new(
             head,
             leaves,

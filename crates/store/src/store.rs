@@ -214,7 +214,10 @@ impl Store {
     ///
     /// A failing disk.
     pub fn group(&mut self) -> Result<Group<'_>, StorageFault> {
-        Ok(Group::new(database::begin_write(&self.database)?))
+        Ok(Group::new(
+            database::begin_write(&self.database)?,
+            &self.reader.leaf_cache,
+        ))
     }
 
     /// Stores the events of an identity that are new or were seen earlier than was known, and

@@ -95,11 +95,16 @@ impl Assets {
     /// Returns which stewards are not known to have files of own assets.
     fn visits(&self) -> Vec<Visit> {
         let own = self.store_view.membership().own;
+        let assets = self.assets_of(&own).unwrap_or_default();
+        if assets.is_empty() {
+            self.copies.lock().clear();
+            return Vec::new();
+        }
         let (nodes, members) = (self.nodes(), self.members());
         let mut copies = self.copies.lock();
         let before = std::mem::take(&mut *copies);
         let mut lacking: BTreeMap<PublisherId, Vec<AssetFiles>> = BTreeMap::new();
-        for asset in self.assets_of(&own).unwrap_or_default() {
+        for asset in assets {
             let manifest = asset.promised.digest;
             for steward in among(&asset, &members) {
                 if before

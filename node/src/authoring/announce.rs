@@ -4,10 +4,12 @@ use kreisnetz_catalog::Head;
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 use kreisnetz_protocol::{ClockDifference, OwnLineWait};
 
+use crate::storage::Signed;
+
 /// Announces new own heads to the network.
 pub trait Announce: Send + Sync {
     /// Announces a head that is durable; does not wait.
-    fn announce(&self, head: &Verified<Head>);
+    fn announce(&self, signed: &Signed);
 
     /// Greets everybody besides, so that what was just announced does not depend on gossip alone.
     fn urge(&self);
@@ -38,7 +40,7 @@ pub trait Announce: Send + Sync {
 pub struct NoNetwork;
 
 impl Announce for NoNetwork {
-    fn announce(&self, _head: &Verified<Head>) {}
+    fn announce(&self, _signed: &Signed) {}
 
     fn urge(&self) {}
 

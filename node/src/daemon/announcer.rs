@@ -17,6 +17,7 @@ use tokio_util::sync::CancellationToken;
 use crate::assets::Copies;
 use crate::authoring::Announce;
 use crate::network::address_book::AddressBook;
+use crate::storage::Signed;
 
 /// Heads signed and not announced yet at most; each takes a disk write to make.
 const HEADS_MAX: usize = 64;
@@ -46,7 +47,7 @@ pub(super) struct Announcer {
 
 #[derive(Debug)]
 enum Step {
-    Announce(Box<Verified<Head>>),
+    Announce(Box<Signed>),
     Urge,
     Compare,
 }
@@ -83,13 +84,13 @@ impl Announcer {
 }
 
 impl Announce for Announcer {
-    fn announce(&self, head: &Verified<Head>) {
+    fn announce(&self, signed: &Signed) {
         if let Ok(mut holders) = self.holders.lock() {
             *holders = Holders::default();
         }
         if self
             .heads
-            .try_send(Step::Announce(Box::new(head.clone())))
+            .try_send(Step::Announce(Box::new(signed.clone())))
             .is_err()
         {
             tracing::warn!(
@@ -165,10 +166,12 @@ async fn work(
             step = steps.recv() => step,
             () = sleep_until(ask_at.unwrap_or_else(Instant::now).into()), if ask_at.is_some() => {
                 let seen = holders.lock().map_or(0, |holders| holders.peers.len() as u64);
-                let are_all = ask_after > ARRIVED_AFTER && network.status().await.is_ok_and(|status| seen >= status.connected as u64);
+                let Ok(status) = network.status().await else { return };
+                let are_all = ask_after > ARRIVED_AFTER && seen >= status.connected as u64;
                 ask_after *= 2;
                 ask_at = (!are_all && ask_after <= ASKED_AGAIN_MAX).then(|| Instant::now() + ask_after);
-                if are_all {
+                // A node that is catching up compares anyway, and each list is long.
+                if are_all || status.is_catching_up {
                     continue;
                 }
                 Some(Step::Compare)
@@ -196,7 +199,7 @@ async fn work(
             ask_at = Some(Instant::now() + ask_after);
         }
         let told = match step {
-            Some(Step::Announce(head)) => network.published(*head).await,
+            Some(Step::Announce(signed)) => network.published(signed.head, signed.change).await,
             Some(Step::Urge) => network.greet_everybody().await,
             Some(Step::Compare) => network.reconcile_now().await.map(|_| ()),
             None => return,

@@ -13,13 +13,14 @@ use kreisnetz_identity::{IdentityLog, PublisherId, Verified};
 use kreisnetz_net::exchange::FrameSink;
 use kreisnetz_net::frames::FrameError;
 use kreisnetz_net::storing::{Source, StoreJob};
-use kreisnetz_protocol::{Answer, DeltaFrames, Reading, StoreOutcome};
+use kreisnetz_protocol::limits::{BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX};
+use kreisnetz_protocol::{Answer, DeltaFrames, Reading, SmallDelta, StoreOutcome};
 use kreisnetz_store::ReadError;
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
 
-use crate::storage::{StorageHandle, StorageStopped, StoreView};
+use crate::storage::{StorageHandle, StorageStopped, StoreView, Writes};
 
 /// Frames read ahead of a slow peer at most.
 const FRAMES_AHEAD: usize = 1;
@@ -32,7 +33,7 @@ const CATALOGS_AT_ONCE: usize = 64;
 const IDENTITIES_AGAIN_AFTER: Duration = Duration::from_secs(5);
 
 /// Hands jobs to the storage thread until there are no more. An identity reaches it before the jobs
-/// behind it; catalogs are verified beside each other, and what waits together is stored together.
+/// behind it; large catalogs are verified beside each other, and what waits together is stored together.
 pub async fn keep(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
     let mut storing = JoinSet::new();
     // The network asks for an identity once: what the disk had no room for is kept here.
@@ -57,38 +58,67 @@ pub async fn keep(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
                 None => break,
             },
         };
-        let handed_over = match job {
-            StoreJob::Identity { log } => {
-                left.remove(&log.publisher());
-                storage.send_identity(Arc::clone(&log)).await.map(|answer| {
-                    storing.spawn(keep_identity(log, answer));
-                })
-            }
-            StoreJob::ForgetIdentity { publisher } => {
-                left.remove(&publisher);
-                storage.forget_identity(publisher).await
-            }
-            StoreJob::Catalog { delta, reply } => {
-                storing.spawn(keep_catalog(storage.clone(), delta, reply));
-                Ok(())
-            }
-            StoreJob::Proof { proof } => {
-                storing.spawn(keep_proof(storage.clone(), proof));
-                Ok(())
-            }
-            StoreJob::Examine { head, reply } => {
-                storing.spawn(examine(storage.clone(), head, reply));
-                Ok(())
-            }
-            StoreJob::OwnLineDoubted => storage.doubt().await,
-            StoreJob::OwnLineConfirmed => storage.confirm().await,
-        };
-        if let Err(StorageStopped) = handed_over {
+        let mut waiting = vec![job];
+        waiting.extend((0..jobs.len()).map_while(|_| jobs.try_recv().ok()));
+        for job in &waiting {
+            match job {
+                StoreJob::Identity { log } => left.remove(&log.publisher()),
+                StoreJob::ForgetIdentity { publisher } => left.remove(publisher),
+                _ => None,
+            };
+        }
+        if let Err(StorageStopped) = hand_over(waiting, &storage, &mut storing).await {
             break;
         }
     }
     while let Some(ended) = storing.join_next().await {
         left_over(ended);
+    }
+}
+
+/// Hands jobs over in their order. Identities and small catalogs that follow each other share a
+/// transaction.
+async fn hand_over(
+    jobs: Vec<StoreJob>,
+    storage: &StorageHandle,
+    storing: &mut JoinSet<Option<Arc<IdentityLog>>>,
+) -> Result<(), StorageStopped> {
+    let mut writes = Writes::default();
+    for job in jobs {
+        let is_small = is_small_write(&job);
+        if !is_small {
+            storage.send(std::mem::take(&mut writes)).await?;
+        }
+        match job {
+            StoreJob::Identity { log } => {
+                storing.spawn(keep_identity(Arc::clone(&log), writes.identity(log)));
+            }
+            StoreJob::ForgetIdentity { publisher } => storage.forget_identity(publisher).await?,
+            StoreJob::Catalog { delta, reply } if is_small => writes.catalog(delta, reply),
+            StoreJob::Catalog { delta, reply } => {
+                storing.spawn(keep_catalog(storage.clone(), delta, reply));
+            }
+            StoreJob::Proof { proof } => {
+                storing.spawn(keep_proof(storage.clone(), proof));
+            }
+            StoreJob::Examine { head, reply } => {
+                storing.spawn(examine(storage.clone(), head, reply));
+            }
+            StoreJob::OwnLineDoubted => storage.doubt().await?,
+            StoreJob::OwnLineConfirmed => storage.confirm().await?,
+        }
+    }
+    storage.send(writes).await
+}
+
+fn is_small_write(job: &StoreJob) -> bool {
+    match job {
+        StoreJob::Identity { .. } => true,
+        StoreJob::Catalog { delta, .. } => {
+            delta.leaves.len() as u64 <= BATCH_CATALOG_LEAVES_MAX
+                && delta.entry_bytes() <= BATCH_CATALOG_BYTES_MAX as u64
+        }
+        _ => false,
     }
 }
 
@@ -162,6 +192,12 @@ impl Serving {
 
     fn read(&self, reading: Reading, frames: &mpsc::Sender<Vec<u8>>) {
         match reading {
+            Reading::Batch(readings) => send_all(
+                frames,
+                Answer::batch(readings, |publisher, since| {
+                    self.read_small(publisher, since)
+                }),
+            ),
             Reading::Delta { publisher, since } => self.read_delta(&publisher, since, frames),
             Reading::Heads { publisher, from } => {
                 send_all(frames, self.read_heads(&publisher, from))
@@ -209,6 +245,16 @@ impl Serving {
             },
             Answer::heads,
         )
+    }
+
+    /// Reads a delta for a batch. One that cannot be read is asked for on its own, and reported then.
+    fn read_small(&self, publisher: &PublisherId, since: Since) -> Option<SmallDelta> {
+        let log = self.identity(publisher)?;
+        let mut delta = self.store_view.reader.delta_of(&log, since).ok()??;
+        let (head, leaves) = (delta.head().clone(), delta.leaves().to_vec());
+        SmallDelta::collect(&head, since, &leaves, BATCH_CATALOG_BYTES_MAX, |_| {
+            delta.next()?.ok()
+        })
     }
 
     /// Reads a catalog frame by frame; stops when nobody takes them any more.

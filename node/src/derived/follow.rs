@@ -1,16 +1,18 @@
 //! Computes [`Derived`] from the whole store at startup, and updates it after each stored change,
 //! before anybody learns of that change.
 
-use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, LazyLock};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::{Leaf, parse_head};
 use kreisnetz_entries::entry::{Conformance, Entry};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::Known;
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_store::Reader;
+use memchr::memmem::Finder;
 
 use super::{
     Adoption, Contradictions, Derived, Given, Judgement, KnownPublisher, Repository, Subject,
@@ -28,7 +30,7 @@ pub(crate) fn derive(reader: &Reader) -> Result<Derived, Failure> {
             continue;
         };
         let head = reader.head_of(&log).map_err(read_failure)?;
-        let mut issued = std::collections::BTreeMap::new();
+        let mut issued = BTreeMap::new();
         for bytes in reader
             .history(&publisher, ISSUED_MAX)
             .map_err(read_failure)?
@@ -53,7 +55,13 @@ pub(crate) fn derive(reader: &Reader) -> Result<Derived, Failure> {
             if says_something(leaf.kind()) {
                 follow_ledger(&subject, &mut derived, reader)?;
             }
-            follow_repository(&subject, Some(leaf.kind()), &mut derived, reader)?;
+            follow_repository(
+                &subject,
+                Some(&leaf),
+                &BTreeMap::new(),
+                &mut derived,
+                reader,
+            )?;
         }
     }
     Ok(derived)
@@ -128,24 +136,32 @@ pub(crate) fn follow_ledger(
 }
 
 /// Notes the repository that an entry names. Returns the mirrors whose place it may have taken
-/// until now.
+/// until now. Entries that are not `at_hand` are read from the store.
 ///
 /// The rules of its kind are checked only once it meets a mirror, which few assets do.
 pub(crate) fn follow_repository(
     subject: &Subject,
-    kind: Option<&str>,
+    leaf: Option<&Leaf>,
+    at_hand: &BTreeMap<Digest, Vec<u8>>,
     derived: &mut Derived,
     reader: &Reader,
 ) -> Result<Vec<Subject>, Failure> {
+    static KEY: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("repository"));
+
     let released = derived.mirrors_of(subject).collect();
-    let found = if kind.is_none_or(|kind| kind == Kind::Asset.name()) {
-        live(subject, reader)?
-    } else {
-        None
+    let asset = leaf.filter(|leaf| leaf.kind() == Kind::Asset.name());
+    let bytes = match asset.and_then(Leaf::entry) {
+        Some((digest, _)) => match at_hand.get(&digest) {
+            Some(bytes) => Some(Cow::from(bytes)),
+            None => reader.entry(&digest).map_err(read_failure)?.map(Cow::from),
+        },
+        None => None,
     };
-    let (mirrored, original) = match found {
-        Some((_, entry)) if entry.mirror().is_some() => (Repository::of(&entry), None),
-        Some((_, entry)) => (None, Repository::of(&entry)),
+    // Only software names a repository, and parsing an entry takes longer than storing it.
+    let bytes = bytes.filter(|bytes| KEY.find(bytes).is_some());
+    let (mirrored, original) = match bytes.and_then(|bytes| Entry::parse(&bytes).ok()) {
+        Some(entry) if entry.mirror().is_some() => (Repository::of(&entry), None),
+        Some(entry) => (None, Repository::of(&entry)),
         None => (None, None),
     };
     derived.mirrors.set(subject, mirrored);

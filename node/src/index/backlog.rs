@@ -2,11 +2,12 @@
 //!
 //! This is not a queue: a newer change replaces one that waits, so the size is bounded by the
 //! store, and storing never waits for the index. It also decides when the index works: at once if a
-//! person waits for the result, otherwise while no catalogs are streaming in.
+//! person waits for the result, otherwise while no catalogs are streaming in. A few changes are left
+//! for the next search, since a commit of the index costs many times as much as storing one.
 
 use std::collections::BTreeSet;
 use std::fmt;
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, mpsc};
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::Failure;
@@ -18,6 +19,12 @@ use crate::derived::mirrors::STALE_AFTER_SECONDS;
 const QUIET: Duration = Duration::from_millis(400);
 /// After this time it follows all the same.
 const BEHIND_MAX: Duration = Duration::from_secs(10);
+/// Changes that the index takes in so quickly that a search can wait for them.
+const FEW_CHANGES: u64 = 128;
+/// Without a search, so few changes are indexed after this time.
+const FEW_BEHIND_MAX: Duration = Duration::from_secs(120);
+/// How long searches wait for them; after that they answer without them.
+const CATCH_UP_MAX: Duration = Duration::from_secs(1);
 /// Times the last commit took that the index leaves the processor alone for, and that it may lag at
 /// least: a commit costs the same for one change as for thousands, and on a machine that is busy
 /// with hundreds of catalogs each would slow down what it waits for.
@@ -39,6 +46,10 @@ pub(crate) struct Backlog(Arc<(Mutex<State>, Condvar)>);
 struct State {
     /// Number of the last change that is stored and derived from.
     upto: u64,
+    /// Number of the last change that searches find.
+    visible: u64,
+    /// Since when searches have been waiting for the index.
+    awaited: Option<Instant>,
     /// When the last change was told, and the first of those that wait.
     told: Option<(Instant, Instant)>,
     /// Entries to look at whatever the log of changes says.
@@ -123,6 +134,30 @@ impl Backlog {
     pub(crate) fn ping(&self, answer: Answer) {
         self.lock().pings.push(answer);
         self.0.1.notify_one();
+    }
+
+    /// Blocks until the index shows everything that is stored, if it lacks only a little.
+    pub(crate) fn catch_up(&self) {
+        let mut state = self.lock();
+        if !state.lacks_few() || state.paused || state.ended.is_some() || !state.is_working() {
+            return;
+        }
+        let left =
+            CATCH_UP_MAX.saturating_sub(state.awaited.get_or_insert_with(Instant::now).elapsed());
+        drop(state);
+        if !left.is_zero() {
+            let (reply, answer) = mpsc::channel();
+            self.followed(Box::new(move || {
+                let _ = reply.send(());
+            }));
+            let _ = answer.recv_timeout(left);
+        }
+    }
+
+    /// Tells up to which change searches find everything now.
+    pub(crate) fn shows(&self, seen: u64) {
+        let mut state = self.lock();
+        (state.visible, state.awaited) = (seen, None);
     }
 
     /// Tells how long a commit of the index took.
@@ -224,6 +259,9 @@ impl Backlog {
                 state.answers = std::mem::take(&mut state.followers);
                 return state.take();
             }
+            if seen >= state.upto && state.touched.is_empty() {
+                state.told = None;
+            }
             let now = Instant::now();
             let wait = match (state.told, state.ended) {
                 (_, Some(_)) if state.paused => return state.last(),
@@ -237,11 +275,8 @@ impl Backlog {
                 }
                 (None, None) => Duration::MAX,
             };
-            if wait.is_zero() && (seen < state.upto || state.touched.is_empty()) {
-                if seen < state.upto {
-                    return Work::Step { upto: state.upto };
-                }
-                state.told = None;
+            if wait.is_zero() && seen < state.upto {
+                return Work::Step { upto: state.upto };
             } else if wait.is_zero() {
                 return state.take();
             } else {
@@ -285,6 +320,10 @@ impl State {
         self.failure.is_none() && !self.suspended
     }
 
+    fn lacks_few(&self) -> bool {
+        (1..=FEW_CHANGES).contains(&self.upto.saturating_sub(self.visible))
+    }
+
     /// Takes out everybody who waits.
     fn waiting(&mut self) -> Vec<Answer> {
         let mut answers = std::mem::take(&mut self.answers);
@@ -295,6 +334,10 @@ impl State {
     /// When the index is to follow although nobody waits for it, if the last and the first change
     /// that it lacks were told then.
     fn due(&self, last: Instant, first: Instant) -> Instant {
+        // What is touched is in no log, so a crash would lose it.
+        if self.lacks_few() && self.touched.is_empty() {
+            return first + FEW_BEHIND_MAX;
+        }
         let quiet = QUIET.max(self.commit * QUIET_COMMITS);
         let behind = BEHIND_MAX.max(self.commit * BEHIND_COMMITS);
         (last + quiet).min(first + behind)
@@ -348,7 +391,7 @@ mod tests {
     #[test]
     fn what_a_person_waits_for_comes_before_what_was_stored_earlier() {
         let backlog = Backlog::default();
-        backlog.stored(9, [subject("radweg")]);
+        backlog.stored(900, [subject("radweg")]);
         backlog.answer_when_indexed([subject("kuubu")], Box::new(|| {}));
         let Work::Now {
             touched, answers, ..
@@ -358,7 +401,26 @@ mod tests {
         };
         assert!(touched.contains(&subject("kuubu")));
         assert_eq!(answers.len(), 1);
-        assert!(matches!(backlog.next(0), Work::Step { upto: 9 }));
+        assert!(matches!(backlog.next(0), Work::Step { upto: 900 }));
+    }
+
+    #[test]
+    fn a_few_changes_are_left_for_the_next_search_and_many_keep_no_search_waiting() {
+        let (backlog, now) = (Backlog::default(), Instant::now());
+        backlog.stored(FEW_CHANGES + 1, []);
+        assert_eq!(backlog.lock().due(now, now), now + QUIET);
+        backlog.catch_up();
+        assert!(backlog.lock().followers.is_empty());
+
+        backlog.shows(FEW_CHANGES);
+        assert_eq!(backlog.lock().due(now, now), now + FEW_BEHIND_MAX);
+        backlog.catch_up();
+        backlog.catch_up();
+        assert_eq!(
+            backlog.lock().followers.len(),
+            1,
+            "an index that hangs is waited for once"
+        );
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! The thread that keeps the index up to date with the store.
 //!
-//! It reads the store with a reader of its own. Storing never waits for it, with one exception: a
-//! publication is acknowledged once its entries can be found. If the index fails, it is opened
+//! It reads the store with a reader of its own. Neither storing nor announcing waits for it, only
+//! the person who publishes or searches. If the index fails, it is opened
 //! again and rebuilt if that does not help, while the node continues.
 
 use std::collections::BTreeSet;
@@ -103,6 +103,11 @@ impl Indexer {
             Some(indexing) => indexing,
             None => self.open()?,
         };
+        self.backlog.shows(indexing.seen());
+        if !indexing.is_complete() {
+            // `status` warns until a new index is filled, however few entries there are.
+            self.backlog.followed(Box::new(|| {}));
+        }
         loop {
             match self.backlog.next(indexing.seen()) {
                 Work::Now {
@@ -174,8 +179,9 @@ impl Indexer {
     fn commit(&mut self, indexing: &mut Indexing) -> Result<(), IndexingError> {
         let began = Instant::now();
         let is_written = indexing.commit()?;
-        self.backlog.committed(began.elapsed());
+        self.backlog.shows(indexing.seen());
         if is_written {
+            self.backlog.committed(began.elapsed());
             self.failures = 0;
         }
         if indexing.is_complete() && self.view.borrow().state() != IndexState::Complete {

@@ -6,6 +6,7 @@ use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::Slug;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_search::{Answer, PublisherKey, Query, SearchError, Searcher};
 
@@ -107,13 +108,29 @@ impl IndexView {
         }
     }
 
+    /// Has these entries indexed before all others, and waits until they are or the index has failed.
+    pub async fn indexed(&self, publisher: PublisherId, slugs: Vec<Slug>) {
+        if let Some(backlog) = &self.backlog {
+            let (reply, answer) = tokio::sync::oneshot::channel();
+            let subjects = slugs.into_iter().map(|slug| (publisher, slug));
+            backlog.answer_when_indexed(
+                subjects,
+                Box::new(move || {
+                    let _ = reply.send(());
+                }),
+            );
+            let _ = answer.await;
+        }
+    }
+
     /// Returns how the index was.
     #[must_use]
     pub const fn state(&self) -> IndexState {
         self.state
     }
 
-    /// Answers a query. An index that cannot do that is opened again in the background.
+    /// Answers a query. If the index lacks a few changes, this blocks until it has them, for a second
+    /// at most. An index that cannot answer is opened again in the background.
     ///
     /// # Errors
     ///
@@ -151,6 +168,9 @@ impl IndexView {
         let Some(searcher) = &self.searcher else {
             return Err(SearchError::Unreadable("it is being made anew".to_owned()));
         };
+        if let Some(backlog) = &self.backlog {
+            backlog.catch_up();
+        }
         let found = catch_unwind(AssertUnwindSafe(|| question(searcher)));
         let found = found.unwrap_or_else(|panic| Err(SearchError::Unreadable(panic_text(&*panic))));
         if let (Err(SearchError::Unreadable(why)), Some(backlog)) = (&found, &self.backlog) {

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use kreisnetz_catalog::{Leaf, Position};
 use kreisnetz_entries::ThisNode;
 use kreisnetz_entries::entry::{Entry, OnePeer};
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStopped};
 use kreisnetz_net::peer_address::Contact;
@@ -45,6 +45,8 @@ pub(crate) struct AddressBook {
 #[derive(Debug)]
 struct Page {
     at: Position,
+    /// Digest of its entry `node`.
+    entry: Option<Digest>,
     nodes: Vec<PledgingNode>,
 }
 
@@ -113,10 +115,21 @@ impl AddressBook {
             .map(|(subject, _)| subject);
         let used = used.filter(|subject| in_use(&derived, membership.own, subject).is_some());
         let providers: BTreeSet<PublisherId> = used.map(|(publisher, _)| *publisher).collect();
+        if providers.is_empty() {
+            return BTreeMap::new();
+        }
         let pages = self.up_to_date(&membership);
         let nodes_of =
             |id: PublisherId| Some((id, pages.get(&id)?.contacts().map(Contact::peer).collect()));
         providers.into_iter().filter_map(nodes_of).collect()
+    }
+
+    /// Returns the digests of the members' entries `node`.
+    fn entries(&self, membership: &MembershipView) -> Vec<(PublisherId, Option<Digest>)> {
+        self.up_to_date(membership)
+            .iter()
+            .map(|(id, page)| (*id, page.entry))
+            .collect()
     }
 
     fn up_to_date(
@@ -134,8 +147,8 @@ impl AddressBook {
         {
             let Some(at) = position(known) else { continue };
             if pages.get(id).is_none_or(|page| page.at != at) {
-                match self.read(id) {
-                    Ok(nodes) => drop(pages.insert(*id, Page { at, nodes })),
+                match self.read(id, at, pages.get(id)) {
+                    Ok(page) => drop(pages.insert(*id, page)),
                     // What it said before is kept, and it is read again with the next question.
                     Err(error) => {
                         tracing::warn!(publisher = %id, %error, "where a node is reached could not be read")
@@ -167,19 +180,30 @@ impl AddressBook {
         view.nodes().filter_map(node).collect()
     }
 
-    fn read(&self, id: &PublisherId) -> Result<Vec<PledgingNode>, ReadError> {
-        let Ok(slug) = NODE.parse() else {
-            return Ok(Vec::new());
+    fn read(
+        &self,
+        id: &PublisherId,
+        at: Position,
+        before: Option<&Page>,
+    ) -> Result<Page, ReadError> {
+        let reader = &self.store_view.reader;
+        let leaf = NODE
+            .parse()
+            .map_or(Ok(None), |slug| reader.leaf(id, &slug))?;
+        let entry = leaf
+            .as_ref()
+            .and_then(Leaf::entry)
+            .map(|(digest, _)| digest);
+        let nodes = match (before, entry) {
+            (Some(before), _) if before.entry == entry => before.nodes.clone(),
+            (_, Some(digest)) => reader
+                .entry(&digest)?
+                .and_then(|bytes| Entry::parse(&bytes).ok())
+                .map(|entry| self.nodes(id, &entry))
+                .unwrap_or_default(),
+            (_, None) => Vec::new(),
         };
-        let leaf = self.store_view.reader.leaf(id, &slug)?;
-        let Some((digest, _)) = leaf.as_ref().and_then(Leaf::entry) else {
-            return Ok(Vec::new());
-        };
-        let bytes = self.store_view.reader.entry(&digest)?;
-        Ok(bytes
-            .and_then(|bytes| Entry::parse(&bytes).ok())
-            .map(|entry| self.nodes(id, &entry))
-            .unwrap_or_default())
+        Ok(Page { at, entry, nodes })
     }
 }
 
@@ -205,7 +229,7 @@ pub(crate) async fn follow(book: AddressBook, network: NetworkHandle, stop: Canc
     if !followed.is_empty() && network.follow(followed.clone()).await.is_err() {
         return;
     }
-    let mut before = (Vec::new(), NodeOwners::default());
+    let mut before = None;
     let mut seen = book.store_view.membership();
     loop {
         tokio::select! {
@@ -214,28 +238,24 @@ pub(crate) async fn follow(book: AddressBook, network: NetworkHandle, stop: Canc
             changed = memberships.changed() => if changed.is_err() { return },
         }
         let (reading, began) = (book.clone(), Instant::now());
+        let admitted = Arc::clone(&seen);
         let read = tokio::task::spawn_blocking(move || {
             let membership = reading.store_view.membership();
-            (
-                reading.contacts(),
-                reading.owners(&membership),
-                reading.providers(),
-                membership,
-            )
+            let entries = Some(reading.entries(&membership));
+            // Most changes are of other entries.
+            let is_new = entries != before || membership.admission != admitted.admission;
+            let news = is_new.then(|| (reading.contacts(), reading.owners(&membership)));
+            (entries, news, reading.providers(), membership)
         });
-        let Ok((contacts, owners, providers, membership)) = read.await else {
+        let Ok((entries, news, providers, membership)) = read.await else {
             return;
         };
         let rest = throttle::rest_after(began.elapsed(), GATHERED);
         let told = async {
-            if contacts != before.0 {
+            if let Some((contacts, owners)) = news {
+                network.learn(AddressSource::Entry, contacts).await?;
                 network
-                    .learn(AddressSource::Entry, contacts.clone())
-                    .await?;
-            }
-            if owners != before.1 || membership.admission != seen.admission {
-                network
-                    .set_admission(Arc::new(membership.admission.clone()), owners.clone())
+                    .set_admission(Arc::new(membership.admission.clone()), owners)
                     .await?;
             }
             // Behind the contacts: whom to follow has to be known by address.
@@ -247,7 +267,7 @@ pub(crate) async fn follow(book: AddressBook, network: NetworkHandle, stop: Canc
         if told.await.is_err() {
             return;
         }
-        (before, followed, seen) = ((contacts, owners), providers, membership);
+        (before, followed, seen) = (entries, providers, membership);
         tokio::select! {
             () = stop.cancelled() => return,
             () = tokio::time::sleep(rest) => {}

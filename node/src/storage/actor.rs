@@ -16,7 +16,8 @@ use tokio::sync::mpsc;
 
 use super::batch::Batch;
 use super::command::{Command, Other, Put};
-use super::state::{Step, answer, changes_of, fail, finished};
+use super::state::{Step, answer, fail, finished};
+use super::verify::verify;
 use super::{Storage, StorageHandle, admission, keep_witness, publish};
 use crate::derived::{KnownPublisher, MembershipView};
 use crate::home::disk_space::Space;
@@ -166,43 +167,50 @@ impl Storage {
     /// stored together.
     fn perform_all(&mut self, first: Command, queue: &mut mpsc::Receiver<Command>) -> Step {
         let mut batch = Batch::default();
-        let mut next = Some(first);
-        while let Some(command) = next {
-            match command {
-                Command::Put(put) => {
-                    let Some(put) = self.require_room(put) else {
-                        next = queue.try_recv().ok();
-                        continue;
-                    };
-                    let Some(put) = self.require_guard(put)? else {
-                        next = queue.try_recv().ok();
-                        continue;
-                    };
-                    let Some(put) = self.require_no_contradiction(put)? else {
-                        next = queue.try_recv().ok();
-                        continue;
-                    };
+        self.take(first, &mut batch)?;
+        while !batch.is_full()
+            && let Ok(command) = queue.try_recv()
+        {
+            self.take(command, &mut batch)?;
+        }
+        self.put_all(batch)
+    }
+
+    /// Adds a command to the batch, or stores the batch and performs the command.
+    fn take(&mut self, command: Command, batch: &mut Batch) -> Step {
+        match command {
+            Command::Together(commands) => {
+                for command in commands {
+                    self.take(command, batch)?;
+                }
+            }
+            Command::PutSmall { delta, reply } => {
+                match verify(self.store.reader(), *delta).map(Box::new) {
+                    Ok(checked) => self.take(Command::Put(Put { checked, reply }), batch)?,
+                    Err(outcome) => drop(reply.send(*outcome)),
+                }
+            }
+            Command::Put(put) => {
+                if let Some(put) = self.require_room(put)
+                    && let Some(put) = self.require_guard(put)?
+                    && let Some(put) = self.require_no_contradiction(put)?
+                {
                     if !batch.has_room_for(&put) {
-                        self.put_all(std::mem::take(&mut batch))?;
+                        self.put_all(std::mem::take(batch))?;
                     }
                     batch.push(put);
                 }
-                Command::PutIdentity(put) if self.room.has_some() => batch.push_identity(put),
-                Command::PutIdentity(put) => {
-                    drop(put.reply.send(Err(Failure::new(ErrorCode::DiskFull))))
-                }
-                Command::Other(other) => {
-                    self.put_all(std::mem::take(&mut batch))?;
-                    self.perform(other)?;
-                }
             }
-            next = if batch.is_full() {
-                None
-            } else {
-                queue.try_recv().ok()
-            };
+            Command::PutIdentity(put) if self.room.has_some() => batch.push_identity(put),
+            Command::PutIdentity(put) => {
+                drop(put.reply.send(Err(Failure::new(ErrorCode::DiskFull))))
+            }
+            Command::Other(other) => {
+                self.put_all(std::mem::take(batch))?;
+                self.perform(other)?;
+            }
         }
-        self.put_all(batch)
+        ControlFlow::Continue(())
     }
 
     fn perform(&mut self, command: Other) -> Step {
@@ -332,19 +340,17 @@ impl Storage {
                 return ControlFlow::Break(failure);
             }
         };
-        let catalogs = stored
-            .catalogs()
-            .map(|checked| (checked.update.head().clone(), changes_of(&checked.update)))
-            .collect();
-        let is_other =
-            |log: &&IdentityLog| (log.length(), log.tip()) != (self.log.length(), self.log.tip());
+        let catalogs = stored.catalogs().map(|checked| &checked.update);
+        let is_other = |log: &Arc<IdentityLog>| {
+            (log.length(), log.tip()) != (self.log.length(), self.log.tip())
+        };
         if let Some(log) = stored
             .identities()
             .filter(|log| log.publisher() == self.log.publisher())
             .find(is_other)
         {
             // Root keys spoke in another life of this home.
-            self.log = Arc::new(log.clone());
+            self.log = log;
         }
         let followed = self.follow_all(stored.identities(), catalogs);
         stored.answer();

@@ -2,6 +2,7 @@
 //! durable.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_identity::{IdentityLog, PublisherId, Verified};
@@ -12,8 +13,8 @@ use tokio::sync::oneshot;
 use super::command::{Put, PutIdentity};
 use crate::storage::verify::Checked;
 
-/// Identities or catalogs that share a transaction at most: the flushes of one commit are paid once
-/// for all that wait.
+/// Identities or catalogs above which nothing further joins a transaction: the flushes of one commit
+/// are paid once for all that wait.
 const PUTS_PER_COMMIT: usize = 64;
 /// Bytes of entries that share a transaction, above which nothing further joins it.
 const BYTES_PER_COMMIT: u64 = 32 * 1024 * 1024;
@@ -117,8 +118,8 @@ impl Batch {
 
 impl Stored {
     /// Returns the identities; one of which no event was new may have another in force by now.
-    pub(crate) fn identities(&self) -> impl Iterator<Item = &IdentityLog> {
-        self.identities.iter().map(|(put, _)| &*put.log)
+    pub(crate) fn identities(&self) -> impl Iterator<Item = Arc<IdentityLog>> {
+        self.identities.iter().map(|(put, _)| Arc::clone(&put.log))
     }
 
     /// Returns the catalogs that were not refused.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_catalog::{Equivocation, Head, Position, VerifiedUpdate};
+use kreisnetz_catalog::{Delta, Equivocation, Head, Position, VerifiedUpdate};
 use kreisnetz_identity::{IdentityLog, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::Kept;
@@ -32,6 +32,13 @@ pub(crate) struct PutIdentity {
 #[derive(Debug)]
 pub(crate) enum Command {
     Put(Put),
+    /// A catalog that the storage thread verifies, since that is quicker than waking another thread.
+    PutSmall {
+        delta: Box<Delta>,
+        reply: oneshot::Sender<StoreOutcome>,
+    },
+    /// Commands that are taken without a commit in between.
+    Together(Vec<Command>),
     PutIdentity(PutIdentity),
     Other(Other),
 }

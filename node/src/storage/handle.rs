@@ -34,6 +34,28 @@ impl From<StorageStopped> for Failure {
     }
 }
 
+/// Identities and small catalogs that are to share a transaction.
+#[derive(Debug, Default)]
+pub(crate) struct Writes(Vec<Command>);
+
+impl Writes {
+    /// Adds an identity; the answer says whether an event of it was new.
+    pub(crate) fn identity(
+        &mut self,
+        log: Arc<IdentityLog>,
+    ) -> oneshot::Receiver<Result<bool, Failure>> {
+        let (reply, answer) = oneshot::channel();
+        self.0
+            .push(Command::PutIdentity(PutIdentity { log, reply }));
+        answer
+    }
+
+    /// Adds a catalog that is not verified yet.
+    pub(crate) fn catalog(&mut self, delta: Box<Delta>, reply: oneshot::Sender<StoreOutcome>) {
+        self.0.push(Command::PutSmall { delta, reply });
+    }
+}
+
 /// Sends commands to the storage thread. The thread ends in order after the last handle is dropped.
 #[derive(Clone, Debug)]
 pub struct StorageHandle {
@@ -94,29 +116,19 @@ impl StorageHandle {
         &self,
         log: Arc<IdentityLog>,
     ) -> Result<Result<bool, Failure>, StorageStopped> {
-        Ok(self
-            .send_identity(log)
-            .await?
+        self.ask_for(|reply| Command::PutIdentity(PutIdentity { log, reply }))
             .await
-            .unwrap_or_else(|_| Err(StorageStopped.into())))
     }
 
-    /// Hands an identity over to be made durable before whatever is handed over from now on; what
-    /// comes back is the answer.
-    ///
-    /// # Errors
-    ///
-    /// [`StorageStopped`].
-    pub async fn send_identity(
-        &self,
-        log: Arc<IdentityLog>,
-    ) -> Result<oneshot::Receiver<Result<bool, Failure>>, StorageStopped> {
-        let (reply, answer) = oneshot::channel();
+    /// Hands writes over to be made durable before whatever is handed over from now on.
+    pub(crate) async fn send(&self, Writes(commands): Writes) -> Result<(), StorageStopped> {
+        if commands.is_empty() {
+            return Ok(());
+        }
         self.commands
-            .send(Command::PutIdentity(PutIdentity { log, reply }))
+            .send(Command::Together(commands))
             .await
-            .map_err(|_| StorageStopped)?;
-        Ok(answer)
+            .map_err(|_| StorageStopped)
     }
 
     /// Makes a proof of equivocation durable, and freezes the catalog that it is about.

@@ -3,13 +3,15 @@
 //! They were verified on the thread that reads the file. This module only checks that they are
 //! still newer than what is stored.
 
+use std::sync::Arc;
+
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::VerifiedUpdate;
 use kreisnetz_identity::IdentityLog;
 use kreisnetz_store::{Applied, Base, Refusal, StorageFault};
 use tokio::sync::oneshot;
 
-use super::state::{Step, changes_of, fail};
+use super::state::{Step, fail};
 use super::{Import, Imported, Storage};
 use crate::home::store;
 
@@ -83,10 +85,7 @@ impl Storage {
         let stored = told
             .filter(|(_, outcome)| outcome.head().is_some())
             .filter_map(|(part, _)| part.update.as_ref());
-        let stored = stored
-            .map(|update| (update.head().clone(), changes_of(update)))
-            .collect();
-        self.follow_all(known.filter(is_longer), stored)
+        self.follow_all(known.filter(is_longer).cloned().map(Arc::new), stored)
     }
 }
 

@@ -4,10 +4,10 @@ use std::ops::ControlFlow;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{
-    Change, HEAD_LIFETIME_SECONDS_MAX, Head, HeadRefused, Position, RevisionError,
+    Change, HEAD_LIFETIME_SECONDS_MAX, Head, HeadRefused, Position, RevisionError, VerifiedUpdate,
 };
-use kreisnetz_entries::Slug;
 use kreisnetz_identity::{IdentityLog, NotDelegated, SecretKey, Timestamp, Verified};
+use kreisnetz_protocol::SmallDelta;
 use kreisnetz_store::{Guard, GuardError, Publication, PublishError, Store, publish};
 use tokio::sync::oneshot;
 
@@ -32,6 +32,8 @@ pub struct PublishOrder {
 pub struct Signed {
     /// The new head.
     pub head: Verified<Head>,
+    /// What it changed, if that can travel with the announcement.
+    pub change: Option<SmallDelta>,
 }
 
 /// Signs and stores, in the order of the signer guard.
@@ -43,7 +45,7 @@ pub(crate) fn sign(
     derived: &Derived,
     order: PublishOrder,
     now: Timestamp,
-) -> Result<Signed, PublishFailed> {
+) -> Result<VerifiedUpdate, PublishFailed> {
     let own = log.publisher();
     let held = derived.head(&own).map(|head| head.position());
     if held != order.based_on {
@@ -58,9 +60,7 @@ pub(crate) fn sign(
         seen: derived.frontier_without(own).collect(),
     };
     match Failpoint::Publication.during(|| publish(store, guard, publication)) {
-        Ok(published) => Ok(Signed {
-            head: published.head,
-        }),
+        Ok(published) => Ok(published.update),
         Err(PublishError::Storage(fault)) => {
             Err(PublishFailed::Storage(store::fault_failure(&fault)))
         }
@@ -161,7 +161,7 @@ fn failure(error: PublishError) -> Failure {
 }
 
 impl Storage {
-    /// Signs and stores a new own head. The asker hears of it once the index finds its entries.
+    /// Signs and stores a new own head. The asker hears of it once it is durable; the index follows.
     pub(super) fn publish(
         &mut self,
         order: PublishOrder,
@@ -169,7 +169,7 @@ impl Storage {
     ) -> Step {
         let derived = self.derived.borrow().clone();
         let now = self.clock.now();
-        let slugs: Vec<Slug> = order.changes.iter().map(Change::slug).cloned().collect();
+        let based_on = order.based_on;
         if let Some(lost) = self.files.lost().next() {
             return answer(
                 reply,
@@ -193,18 +193,14 @@ impl Storage {
         );
         self.tell_guard();
         match signed {
-            Ok(signed) => {
-                let own = signed.head.publisher;
-                let changes = slugs.iter().map(|slug| (slug.clone(), None)).collect();
+            Ok(update) => {
                 let followed = self
-                    .follow_all([], vec![(signed.head.clone(), changes)])
+                    .follow_all([], [&update])
                     .and_then(|()| self.keep_named_only());
-                // It is durable and signed: it is acknowledged whatever becomes of the index, but
-                // not before it is found there.
-                self.backlog.answer_when_indexed(
-                    slugs.into_iter().map(|slug| (own, slug)),
-                    Box::new(move || drop(reply.send(Ok(signed)))),
-                );
+                let _ = reply.send(Ok(Signed {
+                    head: update.head().clone(),
+                    change: based_on.and_then(|held| SmallDelta::for_gossip(&update, held.seq)),
+                }));
                 followed.map_or_else(ControlFlow::Break, ControlFlow::Continue)
             }
             Err(PublishFailed::Refused(failure)) => answer(reply, Err(failure)),

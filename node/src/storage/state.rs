@@ -7,9 +7,8 @@ use std::sync::Arc;
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::{Head, Leaf};
-use kreisnetz_entries::Slug;
-use kreisnetz_identity::{IdentityLog, PublisherId, SecretKey, Verified};
+use kreisnetz_catalog::{Leaf, VerifiedUpdate};
+use kreisnetz_identity::{IdentityLog, PublisherId, SecretKey};
 use kreisnetz_net::pulse::Pulse;
 use kreisnetz_store::{Guard, GuardState, Store};
 use tokio::sync::{oneshot, watch};
@@ -56,22 +55,23 @@ impl Storage {
     /// Takes newly stored identities and catalogs over into what is derived, and tells the index.
     pub(crate) fn follow_all<'a>(
         &mut self,
-        identities: impl IntoIterator<Item = &'a IdentityLog>,
-        stored: Vec<(Verified<Head>, Changes)>,
+        identities: impl IntoIterator<Item = Arc<IdentityLog>>,
+        stored: impl IntoIterator<Item = &'a VerifiedUpdate>,
     ) -> Result<(), Failure> {
         let mut derived = Derived::clone(&self.derived.borrow());
         let (mut disputed, mut heard): (BTreeSet<PublisherId>, BTreeSet<PublisherId>) =
             Default::default();
         let mut judged_anew: BTreeSet<PublisherId> = BTreeSet::new();
         for log in identities {
-            know(&mut derived, log);
+            know(&mut derived, Arc::clone(&log));
             // An event may void the head that is held, and a new epoch resolve what froze the
             // catalog.
             judged_anew.insert(log.publisher());
             heard.insert(log.publisher());
         }
         let mut touched: Vec<Subject> = Vec::new();
-        for (head, changes) in stored {
+        for update in stored {
+            let head = update.head().clone();
             let publisher = head.publisher;
             if let Some(known) = derived.publishers.get_mut(&publisher) {
                 Arc::make_mut(&mut known.issued).insert(head.seq, head.issued);
@@ -81,7 +81,7 @@ impl Storage {
             // A further head may tell more of what is common.
             disputed.insert(publisher);
             heard.insert(publisher);
-            touched.extend(self.follow(publisher, changes, &mut derived)?);
+            touched.extend(self.follow(update, &mut derived)?);
         }
         disputed.retain(|publisher| {
             derived
@@ -130,65 +130,51 @@ impl Storage {
     /// ones where it says something else of itself.
     fn follow(
         &self,
-        publisher: PublisherId,
-        changes: Changes,
+        update: &VerifiedUpdate,
         derived: &mut Derived,
     ) -> Result<Vec<Subject>, Failure> {
+        let publisher = update.head().publisher;
         let rural_type = |derived: &Derived| {
             derived
                 .publisher(&publisher)
                 .and_then(|known| known.rural_type.clone())
         };
-        let (before, mut touched, mut changed) = (rural_type(derived), Vec::new(), BTreeSet::new());
-        for (slug, kind) in changes {
-            let subject = (publisher, slug);
-            if is_derived_from(&subject, kind.as_deref(), derived) {
-                touched.extend(follow_ledger(&subject, derived, self.store.reader())?);
+        let (before, mut touched) = (rural_type(derived), Vec::new());
+        let reader = self.store.reader();
+        let changed = update
+            .changed()
+            .iter()
+            .map(|leaf| (leaf.slug(), Some(leaf)));
+        for (slug, leaf) in changed.chain(update.removed().iter().map(|slug| (slug, None))) {
+            let subject = (publisher, slug.clone());
+            if is_derived_from(&subject, leaf.map(Leaf::kind), derived) {
+                touched.extend(follow_ledger(&subject, derived, reader)?);
             }
             touched.extend(follow_repository(
                 &subject,
-                kind.as_deref(),
+                leaf,
+                update.entries(),
                 derived,
-                self.store.reader(),
+                reader,
             )?);
-            changed.insert(subject.1);
         }
         if rural_type(derived) != before {
-            let leaves = self
-                .store
-                .reader()
-                .leaves(&publisher)
-                .map_err(store::read_failure)?;
-            let unchanged = leaves
+            let unchanged = update
+                .leaves()
                 .iter()
-                .map(|leaf| leaf.slug())
-                .filter(|slug| !changed.contains(*slug));
-            touched.extend(unchanged.map(|slug| (publisher, slug.clone())));
+                .filter(|leaf| update.changed().binary_search(leaf).is_err());
+            touched.extend(unchanged.map(|leaf| (publisher, leaf.slug().clone())));
         }
         Ok(touched)
     }
 }
 
 /// Takes over an identity that is new or has grown.
-fn know(derived: &mut Derived, log: &IdentityLog) {
+fn know(derived: &mut Derived, log: Arc<IdentityLog>) {
     let known = derived.publishers.entry(log.publisher());
-    let log = Arc::new(log.clone());
     known
         .and_modify(|known| known.log = log.clone())
         .or_insert_with(|| KnownPublisher::new(log));
-}
-
-/// The changed entries of a catalog: the slug, and the kind if it is known.
-pub(crate) type Changes = Vec<(Slug, Option<String>)>;
-
-pub(crate) fn changes_of(update: &kreisnetz_catalog::VerifiedUpdate) -> Changes {
-    let changed = update
-        .changed()
-        .iter()
-        .map(|leaf: &Leaf| (leaf.slug().clone(), Some(leaf.kind().to_owned())));
-    changed
-        .chain(update.removed().iter().map(|slug| (slug.clone(), None)))
-        .collect()
 }
 
 /// Answers; somebody who no longer waits is no reason to stop.

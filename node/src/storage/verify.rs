@@ -22,7 +22,7 @@ pub(crate) fn verify(reader: &Reader, delta: Delta) -> Result<Checked, Box<Store
     })?;
     // A digest that cannot be looked up counts as missing: the sender is asked again, nothing is
     // believed.
-    match delta.verify(held.leaves(), |digest| reader.entry(digest).ok().flatten()) {
+    match delta.verify_on(held.tree(), |digest| reader.entry(digest).ok().flatten()) {
         Ok(update) => Ok(Checked {
             update,
             base: held.base(),

@@ -5,23 +5,42 @@ use kreisnetz_identity::{Digest, PublisherId, Verified};
 
 use super::Engine;
 use crate::judge::Refused;
-use crate::limits::{GOSSIP_MESSAGE_BYTES_MAX, HEADS_BURST, HEADS_REFILL_MS};
+use crate::limits::{GATHER_MS, GOSSIP_MESSAGE_BYTES_MAX, HEADS_BURST, HEADS_REFILL_MS};
 use crate::quota::{Bucket, Taken};
-use crate::{Notice, Output, Reason, Topic, Verdict};
+use crate::{Announcement, MessageError, Notice, Output, Reason, SmallDelta, Topic, Verdict};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Judges an announcement. Gossip is a hint: what it brings is pulled, and nothing is believed
-    /// because it was announced.
+    /// Judges an announcement. Gossip is a hint: nothing is believed because it was announced.
     pub(super) fn head_gossip(&mut self, peer: P, token: u64, bytes: &[u8]) {
         let digest = Digest::of(bytes);
         let verdict = if bytes.len() > GOSSIP_MESSAGE_BYTES_MAX {
             Verdict::Reject(Reason::TooLarge)
         } else if let Some(verdict) = self.verdicts.verdict(&digest) {
             verdict
+        } else if let Some(head) = self.relays.head(digest) {
+            // The change that came first may still be given up, and gossip takes no message twice.
+            self.want(
+                head.publisher,
+                head.position(),
+                &peer,
+                self.now.millis,
+                true,
+            );
+            Verdict::Accept
         } else {
-            match self.judge().announced(bytes) {
-                Ok(head) => self.announced(&peer, &head),
-                Err(refused) => self.not_taken(&peer, refused),
+            match Announcement::decode(bytes) {
+                Ok(Announcement::Head(head)) => match self.judge().announced(head) {
+                    Ok(head) => self.announced(&peer, &head),
+                    Err(refused) => self.not_taken(&peer, refused),
+                },
+                Ok(Announcement::Change(change)) => {
+                    match self.change_gossip(&peer, token, change, bytes.len()) {
+                        Some(verdict) => verdict,
+                        None => return,
+                    }
+                }
+                Err(MessageError::UnknownType(_)) => Verdict::Ignore(Reason::UnknownVersion),
+                Err(MessageError::Malformed(_)) => Verdict::Reject(Reason::Malformed),
             }
         };
         self.verdicts.remember(digest, verdict);
@@ -35,7 +54,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    fn announced(&mut self, peer: &P, head: &Verified<Head>) -> Verdict {
+    pub(super) fn announced(&mut self, peer: &P, head: &Verified<Head>) -> Verdict {
         let (publisher, position) = (head.publisher, head.position());
         if let Some(newest) = self
             .announced
@@ -76,7 +95,7 @@ impl<P: Clone + Ord> Engine<P> {
             .take(now)
     }
 
-    fn not_taken(&mut self, peer: &P, refused: Refused) -> Verdict {
+    pub(super) fn not_taken(&mut self, peer: &P, refused: Refused) -> Verdict {
         let Refused {
             reason,
             claims,
@@ -88,13 +107,18 @@ impl<P: Clone + Ord> Engine<P> {
         match reason {
             Reason::NeedIdentity => {
                 if let Some(claims) = claims {
-                    self.want(
-                        claims.publisher,
-                        claims.position(),
-                        peer,
-                        self.now.millis,
-                        false,
-                    );
+                    let now = self.now.millis;
+                    let is_first = self.knowledge.head(&claims.publisher).is_none();
+                    let wait = if is_first && self.catch_up.is_active() {
+                        GATHER_MS
+                    } else {
+                        0
+                    };
+                    self.want(claims.publisher, claims.position(), peer, now + wait, false);
+                    if !is_first {
+                        // A batch brings identity logs with first catalogs only.
+                        self.fetches.pull_alone(&claims.publisher);
+                    }
                     self.fetches.need_identity(&claims.publisher);
                 }
                 Verdict::Ignore(reason)
@@ -121,9 +145,9 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     /// Announces a head of our own, which is stored.
-    pub(super) fn published(&mut self, head: Verified<Head>) {
+    pub(super) fn published(&mut self, head: Verified<Head>, change: Option<SmallDelta>) {
         self.own_line.signed();
-        self.announce(&head);
+        self.announce_own(&head, change);
         self.advance(head);
     }
 

@@ -1,7 +1,7 @@
 //! Handles the answers of peers to requests of this node.
 
-use kreisnetz_catalog::{Delta, FrontierItem, Since};
-use kreisnetz_identity::{LOG_EVENTS_MAX, PublisherId};
+use kreisnetz_catalog::{Delta, FrontierItem, Head, Since};
+use kreisnetz_identity::{LOG_EVENTS_MAX, PublisherId, Verified};
 use rand_core::Rng;
 
 use super::{Engine, decode};
@@ -42,6 +42,8 @@ impl<P: Clone + Ord> Engine<P> {
                 Ok(response) => self.stranger_told(request, response),
                 Err(reason) => self.stranger_spoilt(request, reason),
             }
+        } else if let Some(batch) = self.fetches.batch_answered(request) {
+            self.batch_answered(request, &batch, frame);
         } else if self.processes.peer(request).is_some() {
             self.process_told(request, frame);
         } else if self.clocks.peer(request).is_some() {
@@ -77,6 +79,18 @@ impl<P: Clone + Ord> Engine<P> {
             && let Some(peer) = self.fetches.failed(request, self.now.millis)
         {
             self.failure_noticed(&peer, Some(publisher), reason);
+        } else if let Some(batch) = self.fetches.end_batch(request) {
+            self.fetches.batch_failed(&batch, self.now.millis);
+            if failure == Failure::Timeout {
+                // Our own line may be too slow for a full frame.
+                self.out(Output::Notice(Notice::Refused {
+                    peer: batch.peer,
+                    publisher: None,
+                    reason,
+                }));
+            } else {
+                self.failure_noticed(&batch.peer, None, reason);
+            }
         } else if let Some((publisher, peer, _)) = self.unknown_identities.end(request) {
             self.failure_noticed(&peer, Some(publisher), reason);
         } else if let Some(inquiry) = self.inquiries.end(request) {
@@ -143,6 +157,7 @@ impl<P: Clone + Ord> Engine<P> {
         if hello.network != ours.network {
             return self.reconcile_spoilt(request, peer, Reason::WrongNetwork);
         }
+        self.sessions.greeted(peer, hello.features, self.now.millis);
         self.hears_run(peer, hello);
         self.reconciles
             .greeted(request, self.now.millis + IDLE_MS_MAX);
@@ -241,7 +256,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Says whether the own head is one of those that are compared: nobody keeps that of a
     /// stranger.
-    fn is_own_listed(&self) -> bool {
+    pub(super) fn is_own_listed(&self) -> bool {
         self.config
             .own
             .is_some_and(|own| self.knowledge.frontier.position(&own).is_some())
@@ -337,21 +352,35 @@ impl<P: Clone + Ord> Engine<P> {
         bytes: &[u8],
         since: u64,
     ) {
+        match self.check_pulled(publisher, peer, bytes, since) {
+            Ok((head, since)) => self.fetches.keep_pull(&publisher, Pull::begin(head, since)),
+            Err(reason) => self.head_not_taken(request, publisher, peer, reason),
+        }
+    }
+
+    /// Checks the head of a delta that was asked for, and the number from which its leaves count.
+    pub(super) fn check_pulled(
+        &mut self,
+        publisher: PublisherId,
+        peer: &P,
+        bytes: &[u8],
+        since: u64,
+    ) -> Result<(Verified<Head>, Since), Reason> {
         let head = match self.judge().pulled(bytes) {
             Ok(head) if head.publisher == publisher => head,
-            Ok(_) => return self.fetch_spoilt(request, publisher, peer, Reason::BrokenPromise),
+            Ok(_) => return Err(Reason::BrokenPromise),
             Err(refused) => {
                 if let Some(signed) = refused.signed {
                     self.contradicted(peer, refused.reason, *signed);
                 }
-                return self.head_not_taken(request, publisher, peer, refused.reason);
+                return Err(refused.reason);
             }
         };
         let held = self.knowledge.head(&publisher).cloned();
         let since = match (since, held.as_ref().map(|held| held.seq)) {
             (0, _) => Since::Nothing,
             (since, Some(held)) if since == held => Since::Held(since),
-            _ => return self.fetch_spoilt(request, publisher, peer, Reason::BrokenPromise),
+            _ => return Err(Reason::BrokenPromise),
         };
         if let Some(held) = held
             && held.epoch == head.epoch
@@ -361,7 +390,7 @@ impl<P: Clone + Ord> Engine<P> {
             // will tell.
             self.inquire(peer, publisher, Question::Heads(held.position()));
         }
-        self.fetches.keep_pull(&publisher, Pull::begin(head, since));
+        Ok((head, since))
     }
 
     fn head_not_taken(
@@ -406,15 +435,21 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     fn pull_whole(&mut self, request: RequestId, delta: Box<Delta>) {
-        let (publisher, bytes) = (
-            delta.head.publisher,
-            delta.entries.iter().map(|entry| entry.len() as u64).sum(),
-        );
-        if self.intake.took(publisher, bytes, self.now.millis) {
-            self.out(Output::Notice(Notice::MuchChanged { publisher }));
-        }
-        self.fetches.storing(request, delta.since, delta.head.bytes);
+        self.fetches.storing(request, &delta);
         self.out(Output::Store { delta });
+    }
+
+    /// Hands a delta that came in one message to the store, if it could be pulled now. Says whether it
+    /// did.
+    pub(super) fn store_small(&mut self, peer: &P, delta: Box<Delta>) -> bool {
+        let (publisher, now) = (delta.head.publisher, self.now.millis);
+        let is_taken = self.pulls
+            && self.intake.open_from(&publisher, now) <= now
+            && self.fetches.arrived(peer, &delta);
+        if is_taken {
+            self.out(Output::Store { delta });
+        }
+        is_taken
     }
 
     fn fetch_spoilt(

@@ -9,6 +9,7 @@ impl<P: Clone + Ord> Engine<P> {
     /// Takes which peers are nodes of which publishers.
     pub(super) fn owners_changed(&mut self, owners: NodeOwners<P>) {
         self.owners = owners;
+        self.count_members();
         for peer in self.sessions.peers() {
             if !self.clocks.has_asked(peer) {
                 self.clocks.plan(peer);

@@ -117,9 +117,8 @@ impl<P: Clone + Ord> Engine<P> {
         } else {
             0
         };
-        Hello {
-            features: heard_twice | uncertain,
-            ..self.hello()
-        }
+        let mut hello = self.hello();
+        hello.features |= heard_twice | uncertain;
+        hello
     }
 }

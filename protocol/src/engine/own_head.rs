@@ -94,12 +94,8 @@ impl<P: Clone + Ord> Engine<P> {
         let is_certain =
             |peer: &&P| !self.own_line.is_uncertain(peer) && self.shows_same_time(peer);
         Answers {
-            members: self.admission.members().filter(counts).count(),
-            known: self
-                .owners
-                .publishers()
-                .filter(|owner| counts(owner))
-                .count(),
+            members: self.other_members,
+            known: self.known_members,
             certain: agreed.values().filter(|peer| is_certain(peer)).count(),
             agreed: agreed.len(),
             silent: self

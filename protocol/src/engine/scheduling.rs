@@ -36,6 +36,7 @@ impl<P: Clone + Ord> Engine<P> {
             self.out(Output::Cancel { request });
             self.request_failed(request, Failure::Timeout);
         }
+        self.relay_due();
         for publisher in self.waiting_requests.overdue(now) {
             self.serve_parked(&publisher);
         }
@@ -47,6 +48,7 @@ impl<P: Clone + Ord> Engine<P> {
             self.plan_round();
             self.unknown_identities.begin_round();
         }
+        self.plan_catch_up();
         self.notice_other_signer();
         if self.own_line.is_to_be_doubled_again(now) | self.own_line.is_alone_again(now) {
             self.out(Output::OwnLineDoubted {
@@ -94,6 +96,12 @@ impl<P: Clone + Ord> Engine<P> {
             .reconciles
             .take_due(may, |peer| followed.has_node(peer));
         for (peer, step) in ready {
+            // Whatever was planned since, only a greeting tells both sides what the other understands.
+            let step = if self.sessions.owes_greeting(&peer) {
+                ReconcileStep::Greet
+            } else {
+                step
+            };
             let (request, buckets) = match step {
                 ReconcileStep::Greet => (Request::Hello(self.hello_to(&peer)), None),
                 ReconcileStep::List if self.is_long() => (Request::Fingerprints, None),
@@ -136,6 +144,9 @@ impl<P: Clone + Ord> Engine<P> {
         while self.pulls
             && let Some(start) = self.fetches.next(self.now.millis, self.sessions.peers())
         {
+            if self.start_batch(&start) {
+                continue;
+            }
             let publisher = start.publisher;
             let since = match start.what {
                 What::Delta { whole: false } => {

@@ -22,6 +22,9 @@ impl<P: Clone + Ord> Engine<P> {
                 return self.respond(stream, Answer::absent());
             }
         };
+        if let Request::Hello(hello) = &request {
+            self.sessions.greeted(peer, hello.features, self.now.millis);
+        }
         match self.sessions.allow(peer, kind(&request), self.now.millis) {
             Allowance::Granted => self.answer(peer, stream, request),
             Allowance::Busy(millis) => {
@@ -53,6 +56,7 @@ impl<P: Clone + Ord> Engine<P> {
                 Answer::fingerprints(self.knowledge.frontier.fingerprints()),
             ),
             Request::Delta { publisher, since } => self.delta_asked(peer, stream, publisher, since),
+            Request::Batch(wanted) => self.batch_asked(peer, stream, wanted),
             Request::Identity { publisher } => {
                 let frames = match self.identity(&publisher) {
                     Some(log) => Answer::identity(log.events().map(|event| event.bytes())),
@@ -158,18 +162,27 @@ impl<P: Clone + Ord> Engine<P> {
         publisher: PublisherId,
         since: Option<Position>,
     ) {
-        let Some(held) = self.knowledge.head(&publisher).map(|head| head.position()) else {
+        let Some(since) = self.served_since(&publisher, since) else {
             return self.respond(stream, Answer::absent());
-        };
-        let since = match since {
-            Some(since) if since >= held => return self.respond(stream, Answer::absent()),
-            Some(since) if since.epoch == held.epoch => Since::Held(since.seq),
-            _ => Since::Nothing,
         };
         self.out(Output::Serve {
             stream,
             reading: Reading::Delta { publisher, since },
         });
+    }
+
+    /// Returns from where a delta counts for a peer that holds `theirs`; `None` if nothing is newer.
+    pub(super) fn served_since(
+        &self,
+        publisher: &PublisherId,
+        theirs: Option<Position>,
+    ) -> Option<Since> {
+        let held = self.knowledge.head(publisher)?.position();
+        match theirs {
+            Some(theirs) if theirs >= held => None,
+            Some(theirs) if theirs.epoch == held.epoch => Some(Since::Held(theirs.seq)),
+            _ => Some(Since::Nothing),
+        }
     }
 
     /// Says whether the frontier is so long that its fingerprints are compared first.
@@ -194,7 +207,7 @@ const fn kind(request: &Request) -> RequestClass {
     match request {
         Request::Hello(_) => RequestClass::Hello,
         Request::Frontier | Request::Fingerprints | Request::Lists(_) => RequestClass::Frontier,
-        Request::Delta { .. } => RequestClass::Delta,
+        Request::Delta { .. } | Request::Batch(_) => RequestClass::Delta,
         Request::Identity { .. } => RequestClass::Identity,
         Request::Heads { .. }
         | Request::Proofs { .. }

@@ -9,6 +9,7 @@ use crate::{Notice, Output, Reason};
 
 impl<P: Clone + Ord> Engine<P> {
     pub(super) fn stored(&mut self, publisher: PublisherId, outcome: StoreOutcome) {
+        self.schedule_relay(&publisher, &outcome);
         match outcome {
             StoreOutcome::Stored(head) => self.durable(publisher, head),
             StoreOutcome::Superseded => self.unwant(&publisher),
@@ -28,6 +29,11 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     fn durable(&mut self, publisher: PublisherId, head: Verified<Head>) {
+        // Only what was verified counts, or a peer could use up the publisher's day.
+        let bytes = self.fetches.storing_bytes(&publisher);
+        if self.intake.took(publisher, bytes, self.now.millis) {
+            self.out(Output::Notice(Notice::MuchChanged { publisher }));
+        }
         let (announce, useless) = self.fetches.stored(&publisher, head.position());
         if let Some(request) = useless {
             self.out(Output::Cancel { request });
@@ -36,7 +42,8 @@ impl<P: Clone + Ord> Engine<P> {
             publisher,
             seq: head.seq,
         }));
-        if announce {
+        let may_announce = self.knowledge.head(&publisher).is_some() || self.first_catalog_stored();
+        if announce && may_announce {
             self.announce(&head);
         }
         self.advance(head);

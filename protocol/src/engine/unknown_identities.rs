@@ -104,6 +104,9 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     pub(super) fn start_strangers(&mut self) {
+        if self.unknown_identities.is_empty() {
+            return;
+        }
         let peers: Vec<P> = self.sessions.peers().cloned().collect();
         while let Some((publisher, peer)) = self.unknown_identities.next(&peers, |peer| {
             self.inquiries.under_way(peer) + self.clocks.under_way(peer)

@@ -136,6 +136,7 @@ pub struct Download<P> {
     missing: u64,
     now: u64,
     next_id: u64,
+    steal_after_ms: u64,
     outbox: VecDeque<DownloadOutput<P>>,
 }
 
@@ -162,6 +163,7 @@ impl<P: Copy + Ord> Download<P> {
             missing,
             now: 0,
             next_id: 0,
+            steal_after_ms: TRANSFER_STEAL_MS,
             outbox,
         };
         download.rank();
@@ -372,6 +374,7 @@ impl<P: Copy + Ord> Download<P> {
                     {
                         self.slow(peer);
                     } else if self.is_stealing_fair(peer) {
+                        self.steal_after_ms *= 2;
                         self.release(peer);
                         let until = self.now + TRANSFER_REST_MS;
                         self.drop_holder(peer, |holder| holder.mood = Mood::Resting { until });
@@ -398,7 +401,7 @@ impl<P: Copy + Ord> Download<P> {
     fn is_stealing_fair(&self, peer: P) -> bool {
         let oldest = self.holders.get(&peer).and_then(Holder::oldest);
         self.rarest.is_empty()
-            && oldest.is_some_and(|since| self.now >= since + TRANSFER_STEAL_MS)
+            && oldest.is_some_and(|since| self.now >= since + self.steal_after_ms)
             && self.could_others(peer, true)
     }
 

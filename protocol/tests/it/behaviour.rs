@@ -15,7 +15,7 @@ use crate::county::{County, identity, moment, network, put};
 const COESFELD: usize = 1;
 const LOERRACH: usize = 2;
 
-fn admission(numbers: impl IntoIterator<Item = usize>) -> Admission {
+pub(crate) fn admission(numbers: impl IntoIterator<Item = usize>) -> Admission {
     let founders: String = numbers
         .into_iter()
         .map(|number| {
@@ -52,11 +52,15 @@ fn coesfeld() -> County {
     County::new(COESFELD)
 }
 
-fn outputs(engine: &mut Engine<usize>, input: Input<usize>) -> Vec<Output<usize>> {
+pub(crate) fn outputs(engine: &mut Engine<usize>, input: Input<usize>) -> Vec<Output<usize>> {
     outputs_at(engine, 0, input)
 }
 
-fn outputs_at(engine: &mut Engine<usize>, millis: u64, input: Input<usize>) -> Vec<Output<usize>> {
+pub(crate) fn outputs_at(
+    engine: &mut Engine<usize>,
+    millis: u64,
+    input: Input<usize>,
+) -> Vec<Output<usize>> {
     engine.handle(moment(millis), input);
     std::iter::from_fn(|| engine.next_output()).collect()
 }
@@ -81,7 +85,7 @@ fn gossip(engine: &mut Engine<usize>, peer: usize, bytes: &[u8]) -> (Verdict, Ve
     (verdict.expect("every message gets a verdict"), all)
 }
 
-fn requests(outputs: &[Output<usize>]) -> Vec<(usize, Request)> {
+pub(crate) fn requests(outputs: &[Output<usize>]) -> Vec<(usize, Request)> {
     let of = |output: &Output<usize>| match output {
         Output::Request { peer, bytes, .. } => Some((*peer, Request::decode(bytes).unwrap())),
         _ => None,
@@ -89,7 +93,7 @@ fn requests(outputs: &[Output<usize>]) -> Vec<(usize, Request)> {
     outputs.iter().filter_map(of).collect()
 }
 
-fn connect(engine: &mut Engine<usize>, peer: usize) {
+pub(crate) fn connect(engine: &mut Engine<usize>, peer: usize) {
     outputs(
         engine,
         Input::Connected {

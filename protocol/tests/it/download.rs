@@ -561,3 +561,30 @@ fn ten_thousand_files_of_sixteen_holders_are_planned_quickly() {
     }
     assert_eq!((count, download.is_complete()), (10_000, true));
 }
+
+#[test]
+fn two_holders_behind_a_slow_line_do_not_take_the_last_groups_from_each_other_for_ever() {
+    let mut download = download(&[8]);
+    let mut open = (0, join(&mut download, 0, UELZEN, everything(1)).remove(0));
+    join(&mut download, 0, COESFELD, everything(1));
+    for now in (500..60_000).step_by(500) {
+        if now >= open.0 + 3_000 {
+            deliver(&mut download, now, &open.1);
+            break;
+        }
+        download.handle(now, In::DeadlineReached);
+        for peer in [UELZEN, COESFELD] {
+            download.handle(
+                now,
+                In::Has {
+                    peer,
+                    have: everything(1),
+                },
+            );
+        }
+        if let Some(asked) = requests(&mut download).pop() {
+            open = (now, asked);
+        }
+    }
+    assert!(download.is_complete());
+}

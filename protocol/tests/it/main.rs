@@ -10,5 +10,6 @@ mod documentation;
 mod download;
 mod own_line;
 mod revoked;
+mod small_deltas;
 mod tuf_attacks;
 mod window;

@@ -217,7 +217,13 @@ fn after_something_was_signed_no_newer_own_head_is_fetched_until_the_line_is_dou
     let old = county.publish(vec![put("kuubu", "1")], 0);
     let newer = county.publish(vec![put("kuubu", "2")], 0);
     let mut uelzen = engine(UELZEN, &[]);
-    outputs(&mut uelzen, Input::Published { head: old });
+    outputs(
+        &mut uelzen,
+        Input::Published {
+            head: old,
+            change: None,
+        },
+    );
     let mut coesfeld = engine(COESFELD, &[newer]);
     assert_eq!(greet(&mut uelzen, (COESFELD, &mut coesfeld)).1, []);
     let first = outputs(

@@ -14,6 +14,7 @@ use crate::failure::Failure;
 use crate::figure::Figure;
 use crate::network::Network;
 use crate::node::CallError;
+use crate::terminal::Terminal;
 
 /// The draft, whose files are made here, and the folder that it names.
 const DRAFT: &str = "carry/uelzen";
@@ -88,7 +89,10 @@ fn adopt(network: &Network, county: usize, reference: &str) -> Result<Option<Dur
     match node.ask_until(&adopt, ADOPTED, |_| Ok(())) {
         Ok(()) => Ok(Some(began.elapsed())),
         Err(CallError::Interrupted) => Err(Failure::Interrupted),
-        Err(_) => Ok(None),
+        Err(error) => {
+            Terminal::detect().talk(&format!("note: {error}"));
+            Ok(None)
+        }
     }
 }
 

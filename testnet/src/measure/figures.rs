@@ -61,6 +61,7 @@ impl Figures {
             "change": {
                 "payload_bytes_per_node": self.payload_per_change(),
                 "requests_per_node": self.requests_per_change(),
+                "loopback_bytes_per_node": self.loopback_per_change(),
                 "loopback_bytes_per_node": per(self.propagation.traffic.loopback, self.nodes * self.propagation.rounds),
             },
             "idle": self.idle.as_ref().map(|idle| json!({
@@ -109,9 +110,10 @@ impl Figures {
                 memory(100)
             ),
             format!(
-                "A change     {:.0} bytes of payload and {:.2} requests a node",
+                "A change     {:.0} bytes of payload and {:.2} requests a node; {:.0} bytes with duplicates, keep-alives and headers",
                 self.payload_per_change(),
-                self.requests_per_change()
+                self.requests_per_change(),
+                self.loopback_per_change()
             ),
         ];
         lines.extend(self.idle.as_ref().map(|idle| {
@@ -129,6 +131,13 @@ impl Figures {
     fn payload_per_change(&self) -> f64 {
         per(
             self.propagation.traffic.payload,
+            self.nodes * self.propagation.rounds,
+        )
+    }
+
+    fn loopback_per_change(&self) -> f64 {
+        per(
+            self.propagation.traffic.loopback,
             self.nodes * self.propagation.rounds,
         )
     }

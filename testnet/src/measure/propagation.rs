@@ -110,7 +110,10 @@ pub(crate) fn publish(
     round: usize,
     patience: Duration,
 ) -> Result<Change, Failure> {
-    let text = format!("Eine kleine Änderung, um zu messen, wie sie sich verbreitet: {round}.");
+    // A text that an earlier measurement published would change nothing, and yield its times again.
+    let run = std::process::id();
+    let text =
+        format!("Eine kleine Änderung, um zu messen, wie sie sich verbreitet: {run:x}/{round}.");
     let draft = format!(
         "kind = \"service\"\ntitle = \"Messung\"\nsummary = {{ de = \"{text}\" }}\ndescription = {{ de = \"{text} {WHY}\" }}\n\
          topics = [\"community\"]\nkeywords = [\"Messung\"]\nstate = \"operation\"\nsince = 2023-10-01\naudience = [\"associations\"]\n\

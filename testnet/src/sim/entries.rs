@@ -5,6 +5,7 @@
 
 use kreisnetz_catalog::{Change, Content, Leaf};
 use kreisnetz_entries::Slug;
+use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 use serde::Serialize;
 
 use super::dice::Dice;
@@ -34,6 +35,16 @@ pub(crate) fn put(slug: Slug, title: &str) -> Change {
         kind: "asset".into(),
         entry,
     }
+}
+
+/// Returns a title with which a changed entry is nearly as long as the scenario says, as far as gossip
+/// carries it: how long a change waits to be relayed depends on its real length.
+pub(crate) fn title(version: u64, entry_bytes: u64) -> String {
+    const OTHER_BYTES: usize = 50;
+    let width = (entry_bytes as usize)
+        .min(GOSSIP_MESSAGE_BYTES_MAX)
+        .saturating_sub(OTHER_BYTES);
+    format!("Fassung {version:<width$}")
 }
 
 /// Returns the changes that make a first catalog of so many entries.

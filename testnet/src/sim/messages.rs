@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kreisnetz_identity::Digest;
-use kreisnetz_protocol::Topic;
+use kreisnetz_protocol::{Announcement, SmallDelta, Topic};
 
 /// Number of a message.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
@@ -22,6 +22,8 @@ pub(crate) struct Messages {
 pub(crate) struct Message {
     pub(crate) topic: Topic,
     pub(crate) bytes: Arc<[u8]>,
+    /// The change that it carries, if it is more than a head.
+    pub(crate) change: Option<Arc<SmallDelta>>,
 }
 
 /// Messages that a node has seen: gossipsub's cache of duplicates, which a restart empties.
@@ -40,6 +42,12 @@ impl Messages {
             self.all.push(Message {
                 topic,
                 bytes: bytes.into(),
+                change: match Announcement::decode(bytes) {
+                    Ok(Announcement::Change(change)) if topic == Topic::Heads => {
+                        Some(Arc::new(change))
+                    }
+                    _ => None,
+                },
             });
         }
         number
@@ -47,6 +55,13 @@ impl Messages {
 
     pub(crate) fn message(&self, message: MessageId) -> &Message {
         &self.all[message.0 as usize]
+    }
+}
+
+impl Message {
+    /// Returns what is signed in it: the head, or the proof.
+    pub(crate) fn signed(&self) -> &[u8] {
+        self.change.as_deref().map_or(&self.bytes, SmallDelta::head)
     }
 }
 

@@ -1,6 +1,6 @@
 //! A simulated node: a real engine with a modelled store and driver.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use kreisnetz_catalog::Change;
 use kreisnetz_protocol::{Engine, RequestId};
@@ -10,7 +10,7 @@ use super::clock::Micros;
 use super::firewalls::Doors;
 use super::hostile::Misdeed;
 use super::ledger::Ledger;
-use super::messages::Seen;
+use super::messages::{MessageId, Seen};
 use super::reputation::Reputation;
 use super::scenario::Restored;
 use super::store::Store;
@@ -35,6 +35,8 @@ pub(crate) struct Node {
     pub(crate) doors: Option<Doors>,
     pub(crate) mesh: BTreeSet<NodeId>,
     pub(crate) seen: Seen,
+    /// The last changes of which it told its mesh that it wants no further copy, and when.
+    pub(crate) declined: VecDeque<(MessageId, Micros)>,
     /// Our requests under way.
     pub(crate) open: BTreeMap<RequestId, Open>,
     /// When its next deadline is planned.
@@ -85,6 +87,7 @@ impl Node {
             doors: None,
             mesh: BTreeSet::new(),
             seen: Seen::default(),
+            declined: VecDeque::new(),
             open: BTreeMap::new(),
             deadline: Micros::MAX,
             disk_free: 0,

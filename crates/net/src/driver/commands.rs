@@ -16,8 +16,11 @@ impl Driver {
     /// An answer that nobody waits for any more is dropped.
     pub(super) fn command(&mut self, command: Command) {
         match command {
-            Command::Published { head, done } => {
-                self.feed(Input::Published { head: *head });
+            Command::Published { head, change, done } => {
+                self.feed(Input::Published {
+                    head: *head,
+                    change,
+                });
                 let _ = done.send(());
             }
             Command::IdentityExtended { log, done } => {
@@ -159,6 +162,7 @@ impl Driver {
             guests: self.swarm.behaviour().limits.guests().count(),
             publishers: self.engine.frontier().len(),
             lag: self.engine.lag(),
+            is_catching_up: self.engine.is_catching_up(),
             own_line: self.engine.own_line_wait(),
             clock: self.engine.clock_difference(),
             listening: self.swarm.listeners().cloned().collect(),

@@ -8,6 +8,7 @@ use libp2p::{PeerId, identify, ping};
 use tokio::time::Instant;
 
 use super::Driver;
+use super::verdicts::head_of_change;
 use crate::behaviour::Event;
 use crate::dial_failure::DialEnd;
 use crate::exchange::{self, StreamNews};
@@ -184,6 +185,7 @@ impl Driver {
                 peer_id: peer,
                 topic,
             } if topic == self.topics.heads().hash() => {
+                self.withdraw_changes(&peer);
                 self.silence.broken(&peer);
                 if self.greetings.settle(&peer) {
                     self.feed(Input::Connected {
@@ -199,7 +201,8 @@ impl Driver {
     fn gossiped(&mut self, peer: PeerId, topic: Topic, message: MessageId, bytes: Vec<u8>) {
         self.swarm.behaviour().traffic().gossip_in(bytes.len());
         let token = self.number();
-        self.verdicts.asked(token, message);
+        self.verdicts
+            .asked(token, message, head_of_change(topic, &bytes));
         self.feed(Input::Gossip {
             peer,
             topic,

@@ -5,10 +5,11 @@ use kreisnetz_protocol::{
     Answer, Doubt, Failure, Input, Notice, Offence, Output, Over, RequestId, StoreOutcome, Topic,
 };
 use libp2p::PeerId;
+use libp2p::gossipsub::MessageAcceptance;
 use tokio::sync::{mpsc, oneshot};
 
 use super::Driver;
-use super::verdicts::Told;
+use super::verdicts::{Told, head_of_change};
 use crate::behaviour::Announced;
 use crate::exchange::{self, FrameSink};
 use crate::gossip::message_id;
@@ -120,7 +121,19 @@ impl Driver {
         behaviour.gossip_verdict(&told.message, &told.carrier, told.acceptance);
     }
 
-    fn announce(&mut self, topic: Topic, bytes: Vec<u8>) {
+    /// Replaces the changes that gossip still offers by their heads. A peer that has just subscribed may
+    /// be an older node, which would ask for a change and then blame us for it.
+    pub(super) fn withdraw_changes(&mut self, peer: &PeerId) {
+        for message in self.verdicts.withdraw_changes(self.clocks.waiting.now()) {
+            // A second verdict takes a message out of gossipsub's cache.
+            self.swarm
+                .behaviour_mut()
+                .gossip_verdict(&message, peer, MessageAcceptance::Ignore);
+        }
+    }
+
+    pub(super) fn announce(&mut self, topic: Topic, bytes: Vec<u8>) {
+        let changed_head = head_of_change(topic, &bytes);
         let topic = match topic {
             Topic::Heads => self.topics.heads(),
             Topic::Proofs => self.topics.proofs(),
@@ -128,6 +141,10 @@ impl Driver {
         let message = message_id(&topic.hash(), &bytes);
         if let Some(told) = self.verdicts.announced(&message) {
             return self.tell_gossip(&told);
+        }
+        if let Some(head) = changed_head {
+            self.verdicts
+                .change_sent(self.clocks.waiting.now(), message.clone(), head);
         }
         let announced = self.swarm.behaviour_mut().announce(topic, bytes);
         if announced != Announced::Sent {

@@ -16,7 +16,7 @@ use kreisnetz_identity::{
     SecretKey, Signed, Term, Timestamp, Verified, sign_event,
 };
 use kreisnetz_protocol::{
-    Answer, Config, DeltaFrames, Knowledge, NodeOwners, Reading, StoreOutcome,
+    Answer, Config, DeltaFrames, Knowledge, NodeOwners, Reading, SmallDelta, StoreOutcome,
 };
 use tokio::sync::{broadcast, mpsc};
 use tokio::task::JoinHandle;
@@ -107,6 +107,7 @@ impl Source for SharedShelf {
     ) -> BoxFuture<'static, Result<(), FrameError>> {
         let frames = match reading {
             Reading::Delta { publisher, since } => self.0.lock().unwrap().frames(&publisher, since),
+            Reading::Batch(readings) => Answer::batch(readings, |_, _| None),
             Reading::Heads { .. } | Reading::Witness { .. } => Answer::absent(),
         };
         async move {
@@ -267,8 +268,12 @@ impl County {
 
     /// Signs, stores and announces entries with these slugs.
     pub(super) async fn publish(&self, slugs: &[&str], bytes: usize) {
-        let head = self.sign(slugs, bytes, &self.handle.frontier().await.unwrap());
-        self.handle.published(head).await.unwrap();
+        let update = self.sign(slugs, bytes, &self.handle.frontier().await.unwrap());
+        let change = SmallDelta::for_gossip(&update, update.head().seq - 1);
+        self.handle
+            .published(update.head().clone(), change)
+            .await
+            .unwrap();
     }
 
     fn sign(
@@ -276,7 +281,7 @@ impl County {
         slugs: &[&str],
         bytes: usize,
         others: &[kreisnetz_catalog::FrontierItem],
-    ) -> Verified<Head> {
+    ) -> VerifiedUpdate {
         let mut shelf = self.shelf.0.lock().unwrap();
         let own = self.publisher();
         let (prev, held) = match shelf.held.get(&own) {
@@ -313,14 +318,14 @@ impl County {
         let (mut leaves, entries) = revision.into_delta_parts();
         leaves.sort();
         let delta = Delta {
-            head: head.clone(),
+            head,
             since,
             leaves,
             entries,
         };
         let update = delta.verify(&held, |_| None).unwrap();
         shelf.keep(&update);
-        head
+        update
     }
 
     /// Waits for an event.

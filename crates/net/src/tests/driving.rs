@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use kreisnetz_protocol::Announcement;
+use libp2p::gossipsub;
 use libp2p::swarm::SwarmEvent;
 use tokio::time::Instant;
 
@@ -342,4 +344,47 @@ async fn a_machine_that_slept_doubts_its_own_line_and_one_that_runs_does_not() {
     uelzen.sleep(24 * 60 * 60);
     uelzen.doubts().await;
     uelzen.stop().await;
+}
+
+/// Returns two counties between which a change has just travelled with its announcement.
+async fn after_a_small_change() -> (County, County) {
+    let uelzen = County::start("Uelzen", Vec::new());
+    uelzen.publish(&["kuubu"], 300).await;
+    let mut coesfeld = County::start("Coesfeld", vec![uelzen.contact().await]);
+    coesfeld.replicated(uelzen.publisher(), 1).await;
+    uelzen.publish(&["mobil"], 2_400).await;
+    coesfeld.replicated(uelzen.publisher(), 2).await;
+    (uelzen, coesfeld)
+}
+
+#[tokio::test]
+async fn a_small_change_comes_by_gossip() {
+    let (_uelzen, coesfeld) = after_a_small_change().await;
+    assert!(coesfeld.handle.status().await.unwrap().traffic.gossip_in > 2_400);
+}
+
+/// Gossip offers its last messages only to peers outside the mesh, so there are more than it has
+/// room for.
+#[tokio::test]
+async fn older_nodes_that_connect_right_after_a_change_are_not_offered_it() {
+    let mut older: Vec<Node> = (0..16)
+        .map(|number| Node::tcp(&format!("Kreis {number}")))
+        .collect();
+    let (uelzen, _coesfeld) = after_a_small_change().await;
+    let contact = uelzen.contact().await;
+    for node in &mut older {
+        node.dial(contact.peer(), &contact.addresses()[0]);
+    }
+    let mut older: Vec<&mut Node> = older.iter_mut().collect();
+    run_for(&mut older, Duration::from_secs(4), |_, _, event| {
+        if let SwarmEvent::Behaviour(Event::Gossip(event)) = event
+            && let gossipsub::Event::Message { message, .. } = *event
+        {
+            assert!(matches!(
+                Announcement::decode(&message.data),
+                Ok(Announcement::Head(_))
+            ));
+        }
+    })
+    .await;
 }

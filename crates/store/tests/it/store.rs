@@ -529,3 +529,24 @@ fn an_older_catalog_takes_the_place_of_one_that_a_revocation_voided_and_of_no_ot
         None
     );
 }
+
+#[test]
+fn the_leaves_of_a_large_catalog_are_the_committed_ones_after_a_transaction_was_dropped() {
+    let uelzen = uelzen();
+    let mut store = store_of(&[&uelzen]);
+    let all = |text| {
+        (0..300)
+            .map(|number| put(&format!("karte-{number}"), text))
+            .collect()
+    };
+    let first = uelzen.whole(&[], all("alt"), 1, &[]);
+    let second = uelzen.whole(first.leaves(), all("neu"), 2, &[]);
+    let held = |store: &Store| store.reader().held(&uelzen.id()).unwrap();
+    store.put(&first).unwrap();
+    let base = held(&store).base();
+    store.group().unwrap().put(&second, base).unwrap().unwrap();
+    assert_eq!(held(&store).leaves(), first.leaves());
+    store.put_on(&second, base).unwrap();
+    assert_eq!(held(&store).leaves(), second.leaves());
+    assert_eq!(assert_whole(store.reader(), &uelzen.id()), 2);
+}

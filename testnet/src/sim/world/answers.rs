@@ -30,7 +30,10 @@ impl World {
         if Self::is_stranger(peer) {
             return self.ask_stranger(node, peer, request, bytes);
         }
-        let is_pull = matches!(Request::decode(bytes), Ok(Request::Delta { .. }));
+        let is_pull = matches!(
+            Request::decode(bytes),
+            Ok(Request::Delta { .. } | Request::Batch(_))
+        );
         let peer = self.process_of(node, peer, over);
         let run = self.node(node).run;
         self.node_mut(node)
@@ -149,7 +152,11 @@ impl World {
         let now = self.now;
         let mut at = now;
         for (number, bytes) in frames.iter().enumerate() {
-            let extra = if number + 2 == frames.len() { more } else { 0 };
+            let extra = if number == frames.len().saturating_sub(2) {
+                more
+            } else {
+                0
+            };
             let wire = frame_bytes(bytes.len()) + extra;
             at = self.node_mut(node).send(now, wire).max(at) + if number > 0 { pace } else { 0 };
             self.node_mut(node).ledger.sent.add(kind, wire);
@@ -235,7 +242,7 @@ impl World {
 
 fn kind(request: &[u8]) -> Kind {
     match Request::decode(request) {
-        Ok(Request::Delta { .. } | Request::Identity { .. }) => Kind::Pull,
+        Ok(Request::Delta { .. } | Request::Batch(_) | Request::Identity { .. }) => Kind::Pull,
         _ => Kind::Reconcile,
     }
 }

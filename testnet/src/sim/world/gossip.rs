@@ -1,5 +1,6 @@
 //! Simulates the essence of gossipsub: a mesh of a few peers, in which each message is forwarded
-//! once, after the engine accepted it.
+//! once, after the engine accepted it. A node that receives a change declines further copies
+//! (IDONTWANT), which spares those that are not on their way by then.
 //!
 //! Left out are heartbeats, IHAVE and IWANT: what the mesh loses, reconciliation brings. Our
 //! settings are those of `crates/net/src/gossip.rs`: a mesh of 6 (4 to 12), and one's own messages
@@ -12,11 +13,15 @@ use super::World;
 use crate::sim::cast::NodeId;
 use crate::sim::event::Event;
 use crate::sim::ledger::{Kind, gossip_bytes};
-use crate::sim::messages::{Message, MessageId};
+use crate::sim::messages::MessageId;
 
 const MESH: usize = 6;
 const MESH_LOW: usize = 4;
 const MESH_HIGH: usize = 12;
+/// Bytes of an IDONTWANT with one id.
+const DECLINE_BYTES: u64 = 27;
+/// Declined changes that a node remembers.
+const DECLINED_MAX: usize = 64;
 
 impl World {
     /// Sends a message of one's own to all peers, unless it was seen before.
@@ -24,7 +29,7 @@ impl World {
         let message = self.messages.number(topic, bytes);
         if topic == Topic::Heads
             && !self.announces.contains_key(&message)
-            && let Ok(head) = parse_head(bytes)
+            && let Ok(head) = parse_head(self.messages.message(message).signed())
             && let Some(publisher) = self.cast.number(&head.claims().publisher)
         {
             self.announces
@@ -54,18 +59,51 @@ impl World {
         }
         let token = self.next_token();
         self.judging.insert(token, (from, message));
-        let Message { topic, bytes } = self.messages.message(message).clone();
-        self.overhears(to, topic, &bytes);
+        let heard = self.messages.message(message).clone();
+        if heard.change.is_some() {
+            self.decline(to, from, message);
+        }
+        self.overhears(to, heard.topic, heard.signed());
         self.tell(
             to,
             Input::Gossip {
                 peer: self.cast.original(from),
-                topic,
+                topic: heard.topic,
                 token,
-                bytes: bytes.to_vec(),
+                bytes: heard.bytes.to_vec(),
             },
         );
-        self.judging.remove(&token);
+    }
+
+    fn decline(&mut self, node: NodeId, from: NodeId, message: MessageId) {
+        let now = self.now;
+        let declined = &mut self.node_mut(node).declined;
+        declined.push_front((message, now));
+        declined.truncate(DECLINED_MAX);
+        for peer in self.node(node).mesh.clone() {
+            if peer != from {
+                self.node_mut(node)
+                    .ledger
+                    .sent
+                    .add(Kind::Gossip, DECLINE_BYTES);
+                self.node_mut(peer)
+                    .ledger
+                    .received
+                    .add(Kind::Gossip, DECLINE_BYTES);
+            }
+        }
+    }
+
+    /// Says whether a node has been told by now that a peer has a message.
+    fn is_declined(&mut self, node: NodeId, peer: NodeId, message: MessageId) -> bool {
+        let declined = self
+            .node(peer)
+            .declined
+            .iter()
+            .find(|(declined, _)| *declined == message);
+        declined
+            .copied()
+            .is_some_and(|(_, at)| at + self.latency(peer, node) <= self.now)
     }
 
     pub(super) fn judged(&mut self, node: NodeId, token: u64, verdict: Verdict) {
@@ -74,7 +112,7 @@ impl World {
         };
         if verdict == Verdict::Accept {
             for peer in self.node(node).mesh.clone() {
-                if peer != from {
+                if peer != from && !self.is_declined(node, peer, message) {
                     self.pass(node, peer, message);
                 }
             }
@@ -83,11 +121,12 @@ impl World {
 
     /// Sends a message over one link, where it may get lost, be late, or arrive twice.
     pub(super) fn pass(&mut self, from: NodeId, to: NodeId, message: MessageId) {
-        let Message { topic, bytes } = self.messages.message(message).clone();
-        if self.withholds(from, to, &bytes) {
+        let passed = self.messages.message(message).clone();
+        if self.withholds(from, to, passed.signed()) {
             return;
         }
-        let wire = gossip_bytes(topic, bytes.len());
+        let padding = passed.change.map_or(0, |change| self.padding(&change));
+        let wire = gossip_bytes(passed.topic, passed.bytes.len()) + padding;
         let now = self.now;
         let sent = self.node_mut(from).send(now, wire);
         self.node_mut(from).ledger.sent.add(Kind::Gossip, wire);

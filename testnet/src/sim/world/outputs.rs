@@ -2,14 +2,18 @@
 
 use kreisnetz_catalog::{BadCatalog, Delta, Equivocation, Head, Since};
 use kreisnetz_identity::{PublisherId, Verified};
+use kreisnetz_protocol::limits::BATCH_CATALOG_BYTES_MAX;
 use kreisnetz_protocol::{
-    Answer, Input, Notice, Output, Reading, StoreOutcome, StreamToken, Verdict,
+    Answer, BatchReading, Input, Notice, Output, Reading, SmallDelta, StoreOutcome, StreamToken,
+    Verdict,
 };
 
 use super::{World, place};
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{MILLISECOND, Micros};
 use crate::sim::event::Event;
+use crate::sim::library::shared;
+use crate::sim::signed_catalog::SignedCatalog;
 use crate::sim::store::Kept;
 
 pub(super) const fn is_rejection(output: &Output<NodeId>) -> bool {
@@ -96,6 +100,7 @@ impl World {
 
     fn serve(&mut self, node: NodeId, stream: StreamToken, reading: Reading) {
         match reading {
+            Reading::Batch(readings) => self.serve_batch(node, stream, readings),
             Reading::Delta { publisher, since } => {
                 self.serve_delta(node, stream, &publisher, since)
             }
@@ -131,6 +136,48 @@ impl World {
             .find_map(|kept| Equivocation::of(kept, head.clone()).ok())
             .map(Box::new);
         self.tell(node, Input::Examined { peer, proof });
+    }
+
+    fn serve_batch(&mut self, node: NodeId, stream: StreamToken, readings: Vec<BatchReading>) {
+        let mut more = 0;
+        let frames = Answer::batch(readings, |publisher, since| {
+            // A hostile node has catalogs pulled one by one, which is where its mode misbehaves.
+            let honest = Some(self.node(node)).filter(|node| node.misdeed.is_none())?;
+            let held = honest.store.catalog(self.cast.number(publisher)?)?;
+            let delta = self.small_delta(held, since, BATCH_CATALOG_BYTES_MAX)?;
+            more += self.padding(&delta);
+            Some(delta)
+        });
+        self.send_frames(node, stream, &shared(frames), more, 0);
+    }
+
+    /// Returns a delta if it is small enough with entries that weigh what the scenario says.
+    pub(super) fn small_delta(
+        &self,
+        held: &SignedCatalog,
+        since: Since,
+        bytes_max: usize,
+    ) -> Option<SmallDelta> {
+        let entry = |digest: &_| held.entries.get(digest).map(|entry| entry.to_vec());
+        let leaves = held.leaves_since(since);
+        let padding = self.padding(&SmallDelta::collect(
+            &held.head, since, &leaves, bytes_max, entry,
+        )?);
+        SmallDelta::collect(
+            &held.head,
+            since,
+            &leaves,
+            bytes_max.checked_sub(padding as usize)?,
+            entry,
+        )
+    }
+
+    /// Returns the bytes by which the entries of a delta are lighter than the scenario says.
+    pub(super) fn padding(&self, delta: &SmallDelta) -> u64 {
+        delta
+            .entries()
+            .map(|entry| self.scenario.entry_bytes.saturating_sub(entry.len() as u64))
+            .sum()
     }
 
     fn serve_delta(
@@ -212,7 +259,7 @@ impl World {
         &mut self,
         node: NodeId,
         publisher: NodeId,
-        held: std::sync::Arc<crate::sim::signed_catalog::SignedCatalog>,
+        held: std::sync::Arc<SignedCatalog>,
     ) {
         let (before, position) = (self.node(node).store.position(publisher), held.position());
         let is_durable = self

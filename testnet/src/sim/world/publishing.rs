@@ -3,9 +3,10 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Position, seen_root};
+use kreisnetz_catalog::{Position, Since, seen_root};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::Input;
+use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 
 use super::admitting::VOUCHING;
 use super::recalling::RECALL;
@@ -92,9 +93,12 @@ impl World {
             None => entries::first(self.scenario.entries),
             Some(_) if number == VOUCHING => Vec::new(),
             Some(held) if number == RECALL => entries::recall(&held.leaves).into_iter().collect(),
-            Some(held) => entries::change(&held.leaves, &mut dice, &format!("Fassung {number}"))
-                .into_iter()
-                .collect(),
+            Some(held) => {
+                let title = entries::title(number, self.scenario.entry_bytes);
+                entries::change(&held.leaves, &mut dice, &title)
+                    .into_iter()
+                    .collect()
+            }
         };
         let own = self.cast.publisher(node);
         let seen: Vec<_> = self
@@ -132,6 +136,10 @@ impl World {
         if measured {
             self.propagation.published(line, position.seq, self.now);
         }
+        let before = self.node(node).store.position(line);
+        let change = before.and_then(|before| {
+            self.small_delta(&held, Since::Held(before.seq), GOSSIP_MESSAGE_BYTES_MAX)
+        });
         self.keep(node, line, held);
         if self.burns_down(node) {
             return;
@@ -140,7 +148,7 @@ impl World {
             self.checker.acknowledge(line, position);
         }
         self.take_image(node);
-        self.tell(node, Input::Published { head });
+        self.tell(node, Input::Published { head, change });
         if is_recall {
             self.recall_signed(node, position.seq);
         }

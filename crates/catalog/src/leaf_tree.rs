@@ -1,0 +1,200 @@
+//! The leaves of a catalog with the hashes of their subtrees, so that the root after a change costs
+//! only the subtrees that differ.
+
+use std::sync::{Arc, OnceLock};
+
+use kreisnetz_identity::Digest;
+
+use crate::Leaf;
+use crate::merkle::root_of_hashes;
+
+/// A power of two, so that every block is a subtree of the tree in RFC 9162 §2.1.1.
+const BLOCK_LEAVES: usize = 64;
+
+/// Leaves sorted by slug. Clones and later states share the blocks that stay the same.
+#[derive(Clone, Debug, Default)]
+pub struct LeafTree {
+    /// None is empty, and all but the last are full.
+    blocks: Arc<[Arc<Block>]>,
+    /// All leaves in one piece, once they were needed so.
+    leaves: OnceLock<Arc<[Leaf]>>,
+}
+
+#[derive(Debug)]
+struct Block {
+    leaves: Vec<Leaf>,
+    /// Number and bytes of the live entries.
+    live: usize,
+    bytes: u64,
+    /// The `rev` of the oldest tombstone.
+    oldest_tombstone: Option<u64>,
+    root: OnceLock<Digest>,
+}
+
+impl LeafTree {
+    /// Takes sorted leaves. Nothing is hashed yet.
+    #[must_use]
+    pub fn new(leaves: &[Leaf]) -> Self {
+        Self::of(Block::all(leaves).collect())
+    }
+
+    fn of(blocks: Vec<Arc<Block>>) -> Self {
+        Self {
+            blocks: blocks.into(),
+            leaves: OnceLock::new(),
+        }
+    }
+
+    /// Returns the leaves. The first call copies a pointer for each.
+    #[must_use]
+    pub fn leaves(&self) -> &[Leaf] {
+        self.leaves.get_or_init(|| self.iter().cloned().collect())
+    }
+
+    /// Returns the leaves one by one.
+    pub fn iter(&self) -> impl Iterator<Item = &Leaf> {
+        self.blocks.iter().flat_map(|block| &block.leaves)
+    }
+
+    /// Returns the number of leaves, tombstones included.
+    #[must_use]
+    pub fn count(&self) -> usize {
+        self.blocks.iter().map(|block| block.leaves.len()).sum()
+    }
+
+    pub(crate) fn live(&self) -> usize {
+        self.blocks.iter().map(|block| block.live).sum()
+    }
+
+    pub(crate) fn bytes(&self) -> u64 {
+        self.blocks
+            .iter()
+            .map(|block| block.bytes)
+            .fold(0, u64::saturating_add)
+    }
+
+    pub(crate) fn root(&self) -> Digest {
+        root_of_hashes(self.blocks.iter().map(|block| {
+            *block
+                .root
+                .get_or_init(|| root_of_hashes(block.leaves.iter().map(Leaf::hash)))
+        }))
+    }
+
+    /// Returns the leaves of the blocks that the other tree does not share.
+    pub(crate) fn unshared<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Leaf> {
+        let is_shared = |place: usize, block| {
+            other
+                .blocks
+                .get(place)
+                .is_some_and(|theirs| Arc::ptr_eq(theirs, block))
+        };
+        let blocks = self.blocks.iter().enumerate();
+        blocks
+            .filter(move |(place, block)| !is_shared(*place, block))
+            .flat_map(|(_, block)| &block.leaves)
+    }
+
+    /// Lays sorted leaves over these, and drops the tombstones under the floor. A leaf that is added or
+    /// dropped shifts all later ones, so their blocks are made anew.
+    pub(crate) fn merge<'a>(
+        &self,
+        changed: impl Iterator<Item = &'a Leaf>,
+        purge_floor: u64,
+    ) -> Self {
+        let stays = |leaf: &&Leaf| leaf.rev() > purge_floor || leaf.entry().is_some();
+        let mut changed = changed.peekable();
+        let (mut blocks, mut loose) = (Vec::new(), Vec::new());
+        for block in self.blocks.iter() {
+            let last = block.leaves.get(BLOCK_LEAVES - 1);
+            let is_untouched = last
+                .is_some_and(|last| changed.peek().is_none_or(|next| next.slug() > last.slug()))
+                && block.oldest_tombstone.is_none_or(|rev| rev > purge_floor);
+            if is_untouched && loose.len().is_multiple_of(BLOCK_LEAVES) {
+                blocks.extend(Block::all(&std::mem::take(&mut loose)));
+                blocks.push(Arc::clone(block));
+                continue;
+            }
+            for held in &block.leaves {
+                let before =
+                    std::iter::from_fn(|| changed.next_if(|leaf| leaf.slug() < held.slug()));
+                loose.extend(before.filter(stays).cloned());
+                let newest = changed
+                    .next_if(|leaf| leaf.slug() == held.slug())
+                    .or(Some(held));
+                loose.extend(newest.filter(stays).cloned());
+            }
+        }
+        loose.extend(changed.filter(stays).cloned());
+        blocks.extend(Block::all(&loose));
+        Self::of(blocks)
+    }
+}
+
+impl Block {
+    fn all(leaves: &[Leaf]) -> impl Iterator<Item = Arc<Self>> {
+        leaves.chunks(BLOCK_LEAVES).map(|leaves| {
+            let lengths = leaves
+                .iter()
+                .filter_map(Leaf::entry)
+                .map(|(_, length)| length);
+            let tombstones = leaves.iter().filter(|leaf| leaf.entry().is_none());
+            Arc::new(Self {
+                leaves: leaves.to_vec(),
+                live: lengths.clone().count(),
+                bytes: lengths.fold(0, u64::saturating_add),
+                oldest_tombstone: tombstones.map(Leaf::rev).min(),
+                root: OnceLock::new(),
+            })
+        })
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use proptest::collection::{btree_map, vec};
+    use proptest::prelude::*;
+
+    use super::*;
+    use crate::merkle_root;
+
+    fn leaf(number: usize, rev: u64, is_live: bool) -> Leaf {
+        let (slug, kind) = (
+            format!("entry-{number:03}").parse().unwrap(),
+            "asset".into(),
+        );
+        if is_live {
+            Leaf::live(slug, kind, rev, b"entry")
+        } else {
+            Leaf::withdrawn(slug, kind, rev, "mistake".into())
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn the_root_after_any_changes_is_that_of_the_plain_tree(
+            count in 0_usize..400,
+            rounds in vec(btree_map(0_usize..800, any::<bool>(), 0..4), 1..6),
+        ) {
+            let mut plain: BTreeMap<_, _> =
+                (0..count).map(|half| (2 * half, leaf(2 * half, 1, true))).collect();
+            let mut tree = LeafTree::new(&Vec::from_iter(plain.values().cloned()));
+            for (rev, round) in (2..).zip(rounds) {
+                let changed: BTreeMap<_, _> =
+                    round.into_iter().map(|(at, is_live)| (at, leaf(at, rev, is_live))).collect();
+                let before = tree;
+                tree = before.merge(changed.values(), rev - 2);
+                plain.extend(changed);
+                plain.retain(|_, leaf| leaf.entry().is_some() || leaf.rev() > rev - 2);
+                prop_assert_eq!(tree.root(), merkle_root(plain.values().map(Leaf::encode)));
+                for (one, other) in [(&tree, &before), (&before, &tree)] {
+                    let lacks = |leaf: &&Leaf| other.leaves().binary_search(leaf).is_err();
+                    prop_assert!(one.unshared(other).filter(lacks).eq(one.iter().filter(lacks)));
+                }
+            }
+        }
+    }
+}

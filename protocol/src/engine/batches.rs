@@ -1,0 +1,199 @@
+//! Asks for many small catalogs in one request, and answers such requests.
+//!
+//! A batch covers the common case only. Whatever it does not bring is pulled on its own.
+
+use kreisnetz_catalog::{Position, Since};
+use kreisnetz_identity::PublisherId;
+use rand_core::Rng;
+
+use super::{Engine, decode};
+use crate::fetch::{Batch, Start};
+use crate::limits::{
+    BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX, BATCH_LOG_BYTES_MAX, BUSY_MS_MAX,
+    CATCH_UP_AFTER, ENTRY_BYTES_PER_FRAME,
+};
+use crate::reconcile::ReconcileStep;
+use crate::session::{Allowance, RequestClass};
+use crate::{
+    BatchPart, BatchReading, Offence, Output, Reading, Reason, Request, RequestId, Response,
+    StreamToken,
+};
+
+impl<P: Clone + Ord> Engine<P> {
+    /// Notes that a member's first catalog was stored. Says whether its head may be passed on.
+    pub(super) fn first_catalog_stored(&mut self) -> bool {
+        if self.catch_up.is_active() || self.lacking() > CATCH_UP_AFTER {
+            self.catch_up.renew(self.now.millis);
+        }
+        self.catch_up.may_announce(self.now.millis)
+    }
+
+    /// Compares with a peer drawn at random, if the node is catching up and that is due.
+    pub(super) fn plan_catch_up(&mut self) {
+        if self.lacking() == 0 {
+            self.catch_up.end();
+        }
+        let is_busy = self.fetches.is_busy() || self.reconciles.is_busy();
+        if self.catch_up.take_due(self.now.millis, is_busy) {
+            let drawn = self.entropy.next_u32() as usize % self.sessions.peers().count().max(1);
+            if let Some(peer) = self.sessions.peers().nth(drawn) {
+                self.reconciles.plan(peer, ReconcileStep::List);
+            }
+        }
+    }
+
+    /// Returns of how many other members no catalog is held.
+    fn lacking(&self) -> usize {
+        (self.other_members + usize::from(self.is_own_listed()))
+            .saturating_sub(self.knowledge.frontier.len())
+    }
+
+    /// Asks for a catalog together with others that the same peer has. Says whether it did.
+    pub(super) fn start_batch(&mut self, start: &Start<P>) -> bool {
+        if !self.sessions.takes_small_deltas(&start.peer) {
+            return false;
+        }
+        let Some(publishers) = self.fetches.gather(start, self.now.millis) else {
+            return false;
+        };
+        let with_held = |publisher: &PublisherId| {
+            (
+                *publisher,
+                self.knowledge.head(publisher).map(|head| head.position()),
+            )
+        };
+        let request = Request::Batch(publishers.iter().map(with_held).collect());
+        let request = self.send(&start.peer, &request);
+        self.fetches
+            .batch_started(request, start.peer.clone(), publishers, self.now.millis);
+        true
+    }
+
+    /// Takes the one frame of an answer. Catalogs for which it had no room are asked for again.
+    pub(super) fn batch_answered(&mut self, request: RequestId, batch: &Batch<P>, frame: &[u8]) {
+        self.out(Output::Cancel { request });
+        let now = self.now.millis;
+        let taken = match decode(frame) {
+            Ok(Response::Batch(parts)) if (1..=batch.publishers.len()).contains(&parts.len()) => {
+                self.fetches.batch_cut_short(batch, parts.len(), now);
+                let mut parts = batch.publishers.iter().zip(parts);
+                parts
+                    .try_for_each(|(publisher, part)| self.take_part(&batch.peer, *publisher, part))
+            }
+            Ok(Response::Absent) => {
+                return batch
+                    .publishers
+                    .iter()
+                    .for_each(|publisher| self.fetches.pull_alone(publisher));
+            }
+            Ok(Response::Busy(millis)) => {
+                self.fetches.batch_failed(batch, now);
+                for publisher in &batch.publishers {
+                    self.fetches
+                        .put_off(publisher, &batch.peer, now + millis.min(BUSY_MS_MAX));
+                }
+                return;
+            }
+            Ok(_) => Err(Reason::BrokenPromise),
+            Err(reason) => Err(reason),
+        };
+        if let Err(reason) = taken {
+            self.fetches.batch_failed(batch, now);
+            // A false log has been counted where it was read.
+            if reason != Reason::BadIdentity {
+                self.refused(&batch.peer, None, reason);
+            }
+        }
+    }
+
+    /// Takes one publisher's part of an answer, or returns the peer's fault.
+    fn take_part(
+        &mut self,
+        peer: &P,
+        publisher: PublisherId,
+        part: BatchPart,
+    ) -> Result<(), Reason> {
+        self.fetches.pull_alone(&publisher);
+        if !part.events.is_empty() {
+            if !self.identity_came(publisher, peer, &part.events) {
+                return Err(Reason::BadIdentity);
+            }
+            self.fetches.has_identity(&publisher);
+        }
+        let Some(delta) = part.delta else {
+            return Ok(());
+        };
+        match self.check_pulled(publisher, peer, delta.head(), delta.since()) {
+            Ok((head, since)) => {
+                self.store_small(peer, delta.into_delta(head, since));
+                Ok(())
+            }
+            Err(reason) if Offence::of(reason).points > 0 => Err(reason),
+            Err(_) => Ok(()),
+        }
+    }
+
+    /// Answers for as many of the catalogs as the frame and the peer's quota have room for.
+    pub(super) fn batch_asked(
+        &mut self,
+        peer: &P,
+        stream: StreamToken,
+        wanted: Vec<(PublisherId, Option<Position>)>,
+    ) {
+        let (mut readings, mut bytes) = (Vec::new(), 0);
+        for (publisher, held) in wanted {
+            let head = self.knowledge.head(&publisher);
+            let (leaves, whole_bytes) = head.map_or((0, 0), |head| (head.count, head.bytes));
+            // How large a change is, only the store knows.
+            let since = self.served_since(&publisher, held).filter(|since| {
+                leaves <= BATCH_CATALOG_LEAVES_MAX
+                    && (*since != Since::Nothing || whole_bytes <= BATCH_CATALOG_BYTES_MAX as u64)
+            });
+            let events = if held.is_none() {
+                self.short_log(&publisher)
+            } else {
+                Vec::new()
+            };
+            bytes += events.iter().map(|event| event.len() as u64).sum::<u64>();
+            bytes += if since == Some(Since::Nothing) {
+                whole_bytes
+            } else {
+                0
+            };
+            // The request itself has paid for the first catalog.
+            let is_free = readings.is_empty() || since.is_none();
+            if bytes > ENTRY_BYTES_PER_FRAME as u64
+                || !is_free
+                    && self
+                        .sessions
+                        .allow(peer, RequestClass::Delta, self.now.millis)
+                        != Allowance::Granted
+            {
+                break;
+            }
+            readings.push(BatchReading {
+                publisher,
+                events,
+                since,
+            });
+        }
+        self.out(Output::Serve {
+            stream,
+            reading: Reading::Batch(readings),
+        });
+    }
+
+    /// Returns the events of an identity, or none if they are too long for a batch.
+    fn short_log(&self, publisher: &PublisherId) -> Vec<Vec<u8>> {
+        let events = || {
+            self.identity(publisher)
+                .into_iter()
+                .flat_map(|log| log.events())
+                .map(|event| event.bytes())
+        };
+        if events().map(<[u8]>::len).sum::<usize>() > BATCH_LOG_BYTES_MAX {
+            return Vec::new();
+        }
+        events().map(<[u8]>::to_vec).collect()
+    }
+}

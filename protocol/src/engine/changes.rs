@@ -1,0 +1,119 @@
+//! Handles small changes that travel with their announcement.
+//!
+//! A change is relayed only after the store has verified it, and only if every peer understands such
+//! messages. In all other cases its head is announced alone, and peers pull the rest.
+
+use kreisnetz_catalog::{Head, Since};
+use kreisnetz_identity::{PublisherId, Verified};
+use rand_core::Rng;
+
+use super::Engine;
+use crate::limits::{GOSSIP_MESSAGE_BYTES_MAX, HEAD_DELAY_MS, LATE_MS, RELAY_BYTES_PER_MS};
+use crate::relays::{Relay, Stage};
+use crate::{Announcement, Output, Reason, SmallDelta, StoreOutcome, Topic, Verdict};
+
+impl<P: Clone + Ord> Engine<P> {
+    /// Judges a gossiped change of so many bytes. Returns `None` if the verdict comes later.
+    pub(super) fn change_gossip(
+        &mut self,
+        peer: &P,
+        token: u64,
+        change: SmallDelta,
+        bytes: usize,
+    ) -> Option<Verdict> {
+        let head = match self.judge().announced(change.head()) {
+            Ok(head) => head,
+            Err(refused) => return Some(self.not_taken(peer, refused)),
+        };
+        let verdict = self.announced(peer, &head);
+        if verdict != Verdict::Accept {
+            return Some(verdict);
+        }
+        let since = Since::Held(change.since());
+        let is_taken = self.follows_held(&head, &change)
+            && self.store_small(peer, change.into_delta(head.clone(), since));
+        let (stage, wait) = if is_taken {
+            (Stage::Storing, LATE_MS)
+        } else {
+            (Stage::HeadOnly, HEAD_DELAY_MS)
+        };
+        let relay = Relay {
+            token,
+            peer: peer.clone(),
+            head,
+            stage,
+            bytes: bytes as u64,
+            due: self.now.millis + wait,
+        };
+        if let Some(earlier) = self.relays.insert(relay) {
+            self.give_verdict(earlier);
+        }
+        None
+    }
+
+    /// Announces an own head that is not in the frontier yet, with its change if peers can use that.
+    pub(super) fn announce_own(&mut self, head: &Verified<Head>, change: Option<SmallDelta>) {
+        let is_useful = self.is_member(&head.publisher) && self.sessions.all_take_small_deltas();
+        let message = change
+            .filter(|change| is_useful && self.follows_held(head, change))
+            .map(|change| Announcement::Change(change).encode())
+            .filter(|bytes| bytes.len() <= GOSSIP_MESSAGE_BYTES_MAX);
+        match message {
+            Some(bytes) => self.out(Output::Announce {
+                topic: Topic::Heads,
+                bytes,
+            }),
+            None => self.announce(head),
+        }
+    }
+
+    fn follows_held(&self, head: &Head, change: &SmallDelta) -> bool {
+        self.knowledge.head(&head.publisher).is_some_and(|held| {
+            held.epoch == head.epoch
+                && held.seq == change.since()
+                && head.prev == Some(held.digest())
+        })
+    }
+
+    /// Schedules the change that waited for this outcome, or gives it up.
+    pub(super) fn schedule_relay(&mut self, publisher: &PublisherId, outcome: &StoreOutcome) {
+        let Some(relay) = self.relays.storing(publisher) else {
+            return;
+        };
+        let (stage, wait) = match outcome {
+            StoreOutcome::Stored(head) if head.digest() == relay.head.digest() => (
+                Stage::Stored,
+                1 + self.entropy.next_u64() % relay.bytes.div_ceil(RELAY_BYTES_PER_MS),
+            ),
+            _ => (Stage::HeadOnly, HEAD_DELAY_MS),
+        };
+        (relay.stage, relay.due) = (stage, self.now.millis + wait);
+    }
+
+    /// Passes on the changes that are due, or their heads.
+    pub(super) fn relay_due(&mut self) {
+        for mut relay in self.relays.take_due(self.now.millis) {
+            if relay.stage == Stage::Stored && !self.sessions.all_take_small_deltas() {
+                (relay.stage, relay.due) = (Stage::HeadOnly, self.now.millis + HEAD_DELAY_MS);
+                self.relays.insert(relay);
+            } else {
+                self.give_verdict(relay);
+            }
+        }
+    }
+
+    fn give_verdict(&mut self, relay: Relay<P>) {
+        let Relay { token, peer, .. } = relay;
+        let verdict = if relay.stage == Stage::Stored && self.sessions.all_take_small_deltas() {
+            Verdict::Accept
+        } else {
+            self.announce(&relay.head);
+            Verdict::Ignore(Reason::Known)
+        };
+        self.out(Output::Judge {
+            token,
+            peer,
+            verdict,
+        });
+    }
+}

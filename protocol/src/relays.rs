@@ -1,0 +1,78 @@
+//! Gossiped changes that wait to be relayed: first for the store, which verifies them, then for a
+//! short random time.
+//!
+//! The wait saves bytes. A node that receives a change tells its mesh that it wants no further copy
+//! (gossipsub 1.2, IDONTWANT), which helps only if its neighbours do not all send at once.
+
+use std::collections::BTreeMap;
+
+use kreisnetz_catalog::Head;
+use kreisnetz_identity::{Digest, PublisherId, Verified};
+
+/// At most one change of each publisher.
+#[derive(Debug)]
+pub(crate) struct Relays<P>(BTreeMap<PublisherId, Relay<P>>);
+
+/// A message whose verdict is outstanding.
+#[derive(Debug)]
+pub(crate) struct Relay<P> {
+    pub(crate) token: u64,
+    pub(crate) peer: P,
+    pub(crate) head: Verified<Head>,
+    pub(crate) stage: Stage,
+    /// Length of the message.
+    pub(crate) bytes: u64,
+    /// When the verdict is given.
+    pub(crate) due: u64,
+}
+
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum Stage {
+    /// The store has not answered yet.
+    Storing,
+    /// The change is verified and may be relayed.
+    Stored,
+    /// Only its head is passed on.
+    HeadOnly,
+}
+
+impl<P> Relays<P> {
+    pub(crate) const fn new() -> Self {
+        Self(BTreeMap::new())
+    }
+
+    /// Keeps a message, and returns the earlier one of the same publisher.
+    pub(crate) fn insert(&mut self, relay: Relay<P>) -> Option<Relay<P>> {
+        self.0.insert(relay.head.publisher, relay)
+    }
+
+    /// Returns the head with this digest, if its change waits here.
+    pub(crate) fn head(&self, digest: Digest) -> Option<&Verified<Head>> {
+        self.0
+            .values()
+            .map(|relay| &relay.head)
+            .find(|head| head.digest() == digest)
+    }
+
+    /// Returns the change of a publisher that waits for the store.
+    pub(crate) fn storing(&mut self, publisher: &PublisherId) -> Option<&mut Relay<P>> {
+        self.0
+            .get_mut(publisher)
+            .filter(|relay| relay.stage == Stage::Storing)
+    }
+
+    pub(crate) fn take_due(&mut self, now: u64) -> Vec<Relay<P>> {
+        self.0
+            .extract_if(.., |_, relay| relay.due <= now)
+            .map(|(_, relay)| relay)
+            .collect()
+    }
+
+    pub(crate) fn deadline(&self) -> u64 {
+        self.0
+            .values()
+            .map(|relay| relay.due)
+            .min()
+            .unwrap_or(u64::MAX)
+    }
+}

@@ -1,0 +1,514 @@
+//! Changes that travel with their announcement, and many catalogs in one request.
+
+use std::sync::Arc;
+
+use kreisnetz_catalog::{Change, Head, Leaf, Since};
+use kreisnetz_identity::{PublisherId, Verified};
+use kreisnetz_protocol::limits::{
+    BATCH_CATALOGS_MAX, CATCH_UP_AFTER, CATCH_UP_MS_MIN, DELTAS_PER_TEN_SECONDS, FRAME_BYTES_MAX,
+    HEAD_DELAY_MS, IDLE_MS_MAX, LATE_MS, RELAY_BYTES_PER_MS, RETRY_MS_MIN,
+};
+use kreisnetz_protocol::{
+    Announcement, Answer, BatchPart, Config, Engine, Hello, Input, Knowledge, Output, Reading,
+    Reason, Request, RequestId, Response, SMALL_DELTAS, SmallDelta, StoreOutcome, StreamToken,
+    Topic, Verdict,
+};
+use proptest::prelude::*;
+use serde_bytes::Bytes;
+
+use crate::behaviour::{admission, connect, outputs, outputs_at, requests};
+use crate::county::{County, moment, network, put};
+
+const COESFELD: usize = 1;
+const LOERRACH: usize = 2;
+/// The messages of these tests have under 700 bytes.
+const RELAY_DELAY_MS_MAX: u64 = 700 / RELAY_BYTES_PER_MS;
+
+type Outputs = Vec<Output<usize>>;
+
+/// A county, its newest head, and what that changed.
+struct Published {
+    county: County,
+    head: Verified<Head>,
+    delta: SmallDelta,
+}
+
+impl Published {
+    fn by(mut county: County, text: &str) -> Self {
+        let change = put("kuubu", text);
+        let head = county.publish(vec![change.clone()], 0);
+        let Change::Put { slug, kind, entry } = change else {
+            unreachable!()
+        };
+        let leaves = [Leaf::live(slug, kind, head.seq, &entry)];
+        let delta = SmallDelta::collect(
+            &head,
+            Since::Held(head.seq - 1),
+            &leaves,
+            usize::MAX,
+            |_| Some(entry.clone()),
+        )
+        .unwrap();
+        Self {
+            county,
+            head,
+            delta,
+        }
+    }
+
+    fn message(&self) -> Vec<u8> {
+        Announcement::Change(self.delta.clone()).encode()
+    }
+
+    fn part(&self) -> BatchPart {
+        BatchPart {
+            events: self
+                .county
+                .log
+                .events()
+                .map(|event| event.bytes().to_vec())
+                .collect(),
+            delta: Some(self.delta.clone()),
+        }
+    }
+
+    fn stored(&self) -> Input<usize> {
+        Input::Stored {
+            publisher: self.head.publisher,
+            outcome: StoreOutcome::Stored(self.head.clone()),
+        }
+    }
+}
+
+fn first_catalogs(count: usize, text: &str) -> Vec<Published> {
+    let mut all: Vec<_> = (0..count)
+        .map(|number| Published::by(County::new(number), text))
+        .collect();
+    all.sort_by_key(|published| published.head.publisher);
+    all
+}
+
+fn ask(engine: &mut Engine<usize>, peer: usize, request: &Request) -> Outputs {
+    outputs(
+        engine,
+        Input::Requested {
+            peer,
+            stream: StreamToken(1),
+            request: request.encode(),
+        },
+    )
+}
+
+fn greet(engine: &mut Engine<usize>, peer: usize, features: u64) {
+    connect(engine, peer);
+    let hello = Hello {
+        network: Hello::network_prefix(&network()),
+        features,
+        fingerprint: kreisnetz_catalog::fingerprint(&[]),
+        count: 0,
+        run: 0,
+    };
+    let list = ask(engine, peer, &Request::Hello(hello));
+    answer(engine, &list, &Response::End);
+}
+
+/// Uelzen's engine, connected to two nodes of this version.
+fn uelzen(members: usize, held: &[Published]) -> Engine<usize> {
+    let logs = held.iter().map(|held| Arc::clone(&held.county.log));
+    let heads = held.iter().map(|held| Arc::new(held.head.clone()));
+    let mut engine = Engine::new(
+        Config::new(network(), None, 1),
+        Arc::new(admission(0..members)),
+        Knowledge::new(network(), logs, heads, []),
+        Vec::new(),
+        moment(0),
+    );
+    greet(&mut engine, COESFELD, SMALL_DELTAS);
+    greet(&mut engine, LOERRACH, SMALL_DELTAS);
+    engine
+}
+
+/// Uelzen's engine, and a change of the one catalog that it holds.
+fn before_a_change(text: &str) -> (Engine<usize>, Published) {
+    let mut first = first_catalogs(1, "first");
+    (
+        uelzen(1, &first),
+        Published::by(first.remove(0).county, text),
+    )
+}
+
+fn hear(engine: &mut Engine<usize>, peer: usize, bytes: &[u8]) -> Outputs {
+    outputs(
+        engine,
+        Input::Gossip {
+            peer,
+            topic: Topic::Heads,
+            token: peer as u64,
+            bytes: bytes.to_vec(),
+        },
+    )
+}
+
+/// Answers the first request among the outputs.
+fn answer(engine: &mut Engine<usize>, asked: &Outputs, frame: &Response) -> Outputs {
+    let request: Option<RequestId> = asked.iter().find_map(|output| match output {
+        Output::Request { request, .. } => Some(*request),
+        _ => None,
+    });
+    outputs(
+        engine,
+        Input::Received {
+            request: request.unwrap(),
+            frame: frame.encode(),
+        },
+    )
+}
+
+/// Lets the engine find out in a comparison that a peer holds these catalogs.
+fn compare(engine: &mut Engine<usize>, peer: usize, all: &[Published]) -> Outputs {
+    let asked = outputs(engine, Input::ReconcileNow { peer });
+    let items = all
+        .iter()
+        .map(|held| kreisnetz_catalog::FrontierItem::of(&held.head, &held.county.log));
+    answer(engine, &asked, &Response::Frontier(items.collect()));
+    answer(engine, &asked, &Response::End)
+}
+
+fn batch_of(all: &[Published]) -> Request {
+    Request::Batch(all.iter().map(|held| (held.head.publisher, None)).collect())
+}
+
+fn verdict(all: &Outputs) -> Option<Verdict> {
+    all.iter().find_map(|output| match output {
+        Output::Judge { verdict, .. } => Some(*verdict),
+        _ => None,
+    })
+}
+
+fn announced(all: &Outputs) -> Vec<&[u8]> {
+    all.iter()
+        .filter_map(|output| match output {
+            Output::Announce { bytes, .. } => Some(bytes.as_slice()),
+            _ => None,
+        })
+        .collect()
+}
+
+fn stores(all: &Outputs) -> usize {
+    all.iter()
+        .filter(|output| matches!(output, Output::Store { .. }))
+        .count()
+}
+
+fn offences(all: &Outputs) -> Vec<(usize, Reason)> {
+    all.iter()
+        .filter_map(|output| match output {
+            Output::Offence { peer, offence } => Some((*peer, offence.reason)),
+            _ => None,
+        })
+        .collect()
+}
+
+/// Asserts that a change is not relayed, and that its head is announced at this time and no sooner.
+fn assert_head_alone(engine: &mut Engine<usize>, change: &Published, millis: u64) {
+    assert_eq!(
+        verdict(&outputs_at(engine, millis - 1, Input::DeadlineReached)),
+        None
+    );
+    let due = outputs_at(engine, millis, Input::DeadlineReached);
+    assert!(matches!(verdict(&due), Some(Verdict::Ignore(_))));
+    assert_eq!(announced(&due), [change.head.bytes()]);
+}
+
+#[test]
+fn a_small_change_is_stored_without_a_request_and_relayed_only_after_that() {
+    let (mut uelzen, change) = before_a_change("second");
+    let heard = hear(&mut uelzen, COESFELD, &change.message());
+    assert_eq!(
+        (stores(&heard), requests(&heard), verdict(&heard)),
+        (1, vec![], None)
+    );
+    assert!(outputs_at(&mut uelzen, 1_000, Input::DeadlineReached).is_empty());
+    assert!(announced(&outputs(&mut uelzen, change.stored())).is_empty());
+    let due = uelzen.deadline();
+    assert!(due <= 1_000 + RELAY_DELAY_MS_MAX);
+    assert_eq!(
+        verdict(&outputs_at(&mut uelzen, due, Input::DeadlineReached)),
+        Some(Verdict::Accept)
+    );
+}
+
+#[test]
+fn a_node_that_lacks_the_version_before_pulls_and_passes_the_head_on() {
+    let (mut uelzen, missed) = before_a_change("second");
+    let change = Published::by(missed.county, "third");
+    let heard = hear(&mut uelzen, COESFELD, &change.message());
+    assert!(
+        matches!(requests(&heard)[..], [(COESFELD, Request::Delta { since: Some(held), .. })] if held.seq == 1)
+    );
+    outputs(&mut uelzen, change.stored());
+    assert_head_alone(&mut uelzen, &change, HEAD_DELAY_MS);
+}
+
+#[test]
+fn a_node_with_a_full_disk_passes_the_head_on() {
+    let (mut uelzen, change) = before_a_change("second");
+    outputs(&mut uelzen, Input::Intake { is_open: false });
+    let heard = hear(&mut uelzen, COESFELD, &change.message());
+    assert_eq!(stores(&heard), 0);
+    assert_head_alone(&mut uelzen, &change, HEAD_DELAY_MS);
+}
+
+#[test]
+fn a_true_head_with_false_leaves_is_not_relayed_and_hides_nothing() {
+    let (mut uelzen, change) = before_a_change("second");
+    let empty =
+        SmallDelta::collect(&change.head, Since::Held(1), &[], usize::MAX, |_| None).unwrap();
+    hear(&mut uelzen, COESFELD, &Announcement::Change(empty).encode());
+    hear(&mut uelzen, LOERRACH, &change.message());
+    outputs(
+        &mut uelzen,
+        Input::Stored {
+            publisher: change.head.publisher,
+            outcome: StoreOutcome::RootMismatch,
+        },
+    );
+    let again = outputs_at(&mut uelzen, RETRY_MS_MIN, Input::DeadlineReached);
+    assert!(matches!(
+        requests(&again)[..],
+        [(LOERRACH, Request::Delta { since: Some(_), .. })]
+    ));
+    assert_head_alone(&mut uelzen, &change, HEAD_DELAY_MS);
+}
+
+#[test]
+fn a_change_without_its_entry_is_rejected() {
+    let (mut uelzen, change) = before_a_change("second");
+    let leaf = Leaf::live("kuubu".parse().unwrap(), "asset".into(), 2, b"entry");
+    let bytes =
+        kreisnetz_canonical::encode(&(18, (Bytes::new(change.head.bytes()), 1, [leaf], [0; 0])));
+    assert_eq!(
+        offences(&hear(&mut uelzen, COESFELD, &bytes)),
+        [(COESFELD, Reason::Malformed)]
+    );
+}
+
+#[test]
+fn an_older_node_that_connects_before_the_relay_gets_the_head_alone() {
+    let (mut uelzen, change) = before_a_change("second");
+    hear(&mut uelzen, COESFELD, &change.message());
+    outputs(&mut uelzen, change.stored());
+    outputs(&mut uelzen, Input::Disconnected { peer: LOERRACH });
+    connect(&mut uelzen, LOERRACH);
+    outputs_at(&mut uelzen, RELAY_DELAY_MS_MAX, Input::DeadlineReached);
+    assert_head_alone(&mut uelzen, &change, RELAY_DELAY_MS_MAX + HEAD_DELAY_MS);
+}
+
+#[test]
+fn an_own_change_goes_along_only_if_it_is_small_and_every_peer_understands_it() {
+    for (bytes, features, goes_along) in [
+        (2_000, SMALL_DELTAS, true),
+        (3_000, SMALL_DELTAS, false),
+        (10, 0, false),
+    ] {
+        let (mut uelzen, change) = before_a_change(&"x".repeat(bytes));
+        greet(&mut uelzen, LOERRACH, features);
+        let all = outputs(
+            &mut uelzen,
+            Input::Published {
+                head: change.head.clone(),
+                change: Some(change.delta.clone()),
+            },
+        );
+        let expected = if goes_along {
+            change.message()
+        } else {
+            change.head.bytes().to_vec()
+        };
+        assert_eq!(announced(&all), [expected]);
+    }
+}
+
+#[test]
+fn many_catalogs_come_with_their_identities_in_one_answer() {
+    let (mut uelzen, all) = (uelzen(20, &[]), first_catalogs(20, "first"));
+    let asked = compare(&mut uelzen, COESFELD, &all);
+    assert_eq!(requests(&asked), [(COESFELD, batch_of(&all))]);
+    let mut parts: Vec<_> = all[..15].iter().map(Published::part).collect();
+    parts[0].delta = None;
+    let came = answer(&mut uelzen, &asked, &Response::Batch(parts));
+    assert_eq!(stores(&came), 14);
+    let alone = Request::Delta {
+        publisher: all[0].head.publisher,
+        since: None,
+    };
+    assert_eq!(requests(&came), [(COESFELD, alone)]);
+    outputs_at(&mut uelzen, 1, Input::DeadlineReached);
+    let rest = answer(&mut uelzen, &came, &Response::Absent);
+    assert_eq!(requests(&rest), [(COESFELD, batch_of(&all[15..]))]);
+}
+
+#[test]
+fn an_older_node_is_asked_for_one_thing_at_a_time() {
+    let mut uelzen = uelzen(3, &[]);
+    greet(&mut uelzen, COESFELD, 0);
+    let asked = requests(&compare(&mut uelzen, COESFELD, &first_catalogs(3, "first")));
+    assert!(matches!(asked[..], [(_, Request::Identity { .. }), _, _]));
+}
+
+#[test]
+fn a_false_answer_to_a_batch_counts_once_and_another_peer_is_asked() {
+    let all = first_catalogs(3, "first");
+    let mut other_log = all[0].part();
+    other_log.events = all[1].part().events;
+    for (parts, reason) in [
+        (vec![], Reason::BrokenPromise),
+        (vec![all[0].part(); 4], Reason::BrokenPromise),
+        (vec![other_log; 3], Reason::BadIdentity),
+    ] {
+        let mut uelzen = uelzen(3, &[]);
+        let asked = compare(&mut uelzen, COESFELD, &all);
+        assert!(requests(&compare(&mut uelzen, LOERRACH, &all)).is_empty());
+        let came = answer(&mut uelzen, &asked, &Response::Batch(parts));
+        assert_eq!(
+            (stores(&came), offences(&came)),
+            (0, vec![(COESFELD, reason)])
+        );
+        let again = outputs_at(&mut uelzen, RETRY_MS_MIN, Input::DeadlineReached);
+        assert_eq!(requests(&again)[0].0, LOERRACH);
+    }
+}
+
+#[test]
+fn the_batch_of_a_peer_that_is_silent_or_gone_goes_to_another() {
+    let all = first_catalogs(3, "first");
+    for end in [
+        Input::DeadlineReached,
+        Input::Disconnected { peer: COESFELD },
+    ] {
+        let mut uelzen = uelzen(3, &[]);
+        compare(&mut uelzen, COESFELD, &all);
+        compare(&mut uelzen, LOERRACH, &all);
+        outputs_at(&mut uelzen, IDLE_MS_MAX, end);
+        let again = outputs_at(
+            &mut uelzen,
+            IDLE_MS_MAX + RETRY_MS_MIN,
+            Input::DeadlineReached,
+        );
+        assert_eq!(requests(&again), [(LOERRACH, batch_of(&all))]);
+    }
+}
+
+#[test]
+fn a_node_that_lacks_many_catalogs_compares_instead_of_gossiping_until_nothing_more_comes() {
+    for (members, passed_on, comparisons) in [(CATCH_UP_AFTER, 5, 0), (2 * CATCH_UP_AFTER, 1, 7)] {
+        let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(5, "first"));
+        let asked = compare(&mut uelzen, COESFELD, &all);
+        answer(
+            &mut uelzen,
+            &asked,
+            &Response::Batch(all.iter().map(Published::part).collect()),
+        );
+        let stored = all
+            .iter()
+            .flat_map(|published| outputs(&mut uelzen, published.stored()))
+            .collect();
+        assert_eq!(announced(&stored).len(), passed_on);
+        let mut compared = 0;
+        for round in 1..290 {
+            let due = outputs_at(&mut uelzen, round * CATCH_UP_MS_MIN, Input::DeadlineReached);
+            if let [(_, Request::Frontier)] = requests(&due)[..] {
+                answer(&mut uelzen, &due, &Response::End);
+                compared += 1;
+            }
+        }
+        assert_eq!((compared, uelzen.is_catching_up()), (comparisons, false));
+    }
+}
+
+#[test]
+fn a_peer_that_answers_a_batch_piece_by_piece_loses_the_rest_to_another() {
+    let (mut uelzen, all) = (uelzen(9, &[]), first_catalogs(9, "first"));
+    let asked = compare(&mut uelzen, COESFELD, &all);
+    compare(&mut uelzen, LOERRACH, &all);
+    let came = answer(
+        &mut uelzen,
+        &asked,
+        &Response::Batch(vec![BatchPart::default()]),
+    );
+    assert!(requests(&came).contains(&(LOERRACH, batch_of(&all[1..]))));
+}
+
+#[test]
+fn a_store_that_hangs_does_not_keep_the_head_from_others() {
+    let (mut uelzen, change) = before_a_change("second");
+    hear(&mut uelzen, COESFELD, &change.message());
+    assert_head_alone(&mut uelzen, &change, LATE_MS);
+}
+
+#[test]
+fn a_greeting_that_was_put_off_is_not_replaced_by_a_comparison() {
+    let mut uelzen = uelzen(1, &[]);
+    let greeting = outputs(
+        &mut uelzen,
+        Input::Connected {
+            peer: COESFELD,
+            outbound: true,
+        },
+    );
+    answer(&mut uelzen, &greeting, &Response::Busy(100));
+    outputs(&mut uelzen, Input::ReconcileNow { peer: COESFELD });
+    let again = requests(&outputs_at(&mut uelzen, 100, Input::DeadlineReached));
+    assert!(matches!(again[..], [(COESFELD, Request::Hello(_))]));
+}
+
+/// Returns the parts with which a batch is answered; none if it is refused.
+fn served(
+    engine: &mut Engine<usize>,
+    publisher: PublisherId,
+    delta: &SmallDelta,
+) -> Vec<BatchPart> {
+    let request = Request::Batch(vec![(publisher, None); BATCH_CATALOGS_MAX]);
+    let Output::Serve {
+        reading: Reading::Batch(readings),
+        ..
+    } = ask(engine, COESFELD, &request).remove(0)
+    else {
+        return Vec::new();
+    };
+    let frames = Answer::batch(readings, |_, _| Some(delta.clone()));
+    assert!(frames[0].len() <= FRAME_BYTES_MAX);
+    let Ok(Response::Batch(parts)) = Response::decode(&frames[0]) else {
+        unreachable!()
+    };
+    parts
+}
+
+#[test]
+fn every_catalog_of_a_batch_counts_against_the_quota() {
+    let held = first_catalogs(1, "first");
+    let mut uelzen = uelzen(1, &held);
+    let parts: Vec<_> = (0..20)
+        .flat_map(|_| served(&mut uelzen, held[0].head.publisher, &held[0].delta))
+        .collect();
+    assert_eq!(parts, vec![held[0].part(); DELTAS_PER_TEN_SECONDS as usize]);
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(32))]
+
+    #[test]
+    fn the_answer_to_a_batch_fits_a_frame_whatever_the_store_holds_by_then(bytes in 0_usize..32_000) {
+        let (mut uelzen, change) = before_a_change(&"x".repeat(bytes));
+        prop_assert!(served(&mut uelzen, change.head.publisher, &change.delta).len() >= 7);
+    }
+
+    #[test]
+    fn an_announcement_has_one_encoding(place: prop::sample::Index, byte: u8) {
+        let mut bytes = first_catalogs(1, "first")[0].message();
+        *place.get_mut(&mut bytes) = byte;
+        if let Ok(announcement) = Announcement::decode(&bytes) {
+            prop_assert_eq!(&announcement.encode(), &bytes);
+        }
+    }
+}
