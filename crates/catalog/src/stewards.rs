@@ -8,7 +8,9 @@
 //! point: the choice must be the same on every machine.
 //!
 //! Members that others can connect to come first. Two counties behind firewalls reach only these,
-//! and could not pass a file to each other by a steward that is behind one, too.
+//! and could not pass a file to each other by a steward that is behind one, too. A county
+//! behind a proxy that opens TLS reaches only members that serve HTTPS, so every asset gets such a
+//! steward if there is one.
 
 use kreisnetz_identity::{Digest, PublisherId};
 
@@ -25,13 +27,16 @@ pub struct Pledge {
     pub gib: u64,
     /// Whether others can connect to it.
     pub is_reachable: bool,
+    /// Whether it has an HTTPS address.
+    pub serves_https: bool,
 }
 
 /// What draws are hashed with.
 const DOMAIN: &[u8] = b"kreisnetz/steward/1";
 
 /// Returns the stewards of an asset, those that can be reached first, then the nearest:
-/// [`STEWARDS`] of the members at most, never the publisher itself.
+/// [`STEWARDS`] of the members at most, never the publisher itself. If none of them serves HTTPS,
+/// the nearest member that does is added.
 ///
 /// `manifest` is the digest of the asset's list of files.
 pub fn stewards(
@@ -42,28 +47,31 @@ pub fn stewards(
     let candidates = members
         .into_iter()
         .filter(|(member, pledge)| member != publisher && pledge.gib > 0);
-    let mut drawn: Vec<(bool, u64, u64, PublisherId)> = candidates
+    let mut drawn: Vec<(bool, u64, u64, PublisherId, bool)> = candidates
         .map(|(member, pledge)| {
             (
                 !pledge.is_reachable,
                 draw(manifest, &member),
                 pledge.gib.min(STEWARD_WEIGHT_MAX),
                 member,
+                pledge.serves_https,
             )
         })
         .collect();
     // a/v < b/w exactly when a·w < b·v; at most 2^38 times 2^10, so nothing overflows.
-    drawn.sort_by(|(closed, a, v, x), (other_closed, b, w, y)| {
+    drawn.sort_by(|(closed, a, v, x, _), (other_closed, b, w, y, _)| {
         closed
             .cmp(other_closed)
             .then_with(|| (a * w).cmp(&(b * v)))
             .then_with(|| x.cmp(y))
     });
-    drawn.dedup_by_key(|(_, _, _, member)| *member);
+    drawn.dedup_by_key(|(.., member, _)| *member);
+    let first_https = drawn.iter().position(|(.., serves_https)| *serves_https);
     drawn
         .into_iter()
-        .take(STEWARDS)
-        .map(|(_, _, _, member)| member)
+        .enumerate()
+        .filter(|(rank, _)| *rank < STEWARDS || Some(*rank) == first_https)
+        .map(|(_, (.., member, _))| member)
         .collect()
 }
 
@@ -108,8 +116,12 @@ mod tests {
 
     /// A member that can be reached.
     fn open(number: u16, gib: u64) -> (PublisherId, Pledge) {
-        let is_reachable = true;
-        (member(number), Pledge { gib, is_reachable })
+        let pledge = Pledge {
+            gib,
+            is_reachable: true,
+            serves_https: false,
+        };
+        (member(number), pledge)
     }
 
     fn equal(count: u16) -> impl Iterator<Item = (PublisherId, Pledge)> {
@@ -141,6 +153,20 @@ mod tests {
             numbers(&stewards(&asset(1), &member(0), pledged)),
             GOLDEN_WEIGHTED
         );
+    }
+
+    #[test]
+    fn every_asset_has_a_steward_that_serves_https_and_keeps_its_other_stewards() {
+        let mut members: Vec<_> = equal(7).collect();
+        members[1].1.serves_https = true;
+        let mut added = 0;
+        for number in 0..60 {
+            let without = stewards(&asset(number), &member(0), equal(7));
+            let with = stewards(&asset(number), &member(0), members.clone());
+            assert!(with.contains(&member(1)) && with.starts_with(&without));
+            added += with.len() - STEWARDS;
+        }
+        assert!((1..30).contains(&added), "about one in six: {added}");
     }
 
     #[test]

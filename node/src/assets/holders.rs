@@ -8,6 +8,7 @@ use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::{Link, PeerReport};
 use kreisnetz_net::peer_address::Contact;
 use libp2p::PeerId;
+use libp2p::multiaddr::Protocol;
 
 use super::{AssetFiles, Assets};
 use crate::network::address_book::PledgingNode;
@@ -117,12 +118,13 @@ impl Assets {
         let pledge = |id: &PublisherId| {
             let nodes = nodes.get(id).map(Vec::as_slice).unwrap_or_default();
             let stated = nodes.iter().filter_map(|node| node.storage_gib);
-            let mut addresses = nodes.iter().flat_map(|node| node.contact.addresses());
+            let addresses = || nodes.iter().flat_map(|node| node.contact.addresses());
             Pledge {
                 gib: stated
                     .reduce(u64::saturating_add)
                     .unwrap_or(PLEDGE_UNSTATED),
-                is_reachable: addresses.next().is_some() || is_new_here && !is_met(id),
+                is_reachable: addresses().next().is_some() || is_new_here && !is_met(id),
+                serves_https: addresses().flatten().any(|part| part == Protocol::Https),
             }
         };
         let mut members: BTreeSet<PublisherId> = derived
