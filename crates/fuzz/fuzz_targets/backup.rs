@@ -6,7 +6,7 @@ use std::io::Write;
 use std::sync::LazyLock;
 
 use kreisnetz_node::backup::{BackupRequest, perform};
-use kreisnetz_node::config::{Loaded, HomeLocation, Sources, load};
+use kreisnetz_node::config::{HomeLocation, Loaded, Sources, load};
 use tempfile::{NamedTempFile, TempDir, tempdir};
 
 static HOME: LazyLock<(TempDir, Loaded)> = LazyLock::new(|| {

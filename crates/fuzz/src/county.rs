@@ -3,8 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
-use kreisnetz_catalog::{Author, Change, Head, HeadClaims, Leaf, NetworkFile, Position, Revision, parse_head, seen_root, sign_head, verify_standing_head};
-use kreisnetz_identity::{Ags, Class, Delegation, Digest, Event, IdentityLog, Inception, NetworkId, PublisherId, RootSet, SecretKey, Signed, Term, Timestamp, Verified, sign_event};
+use kreisnetz_catalog::{
+    Author, Change, Head, HeadClaims, Leaf, NetworkFile, Position, Revision, parse_head, seen_root,
+    sign_head, verify_standing_head,
+};
+use kreisnetz_identity::{
+    Ags, Class, Delegation, Digest, Event, IdentityLog, Inception, NetworkId, PublisherId, RootSet,
+    SecretKey, Signed, Term, Timestamp, Verified, sign_event,
+};
 
 /// The present moment of every run.
 pub const START: Timestamp = Timestamp::from_seconds(1_795_000_000);

@@ -3,7 +3,9 @@
 use std::sync::{Arc, LazyLock};
 
 use kreisnetz_catalog::Admission;
-use kreisnetz_protocol::{Config, Engine, Input, Knowledge, Moment, Output, RequestId, StreamToken, Topic};
+use kreisnetz_protocol::{
+    Config, Engine, Input, Knowledge, Moment, Output, RequestId, StreamToken, Topic,
+};
 
 use crate::county::{County, START, entry, network};
 
