@@ -1,5 +1,7 @@
 //! Reading: bytes to a typed value, or the reason why not.
 
+use std::io;
+
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -50,13 +52,27 @@ pub fn decode<T: Serialize + DeserializeOwned>(
     form::check(bytes)?;
     let value: T = ciborium::de::from_reader_with_recursion_limit(bytes, DEPTH_MAX + 1)
         .map_err(|error| DecodeError::Type(error.to_string()))?;
-    let mut again = Vec::with_capacity(bytes.len());
-    ciborium::into_writer(&value, &mut again)
+    let mut expected = Expected(Some(bytes));
+    ciborium::into_writer(&value, &mut expected)
         .map_err(|error| DecodeError::Type(error.to_string()))?;
-    if again == bytes {
-        Ok(value)
-    } else {
-        Err(DecodeError::Reencoding)
+    match expected.0 {
+        Some([]) => Ok(value),
+        _ => Err(DecodeError::Reencoding),
+    }
+}
+
+/// Compares what is written with these bytes. Holds the rest of them, or `None` after a difference.
+struct Expected<'a>(Option<&'a [u8]>);
+
+impl io::Write for Expected<'_> {
+    #[inline]
+    fn write(&mut self, written: &[u8]) -> io::Result<usize> {
+        self.0 = self.0.and_then(|rest| rest.strip_prefix(written));
+        Ok(written.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
     }
 }
 

@@ -63,7 +63,9 @@ fn item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
         Header::Bytes(Some(length)) => Ok(split(rest, length)?.1),
         Header::Text(Some(length)) => {
             let (text, rest) = split(rest, length)?;
-            std::str::from_utf8(text).map_err(|_| FormError::Utf8)?;
+            if !text.is_ascii() {
+                std::str::from_utf8(text).map_err(|_| FormError::Utf8)?;
+            }
             Ok(rest)
         }
         Header::Tag(_) => item(rest, deeper(depth)?),
@@ -76,11 +78,36 @@ fn item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
 }
 
 /// Reads one header and checks that it is the shortest way to write it.
+#[inline]
 fn header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
-    // Most items are keys and other texts of under 24 bytes, whose head is one byte (RFC 8949 §3).
-    if let [first @ 0x60..=0x77, rest @ ..] = bytes {
-        return Ok((Header::Text(Some(usize::from(first - 0x60))), rest));
-    }
+    common_header(bytes).map_or_else(|| any_header(bytes), Ok)
+}
+
+/// Reads the valid headers that make up nearly all of a catalog (RFC 8949 §3), several times as fast
+/// as the library.
+#[inline]
+fn common_header(bytes: &[u8]) -> Option<(Header, &[u8])> {
+    let (first, rest) = bytes.split_first()?;
+    let (argument, rest) = match (first & 0x1f, rest) {
+        (short @ 0..24, _) => (u16::from(short), rest),
+        (24, [byte @ 24..=255, rest @ ..]) => (u16::from(*byte), rest),
+        (25, [high @ 1..=255, low, rest @ ..]) => (u16::from_be_bytes([*high, *low]), rest),
+        _ => return None,
+    };
+    let length = Some(usize::from(argument));
+    let header = match first >> 5 {
+        0 => Header::Positive(argument.into()),
+        2 => Header::Bytes(length),
+        3 => Header::Text(length),
+        4 => Header::Array(length),
+        5 => Header::Map(length),
+        _ => return None,
+    };
+    Some((header, rest))
+}
+
+#[cold]
+fn any_header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
     let mut decoder = Decoder::from(bytes);
     let header = decoder.pull().map_err(|_| FormError::Malformed)?;
     let used = decoder.offset();
@@ -128,7 +155,9 @@ pub(crate) fn values<'a, const N: usize>(
     };
     let mut found = [None; N];
     let rest = map(rest, length, deeper(DEPTH_MAX)?, |key, value| {
-        if let Some(at) = text(key).and_then(|key| keys.iter().position(|wanted| *wanted == key)) {
+        if let Ok((Header::Text(_), key)) = header(key)
+            && let Some(at) = keys.iter().position(|wanted| wanted.as_bytes() == key)
+        {
             found[at] = Some(value);
         }
     })?;
@@ -193,6 +222,19 @@ mod tests {
     use super::*;
 
     /// Re-encodings of `{"a": 1}`, `"ab"`, `[1]` and `24` that say the same and must not pass.
+    #[test]
+    fn common_headers_are_read_as_the_library_reads_them() {
+        for start in 0..=u16::MAX {
+            for last in [0, 24, 255] {
+                let [first, second] = start.to_be_bytes();
+                let bytes = [first, second, last];
+                if let Some(read) = common_header(&bytes) {
+                    assert_eq!(any_header(&bytes), Ok(read));
+                }
+            }
+        }
+    }
+
     #[test]
     fn every_other_encoding_of_a_value_is_refused() {
         let cases: [(&str, FormError); 13] = [

@@ -89,10 +89,16 @@ impl<'a> Difference<'a> {
 }
 
 fn uses(new: &[&Leaf], old: &[Leaf]) -> BTreeMap<Digest, i64> {
-    let mut uses = BTreeMap::new();
-    for (digest, _) in new.iter().filter_map(|leaf| leaf.entry()) {
-        *uses.entry(digest).or_default() += 1;
-    }
+    // A map is built several times as fast from sorted keys.
+    let mut named: Vec<Digest> = new
+        .iter()
+        .filter_map(|leaf| Some(leaf.entry()?.0))
+        .collect();
+    named.sort_unstable();
+    let mut uses: BTreeMap<Digest, i64> = named
+        .chunk_by(Digest::eq)
+        .map(|same| (same[0], same.len() as i64))
+        .collect();
     for (digest, _) in old.iter().filter_map(Leaf::entry) {
         *uses.entry(digest).or_default() -= 1;
     }

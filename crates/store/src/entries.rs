@@ -24,7 +24,8 @@ pub(crate) fn count<'a>(
         transaction.open_table(ENTRY_PLACES)?,
         transaction.open_table(ENTRIES)?,
     );
-    let mut new: BTreeMap<&Digest, u64> = BTreeMap::new();
+    // In the order of their digests, in which the table of places is filled fastest.
+    let mut new = Vec::new();
     for (digest, by) in changes.iter().filter(|(_, by)| **by != 0) {
         let key = digest.as_bytes();
         let held = places.get(key)?.map(|held| held.value());
@@ -41,32 +42,41 @@ pub(crate) fn count<'a>(
                 places.insert(key, (place, uses))?;
             }
             (None, uses) => {
-                new.insert(digest, uses);
+                new.push(NewEntry {
+                    digest: *digest,
+                    bytes: came.get(digest).ok_or_else(damaged)?,
+                    uses,
+                    place: None,
+                });
             }
         }
     }
     let mut next = entries.last()?.map_or(0, |(place, _)| place.value() + 1);
-    let mut placed = Vec::new();
     let mut end = entries.upper_bound_mut(Bound::<u64>::Unbounded)?;
     for (digest, _) in named_by.into_iter().filter_map(Leaf::entry) {
-        let Some(uses) = new.remove(&digest) else {
-            continue;
-        };
-        end.insert_before(next, came.get(&digest).ok_or_else(damaged)?.as_slice())?;
-        placed.push((digest, (next, uses)));
-        next += 1;
+        if let Ok(at) = new.binary_search_by(|entry| entry.digest.cmp(&digest))
+            && new[at].place.is_none()
+        {
+            end.insert_before(next, new[at].bytes)?;
+            new[at].place = Some(next);
+            next += 1;
+        }
     }
     end.close()?;
-    // A tree is filled faster in its own order.
-    placed.sort_unstable();
-    for (digest, place) in placed {
-        places.insert(digest.as_bytes(), place)?;
+    for entry in new {
+        places.insert(
+            entry.digest.as_bytes(),
+            (entry.place.ok_or_else(damaged)?, entry.uses),
+        )?;
     }
-    if new.is_empty() {
-        Ok(())
-    } else {
-        Err(damaged())
-    }
+    Ok(())
+}
+
+struct NewEntry<'a> {
+    digest: Digest,
+    bytes: &'a [u8],
+    uses: u64,
+    place: Option<u64>,
 }
 
 /// Says whether the bytes of a digest are held.
