@@ -25,6 +25,18 @@ pub(crate) struct Line {
     pub(crate) sha256_entries_per_s: f64,
 }
 
+impl Line {
+    /// Returns the median of each rate.
+    pub(crate) fn median(lines: &[Self]) -> Self {
+        let of = |rate: fn(&Self) -> f64| crate::report::median(lines.iter().map(rate));
+        Self {
+            redb_bulk_entries_per_s: of(|line| line.redb_bulk_entries_per_s),
+            redb_bulk_sorted_entries_per_s: of(|line| line.redb_bulk_sorted_entries_per_s),
+            sha256_entries_per_s: of(|line| line.sha256_entries_per_s),
+        }
+    }
+}
+
 /// Measures all three. The database is durable as the store is: flushed, in two phases.
 pub(crate) fn measure(folder: &Path, sizes: &Sizes) -> anyhow::Result<Line> {
     let all: Vec<Vec<u8>> = sizes

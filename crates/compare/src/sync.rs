@@ -13,6 +13,7 @@ use kreisnetz_node::home::Home;
 use crate::args::{self, CHANGES, Transport};
 use crate::catalogs::{Sizes, change, filling};
 use crate::county::{County, Index};
+use crate::line::Line;
 use crate::machine::Machine;
 use crate::metering::{Cost, Mark};
 use crate::report::{Document, Row};
@@ -66,8 +67,6 @@ pub(crate) fn run(arguments: &args::Sync) -> anyhow::Result<()> {
 
 fn row(arguments: &args::Sync, sizes: &Sizes, entries: usize) -> anyhow::Result<Row> {
     let folder = arguments.common.folder()?;
-    eprintln!("  redb and SHA-256");
-    let line = beside::line(folder.path(), sizes)?;
     let ours = kreisnetz(&folder.path().join("kreisnetz"), sizes, arguments)?;
     let theirs = if arguments.only_kreisnetz {
         None
@@ -77,7 +76,7 @@ fn row(arguments: &args::Sync, sizes: &Sizes, entries: usize) -> anyhow::Result<
     Ok(Row::of(
         entries,
         sizes.count(),
-        line,
+        Line::median(&ours.lines),
         &ours,
         theirs.as_deref(),
     ))
@@ -106,6 +105,8 @@ pub(crate) struct Runs {
     pub(crate) indexed: Vec<Measured>,
     /// With an index at rest, each after the run of the same number that had one.
     pub(crate) unindexed: Vec<Measured>,
+    /// What redb and SHA-256 managed just before each run.
+    pub(crate) lines: Vec<Line>,
 }
 
 fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Result<Runs> {
@@ -130,6 +131,12 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
         if number > 0 {
             std::thread::sleep(QUOTAS_FULL);
         }
+        let line = beside::line(folder, sizes)?;
+        eprintln!(
+            "  redb: {:.0} entries a second",
+            line.redb_bulk_entries_per_s
+        );
+        runs.lines.push(line);
         let home = second(number + 1)?;
         let now = measure(
             &uelzen,
