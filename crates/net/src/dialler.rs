@@ -42,6 +42,8 @@ const LEFT_ALONE_FOR: Duration = Duration::from_secs(30 * 60);
 
 /// Milliseconds for which a node that needs no further peer pauses after a dial, before jitter.
 const SEEK_PAUSE_MS: u64 = 120_000;
+/// The pause after a dial that failed.
+const SEEK_AGAIN_AFTER: Duration = Duration::from_secs(5);
 /// Contacts known at most; one for each publisher that a frontier can hold.
 const CONTACTS_MAX: usize = 16_384;
 
@@ -199,7 +201,9 @@ impl Dialler {
         let addresses = known.addresses.for_dial(&self.rules);
         self.tokens -= 1;
         self.last_dial = now;
-        self.seeks_from = now + Duration::from_millis(jitter(known.rank)(SEEK_PAUSE_MS));
+        if !known.is_anchor {
+            self.seeks_from = now + Duration::from_millis(jitter(known.rank)(SEEK_PAUSE_MS));
+        }
         self.links.insert(peer, Link::Dialling);
         Some(Dial { peer, addresses })
     }
@@ -223,10 +227,13 @@ impl Dialler {
         }
         self.links.remove(&peer);
         let longest = self.longest_pause(&peer);
-        let now = millis(now);
         let Some(known) = self.contacts.get_mut(&peer) else {
             return;
         };
+        if !known.is_anchor {
+            self.seeks_from = self.seeks_from.min(now + SEEK_AGAIN_AFTER);
+        }
+        let now = millis(now);
         match end {
             DialEnd::Failed(failures) => {
                 known.failures = failures;
@@ -787,6 +794,20 @@ mod tests {
         dialler.disconnected(at(102), dial.peer, u64::MAX);
         assert_eq!(dialler.next(at(110), anyone), None);
         assert!(dialler.next(at(220), anyone).is_some());
+    }
+
+    #[test]
+    fn peers_that_are_away_do_not_keep_a_node_from_trying_others() {
+        let mut dialler = dialler(30);
+        for number in 0..4 {
+            dialler.connected(at(0), numbered(number), Some(&address(number)));
+        }
+        dialler.disconnected(at(100), numbered(0), u64::MAX);
+        let dialled: std::collections::BTreeSet<_> = in_vain(&mut dialler, 100..400)
+            .into_iter()
+            .map(|(_, peer)| peer)
+            .collect();
+        assert!(dialled.len() > 10, "{dialled:?}");
     }
 
     #[test]
