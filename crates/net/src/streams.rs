@@ -59,6 +59,10 @@ pub struct Spoken {
 /// Bytes of a refused request that are read, so that the peer hears the answer and not a reset.
 const REFUSED_BYTES_MAX: usize = 8 * 1024;
 
+/// Bytes of one write, and so of one yamux frame. The receiver allocates zeroed memory for each frame,
+/// which jemalloc gets from the kernel anew above 14 KiB: an eighth of a transfer's processor time.
+const WRITE_BYTES_MAX: usize = 14 * 1024;
+
 /// Both directions of a stream; what the tasks that serve and ask are written against.
 pub trait Duplex: AsyncRead + AsyncWrite + Send + Unpin {}
 
@@ -165,6 +169,7 @@ impl AsyncWrite for SyncStream {
         context: &mut Context<'_>,
         buffer: &[u8],
     ) -> Poll<io::Result<usize>> {
+        let buffer = &buffer[..buffer.len().min(WRITE_BYTES_MAX)];
         let written = Pin::new(&mut self.stream).poll_write(context, buffer);
         if let Poll::Ready(Ok(bytes)) = written {
             self.traffic.stream_out(bytes);

@@ -27,6 +27,7 @@ use super::limits::{
     CONNECTION_STREAMS_MAX, HANDSHAKE_IN_MAX, HANDSHAKE_OUT_MAX, QUIC_CONNECTION_BYTES_MAX,
     QUIC_IDLE_MAX, QUIC_KEEP_ALIVE, QUIC_STREAM_BYTES_MAX, TCP_SILENCE_MAX,
 };
+use super::translate::{Carrier, carrier};
 use super::turns::{Handshakes, Turns};
 
 /// Bytes that are read from a socket at once. By itself rustls makes a system call for every 4 KiB.
@@ -63,7 +64,7 @@ pub(super) fn build(
             }
         });
     let handshakes = Handshakes::default();
-    let begun = handshakes.clone();
+    let (begun, completed) = (handshakes.clone(), handshakes.clone());
     let tcp = DialFilter::new(
         tcp::tokio::Transport::new(tcp::Config::new().nodelay(true)),
         rules.clone(),
@@ -80,7 +81,12 @@ pub(super) fn build(
         .upgrade(Version::V1Lazy)
         .authenticate(tls::Config::new(key)?)
         .multiplex(Coalesced(yamux_config()))
-        .map(|(peer, connection), _| (peer, StreamMuxerBox::new(connection)))
+        .map(move |(peer, connection), endpoint| {
+            if endpoint.is_listener() && carrier(endpoint.get_remote_address()) == Carrier::Tcp {
+                completed.arrived(peer);
+            }
+            (peer, StreamMuxerBox::new(connection))
+        })
         .map_err(io::Error::other);
     let either = OrTransport::new(quic, streams)
         .map(|output, _| output.into_inner())

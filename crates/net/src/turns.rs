@@ -8,6 +8,7 @@
 //! out of this network the last time comes first the next time.
 
 use std::collections::BTreeMap;
+use std::io;
 use std::pin::Pin;
 use std::sync::atomic::{AtomicU8, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -19,6 +20,7 @@ use futures::future::BoxFuture;
 use libp2p::core::transport::{DialOpts, ListenerId, TransportError, TransportEvent};
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId, Transport};
+use tokio::sync::broadcast;
 use tokio::time::Instant;
 
 use super::limits::HANDSHAKE_IN_MAX;
@@ -30,6 +32,9 @@ const TURN: Duration = Duration::from_millis(250);
 
 /// How much later the others are tried than a way through the proxy that worked.
 const BEHIND_PROXY: Duration = Duration::from_secs(1);
+
+/// Arrivals that a dial may fall behind by; after that it runs to its end.
+const ARRIVALS_MAX: usize = 64;
 
 /// A transport whose dials take turns; it listens as ever.
 #[derive(Debug)]
@@ -51,12 +56,25 @@ impl<T> Turns<T> {
     }
 }
 
-/// When peers lately accepted a TCP connection of ours. Clones share the record.
+/// The peers with which a TCP handshake was lately made. Clones share the record.
 ///
 /// Such a peer is reachable, and at worst busy. A second handshake over QUIC would make it busier,
 /// and it might send its subscriptions over the connection that we then drop.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Handshakes(Arc<Mutex<BTreeMap<PeerId, Instant>>>);
+#[derive(Clone, Debug)]
+pub(super) struct Handshakes {
+    begun: Arc<Mutex<BTreeMap<PeerId, Instant>>>,
+    /// Peers that have connected to us over TCP.
+    arrivals: broadcast::Sender<PeerId>,
+}
+
+impl Default for Handshakes {
+    fn default() -> Self {
+        Self {
+            begun: Arc::default(),
+            arrivals: broadcast::Sender::new(ARRIVALS_MAX),
+        }
+    }
+}
 
 impl Handshakes {
     /// Notes that the peer at the end of an address has accepted.
@@ -64,6 +82,24 @@ impl Handshakes {
         let mut begun = self.lock();
         begun.retain(|_, at| at.elapsed() < HANDSHAKE_IN_MAX);
         begun.extend(peer_of(address).map(|peer| (peer, Instant::now())));
+    }
+
+    /// Notes that a peer has connected to us.
+    pub(super) fn arrived(&self, peer: PeerId) {
+        let _ = self.arrivals.send(peer);
+    }
+
+    /// Returns a future that ends when the peer connects to us from now on.
+    fn arrival(&self, peer: PeerId) -> impl Future<Output = ()> + use<> {
+        let mut arrivals = self.arrivals.subscribe();
+        async move {
+            while let Ok(arrived) = arrivals.recv().await {
+                if arrived == peer {
+                    return;
+                }
+            }
+            std::future::pending().await
+        }
     }
 
     /// Waits until the peer has given up a handshake that is under way.
@@ -75,7 +111,7 @@ impl Handshakes {
     }
 
     fn lock(&self) -> MutexGuard<'_, BTreeMap<PeerId, Instant>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.begun.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -111,11 +147,10 @@ fn turn(address: &Multiaddr, last: u8) -> Duration {
         }
 }
 
-impl<T: Transport + Unpin> Transport for Turns<T>
+impl<T: Transport<Error = io::Error> + Unpin> Transport for Turns<T>
 where
     T::Dial: Send + 'static,
     T::Output: Send,
-    T::Error: Send,
 {
     type Output = T::Output;
     type Error = T::Error;
@@ -145,7 +180,7 @@ where
         let handshakes = self.handshakes.clone();
         let dial = self.inner.dial(address, options)?;
         let last = Arc::clone(&self.last);
-        Ok(async move {
+        let in_turn = async move {
             if !later.is_zero() {
                 tokio::time::sleep(later).await;
             }
@@ -155,6 +190,19 @@ where
             let connection = dial.await?;
             last.store(way, Ordering::Relaxed);
             Ok(connection)
+        };
+        let Some(peer) = over_quic else {
+            return Ok(in_turn.boxed());
+        };
+        // QUIC keeps trying, so it would reach a peer that starts meanwhile just after that one has
+        // dialled us. Streams take the newest connection, and would take the slower one for good.
+        let arrival = self.handshakes.arrival(peer);
+        Ok(async move {
+            tokio::select! {
+                biased;
+                connection = in_turn => connection,
+                () = arrival => Err(io::Error::other("the peer has connected to us meanwhile")),
+            }
         }
         .boxed())
     }
@@ -173,7 +221,8 @@ mod tests {
     use libp2p::core::Endpoint;
     use libp2p::core::transport::PortUse;
     use libp2p::core::transport::dummy::DummyTransport;
-    use libp2p::tcp;
+    use libp2p::identity::Keypair;
+    use libp2p::{quic, tcp};
 
     use super::*;
 
@@ -189,6 +238,25 @@ mod tests {
         let mut ways = WAYS.to_vec();
         ways.sort_by_key(|way| turn(&way.parse().unwrap(), last));
         ways
+    }
+
+    #[tokio::test]
+    async fn a_dial_over_quic_ends_when_its_peer_connects_over_tcp() {
+        let silent = std::net::UdpSocket::bind("127.0.0.1:0").unwrap();
+        let (port, coesfeld) = (silent.local_addr().unwrap().port(), PeerId::random());
+        let config = quic::Config::new(&Keypair::generate_ed25519());
+        let quic = quic::tokio::Transport::new(config).map_err(std::io::Error::other);
+        let mut turns = Turns::new(quic, super::Handshakes::default());
+        let address = format!("/ip4/127.0.0.1/udp/{port}/quic-v1/p2p/{coesfeld}");
+        let options = DialOpts {
+            role: Endpoint::Dialer,
+            port_use: PortUse::New,
+        };
+        let mut dial = turns.dial(address.parse().unwrap(), options).unwrap();
+        turns.handshakes.arrived(PeerId::random());
+        assert!((&mut dial).now_or_never().is_none());
+        turns.handshakes.arrived(coesfeld);
+        assert!(matches!(dial.now_or_never(), Some(Err(_))));
     }
 
     #[test]
