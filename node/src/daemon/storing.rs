@@ -115,7 +115,7 @@ fn is_small_write(job: &StoreJob) -> bool {
     match job {
         StoreJob::Identity { .. } => true,
         StoreJob::Catalog { delta, .. } => {
-            delta.leaves.len() as u64 <= BATCH_CATALOG_LEAVES_MAX
+            delta.head.count.max(delta.leaves.len() as u64) <= BATCH_CATALOG_LEAVES_MAX
                 && delta.entry_bytes() <= BATCH_CATALOG_BYTES_MAX as u64
         }
         _ => false,

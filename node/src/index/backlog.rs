@@ -154,6 +154,12 @@ impl Backlog {
         }
     }
 
+    /// Returns the number of the last change, if the index lacks only a few up to it.
+    pub(crate) fn few_upto(&self) -> Option<u64> {
+        let state = self.lock();
+        (state.lacks_few() && !state.paused).then_some(state.upto)
+    }
+
     /// Tells up to which change searches find everything now.
     pub(crate) fn shows(&self, seen: u64) {
         let mut state = self.lock();

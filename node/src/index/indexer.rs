@@ -163,6 +163,10 @@ impl Indexer {
         touched: &BTreeSet<Subject>,
         recount: bool,
     ) -> Result<(), IndexingError> {
+        // They share this commit, so that the next search need not wait for another.
+        if let Some(upto) = self.backlog.few_upto() {
+            self.round(|round| indexing.step(upto, round))?;
+        }
         self.round(|round| {
             for subject in touched {
                 indexing.look_at(subject, round)?;
