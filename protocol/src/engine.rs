@@ -106,7 +106,9 @@ pub struct Engine<P> {
     /// The newest heads that gossip brought and whose catalogs are not held yet.
     announced: BTreeMap<PublisherId, Verified<Head>>,
     rates: BTreeMap<PublisherId, Bucket>,
-    verdicts: VerdictCache,
+    /// One for each topic: what is valid on one is an offence on the other.
+    head_verdicts: VerdictCache,
+    proof_verdicts: VerdictCache,
     relays: Relays<P>,
     catch_up: CatchUp,
     sessions: Sessions<P>,
@@ -155,9 +157,10 @@ impl<P: Clone + Ord> Engine<P> {
             knowledge,
             announced: BTreeMap::new(),
             rates: BTreeMap::new(),
-            verdicts: VerdictCache::default(),
+            head_verdicts: VerdictCache::default(),
+            proof_verdicts: VerdictCache::default(),
             relays: Relays::new(),
-            catch_up: CatchUp::new(now.millis),
+            catch_up: CatchUp::default(),
             sessions: Sessions::new(),
             backoff: Backoff::new(PEERS_MAX),
             reconciles: Reconciles::new(now.millis + config.reconcile_every_ms),

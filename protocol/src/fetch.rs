@@ -160,6 +160,17 @@ impl<P: Ord + Clone> Fetches<P> {
             (want.target, want.tries) = (target, 0);
         }
         want.by_gossip &= by_gossip;
+        // Otherwise a silent peer could hold up the news of many publishers with one batch.
+        if by_gossip
+            && let Phase::Batched(request) = want.phase
+            && let Some(batch) = self.batches.get(&request)
+            && batch.peer != *source
+        {
+            (want.phase, want.alone) = (Phase::Waiting, true);
+            self.sources
+                .put_off(&publisher, batch.due, Some(&batch.peer));
+            self.sources.resume(&publisher);
+        }
         let is_waiting = matches!(want.phase, Phase::Waiting);
         self.sources.add(publisher, source, not_before);
         self.orphans.remove(&publisher);

@@ -11,12 +11,19 @@ use kreisnetz_identity::{EVENT_BYTES_MAX, LOG_EVENTS_MAX};
 /// Bytes of one gossip message at most. A larger change costs fewer bytes if it is pulled, because
 /// gossip delivers some messages twice.
 pub const GOSSIP_MESSAGE_BYTES_MAX: usize = 3 * 1024;
-/// A stored change waits a random time before it is relayed, at most a millisecond for so many bytes
-/// of its message: the larger it is, the more a duplicate costs.
-pub const RELAY_BYTES_PER_MS: u64 = 7;
-/// Milliseconds after which a node announces the head of a change that it cannot relay. Heads are
-/// relayed at once, so an earlier one would overtake the change and make everybody pull.
-pub const HEAD_DELAY_MS: u64 = 1_000;
+/// Bytes to which a gossiped change inflates at most.
+pub const CHANGE_BYTES_MAX: usize = 4 * 1024;
+/// Bytes of a gossip message above which a node declines further copies (IDONTWANT).
+pub const DECLINED_ABOVE_BYTES: usize = HEAD_BYTES_MAX;
+/// Of a hundred nodes, so many relay a stored change at once.
+pub const RELAY_AT_ONCE_PERCENT: u64 = 42;
+/// Peers up to which a node always relays at once: it causes few duplicates, and may be the only way.
+pub const RELAY_AT_ONCE_PEERS: usize = 3;
+/// Milliseconds for which the other nodes wait at most.
+pub const RELAY_DELAY_MS_MAX: u64 = 250;
+/// Milliseconds for which a change waits for the greeting of a peer that has just connected. Its
+/// head alone would overtake it elsewhere, and make nodes pull.
+pub const GREETING_WAIT_MS: u64 = 250;
 /// Bytes of one frame on a stream at most, without its four bytes of length.
 pub const FRAME_BYTES_MAX: usize = 256 * 1024;
 /// Bytes of one request at most; the longest is a batch.
@@ -35,9 +42,8 @@ pub const CATCH_UP_AFTER: usize = 32;
 pub const CATCH_UP_MS_MIN: u64 = 1_000;
 /// Milliseconds between them at most; then it is left to the usual rounds.
 pub const CATCH_UP_MS_MAX: u64 = 64_000;
-/// Milliseconds between two first heads that it passes on.
-pub const CATCH_UP_ANNOUNCE_EVERY_MS: u64 = 60_000;
-/// Milliseconds for which it lets a first catalog that gossip announces wait for a batch.
+/// Milliseconds without a first catalog after which a series of them ends. During a series, one that
+/// gossip announces waits as long for a batch.
 pub const GATHER_MS: u64 = 10_000;
 /// Publishers in a frontier at most.
 pub const PUBLISHERS_MAX: usize = 16_384;
@@ -132,7 +138,7 @@ pub const WANTS_MAX: usize = PUBLISHERS_MAX;
 pub const SOURCES_MAX: usize = 8;
 /// Bytes of entries on their way in at the same time, above which no further pull begins.
 pub const PULL_BYTES_IN_FLIGHT: u64 = 32 * 1024 * 1024;
-/// Verdicts on heads that are remembered at most, accept and reject alike.
+/// Verdicts that are remembered at most for each topic, accept and reject alike.
 pub const VERDICTS_MAX: usize = 65_536;
 /// Peers whose session the engine keeps at most, those that left included.
 pub const PEERS_MAX: usize = 1_024;

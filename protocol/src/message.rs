@@ -3,6 +3,10 @@
 //! Every message is deterministic CBOR, an array `[type, body]`. The owner of the stream adds the
 //! length of each frame. An unknown type is nobody's fault; a known one must match exactly.
 
+use std::io::Write;
+
+use flate2::write::DeflateEncoder;
+use flate2::{Compression, Decompress, FlushDecompress, Status};
 use kreisnetz_catalog::{
     EQUIVOCATION_BYTES_MAX, Fingerprint, FrontierItem, HEAD_BYTES_MAX, Leaf, Position,
 };
@@ -13,9 +17,9 @@ use serde_bytes::ByteBuf;
 
 use crate::buckets::Buckets;
 use crate::limits::{
-    BATCH_CATALOGS_MAX, BUCKETS, DIALLED_BACK_MAX, EVENTS_PER_FRAME, FRAME_BYTES_MAX,
-    FRONTIER_ITEMS_PER_FRAME, GOSSIP_MESSAGE_BYTES_MAX, HEADS_PER_FRAME, LEAVES_PER_FRAME,
-    PROOFS_PER_PUBLISHER, REQUEST_BYTES_MAX, WITNESS_BYTES_MAX,
+    BATCH_CATALOGS_MAX, BUCKETS, CHANGE_BYTES_MAX, DIALLED_BACK_MAX, EVENTS_PER_FRAME,
+    FRAME_BYTES_MAX, FRONTIER_ITEMS_PER_FRAME, GOSSIP_MESSAGE_BYTES_MAX, HEADS_PER_FRAME,
+    LEAVES_PER_FRAME, PROOFS_PER_PUBLISHER, REQUEST_BYTES_MAX, WITNESS_BYTES_MAX,
 };
 use crate::small_delta::SmallDelta;
 
@@ -47,8 +51,8 @@ pub const HEARD_TWICE: u64 = 1;
 pub(crate) const UNCERTAIN: u64 = 2;
 
 /// Bit of the features in a greeting: the sender understands [`Announcement::Change`] and
-/// [`Request::Batch`]. Older nodes count both as offences.
-pub const SMALL_DELTAS: u64 = 4;
+/// [`Request::Batch`]. Older nodes count both as offences. Bit 4 stood for uncompressed changes.
+pub const SMALL_DELTAS: u64 = 8;
 
 type HelloRow = (u64, u64, Fingerprint, u64, u64);
 
@@ -230,7 +234,8 @@ impl From<BatchPart> for PartRow {
 pub enum Announcement<'a> {
     /// A head as it was signed; not parsed yet.
     Head(&'a [u8]),
-    /// A head with what it changed since the one before.
+    /// A head with what it changed since the one before. It travels compressed (RFC 1951), because
+    /// gossip delivers it more than once.
     Change(SmallDelta),
 }
 
@@ -240,11 +245,14 @@ impl<'a> Announcement<'a> {
     pub fn encode(&self) -> Vec<u8> {
         match self {
             Self::Head(head) => head.to_vec(),
-            Self::Change(change) => kreisnetz_canonical::encode(&(kind::CHANGE, change)),
+            Self::Change(change) => {
+                kreisnetz_canonical::encode(&(kind::CHANGE, ByteBuf::from(deflate(change))))
+            }
         }
     }
 
-    /// Reads a message of at most [`GOSSIP_MESSAGE_BYTES_MAX`] bytes.
+    /// Reads a message of at most [`GOSSIP_MESSAGE_BYTES_MAX`] bytes, which inflates to at most
+    /// [`CHANGE_BYTES_MAX`].
     ///
     /// # Errors
     ///
@@ -254,9 +262,38 @@ impl<'a> Announcement<'a> {
             return Ok(Self::Head(bytes));
         }
         match peek(bytes, GOSSIP_MESSAGE_BYTES_MAX)? {
-            kind::CHANGE => body(bytes, GOSSIP_MESSAGE_BYTES_MAX).map(Self::Change),
+            kind::CHANGE => {
+                inflate(&body::<ByteBuf>(bytes, GOSSIP_MESSAGE_BYTES_MAX)?).map(Self::Change)
+            }
             unknown => Err(MessageError::UnknownType(unknown)),
         }
+    }
+}
+
+fn deflate(change: &SmallDelta) -> Vec<u8> {
+    let plain = kreisnetz_canonical::encode(change);
+    let entry_bytes: usize = change.entries().map(<[u8]>::len).sum();
+    let (hashes, text) = plain.split_at(plain.len() - entry_bytes);
+    let compress = || {
+        let mut encoder = DeflateEncoder::new(Vec::new(), Compression::default());
+        encoder.write_all(hashes)?;
+        // Text gets shorter codes in a block of its own.
+        encoder.flush()?;
+        encoder.write_all(text)?;
+        encoder.finish()
+    };
+    compress().expect("writing to memory does not fail")
+}
+
+fn inflate(bytes: &[u8]) -> Result<SmallDelta, MessageError> {
+    let (mut decoder, mut plain) = (Decompress::new(false), Vec::with_capacity(CHANGE_BYTES_MAX));
+    match decoder.decompress_vec(bytes, &mut plain, FlushDecompress::Finish) {
+        Ok(Status::StreamEnd) if decoder.total_in() == bytes.len() as u64 => {
+            kreisnetz_canonical::decode(&plain, CHANGE_BYTES_MAX).map_err(malformed)
+        }
+        _ => Err(MessageError::Malformed(format!(
+            "a change is one DEFLATE stream of at most {CHANGE_BYTES_MAX} bytes"
+        ))),
     }
 }
 
@@ -315,7 +352,7 @@ mod kind {
     pub(super) const PROCESSES: u64 = 15;
     pub(super) const DIAL_BACK: u64 = 16;
     pub(super) const BATCH: u64 = 17;
-    pub(super) const CHANGE: u64 = 18;
+    pub(super) const CHANGE: u64 = 19;
 }
 
 impl Request {

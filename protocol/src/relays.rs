@@ -1,8 +1,9 @@
-//! Gossiped changes that wait to be relayed: first for the store, which verifies them, then for a
-//! short random time.
+//! Gossiped changes that wait to be relayed: for the store, which verifies them, and on some nodes
+//! for a short random time.
 //!
 //! The wait saves bytes. A node that receives a change tells its mesh that it wants no further copy
-//! (gossipsub 1.2, IDONTWANT), which helps only if its neighbours do not all send at once.
+//! (gossipsub 1.2, IDONTWANT), which helps only if its neighbours do not all send at once. Those
+//! that do send at once reach nearly everybody, and the others fill the gaps.
 
 use std::collections::BTreeMap;
 
@@ -20,20 +21,20 @@ pub(crate) struct Relay<P> {
     pub(crate) peer: P,
     pub(crate) head: Verified<Head>,
     pub(crate) stage: Stage,
-    /// Length of the message.
-    pub(crate) bytes: u64,
+    /// Milliseconds between storing and relaying.
+    pub(crate) delay: u64,
     /// When the verdict is given.
     pub(crate) due: u64,
 }
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Stage {
-    /// The store has not answered yet.
+    /// The store has not confirmed it.
     Storing,
     /// The change is verified and may be relayed.
     Stored,
-    /// Only its head is passed on.
-    HeadOnly,
+    /// It would have been relayed, but a new peer has not greeted yet.
+    AwaitingGreeting,
 }
 
 impl<P> Relays<P> {
@@ -41,9 +42,12 @@ impl<P> Relays<P> {
         Self(BTreeMap::new())
     }
 
-    /// Keeps a message, and returns the earlier one of the same publisher.
-    pub(crate) fn insert(&mut self, relay: Relay<P>) -> Option<Relay<P>> {
-        self.0.insert(relay.head.publisher, relay)
+    pub(crate) fn insert(&mut self, relay: Relay<P>) {
+        self.0.insert(relay.head.publisher, relay);
+    }
+
+    pub(crate) fn remove(&mut self, publisher: &PublisherId) -> Option<Relay<P>> {
+        self.0.remove(publisher)
     }
 
     /// Returns the head with this digest, if its change waits here.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::limits::{
     DELTAS_PER_TEN_SECONDS, EXAMINATIONS_PER_MINUTE, HELLOS_PER_MINUTE, IDENTITIES_PER_TEN_SECONDS,
-    INQUIRIES_PER_TEN_SECONDS, KNOCKS_PER_MINUTE, LISTS_PER_TEN_SECONDS, PEERS_MAX,
+    INQUIRIES_PER_TEN_SECONDS, KNOCKS_PER_MINUTE, LATE_MS, LISTS_PER_TEN_SECONDS, PEERS_MAX,
     PROOFS_PER_MINUTE, QUOTA_OFFENCE_FACTOR, RETURN_MS_MIN,
 };
 use crate::message::SMALL_DELTAS;
@@ -40,8 +40,9 @@ pub(crate) struct Sessions<P> {
 #[derive(Debug)]
 struct Session {
     connected: bool,
-    /// Whether it has greeted with [`SMALL_DELTAS`] since it connected.
-    takes_small_deltas: bool,
+    connected_at: u64,
+    /// Whether it has greeted with [`SMALL_DELTAS`]; `None` if it has not greeted since it connected.
+    takes_small_deltas: Option<bool>,
     /// Whether we dialled it and no greetings were exchanged since.
     owes_greeting: bool,
     /// The block of addresses that it is in; 0 where none was told.
@@ -66,7 +67,8 @@ impl Session {
     const fn new(now: u64) -> Self {
         Self {
             connected: false,
-            takes_small_deltas: false,
+            connected_at: now,
+            takes_small_deltas: None,
             owes_greeting: false,
             block: 0,
             hello: Bucket::full(HELLOS_PER_MINUTE, 60_000 / HELLOS_PER_MINUTE as u64, now),
@@ -111,17 +113,18 @@ impl<P: Ord + Clone> Sessions<P> {
     }
 
     pub(crate) fn connected(&mut self, peer: &P, now: u64) {
-        self.session(peer, now).connected = true;
+        let session = self.session(peer, now);
+        (session.connected, session.connected_at) = (true, now);
     }
 
     pub(crate) fn disconnected(&mut self, peer: &P, now: u64) {
         let session = self.session(peer, now);
-        (session.connected, session.takes_small_deltas) = (false, false);
+        (session.connected, session.takes_small_deltas) = (false, None);
     }
 
     pub(crate) fn greeted(&mut self, peer: &P, features: u64, now: u64) {
         let session = self.session(peer, now);
-        session.takes_small_deltas = features & SMALL_DELTAS != 0;
+        session.takes_small_deltas = Some(features & SMALL_DELTAS != 0);
         session.owes_greeting = false;
     }
 
@@ -138,13 +141,22 @@ impl<P: Ord + Clone> Sessions<P> {
     pub(crate) fn takes_small_deltas(&self, peer: &P) -> bool {
         self.peers
             .get(peer)
-            .is_some_and(|session| session.takes_small_deltas)
+            .is_some_and(|session| session.takes_small_deltas == Some(true))
+    }
+
+    /// Says whether a peer has greeted without [`SMALL_DELTAS`], or is late with its greeting.
+    pub(crate) fn has_older_peer(&self, now: u64) -> bool {
+        let mut connected = self.peers.values().filter(|session| session.connected);
+        connected.any(|session| match session.takes_small_deltas {
+            Some(takes) => !takes,
+            None => now >= session.connected_at + LATE_MS,
+        })
     }
 
     pub(crate) fn all_take_small_deltas(&self) -> bool {
         self.peers
             .values()
-            .all(|session| session.takes_small_deltas || !session.connected)
+            .all(|session| session.takes_small_deltas == Some(true) || !session.connected)
     }
 
     pub(crate) fn located(&mut self, peer: &P, block: u64, now: u64) {

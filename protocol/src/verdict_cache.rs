@@ -1,4 +1,4 @@
-//! Remembers the verdicts on recent heads, so that a head that arrives thousands of times is
+//! Remembers the verdicts on recent messages of one topic, so that one that arrives thousands of times is
 //! checked once.
 
 use std::collections::{BTreeMap, VecDeque};
@@ -17,17 +17,17 @@ pub(crate) struct VerdictCache {
 }
 
 impl VerdictCache {
-    pub(crate) fn verdict(&self, head: &Digest) -> Option<Verdict> {
-        self.verdicts.get(head).copied()
+    pub(crate) fn verdict(&self, message: &Digest) -> Option<Verdict> {
+        self.verdicts.get(message).copied()
     }
 
-    pub(crate) fn remember(&mut self, head: Digest, verdict: Verdict) {
+    pub(crate) fn remember(&mut self, message: Digest, verdict: Verdict) {
         if matches!(verdict, Verdict::Ignore(reason) if reason != Reason::Old)
-            || self.verdicts.insert(head, verdict).is_some()
+            || self.verdicts.insert(message, verdict).is_some()
         {
             return;
         }
-        self.order.push_back(head);
+        self.order.push_back(message);
         if self.order.len() > VERDICTS_MAX
             && let Some(oldest) = self.order.pop_front()
         {

@@ -153,7 +153,7 @@ fn config(topics: &Topics) -> Result<Config, libp2p::gossipsub::ConfigBuilderErr
         .max_control_messages_sent(IDS_SENT_MAX)
         .max_publish_messages(MESSAGES_PER_RPC_MAX)
         .connection_handler_queue_len(QUEUE_MAX)
-        .idontwant_message_size_threshold(kreisnetz_catalog::HEAD_BYTES_MAX)
+        .idontwant_message_size_threshold(kreisnetz_protocol::limits::DECLINED_ABOVE_BYTES)
         .mesh_n(6)
         .mesh_n_low(4)
         .mesh_n_high(12)

@@ -15,7 +15,7 @@ impl<P: Clone + Ord> Engine<P> {
         let digest = Digest::of(bytes);
         let verdict = if bytes.len() > GOSSIP_MESSAGE_BYTES_MAX {
             Verdict::Reject(Reason::TooLarge)
-        } else if let Some(verdict) = self.verdicts.verdict(&digest) {
+        } else if let Some(verdict) = self.head_verdicts.verdict(&digest) {
             verdict
         } else if let Some(head) = self.relays.head(digest) {
             // The change that came first may still be given up, and gossip takes no message twice.
@@ -43,7 +43,7 @@ impl<P: Clone + Ord> Engine<P> {
                 Err(MessageError::Malformed(_)) => Verdict::Reject(Reason::Malformed),
             }
         };
-        self.verdicts.remember(digest, verdict);
+        self.head_verdicts.remember(digest, verdict);
         self.out(Output::Judge {
             token,
             peer: peer.clone(),
@@ -109,7 +109,7 @@ impl<P: Clone + Ord> Engine<P> {
                 if let Some(claims) = claims {
                     let now = self.now.millis;
                     let is_first = self.knowledge.head(&claims.publisher).is_none();
-                    let wait = if is_first && self.catch_up.is_active() {
+                    let wait = if is_first && self.catch_up.is_gathering() {
                         GATHER_MS
                     } else {
                         0
@@ -165,7 +165,7 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     pub(super) fn announce(&mut self, head: &Verified<Head>) {
-        self.verdicts.remember(head.digest(), Verdict::Accept);
+        self.head_verdicts.remember(head.digest(), Verdict::Accept);
         self.out(Output::Announce {
             topic: Topic::Heads,
             bytes: head.bytes().to_vec(),

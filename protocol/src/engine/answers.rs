@@ -42,7 +42,7 @@ impl<P: Clone + Ord> Engine<P> {
                 Ok(response) => self.stranger_told(request, response),
                 Err(reason) => self.stranger_spoilt(request, reason),
             }
-        } else if let Some(batch) = self.fetches.batch_answered(request) {
+        } else if let Some(batch) = self.fetches.batch_answered(request, self.now.millis) {
             self.batch_answered(request, &batch, frame);
         } else if self.processes.peer(request).is_some() {
             self.process_told(request, frame);
@@ -81,8 +81,8 @@ impl<P: Clone + Ord> Engine<P> {
             self.failure_noticed(&peer, Some(publisher), reason);
         } else if let Some(batch) = self.fetches.end_batch(request) {
             self.fetches.batch_failed(&batch, self.now.millis);
-            if failure == Failure::Timeout {
-                // Our own line may be too slow for a full frame.
+            if failure == Failure::Timeout && self.owners.of(&batch.peer).next().is_some() {
+                // Our own line may be too slow for a full frame, so a member's node is not blamed.
                 self.out(Output::Notice(Notice::Refused {
                     peer: batch.peer,
                     publisher: None,

@@ -21,17 +21,20 @@ use crate::{
 
 impl<P: Clone + Ord> Engine<P> {
     /// Notes that a member's first catalog was stored. Says whether its head may be passed on.
-    pub(super) fn first_catalog_stored(&mut self) -> bool {
-        if self.catch_up.is_active() || self.lacking() > CATCH_UP_AFTER {
-            self.catch_up.renew(self.now.millis);
-        }
-        self.catch_up.may_announce(self.now.millis)
+    pub(super) fn first_catalog_stored(&mut self, publisher: PublisherId) -> bool {
+        let is_behind = self.catch_up.is_active() || self.lacking() > CATCH_UP_AFTER;
+        !is_behind || self.catch_up.stored(publisher, self.now.millis)
     }
 
     /// Compares with a peer drawn at random, if the node is catching up and that is due.
     pub(super) fn plan_catch_up(&mut self) {
         if self.lacking() == 0 {
             self.catch_up.end();
+        }
+        if let Some(publisher) = self.catch_up.take_withheld(self.now.millis)
+            && let Some(head) = self.knowledge.head(&publisher).cloned()
+        {
+            self.announce(&head);
         }
         let is_busy = self.fetches.is_busy() || self.reconciles.is_busy();
         if self.catch_up.take_due(self.now.millis, is_busy) {
@@ -120,7 +123,12 @@ impl<P: Clone + Ord> Engine<P> {
             }
             self.fetches.has_identity(&publisher);
         }
-        let Some(delta) = part.delta else {
+        // Gossip may have brought a change since the request.
+        let held = self.knowledge.head(&publisher).map_or(0, |head| head.seq);
+        let Some(delta) = part
+            .delta
+            .filter(|delta| [0, held].contains(&delta.since()))
+        else {
             return Ok(());
         };
         match self.check_pulled(publisher, peer, delta.head(), delta.since()) {

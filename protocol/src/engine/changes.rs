@@ -8,7 +8,10 @@ use kreisnetz_identity::{PublisherId, Verified};
 use rand_core::Rng;
 
 use super::Engine;
-use crate::limits::{GOSSIP_MESSAGE_BYTES_MAX, HEAD_DELAY_MS, LATE_MS, RELAY_BYTES_PER_MS};
+use crate::limits::{
+    CHANGE_BYTES_MAX, DECLINED_ABOVE_BYTES, GOSSIP_MESSAGE_BYTES_MAX, GREETING_WAIT_MS, LATE_MS,
+    RELAY_AT_ONCE_PEERS, RELAY_AT_ONCE_PERCENT, RELAY_DELAY_MS_MAX,
+};
 use crate::relays::{Relay, Stage};
 use crate::{Announcement, Output, Reason, SmallDelta, StoreOutcome, Topic, Verdict};
 
@@ -32,23 +35,38 @@ impl<P: Clone + Ord> Engine<P> {
         let since = Since::Held(change.since());
         let is_taken = self.follows_held(&head, &change)
             && self.store_small(peer, change.into_delta(head.clone(), since));
-        let (stage, wait) = if is_taken {
-            (Stage::Storing, LATE_MS)
-        } else {
-            (Stage::HeadOnly, HEAD_DELAY_MS)
-        };
-        let relay = Relay {
+        if let Some(earlier) = self.relays.remove(&head.publisher) {
+            self.give_verdict(earlier);
+        }
+        if !is_taken || self.sessions.has_older_peer(self.now.millis) {
+            self.announce(&head);
+            return Some(Verdict::Ignore(Reason::Known));
+        }
+        let delay = self.relay_delay(peer, &head, bytes);
+        self.relays.insert(Relay {
             token,
             peer: peer.clone(),
             head,
-            stage,
-            bytes: bytes as u64,
-            due: self.now.millis + wait,
-        };
-        if let Some(earlier) = self.relays.insert(relay) {
-            self.give_verdict(earlier);
-        }
+            stage: Stage::Storing,
+            delay,
+            due: self.now.millis + LATE_MS,
+        });
         None
+    }
+
+    /// Draws how many milliseconds a change of so many bytes waits once it is stored.
+    fn relay_delay(&mut self, peer: &P, head: &Head, bytes: usize) -> u64 {
+        // Hardly anybody has a change yet that comes from its publisher.
+        let is_first_hand = self.owners.of(peer).any(|owner| *owner == head.publisher);
+        if is_first_hand
+            || bytes <= DECLINED_ABOVE_BYTES
+            || self.sessions.peers().count() <= RELAY_AT_ONCE_PEERS
+            || self.entropy.next_u64() % 100 < RELAY_AT_ONCE_PERCENT
+        {
+            0
+        } else {
+            1 + self.entropy.next_u64() % RELAY_DELAY_MS_MAX
+        }
     }
 
     /// Announces an own head that is not in the frontier yet, with its change if peers can use that.
@@ -56,6 +74,7 @@ impl<P: Clone + Ord> Engine<P> {
         let is_useful = self.is_member(&head.publisher) && self.sessions.all_take_small_deltas();
         let message = change
             .filter(|change| is_useful && self.follows_held(head, change))
+            .filter(|change| kreisnetz_canonical::encode(change).len() <= CHANGE_BYTES_MAX)
             .map(|change| Announcement::Change(change).encode())
             .filter(|bytes| bytes.len() <= GOSSIP_MESSAGE_BYTES_MAX);
         match message {
@@ -80,21 +99,19 @@ impl<P: Clone + Ord> Engine<P> {
         let Some(relay) = self.relays.storing(publisher) else {
             return;
         };
-        let (stage, wait) = match outcome {
-            StoreOutcome::Stored(head) if head.digest() == relay.head.digest() => (
-                Stage::Stored,
-                1 + self.entropy.next_u64() % relay.bytes.div_ceil(RELAY_BYTES_PER_MS),
-            ),
-            _ => (Stage::HeadOnly, HEAD_DELAY_MS),
-        };
-        (relay.stage, relay.due) = (stage, self.now.millis + wait);
+        relay.due = self.now.millis;
+        if matches!(outcome, StoreOutcome::Stored(head) if head.digest() == relay.head.digest()) {
+            relay.stage = Stage::Stored;
+            relay.due += relay.delay;
+        }
     }
 
     /// Passes on the changes that are due, or their heads.
     pub(super) fn relay_due(&mut self) {
         for mut relay in self.relays.take_due(self.now.millis) {
             if relay.stage == Stage::Stored && !self.sessions.all_take_small_deltas() {
-                (relay.stage, relay.due) = (Stage::HeadOnly, self.now.millis + HEAD_DELAY_MS);
+                (relay.stage, relay.due) =
+                    (Stage::AwaitingGreeting, self.now.millis + GREETING_WAIT_MS);
                 self.relays.insert(relay);
             } else {
                 self.give_verdict(relay);
@@ -104,7 +121,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     fn give_verdict(&mut self, relay: Relay<P>) {
         let Relay { token, peer, .. } = relay;
-        let verdict = if relay.stage == Stage::Stored && self.sessions.all_take_small_deltas() {
+        let verdict = if relay.stage != Stage::Storing && self.sessions.all_take_small_deltas() {
             Verdict::Accept
         } else {
             self.announce(&relay.head);

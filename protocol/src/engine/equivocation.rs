@@ -43,14 +43,14 @@ impl<P: Clone + Ord> Engine<P> {
     /// Judges a proof that gossip brought.
     pub(super) fn proof_gossip(&mut self, peer: P, token: u64, bytes: &[u8]) {
         let digest = Digest::of(bytes);
-        let verdict = match self.verdicts.verdict(&digest) {
+        let verdict = match self.proof_verdicts.verdict(&digest) {
             Some(verdict) => verdict,
             None if !self.sessions.may_accuse(&peer, self.now.millis) => {
                 Verdict::Ignore(Reason::Rate)
             }
             None => self.proof_verdict(&peer, bytes),
         };
-        self.verdicts.remember(digest, verdict);
+        self.proof_verdicts.remember(digest, verdict);
         self.out(Output::Judge {
             token,
             peer: peer.clone(),
@@ -108,7 +108,8 @@ impl<P: Clone + Ord> Engine<P> {
     pub(super) fn prove(&mut self, peer: &P, proof: Equivocation) {
         let bytes = proof.encode();
         if self.keep(peer, proof) == Kept::New {
-            self.verdicts.remember(Digest::of(&bytes), Verdict::Accept);
+            self.proof_verdicts
+                .remember(Digest::of(&bytes), Verdict::Accept);
             self.out(Output::Announce {
                 topic: Topic::Proofs,
                 bytes,

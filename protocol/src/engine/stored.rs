@@ -26,6 +26,7 @@ impl<P: Clone + Ord> Engine<P> {
                 self.fetches.not_stored(&publisher, self.now.millis);
             }
         }
+        self.relay_due();
     }
 
     fn durable(&mut self, publisher: PublisherId, head: Verified<Head>) {
@@ -42,7 +43,8 @@ impl<P: Clone + Ord> Engine<P> {
             publisher,
             seq: head.seq,
         }));
-        let may_announce = self.knowledge.head(&publisher).is_some() || self.first_catalog_stored();
+        let may_announce =
+            self.knowledge.head(&publisher).is_some() || self.first_catalog_stored(publisher);
         if announce && may_announce {
             self.announce(&head);
         }

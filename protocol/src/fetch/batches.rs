@@ -79,10 +79,11 @@ impl<P: Ord + Clone> Fetches<P> {
     }
 
     /// Ends a batch because its answer came.
-    pub(crate) fn batch_answered(&mut self, request: RequestId) -> Option<Batch<P>> {
-        self.window
-            .answered(request, self.batches.get(&request)?.late);
-        self.batch_size = (self.batch_size + 1).min(BATCH_CATALOGS_MAX);
+    pub(crate) fn batch_answered(&mut self, request: RequestId, now: u64) -> Option<Batch<P>> {
+        let late = self.batches.get(&request)?.late;
+        self.window.answered(request, late);
+        let more = if now < late { self.batch_size } else { 1 };
+        self.batch_size = (self.batch_size + more).min(BATCH_CATALOGS_MAX);
         self.end_batch(request)
     }
 

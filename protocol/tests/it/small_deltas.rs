@@ -3,10 +3,11 @@
 use std::sync::Arc;
 
 use kreisnetz_catalog::{Change, Head, Leaf, Since};
-use kreisnetz_identity::{PublisherId, Verified};
+use kreisnetz_identity::{Digest, PublisherId, Verified};
 use kreisnetz_protocol::limits::{
-    BATCH_CATALOGS_MAX, CATCH_UP_AFTER, CATCH_UP_MS_MIN, DELTAS_PER_TEN_SECONDS, FRAME_BYTES_MAX,
-    HEAD_DELAY_MS, IDLE_MS_MAX, LATE_MS, RELAY_BYTES_PER_MS, RETRY_MS_MIN,
+    BATCH_CATALOGS_MAX, CATCH_UP_AFTER, CATCH_UP_MS_MIN, CHANGE_BYTES_MAX, DELTAS_PER_TEN_SECONDS,
+    FRAME_BYTES_MAX, GATHER_MS, GREETING_WAIT_MS, IDLE_MS_MAX, LATE_MS, RELAY_DELAY_MS_MAX,
+    RETRY_MS_MIN,
 };
 use kreisnetz_protocol::{
     Announcement, Answer, BatchPart, Config, Engine, Hello, Input, Knowledge, Output, Reading,
@@ -21,8 +22,7 @@ use crate::county::{County, moment, network, put};
 
 const COESFELD: usize = 1;
 const LOERRACH: usize = 2;
-/// The messages of these tests have under 700 bytes.
-const RELAY_DELAY_MS_MAX: u64 = 700 / RELAY_BYTES_PER_MS;
+const GUEST: usize = 3;
 
 type Outputs = Vec<Output<usize>>;
 
@@ -78,6 +78,29 @@ impl Published {
             outcome: StoreOutcome::Stored(self.head.clone()),
         }
     }
+}
+
+/// Returns a kilobyte that compresses about as well as prose.
+fn varied_text() -> String {
+    (0..16)
+        .map(|number| hex::encode(Digest::of(&[number]).as_bytes()))
+        .collect()
+}
+
+/// Returns a DEFLATE stream without compression (RFC 1951 §3.2.4).
+fn stored_block(plain: &[u8]) -> Vec<u8> {
+    let length = u16::try_from(plain.len()).unwrap();
+    [
+        &[1][..],
+        &length.to_le_bytes(),
+        &(!length).to_le_bytes(),
+        plain,
+    ]
+    .concat()
+}
+
+fn change_message(stream: &[u8]) -> Vec<u8> {
+    kreisnetz_canonical::encode(&(19, Bytes::new(stream)))
 }
 
 fn first_catalogs(count: usize, text: &str) -> Vec<Published> {
@@ -216,8 +239,12 @@ fn assert_head_alone(engine: &mut Engine<usize>, change: &Published, millis: u64
         None
     );
     let due = outputs_at(engine, millis, Input::DeadlineReached);
-    assert!(matches!(verdict(&due), Some(Verdict::Ignore(_))));
-    assert_eq!(announced(&due), [change.head.bytes()]);
+    assert_replaced_by_head(&due, change);
+}
+
+fn assert_replaced_by_head(all: &Outputs, change: &Published) {
+    assert!(matches!(verdict(all), Some(Verdict::Ignore(_))));
+    assert_eq!(announced(all), [change.head.bytes()]);
 }
 
 #[test]
@@ -229,13 +256,126 @@ fn a_small_change_is_stored_without_a_request_and_relayed_only_after_that() {
         (1, vec![], None)
     );
     assert!(outputs_at(&mut uelzen, 1_000, Input::DeadlineReached).is_empty());
-    assert!(announced(&outputs(&mut uelzen, change.stored())).is_empty());
-    let due = uelzen.deadline();
-    assert!(due <= 1_000 + RELAY_DELAY_MS_MAX);
+    let stored = outputs(&mut uelzen, change.stored());
     assert_eq!(
-        verdict(&outputs_at(&mut uelzen, due, Input::DeadlineReached)),
-        Some(Verdict::Accept)
+        (verdict(&stored), announced(&stored)),
+        (Some(Verdict::Accept), vec![])
     );
+}
+
+/// Returns after how many milliseconds a node with so many peers relays each of 40 changes.
+fn relay_delays(peers: usize, text: &str, is_first_hand: bool) -> Vec<u64> {
+    let all = first_catalogs(40, "first");
+    let mut uelzen = uelzen(all.len(), &all);
+    for peer in LOERRACH + 1..=peers {
+        greet(&mut uelzen, peer, SMALL_DELTAS);
+    }
+    if is_first_hand {
+        let owners = all
+            .iter()
+            .map(|held| (COESFELD, held.head.publisher))
+            .collect();
+        outputs(&mut uelzen, Input::OwnersChanged { owners });
+    }
+    let mut now = 0;
+    all.into_iter()
+        .map(|held| {
+            let (change, stored_at) = (Published::by(held.county, text), now);
+            hear(&mut uelzen, COESFELD, &change.message());
+            let mut last = outputs(&mut uelzen, change.stored());
+            while verdict(&last).is_none() {
+                now = uelzen.deadline();
+                last = outputs_at(&mut uelzen, now, Input::DeadlineReached);
+            }
+            assert_eq!(verdict(&last), Some(Verdict::Accept));
+            now - stored_at
+        })
+        .collect()
+}
+
+#[test]
+fn some_changes_are_relayed_at_once_and_the_others_soon() {
+    let delays = relay_delays(8, &varied_text(), false);
+    let at_once = delays.iter().filter(|delay| **delay == 0).count();
+    assert!((8..=24).contains(&at_once), "{delays:?}");
+    assert!(delays.iter().all(|delay| *delay <= RELAY_DELAY_MS_MAX));
+}
+
+#[test]
+fn a_change_does_not_wait_where_that_would_save_nothing() {
+    assert_eq!(relay_delays(8, &varied_text(), true), [0; 40]);
+    assert_eq!(relay_delays(3, &varied_text(), false), [0; 40]);
+    assert_eq!(relay_delays(8, "x", false), [0; 40]);
+}
+
+#[test]
+fn an_older_node_hears_the_head_of_a_change_at_once() {
+    let (mut uelzen, change) = before_a_change("second");
+    greet(&mut uelzen, LOERRACH, 0);
+    let heard = hear(&mut uelzen, COESFELD, &change.message());
+    assert_eq!(stores(&heard), 1);
+    assert_replaced_by_head(&heard, &change);
+}
+
+#[test]
+fn a_guest_that_never_greets_delays_nothing() {
+    let (mut uelzen, change) = before_a_change("second");
+    connect(&mut uelzen, GUEST);
+    outputs_at(&mut uelzen, LATE_MS, Input::DeadlineReached);
+    assert_replaced_by_head(&hear(&mut uelzen, COESFELD, &change.message()), &change);
+}
+
+#[test]
+fn a_change_is_relayed_if_a_new_peer_greets_in_time() {
+    let (mut uelzen, change) = before_a_change("second");
+    connect(&mut uelzen, GUEST);
+    hear(&mut uelzen, COESFELD, &change.message());
+    assert_eq!(verdict(&outputs(&mut uelzen, change.stored())), None);
+    greet(&mut uelzen, GUEST, SMALL_DELTAS);
+    let due = outputs_at(&mut uelzen, GREETING_WAIT_MS, Input::DeadlineReached);
+    assert_eq!(verdict(&due), Some(Verdict::Accept));
+}
+
+#[test]
+fn a_head_that_is_sent_as_a_proof_is_never_relayed_and_harms_only_its_sender() {
+    let (mut uelzen, change) = before_a_change("second");
+    for _ in 0..2 {
+        let as_proof = Input::Gossip {
+            peer: LOERRACH,
+            topic: Topic::Proofs,
+            token: 0,
+            bytes: change.head.bytes().to_vec(),
+        };
+        assert_eq!(
+            verdict(&outputs(&mut uelzen, as_proof)),
+            Some(Verdict::Reject(Reason::Malformed))
+        );
+        assert_eq!(
+            verdict(&hear(&mut uelzen, COESFELD, change.head.bytes())),
+            Some(Verdict::Accept)
+        );
+    }
+}
+
+#[test]
+fn a_change_that_inflates_too_far_is_rejected() {
+    let (mut uelzen, change) = before_a_change(&"x".repeat(CHANGE_BYTES_MAX));
+    assert!(change.message().len() < 1_000);
+    assert_eq!(
+        offences(&hear(&mut uelzen, COESFELD, &change.message())),
+        [(COESFELD, Reason::Malformed)]
+    );
+}
+
+#[test]
+fn a_change_is_one_whole_deflate_stream() {
+    let stream = stored_block(&kreisnetz_canonical::encode(
+        &before_a_change("second").1.delta,
+    ));
+    let is_read = |stream: &[u8]| Announcement::decode(&change_message(stream)).is_ok();
+    assert!(is_read(&stream));
+    assert!(!is_read(&stream[..stream.len() - 1]));
+    assert!(!is_read(&[&stream[..], &[0]].concat()));
 }
 
 #[test]
@@ -246,8 +386,7 @@ fn a_node_that_lacks_the_version_before_pulls_and_passes_the_head_on() {
     assert!(
         matches!(requests(&heard)[..], [(COESFELD, Request::Delta { since: Some(held), .. })] if held.seq == 1)
     );
-    outputs(&mut uelzen, change.stored());
-    assert_head_alone(&mut uelzen, &change, HEAD_DELAY_MS);
+    assert_replaced_by_head(&heard, &change);
 }
 
 #[test]
@@ -256,7 +395,7 @@ fn a_node_with_a_full_disk_passes_the_head_on() {
     outputs(&mut uelzen, Input::Intake { is_open: false });
     let heard = hear(&mut uelzen, COESFELD, &change.message());
     assert_eq!(stores(&heard), 0);
-    assert_head_alone(&mut uelzen, &change, HEAD_DELAY_MS);
+    assert_replaced_by_head(&heard, &change);
 }
 
 #[test]
@@ -266,27 +405,27 @@ fn a_true_head_with_false_leaves_is_not_relayed_and_hides_nothing() {
         SmallDelta::collect(&change.head, Since::Held(1), &[], usize::MAX, |_| None).unwrap();
     hear(&mut uelzen, COESFELD, &Announcement::Change(empty).encode());
     hear(&mut uelzen, LOERRACH, &change.message());
-    outputs(
+    let refused = outputs(
         &mut uelzen,
         Input::Stored {
             publisher: change.head.publisher,
             outcome: StoreOutcome::RootMismatch,
         },
     );
+    assert_replaced_by_head(&refused, &change);
     let again = outputs_at(&mut uelzen, RETRY_MS_MIN, Input::DeadlineReached);
     assert!(matches!(
         requests(&again)[..],
         [(LOERRACH, Request::Delta { since: Some(_), .. })]
     ));
-    assert_head_alone(&mut uelzen, &change, HEAD_DELAY_MS);
 }
 
 #[test]
 fn a_change_without_its_entry_is_rejected() {
     let (mut uelzen, change) = before_a_change("second");
     let leaf = Leaf::live("kuubu".parse().unwrap(), "asset".into(), 2, b"entry");
-    let bytes =
-        kreisnetz_canonical::encode(&(18, (Bytes::new(change.head.bytes()), 1, [leaf], [0; 0])));
+    let delta = kreisnetz_canonical::encode(&(Bytes::new(change.head.bytes()), 1, [leaf], [0; 0]));
+    let bytes = change_message(&stored_block(&delta));
     assert_eq!(
         offences(&hear(&mut uelzen, COESFELD, &bytes)),
         [(COESFELD, Reason::Malformed)]
@@ -297,18 +436,17 @@ fn a_change_without_its_entry_is_rejected() {
 fn an_older_node_that_connects_before_the_relay_gets_the_head_alone() {
     let (mut uelzen, change) = before_a_change("second");
     hear(&mut uelzen, COESFELD, &change.message());
-    outputs(&mut uelzen, change.stored());
     outputs(&mut uelzen, Input::Disconnected { peer: LOERRACH });
     connect(&mut uelzen, LOERRACH);
-    outputs_at(&mut uelzen, RELAY_DELAY_MS_MAX, Input::DeadlineReached);
-    assert_head_alone(&mut uelzen, &change, RELAY_DELAY_MS_MAX + HEAD_DELAY_MS);
+    outputs(&mut uelzen, change.stored());
+    assert_head_alone(&mut uelzen, &change, GREETING_WAIT_MS);
 }
 
 #[test]
 fn an_own_change_goes_along_only_if_it_is_small_and_every_peer_understands_it() {
     for (bytes, features, goes_along) in [
         (2_000, SMALL_DELTAS, true),
-        (3_000, SMALL_DELTAS, false),
+        (4_000, SMALL_DELTAS, false),
         (10, 0, false),
     ] {
         let (mut uelzen, change) = before_a_change(&"x".repeat(bytes));
@@ -439,6 +577,65 @@ fn a_peer_that_answers_a_batch_piece_by_piece_loses_the_rest_to_another() {
     assert!(requests(&came).contains(&(LOERRACH, batch_of(&all[1..]))));
 }
 
+/// Uelzen's engine, its request to Coesfeld for a batch, and the two changes that it asks for.
+fn awaiting_two_changes() -> (Engine<usize>, Outputs, Vec<Published>) {
+    let first = first_catalogs(2, "first");
+    let mut uelzen = uelzen(2, &first);
+    let changes: Vec<_> = first
+        .into_iter()
+        .map(|held| Published::by(held.county, "second"))
+        .collect();
+    let asked = compare(&mut uelzen, COESFELD, &changes);
+    assert!(matches!(requests(&asked)[..], [(_, Request::Batch(_))]));
+    (uelzen, asked, changes)
+}
+
+#[test]
+fn a_batch_that_gossip_overtakes_is_nobodys_fault() {
+    let (mut uelzen, asked, mut changes) = awaiting_two_changes();
+    hear(&mut uelzen, COESFELD, &changes[0].message());
+    outputs(&mut uelzen, changes[0].stored());
+    let mut third = Published::by(changes.remove(0).county, "third");
+    third.delta =
+        SmallDelta::collect(&third.head, Since::Held(1), &[], usize::MAX, |_| None).unwrap();
+    let came = answer(
+        &mut uelzen,
+        &asked,
+        &Response::Batch(vec![third.part(), changes[0].part()]),
+    );
+    assert_eq!((stores(&came), offences(&came)), (1, vec![]));
+}
+
+#[test]
+fn an_unanswered_batch_does_not_hold_up_what_another_peer_announces() {
+    let (mut uelzen, _, changes) = awaiting_two_changes();
+    let heard = hear(&mut uelzen, LOERRACH, changes[0].head.bytes());
+    assert!(matches!(
+        requests(&heard)[..],
+        [(LOERRACH, Request::Delta { .. })]
+    ));
+}
+
+#[test]
+fn the_last_of_a_series_of_first_catalogs_is_passed_on_and_a_later_one_at_once() {
+    let (mut uelzen, all) = (uelzen(2 * CATCH_UP_AFTER, &[]), first_catalogs(4, "first"));
+    let asked = compare(&mut uelzen, COESFELD, &all);
+    answer(
+        &mut uelzen,
+        &asked,
+        &Response::Batch(all.iter().map(Published::part).collect()),
+    );
+    for published in &all[..3] {
+        outputs(&mut uelzen, published.stored());
+    }
+    let ended = outputs_at(&mut uelzen, GATHER_MS, Input::DeadlineReached);
+    assert_eq!(announced(&ended), [all[2].head.bytes()]);
+    assert_eq!(
+        announced(&outputs(&mut uelzen, all[3].stored())),
+        [all[3].head.bytes()]
+    );
+}
+
 #[test]
 fn a_store_that_hangs_does_not_keep_the_head_from_others() {
     let (mut uelzen, change) = before_a_change("second");
@@ -504,11 +701,12 @@ proptest! {
     }
 
     #[test]
-    fn an_announcement_has_one_encoding(place: prop::sample::Index, byte: u8) {
+    fn a_damaged_announcement_is_refused_or_survives_a_round_trip(place: prop::sample::Index, byte: u8) {
         let mut bytes = first_catalogs(1, "first")[0].message();
         *place.get_mut(&mut bytes) = byte;
         if let Ok(announcement) = Announcement::decode(&bytes) {
-            prop_assert_eq!(&announcement.encode(), &bytes);
+            let again = announcement.encode();
+            prop_assert_eq!(Announcement::decode(&again).unwrap(), announcement);
         }
     }
 }

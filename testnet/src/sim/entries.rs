@@ -38,13 +38,17 @@ pub(crate) fn put(slug: Slug, title: &str) -> Change {
 }
 
 /// Returns a title with which a changed entry is nearly as long as the scenario says, as far as gossip
-/// carries it: how long a change waits to be relayed depends on its real length.
+/// carries it. Random hexadecimal digits compress to 60 % there, as the entries of the demo do.
 pub(crate) fn title(version: u64, entry_bytes: u64) -> String {
     const OTHER_BYTES: usize = 50;
     let width = (entry_bytes as usize)
         .min(GOSSIP_MESSAGE_BYTES_MAX)
         .saturating_sub(OTHER_BYTES);
-    format!("Fassung {version:<width$}")
+    let (mut title, mut dice) = (format!("Fassung {version} "), Dice::of(version, "title"));
+    while title.len() < width {
+        title += &format!("{:016x}", dice.number());
+    }
+    title
 }
 
 /// Returns the changes that make a first catalog of so many entries.

@@ -174,6 +174,23 @@ fn a_new_entry_is_everywhere_within_a_second() {
     holds("country", Some(120), 0..1);
 }
 
+/// The bounds are the figures of this run when every change was pulled.
+#[test]
+fn a_change_in_gossip_arrives_sooner_and_costs_fewer_bytes_than_a_pull() {
+    let Ok(report) = setup("country", None).run(42, || ()) else {
+        panic!("replay: cargo testnet sim country --seed 42")
+    };
+    let (entries, sent) = (report.entries, report.sent_per_node);
+    assert!(
+        entries.p50_ms < 214.0 && entries.p99_ms < 293.0,
+        "{entries:?}"
+    );
+    assert!(
+        sent.gossip.bytes + sent.pull.bytes + sent.frames.bytes < 381_766,
+        "{sent:?}"
+    );
+}
+
 /// A hundred counties, ten of which others can dial. Who wants ten connections finds six or seven.
 fn firewalls_in_small() -> Setup {
     let mut scenario = Scenario::load("firewalls").unwrap();

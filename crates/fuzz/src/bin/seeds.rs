@@ -14,7 +14,7 @@ use kreisnetz_fuzz::{Author, County, START, entry, network};
 use kreisnetz_identity::Verified;
 use kreisnetz_node::backup::{BackupRequest, perform};
 use kreisnetz_node::config::{HomeLocation, Sources, load};
-use kreisnetz_protocol::{DeltaFrames, Hello, Request, Response};
+use kreisnetz_protocol::{Announcement, DeltaFrames, Hello, Request, Response, SmallDelta};
 // Built with the targets, and so with their instrumentation, whose runtime this is.
 use libfuzzer_sys as _;
 
@@ -102,6 +102,10 @@ fn main() -> Result<()> {
     let mut coesfeld = County::of(1);
     let of_coesfeld = coesfeld.publish(vec![("kuubu".into(), "asset".into(), entry("kuubu"))]);
     corpus.keep("gossip", of_coesfeld.bytes())?;
+    corpus.keep(
+        "gossip",
+        &Announcement::Change(small_delta(&coesfeld, &of_coesfeld)?).encode(),
+    )?;
     let events: Vec<Vec<u8>> = uelzen
         .log
         .events()
@@ -260,6 +264,7 @@ fn requests(corpus: &Corpus, county: &County) -> Result<()> {
             since: Some(position),
         },
         Request::Identity { publisher },
+        Request::Batch(vec![(publisher, None), (publisher, Some(position))]),
         Request::Heads {
             publisher,
             from: position,
@@ -275,6 +280,14 @@ fn requests(corpus: &Corpus, county: &County) -> Result<()> {
     requests
         .iter()
         .try_for_each(|request| corpus.keep("request", &request.encode()))
+}
+
+fn small_delta(county: &County, head: &Verified<kreisnetz_catalog::Head>) -> Result<SmallDelta> {
+    let mut entries = bytes_of(county);
+    SmallDelta::collect(head, Since::Nothing, &county.leaves, usize::MAX, |_| {
+        entries.next()
+    })
+    .context("an entry is missing")
 }
 
 fn frames(

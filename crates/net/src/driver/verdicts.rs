@@ -8,7 +8,6 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
-use kreisnetz_protocol::limits::HEAD_DELAY_MS;
 use kreisnetz_protocol::{Announcement, Reason, Topic, Verdict};
 use libp2p::PeerId;
 use libp2p::gossipsub::{MessageAcceptance, MessageId};
@@ -21,6 +20,10 @@ const HELD_MAX: Duration = Duration::from_secs(VERDICT_HEARTBEATS as u64 - 3);
 
 /// gossipsub offers a message for three heartbeats, which a busy machine stretches.
 const OFFERED_MAX: Duration = Duration::from_secs(10);
+/// The head of a withdrawn change waits this long. An earlier one would overtake the change elsewhere,
+/// and make nodes pull.
+const REPLACED_AFTER: Duration = Duration::from_secs(1);
+
 /// Messages remembered at most, of either sort.
 const MESSAGES_MAX: usize = 1_024;
 
@@ -122,7 +125,7 @@ impl Verdicts {
     /// Takes the changes that gossip may still offer. Their heads are to be announced instead.
     pub(super) fn withdraw_changes(&mut self, now: Duration) -> Vec<MessageId> {
         self.forget_old_changes(now);
-        let due = now + Duration::from_millis(HEAD_DELAY_MS);
+        let due = now + REPLACED_AFTER;
         let (messages, heads): (_, Vec<_>) = self
             .changes
             .drain(..)

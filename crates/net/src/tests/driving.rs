@@ -360,7 +360,8 @@ async fn after_a_small_change() -> (County, County) {
 #[tokio::test]
 async fn a_small_change_comes_by_gossip() {
     let (_uelzen, coesfeld) = after_a_small_change().await;
-    assert!(coesfeld.handle.status().await.unwrap().traffic.gossip_in > 2_400);
+    let traffic = coesfeld.handle.status().await.unwrap().traffic;
+    assert!(traffic.stream_in < 2_400, "it was pulled: {traffic:?}");
 }
 
 /// Gossip offers its last messages only to peers outside the mesh, so there are more than it has

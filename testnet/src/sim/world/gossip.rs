@@ -7,6 +7,7 @@
 //! to all peers (`flood_publish`).
 
 use kreisnetz_catalog::parse_head;
+use kreisnetz_protocol::limits::DECLINED_ABOVE_BYTES;
 use kreisnetz_protocol::{Input, Topic, Verdict};
 
 use super::World;
@@ -60,7 +61,7 @@ impl World {
         let token = self.next_token();
         self.judging.insert(token, (from, message));
         let heard = self.messages.message(message).clone();
-        if heard.change.is_some() {
+        if heard.bytes.len() > DECLINED_ABOVE_BYTES {
             self.decline(to, from, message);
         }
         self.overhears(to, heard.topic, heard.signed());
