@@ -19,7 +19,7 @@ pub const DECLINED_ABOVE_BYTES: usize = HEAD_BYTES_MAX;
 pub const RELAY_AT_ONCE_PERCENT: u64 = 42;
 /// Peers up to which a node always relays at once: it causes few duplicates, and may be the only way.
 pub const RELAY_AT_ONCE_PEERS: usize = 3;
-/// Milliseconds for which the other nodes wait at most.
+/// Milliseconds for which a change waits at most if it is not relayed at once.
 pub const RELAY_DELAY_MS_MAX: u64 = 250;
 /// Milliseconds for which a change waits for the greeting of a peer that has just connected. Its
 /// head alone would overtake it elsewhere, and make nodes pull.

@@ -83,8 +83,8 @@ fn header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
     common_header(bytes).map_or_else(|| any_header(bytes), Ok)
 }
 
-/// Reads the valid headers that make up nearly all of a catalog (RFC 8949 §3), several times as fast
-/// as the library.
+/// Reads the valid headers that make up nearly all of a catalog (RFC 8949 §3), without the
+/// library's decoder.
 #[inline]
 fn common_header(bytes: &[u8]) -> Option<(Header, &[u8])> {
     let (first, rest) = bytes.split_first()?;
@@ -221,7 +221,6 @@ mod tests {
 
     use super::*;
 
-    /// Re-encodings of `{"a": 1}`, `"ab"`, `[1]` and `24` that say the same and must not pass.
     #[test]
     fn common_headers_are_read_as_the_library_reads_them() {
         for start in 0..=u16::MAX {
@@ -235,6 +234,7 @@ mod tests {
         }
     }
 
+    /// Re-encodings of `{"a": 1}`, `"ab"`, `[1]` and `24` that say the same and must not pass.
     #[test]
     fn every_other_encoding_of_a_value_is_refused() {
         let cases: [(&str, FormError); 13] = [

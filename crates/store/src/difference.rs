@@ -89,7 +89,7 @@ impl<'a> Difference<'a> {
 }
 
 fn uses(new: &[&Leaf], old: &[Leaf]) -> BTreeMap<Digest, i64> {
-    // A map is built several times as fast from sorted keys.
+    // A map is built faster from sorted keys.
     let mut named: Vec<Digest> = new
         .iter()
         .filter_map(|leaf| Some(leaf.entry()?.0))

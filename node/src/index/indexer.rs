@@ -163,7 +163,7 @@ impl Indexer {
         touched: &BTreeSet<Subject>,
         recount: bool,
     ) -> Result<(), IndexingError> {
-        // They share this commit, so that the next search need not wait for another.
+        // A few waiting changes share this commit, so that the next search needs no other.
         if let Some(upto) = self.backlog.few_upto() {
             self.round(|round| indexing.step(upto, round))?;
         }

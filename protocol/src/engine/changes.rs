@@ -56,7 +56,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Draws how many milliseconds a change of so many bytes waits once it is stored.
     fn relay_delay(&mut self, peer: &P, head: &Head, bytes: usize) -> u64 {
-        // Hardly anybody has a change yet that comes from its publisher.
+        // A change straight from its publisher has reached few nodes, so duplicates are rare.
         let is_first_hand = self.owners.of(peer).any(|owner| *owner == head.publisher);
         if is_first_hand
             || bytes <= DECLINED_ABOVE_BYTES
