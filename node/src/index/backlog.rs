@@ -48,6 +48,8 @@ struct State {
     upto: u64,
     /// Number of the last change that searches find.
     visible: u64,
+    /// The index is new and not filled yet, of which `status` warns.
+    is_filling: bool,
     /// Since when searches have been waiting for the index.
     awaited: Option<Instant>,
     /// When the last change was told, and the first of those that wait.
@@ -139,7 +141,7 @@ impl Backlog {
     /// Blocks until the index shows everything that is stored, if it lacks only a little.
     pub(crate) fn catch_up(&self) {
         let mut state = self.lock();
-        if !state.lacks_few() || state.paused || state.ended.is_some() || !state.is_working() {
+        if !state.lacks_few() || state.paused || !state.is_working() {
             return;
         }
         let left =
@@ -160,10 +162,10 @@ impl Backlog {
         (state.lacks_few() && !state.paused).then_some(state.upto)
     }
 
-    /// Tells up to which change searches find everything now.
-    pub(crate) fn shows(&self, seen: u64) {
+    /// Tells up to which change searches find everything now, and whether a new index is filled.
+    pub(crate) fn shows(&self, seen: u64, is_complete: bool) {
         let mut state = self.lock();
-        (state.visible, state.awaited) = (seen, None);
+        (state.visible, state.is_filling, state.awaited) = (seen, !is_complete, None);
     }
 
     /// Tells how long a commit of the index took.
@@ -258,8 +260,10 @@ impl Backlog {
             if !state.answers.is_empty() || state.recount {
                 return state.take();
             }
+            let now = Instant::now();
+            let is_overdue = state.ended.is_some_and(|ended| now > ended + PARTING_MAX);
             if !state.followers.is_empty() {
-                if seen < state.upto {
+                if seen < state.upto && !is_overdue {
                     return Work::Step { upto: state.upto };
                 }
                 state.answers = std::mem::take(&mut state.followers);
@@ -268,13 +272,10 @@ impl Backlog {
             if seen >= state.upto && state.touched.is_empty() {
                 state.told = None;
             }
-            let now = Instant::now();
             let wait = match (state.told, state.ended) {
                 (_, Some(_)) if state.paused => return state.last(),
                 _ if state.paused => Duration::MAX,
-                (_, Some(ended)) if seen >= state.upto || now > ended + PARTING_MAX => {
-                    return state.last();
-                }
+                (_, Some(_)) if seen >= state.upto || is_overdue => return state.last(),
                 (_, Some(_)) => Duration::ZERO,
                 (Some((last, first)), None) => {
                     state.due(last, first).saturating_duration_since(now)
@@ -322,8 +323,9 @@ impl Backlog {
 }
 
 impl State {
+    /// Says whether the index thread is sure to answer somebody who begins to wait now.
     const fn is_working(&self) -> bool {
-        self.failure.is_none() && !self.suspended
+        self.failure.is_none() && !self.suspended && self.ended.is_none()
     }
 
     fn lacks_few(&self) -> bool {
@@ -341,7 +343,7 @@ impl State {
     /// that it lacks were told then.
     fn due(&self, last: Instant, first: Instant) -> Instant {
         // What is touched is in no log, so a crash would lose it.
-        if self.lacks_few() && self.touched.is_empty() {
+        if self.lacks_few() && self.touched.is_empty() && !self.is_filling {
             return first + FEW_BEHIND_MAX;
         }
         let quiet = QUIET.max(self.commit * QUIET_COMMITS);
@@ -418,7 +420,7 @@ mod tests {
         backlog.catch_up();
         assert!(backlog.lock().followers.is_empty());
 
-        backlog.shows(FEW_CHANGES);
+        backlog.shows(FEW_CHANGES, true);
         assert_eq!(backlog.lock().due(now, now), now + FEW_BEHIND_MAX);
         backlog.catch_up();
         backlog.catch_up();
@@ -427,6 +429,36 @@ mod tests {
             1,
             "an index that hangs is waited for once"
         );
+    }
+
+    #[test]
+    fn a_new_index_is_filled_without_a_search_however_little_it_lacks() {
+        let (backlog, now) = (Backlog::default(), Instant::now());
+        backlog.stored(9, []);
+        backlog.shows(0, false);
+        assert_eq!(backlog.lock().due(now, now), now + QUIET);
+    }
+
+    #[test]
+    fn who_waits_for_everything_does_not_keep_the_node_from_stopping() {
+        let backlog = Backlog::default();
+        backlog.stored(1_000_000, []);
+        backlog.followed(Box::new(|| {}));
+        backlog.lock().ended = Some(Instant::now() - 2 * PARTING_MAX);
+        assert!(matches!(backlog.next(0), Work::Now { answers, .. } if answers.len() == 1));
+        assert!(matches!(backlog.next(0), Work::End));
+    }
+
+    #[test]
+    fn a_publication_is_acknowledged_although_the_index_has_ended() {
+        let (backlog, (reply, answer)) = (Backlog::default(), mpsc::channel());
+        backlog.end();
+        assert!(matches!(backlog.next(0), Work::End));
+        backlog.answer_when_indexed(
+            [subject("kuubu")],
+            Box::new(move || reply.send(()).unwrap()),
+        );
+        assert!(answer.try_recv().is_ok());
     }
 
     #[test]

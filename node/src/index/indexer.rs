@@ -103,11 +103,7 @@ impl Indexer {
             Some(indexing) => indexing,
             None => self.open()?,
         };
-        self.backlog.shows(indexing.seen());
-        if !indexing.is_complete() {
-            // `status` warns until a new index is filled, however few entries there are.
-            self.backlog.followed(Box::new(|| {}));
-        }
+        self.backlog.shows(indexing.seen(), indexing.is_complete());
         loop {
             match self.backlog.next(indexing.seen()) {
                 Work::Now {
@@ -183,7 +179,7 @@ impl Indexer {
     fn commit(&mut self, indexing: &mut Indexing) -> Result<(), IndexingError> {
         let began = Instant::now();
         let is_written = indexing.commit()?;
-        self.backlog.shows(indexing.seen());
+        self.backlog.shows(indexing.seen(), indexing.is_complete());
         if is_written {
             self.backlog.committed(began.elapsed());
             self.failures = 0;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::{Arc, LazyLock};
+use std::sync::{Arc, LazyLock, OnceLock};
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
@@ -35,6 +35,8 @@ pub struct IndexView {
     backlog: Option<Backlog>,
     /// The index of a stopped node, which most questions do not need.
     on_demand: Option<Arc<OnDemand>>,
+    /// Set by the first search: one question may search many times, while changes keep coming.
+    caught_up: OnceLock<()>,
 }
 
 type Opened = Result<IndexView, Failure>;
@@ -52,6 +54,7 @@ impl IndexView {
             state,
             backlog: Some(backlog),
             on_demand: None,
+            caught_up: OnceLock::new(),
         }
     }
 
@@ -66,6 +69,7 @@ impl IndexView {
             state: IndexState::Complete,
             backlog: None,
             on_demand: None,
+            caught_up: OnceLock::new(),
         }
     }
 
@@ -79,6 +83,7 @@ impl IndexView {
             state: IndexState::Complete,
             backlog: None,
             on_demand: Some(Arc::new(index)),
+            caught_up: OnceLock::new(),
         }
     }
 
@@ -129,8 +134,8 @@ impl IndexView {
         self.state
     }
 
-    /// Answers a query. If the index lacks a few changes, this blocks until it has them, for a second
-    /// at most. An index that cannot answer is opened again in the background.
+    /// Answers a query. If the index lacks a few changes, the first query of a view blocks until it
+    /// has them, for a second at most. An index that cannot answer is opened again in the background.
     ///
     /// # Errors
     ///
@@ -169,7 +174,7 @@ impl IndexView {
             return Err(SearchError::Unreadable("it is being made anew".to_owned()));
         };
         if let Some(backlog) = &self.backlog {
-            backlog.catch_up();
+            self.caught_up.get_or_init(|| backlog.catch_up());
         }
         let found = catch_unwind(AssertUnwindSafe(|| question(searcher)));
         let found = found.unwrap_or_else(|panic| Err(SearchError::Unreadable(panic_text(&*panic))));
@@ -177,5 +182,32 @@ impl IndexView {
             backlog.complain(why);
         }
         found
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use kreisnetz_search::Index;
+
+    use super::*;
+    use crate::index::backlog::Work;
+
+    #[test]
+    fn a_question_waits_for_the_index_once_however_often_it_searches() {
+        let (index, backlog) = (Index::in_memory().unwrap(), Backlog::default());
+        let view = IndexView {
+            backlog: Some(backlog.clone()),
+            ..IndexView::of_stopped(index.searcher())
+        };
+        backlog.stored(1, []);
+        view.search(&Query::default()).unwrap();
+        assert!(matches!(backlog.next(1), Work::Now { answers, .. } if answers.len() == 1));
+        backlog.shows(1, true);
+
+        backlog.stored(2, []);
+        view.search(&Query::default()).unwrap();
+        backlog.end();
+        assert!(matches!(backlog.next(2), Work::End), "nobody waits");
     }
 }
