@@ -106,7 +106,8 @@ impl<P: Ord + Clone> Fetches<P> {
     /// Lets other sources go first for the catalogs of an ended batch that still wait.
     pub(crate) fn batch_failed(&mut self, batch: &Batch<P>, now: u64) {
         if now >= batch.due {
-            self.batch_size = self.batch_size.div_ceil(2);
+            // A single catalog is pulled without a batch, so from one the size would never grow again.
+            self.batch_size = self.batch_size.div_ceil(2).max(2);
         }
         for publisher in &batch.publishers {
             if let Some(want) = self.wants.get_mut(publisher)

@@ -538,6 +538,28 @@ fn the_batch_of_a_peer_that_is_silent_or_gone_goes_to_another() {
 }
 
 #[test]
+fn guests_that_never_answer_do_not_end_batches_for_everybody() {
+    let first = first_catalogs(16, "first");
+    let mut uelzen = uelzen(16, &first);
+    let changes: Vec<_> = first
+        .into_iter()
+        .map(|held| Published::by(held.county, "second"))
+        .collect();
+    let (honest, bait) = changes.split_at(2);
+    for (guest, pair) in (100..).zip(bait.chunks(2)) {
+        greet(&mut uelzen, guest, SMALL_DELTAS);
+        let asked = compare(&mut uelzen, guest, pair);
+        assert!(matches!(requests(&asked)[..], [(_, Request::Batch(_))]));
+    }
+    outputs_at(&mut uelzen, IDLE_MS_MAX, Input::DeadlineReached);
+    let asked = compare(&mut uelzen, COESFELD, honest);
+    assert!(matches!(
+        requests(&asked)[..],
+        [(COESFELD, Request::Batch(_))]
+    ));
+}
+
+#[test]
 fn a_node_that_lacks_many_catalogs_compares_instead_of_gossiping_until_nothing_more_comes() {
     for (members, passed_on, comparisons) in [(CATCH_UP_AFTER, 5, 0), (2 * CATCH_UP_AFTER, 1, 7)] {
         let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(5, "first"));
