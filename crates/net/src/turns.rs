@@ -10,8 +10,8 @@
 use std::collections::BTreeMap;
 use std::io;
 use std::pin::Pin;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU8, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::task::{Context, Poll};
 use std::time::Duration;
 
@@ -20,8 +20,8 @@ use futures::future::BoxFuture;
 use libp2p::core::transport::{DialOpts, ListenerId, TransportError, TransportEvent};
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId, Transport};
-use tokio::sync::broadcast;
-use tokio::time::Instant;
+use tokio::sync::{broadcast, watch};
+use tokio::time::{Instant, timeout_at};
 
 use super::limits::HANDSHAKE_IN_MAX;
 use super::translate::{Carrier, carrier};
@@ -62,7 +62,7 @@ impl<T> Turns<T> {
 /// and it might send its subscriptions over the connection that we then drop.
 #[derive(Clone, Debug)]
 pub(super) struct Handshakes {
-    begun: Arc<Mutex<BTreeMap<PeerId, Instant>>>,
+    begun: watch::Sender<BTreeMap<PeerId, Instant>>,
     /// Peers that have connected to us over TCP.
     arrivals: broadcast::Sender<PeerId>,
 }
@@ -70,7 +70,7 @@ pub(super) struct Handshakes {
 impl Default for Handshakes {
     fn default() -> Self {
         Self {
-            begun: Arc::default(),
+            begun: watch::Sender::default(),
             arrivals: broadcast::Sender::new(ARRIVALS_MAX),
         }
     }
@@ -79,9 +79,16 @@ impl Default for Handshakes {
 impl Handshakes {
     /// Notes that the peer at the end of an address has accepted.
     pub(super) fn begin(&self, address: &Multiaddr) {
-        let mut begun = self.lock();
-        begun.retain(|_, at| at.elapsed() < HANDSHAKE_IN_MAX);
-        begun.extend(peer_of(address).map(|peer| (peer, Instant::now())));
+        self.begun.send_modify(|begun| {
+            begun.retain(|_, at| at.elapsed() < HANDSHAKE_IN_MAX);
+            begun.extend(peer_of(address).map(|peer| (peer, Instant::now())));
+        });
+    }
+
+    /// Notes that a dial over TCP has failed: a firewall may accept and then cut the handshake.
+    fn failed(&self, peer: &PeerId) {
+        self.begun
+            .send_if_modified(|begun| begun.remove(peer).is_some());
     }
 
     /// Notes that a peer has connected to us.
@@ -102,16 +109,14 @@ impl Handshakes {
         }
     }
 
-    /// Waits until the peer has given up a handshake that is under way.
+    /// Waits until a handshake that is under way has failed, or the peer has given it up.
     async fn wait_for(&self, peer: &PeerId) {
-        let begun = self.lock().get(peer).copied();
-        if let Some(begun) = begun {
-            tokio::time::sleep_until(begun + HANDSHAKE_IN_MAX).await;
+        let mut begun = self.begun.subscribe();
+        let since = begun.borrow().get(peer).copied();
+        if let Some(since) = since {
+            let failure = begun.wait_for(|begun| !begun.contains_key(peer));
+            let _ = timeout_at(since + HANDSHAKE_IN_MAX, failure).await;
         }
-    }
-
-    fn lock(&self) -> MutexGuard<'_, BTreeMap<PeerId, Instant>> {
-        self.begun.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -177,6 +182,7 @@ where
         let way = carrier(&address) as u8;
         let later = turn(&address, self.last.load(Ordering::Relaxed));
         let over_quic = peer_of(&address).filter(|_| way == Carrier::Quic as u8);
+        let over_tcp = peer_of(&address).filter(|_| way == Carrier::Tcp as u8);
         let handshakes = self.handshakes.clone();
         let dial = self.inner.dial(address, options)?;
         let last = Arc::clone(&self.last);
@@ -187,7 +193,11 @@ where
             if let Some(peer) = over_quic {
                 handshakes.wait_for(&peer).await;
             }
-            let connection = dial.await?;
+            let connection = dial.await.inspect_err(|_| {
+                if let Some(peer) = over_tcp {
+                    handshakes.failed(&peer);
+                }
+            })?;
             last.store(way, Ordering::Relaxed);
             Ok(connection)
         };
@@ -226,6 +236,10 @@ mod tests {
 
     use super::*;
 
+    const OPTIONS: DialOpts = DialOpts {
+        role: Endpoint::Dialer,
+        port_use: PortUse::New,
+    };
     const WAYS: [&str; 5] = [
         "/ip4/84.10.0.1/tcp/4480",
         "/ip4/84.10.0.1/udp/4480/quic-v1",
@@ -246,17 +260,32 @@ mod tests {
         let (port, coesfeld) = (silent.local_addr().unwrap().port(), PeerId::random());
         let config = quic::Config::new(&Keypair::generate_ed25519());
         let quic = quic::tokio::Transport::new(config).map_err(std::io::Error::other);
-        let mut turns = Turns::new(quic, super::Handshakes::default());
+        let mut turns = Turns::new(quic, Handshakes::default());
         let address = format!("/ip4/127.0.0.1/udp/{port}/quic-v1/p2p/{coesfeld}");
-        let options = DialOpts {
-            role: Endpoint::Dialer,
-            port_use: PortUse::New,
-        };
-        let mut dial = turns.dial(address.parse().unwrap(), options).unwrap();
+        let mut dial = turns.dial(address.parse().unwrap(), OPTIONS).unwrap();
         turns.handshakes.arrived(PeerId::random());
         assert!((&mut dial).now_or_never().is_none());
         turns.handshakes.arrived(coesfeld);
         assert!(matches!(dial.now_or_never(), Some(Err(_))));
+    }
+
+    #[tokio::test]
+    async fn quic_waits_for_a_handshake_over_tcp_only_until_that_fails() {
+        let firewall = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let (port, coesfeld) = (firewall.local_addr().unwrap().port(), PeerId::random());
+        let address: Multiaddr = format!("/ip4/127.0.0.1/tcp/{port}/p2p/{coesfeld}")
+            .parse()
+            .unwrap();
+        let cut = tcp::tokio::Transport::new(tcp::Config::new())
+            .and_then(|_, _| async { Err::<(), _>(io::Error::other("reset")) })
+            .map_err(io::Error::other);
+        let handshakes = Handshakes::default();
+        handshakes.begin(&address);
+        let mut waiting = handshakes.wait_for(&coesfeld).boxed();
+        assert!((&mut waiting).now_or_never().is_none());
+        let dial = Turns::new(cut, handshakes.clone()).dial(address, OPTIONS);
+        assert!(dial.unwrap().await.is_err());
+        assert!(waiting.now_or_never().is_some());
     }
 
     #[test]
@@ -278,10 +307,6 @@ mod tests {
         )
         .parse()
         .unwrap();
-        let options = DialOpts {
-            role: Endpoint::Dialer,
-            port_use: PortUse::New,
-        };
         tokio::runtime::Builder::new_current_thread()
             .enable_all()
             .build()
@@ -289,28 +314,24 @@ mod tests {
             .block_on(async {
                 let mut turns = Turns::new(
                     tcp::tokio::Transport::new(tcp::Config::new()),
-                    super::Handshakes::default(),
+                    Handshakes::default(),
                 );
                 turns.last.store(Carrier::Https as u8, Ordering::Relaxed);
-                let mut dial = turns.dial(address.clone(), options).unwrap();
+                let mut dial = turns.dial(address.clone(), OPTIONS).unwrap();
                 assert!((&mut dial).now_or_never().is_none());
                 assert!(listener.accept().is_err(), "the other one goes first");
                 assert!(dial.await.is_ok());
                 assert!(listener.accept().is_ok());
                 assert_eq!(turns.last.load(Ordering::Relaxed), Carrier::Tcp as u8);
-                drop(turns.dial(address, options).unwrap().now_or_never());
+                drop(turns.dial(address, OPTIONS).unwrap().now_or_never());
                 assert!(listener.accept().is_ok(), "this one has its socket at once");
             });
     }
 
     #[test]
     fn an_address_that_is_refused_is_refused_at_once() {
-        let options = DialOpts {
-            role: Endpoint::Dialer,
-            port_use: PortUse::New,
-        };
-        let refused = Turns::new(DummyTransport::<()>::new(), super::Handshakes::default())
-            .dial("/ip4/127.0.0.1/tcp/1".parse().unwrap(), options);
+        let refused = Turns::new(DummyTransport::<()>::new(), Handshakes::default())
+            .dial("/ip4/127.0.0.1/tcp/1".parse().unwrap(), OPTIONS);
         assert!(matches!(
             refused,
             Err(TransportError::MultiaddrNotSupported(_))
