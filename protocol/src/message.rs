@@ -251,6 +251,12 @@ impl<'a> Announcement<'a> {
         }
     }
 
+    /// Says whether a message claims to be a bare head, without reading the rest of it.
+    #[must_use]
+    pub fn is_head(bytes: &[u8]) -> bool {
+        bytes.first() != Some(&ARRAY_OF_TWO)
+    }
+
     /// Reads a message of at most [`GOSSIP_MESSAGE_BYTES_MAX`] bytes, which inflates to at most
     /// [`CHANGE_BYTES_MAX`].
     ///
@@ -258,7 +264,7 @@ impl<'a> Announcement<'a> {
     ///
     /// [`MessageError`].
     pub fn decode(bytes: &'a [u8]) -> Result<Self, MessageError> {
-        if bytes.first() != Some(&ARRAY_OF_TWO) {
+        if Self::is_head(bytes) {
             return Ok(Self::Head(bytes));
         }
         match peek(bytes, GOSSIP_MESSAGE_BYTES_MAX)? {

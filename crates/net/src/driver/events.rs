@@ -8,7 +8,7 @@ use libp2p::{PeerId, identify, ping};
 use tokio::time::Instant;
 
 use super::Driver;
-use super::verdicts::head_of_change;
+use super::verdicts::copy_of_change;
 use crate::behaviour::Event;
 use crate::dial_failure::DialEnd;
 use crate::exchange::{self, StreamNews};
@@ -202,7 +202,7 @@ impl Driver {
         self.swarm.behaviour().traffic().gossip_in(bytes.len());
         let token = self.number();
         self.verdicts
-            .asked(token, message, head_of_change(topic, &bytes));
+            .asked(token, message, copy_of_change(topic, &bytes));
         self.feed(Input::Gossip {
             peer,
             topic,

@@ -9,7 +9,7 @@ use libp2p::gossipsub::MessageAcceptance;
 use tokio::sync::{mpsc, oneshot};
 
 use super::Driver;
-use super::verdicts::{Told, head_of_change};
+use super::verdicts::{Told, copy_of_change};
 use crate::behaviour::Announced;
 use crate::exchange::{self, FrameSink};
 use crate::gossip::message_id;
@@ -133,7 +133,7 @@ impl Driver {
     }
 
     pub(super) fn announce(&mut self, topic: Topic, bytes: Vec<u8>) {
-        let changed_head = head_of_change(topic, &bytes);
+        let change = copy_of_change(topic, &bytes);
         let topic = match topic {
             Topic::Heads => self.topics.heads(),
             Topic::Proofs => self.topics.proofs(),
@@ -142,9 +142,9 @@ impl Driver {
         if let Some(told) = self.verdicts.announced(&message) {
             return self.tell_gossip(&told);
         }
-        if let Some(head) = changed_head {
+        if let Some(change) = change {
             self.verdicts
-                .change_sent(self.clocks.waiting.now(), message.clone(), head);
+                .change_sent(self.clocks.waiting.now(), message.clone(), change);
         }
         let announced = self.swarm.behaviour_mut().announce(topic, bytes);
         if announced != Announced::Sent {

@@ -45,7 +45,7 @@ struct Held {
 /// Messages whose verdict is awaited, and messages whose verdict is held back.
 #[derive(Debug, Default)]
 pub(super) struct Verdicts {
-    /// Each with its head, if it is a change.
+    /// Each with its bytes, if it is a change.
     awaited: BTreeMap<u64, (MessageId, Option<Vec<u8>>)>,
     held: VecDeque<Held>,
     /// Messages whose verdict was held back in vain: gossip will not take them again.
@@ -56,18 +56,22 @@ pub(super) struct Verdicts {
     replacements: Vec<(Duration, Vec<u8>)>,
 }
 
-/// Returns the head in a message that carries a change.
-pub(super) fn head_of_change(topic: Topic, bytes: &[u8]) -> Option<Vec<u8>> {
-    match (topic, Announcement::decode(bytes)) {
-        (Topic::Heads, Ok(Announcement::Change(change))) => Some(change.head().to_vec()),
+/// Copies a message that may carry a change. It is inflated only if it has to be withdrawn.
+pub(super) fn copy_of_change(topic: Topic, bytes: &[u8]) -> Option<Vec<u8>> {
+    (topic == Topic::Heads && !Announcement::is_head(bytes)).then(|| bytes.to_vec())
+}
+
+fn head_of_change(bytes: &[u8]) -> Option<Vec<u8>> {
+    match Announcement::decode(bytes) {
+        Ok(Announcement::Change(change)) => Some(change.head().to_vec()),
         _ => None,
     }
 }
 
 impl Verdicts {
     /// The engine was asked about a message.
-    pub(super) fn asked(&mut self, token: u64, message: MessageId, changed_head: Option<Vec<u8>>) {
-        self.awaited.insert(token, (message, changed_head));
+    pub(super) fn asked(&mut self, token: u64, message: MessageId, change: Option<Vec<u8>>) {
+        self.awaited.insert(token, (message, change));
         if self.awaited.len() > MESSAGES_MAX {
             self.awaited.pop_first();
         }
@@ -81,10 +85,10 @@ impl Verdicts {
         carrier: PeerId,
         verdict: Verdict,
     ) -> Option<Told> {
-        let (message, changed_head) = self.awaited.remove(&token)?;
-        if let Some(head) = changed_head {
+        let (message, change) = self.awaited.remove(&token)?;
+        if let Some(change) = change {
             if verdict == Verdict::Accept {
-                self.change_sent(now, message.clone(), head);
+                self.change_sent(now, message.clone(), change);
             }
         } else if verdict == Verdict::Ignore(Reason::NeedIdentity) && self.held.len() < MESSAGES_MAX
         {
@@ -117,22 +121,24 @@ impl Verdicts {
     }
 
     /// Notes a message with a change that gossip has been told to send.
-    pub(super) fn change_sent(&mut self, now: Duration, message: MessageId, head: Vec<u8>) {
+    pub(super) fn change_sent(&mut self, now: Duration, message: MessageId, change: Vec<u8>) {
         self.forget_old_changes(now);
-        self.changes.push_back((now, message, head));
+        self.changes.push_back((now, message, change));
     }
 
     /// Takes the changes that gossip may still offer. Their heads are to be announced instead.
     pub(super) fn withdraw_changes(&mut self, now: Duration) -> Vec<MessageId> {
         self.forget_old_changes(now);
         let due = now + REPLACED_AFTER;
-        let (messages, heads): (_, Vec<_>) = self
+        let heads = self
             .changes
+            .iter()
+            .filter_map(|(.., change)| head_of_change(change));
+        self.replacements.extend(heads.map(|head| (due, head)));
+        self.changes
             .drain(..)
-            .map(|(_, message, head)| (message, (due, head)))
-            .unzip();
-        self.replacements.extend(heads);
-        messages
+            .map(|(_, message, _)| message)
+            .collect()
     }
 
     /// Takes the heads that are to be announced now in place of their changes.
