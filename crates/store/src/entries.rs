@@ -52,15 +52,20 @@ pub(crate) fn count<'a>(
         }
     }
     let mut next = entries.last()?.map_or(0, |(place, _)| place.value() + 1);
-    let mut end = entries.upper_bound_mut(Bound::<u64>::Unbounded)?;
+    // All are placed before any is written, since writing pushes `new` out of the processor's cache.
+    let mut placed = Vec::with_capacity(new.len());
     for (digest, _) in named_by.into_iter().filter_map(Leaf::entry) {
         if let Ok(at) = new.binary_search_by(|entry| entry.digest.cmp(&digest))
             && new[at].place.is_none()
         {
-            end.insert_before(next, new[at].bytes)?;
+            placed.push((next, new[at].bytes));
             new[at].place = Some(next);
             next += 1;
         }
+    }
+    let mut end = entries.upper_bound_mut(Bound::<u64>::Unbounded)?;
+    for (place, bytes) in placed {
+        end.insert_before(place, bytes)?;
     }
     end.close()?;
     for entry in new {
