@@ -42,6 +42,7 @@ pub mod reputation;
 pub mod storing;
 pub mod streams;
 pub mod swarm;
+mod tls;
 pub mod traffic;
 pub mod translate;
 mod transport;

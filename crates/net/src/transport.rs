@@ -27,6 +27,7 @@ use super::limits::{
     CONNECTION_STREAMS_MAX, HANDSHAKE_IN_MAX, HANDSHAKE_OUT_MAX, QUIC_CONNECTION_BYTES_MAX,
     QUIC_IDLE_MAX, QUIC_KEEP_ALIVE, QUIC_STREAM_BYTES_MAX, TCP_SILENCE_MAX,
 };
+use super::tls::Tls;
 use super::translate::{Carrier, carrier};
 use super::turns::{Handshakes, Turns};
 
@@ -79,7 +80,7 @@ pub(super) fn build(
     let streams = OrTransport::new(tcp, http)
         .map_err(|error| NotOpened(error.into_inner()))
         .upgrade(Version::V1Lazy)
-        .authenticate(tls::Config::new(key)?)
+        .authenticate(Tls::new(key)?)
         .multiplex(Coalesced(yamux_config()))
         .map(move |(peer, connection), endpoint| {
             if endpoint.is_listener() && carrier(endpoint.get_remote_address()) == Carrier::Tcp {
