@@ -239,7 +239,7 @@ pub const GROUPS_PER_REQUEST: u64 = 64;
 pub const REQUESTS_PER_HOLDER: usize = 8;
 /// Groups that are open with one holder, above which it is asked for no more: what a slow one has,
 /// others wait for.
-pub const GROUPS_PER_HOLDER: u64 = 2 * GROUPS_PER_REQUEST;
+pub const GROUPS_PER_HOLDER: u64 = 4 * GROUPS_PER_REQUEST;
 /// Holders of one download at most, besides those that are asked for nothing more.
 pub const HOLDERS_MAX: usize = 16;
 /// Bytes of what a holder says that it holds at most.

@@ -25,8 +25,8 @@ use tokio::time::{Instant, sleep, timeout_at};
 
 /// Questions that wait to be sent at most: all that may be open, and one for what is held.
 const ASKS_MAX: usize = REQUESTS_PER_HOLDER + 4;
-/// Bytes that are read from a stream at once.
-const PIECE_BYTES: usize = 64 * 1024;
+/// Bytes that are read from a stream at once: yamux's initial window, so that one read frees all of it.
+const PIECE_BYTES: usize = 256 * 1024;
 /// Pieces between the stream and the thread that verifies them.
 const PIECES_MAX: usize = 4;
 /// Groups after which is told that they came.
