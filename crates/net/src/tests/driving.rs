@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use kreisnetz_protocol::Announcement;
+use kreisnetz_catalog::parse_head;
 use libp2p::gossipsub;
 use libp2p::swarm::SwarmEvent;
 use tokio::time::Instant;
@@ -367,7 +367,7 @@ async fn a_small_change_comes_by_gossip() {
 /// Gossip offers its last messages only to peers outside the mesh, so there are more than it has
 /// room for.
 #[tokio::test]
-async fn older_nodes_that_connect_right_after_a_change_are_not_offered_it() {
+async fn older_nodes_that_connect_right_after_a_change_get_its_head_instead() {
     let mut older: Vec<Node> = (0..16)
         .map(|number| Node::tcp(&format!("Kreis {number}")))
         .collect();
@@ -377,15 +377,19 @@ async fn older_nodes_that_connect_right_after_a_change_are_not_offered_it() {
         node.dial(contact.peer(), &contact.addresses()[0]);
     }
     let mut older: Vec<&mut Node> = older.iter_mut().collect();
-    run_for(&mut older, Duration::from_secs(4), |_, _, event| {
-        if let SwarmEvent::Behaviour(Event::Gossip(event)) = event
-            && let gossipsub::Event::Message { message, .. } = *event
-        {
-            assert!(matches!(
-                Announcement::decode(&message.data),
-                Ok(Announcement::Head(_))
-            ));
-        }
+    let mut hear = |_, _: &mut Node, event| {
+        let SwarmEvent::Behaviour(Event::Gossip(event)) = event else {
+            return None;
+        };
+        let gossipsub::Event::Message { message, .. } = *event else {
+            return None;
+        };
+        let head = parse_head(&message.data).expect("an older node reads only heads");
+        (head.claims().seq == 2).then_some(())
+    };
+    until(&mut older, &mut hear).await;
+    run_for(&mut older, Duration::from_secs(3), |number, node, event| {
+        hear(number, node, event);
     })
     .await;
 }
