@@ -76,11 +76,11 @@ impl Progress {
         }
     }
 
-    /// Ends the phase and takes the bar away.
-    pub(super) fn end(self, output: &mut Output<'_>) {
+    /// Ends the phase and takes the bar away; work that failed is not called done.
+    pub(super) fn end(self, output: &mut Output<'_>, is_done: bool) {
         if let Some(bar) = self.bar {
             bar.finish_and_clear();
-        } else if output.form == OutputFormat::Text && self.told.is_some() {
+        } else if is_done && output.form == OutputFormat::Text && self.told.is_some() {
             let told = args!["phase" => phase(output.language, self.phase), "seconds" => self.started.elapsed().as_secs()];
             output.say(&output.language.text("progress-done", &told));
         }
@@ -91,10 +91,10 @@ impl Progress {
     ///
     /// # Errors
     ///
-    /// `timeout`, or output that is closed.
+    /// That of the work, `timeout`, or output that is closed.
     pub(super) async fn follow<T>(
         mut self,
-        work: impl Future<Output = T>,
+        work: impl Future<Output = Result<T, Failure>>,
         counter: &AtomicU64,
         idle_max: Option<Duration>,
         output: &mut Output<'_>,
@@ -115,8 +115,8 @@ impl Progress {
             }
             self.show(output, now)?;
         };
-        self.end(output);
-        Ok(done)
+        self.end(output, done.is_ok());
+        done
     }
 
     fn standing(&self, done: u64) -> Figures {

@@ -123,9 +123,7 @@ impl Client {
                 let piece = match frame.map(Frame::into_data) {
                     Ok(Ok(data)) => Ok(data),
                     Ok(Err(_)) => continue,
-                    Err(error) => Err(Failure::internal(format!(
-                        "reading a file of the node: {error}"
-                    ))),
+                    Err(_) => Err(Failure::new(ErrorCode::NodeNotRunning)),
                 };
                 if sender.send(piece).await.is_err() {
                     return;
@@ -157,11 +155,7 @@ impl Lines {
             }
             match self.body.frame().await {
                 None => return Ok(None),
-                Some(Err(error)) => {
-                    return Err(Failure::internal(format!(
-                        "reading the node's answer: {error}"
-                    )));
-                }
+                Some(Err(_)) => return Err(Failure::new(ErrorCode::NodeNotRunning)),
                 Some(Ok(frame)) => self
                     .read
                     .extend_from_slice(frame.into_data().as_deref().unwrap_or_default()),

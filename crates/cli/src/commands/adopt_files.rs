@@ -12,6 +12,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AdoptRequest, FetchData, FetchProgress, FetchRequest, Unit};
 use kreisnetz_blobs::{Export, ExportError};
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_node::bundle::chunks::failure_of;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 
@@ -91,7 +92,7 @@ pub(crate) async fn fetch<B: Backend>(
         }
     };
     if let Some(shown) = shown {
-        shown.end(&mut session.output);
+        shown.end(&mut session.output, fetched.is_ok());
     }
     fetched
 }
@@ -147,8 +148,9 @@ async fn export<B: Backend>(
             () = tokio::time::sleep(LOOK_EVERY) => progress.show(&mut session.output, written.load(Ordering::Relaxed))?,
         }
     };
-    progress.end(&mut session.output);
-    done.map_err(Failure::internal)?
+    let done = done.map_err(Failure::internal).flatten();
+    progress.end(&mut session.output, done.is_ok());
+    done
 }
 
 fn failed(folder: &Path, error: ExportError) -> Failure {
@@ -167,6 +169,6 @@ fn failed(folder: &Path, error: ExportError) -> Failure {
         {
             Failure::new(ErrorCode::PermissionDenied).with("path", path)
         }
-        ExportError::Io { path, source } => Failure::internal(format!("{path}: {source}")),
+        ExportError::Io { path, source } => failure_of(source, &path),
     }
 }

@@ -41,11 +41,13 @@ pub(crate) async fn run<B: Backend>(
         Unit::Bytes,
         Some(bytes),
     );
-    let importing = client.import(&request, file, Arc::clone(&sent));
+    let importing = async {
+        let answer = client.import(&request, file, Arc::clone(&sent)).await;
+        answer.map_err(|failure| named(failure, &given.file))
+    };
     let answer = progress
         .follow(importing, &sent, session.timeout(), &mut session.output)
-        .await?
-        .map_err(|failure| named(failure, &given.file))?;
+        .await?;
     let screen = session.screen;
     session.output.answer(&answer, &session.global.fields, || {
         render::bundle::import(&answer, screen)

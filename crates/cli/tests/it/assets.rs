@@ -215,7 +215,7 @@ fn an_asset_is_adopted_from_its_holders_though_one_lies_one_stops_and_the_own_no
     });
     town.nodes[1].kill();
     let first = first.wait_with_output().unwrap();
-    assert!(!first.status.success(), "the command ends with its node");
+    assert_eq!(first.status.code(), Some(11), "the node is not running");
     let told = last_progress(&String::from_utf8(first.stdout).unwrap());
     assert!(!to.join("SHA256SUMS").exists(), "nothing looks finished");
 

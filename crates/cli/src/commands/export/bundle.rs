@@ -50,6 +50,7 @@ pub(crate) async fn run<B: Backend>(
             })
         })
     };
+    let writing = async { writing.await.map_err(Failure::internal)? };
     let progress = Progress::begin(
         "export",
         Unit::Publishers,
@@ -57,8 +58,7 @@ pub(crate) async fn run<B: Backend>(
     );
     let received = progress
         .follow(writing, &counter, None, &mut session.output)
-        .await?
-        .map_err(Failure::internal)??;
+        .await?;
     let data = ExportData {
         dry_run,
         file: file.display().to_string(),
