@@ -450,8 +450,11 @@ impl Dialler {
     fn due(&self, now: Duration, is_refused: impl Fn(&PeerId) -> bool) -> Option<PeerId> {
         let (full, outbound) = (self.full_blocks(), self.outbound());
         let is_seeking = self.is_seeking(now);
-        self.open(is_refused)
+        self.contacts
+            .iter()
+            // The cheap test first: this runs every second, and mostly only anchors count.
             .filter(|(_, known)| is_seeking || known.is_anchor)
+            .filter(|(peer, known)| self.is_open(peer, known) && !is_refused(peer))
             .filter(|(peer, known)| self.wait(peer, known, outbound) <= now)
             .min_by_key(|(peer, known)| {
                 (
@@ -485,19 +488,16 @@ impl Dialler {
         if !self.is_alone() || now.saturating_sub(self.last_dial) < ALONE_DIAL_EVERY {
             return None;
         }
-        self.open(is_refused)
+        self.contacts
+            .iter()
+            .filter(|(peer, known)| self.is_open(peer, known) && !is_refused(peer))
             .min_by_key(|(peer, known)| (known.tried, known.rank, **peer))
             .map(|(peer, _)| *peer)
     }
 
-    /// Returns the peers that could be dialled.
-    fn open(
-        &self,
-        is_refused: impl Fn(&PeerId) -> bool,
-    ) -> impl Iterator<Item = (&PeerId, &Known)> {
-        self.contacts.iter().filter(move |(peer, known)| {
-            known.is_dialable && !self.links.contains_key(peer) && !is_refused(peer)
-        })
+    /// Says whether a peer could be dialled.
+    fn is_open(&self, peer: &PeerId, known: &Known) -> bool {
+        known.is_dialable && !self.links.contains_key(peer)
     }
 
     fn is_connected(&self, peer: &PeerId) -> bool {
