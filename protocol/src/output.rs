@@ -236,7 +236,7 @@ pub enum Reason {
     Contradiction,
     /// Too far ahead.
     SeqJump,
-    /// The identity event that it names is not known yet.
+    /// The identity event that it names is not known yet, or its publisher is still being fetched.
     NeedIdentity,
     /// No key is delegated to sign it.
     NotDelegated,

@@ -77,6 +77,12 @@ impl<P: Clone + Ord> Engine<P> {
                     publisher,
                     place: position,
                 }));
+                if self.catch_up.is_active() && self.knowledge.head(&publisher).is_none() {
+                    // The identity came with a batch, and the catalog is still being stored. Relayed
+                    // now, the head would make every neighbour ask for it in vain.
+                    self.want(publisher, position, peer, self.now.millis, false);
+                    return Verdict::Ignore(Reason::NeedIdentity);
+                }
                 self.want(publisher, position, peer, self.now.millis, true);
                 Verdict::Accept
             }

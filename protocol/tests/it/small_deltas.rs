@@ -659,6 +659,27 @@ fn the_last_of_a_series_of_first_catalogs_is_passed_on_and_a_later_one_at_once()
 }
 
 #[test]
+fn a_node_that_is_catching_up_relays_no_first_head_before_it_holds_the_catalog() {
+    for (members, is_relayed) in [(2, true), (2 * CATCH_UP_AFTER, false)] {
+        let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(2, "first"));
+        let asked = compare(&mut uelzen, COESFELD, &all);
+        answer(
+            &mut uelzen,
+            &asked,
+            &Response::Batch(all.iter().map(Published::part).collect()),
+        );
+        outputs(&mut uelzen, all[0].stored());
+        let heard = hear(&mut uelzen, LOERRACH, all[1].head.bytes());
+        assert_eq!(verdict(&heard) == Some(Verdict::Accept), is_relayed);
+        if !is_relayed {
+            outputs(&mut uelzen, all[1].stored());
+            let ended = outputs_at(&mut uelzen, GATHER_MS, Input::DeadlineReached);
+            assert_eq!(announced(&ended), [all[1].head.bytes()]);
+        }
+    }
+}
+
+#[test]
 fn a_store_that_hangs_does_not_keep_the_head_from_others() {
     let (mut uelzen, change) = before_a_change("second");
     hear(&mut uelzen, COESFELD, &change.message());

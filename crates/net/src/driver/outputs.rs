@@ -150,7 +150,9 @@ impl Driver {
         if announced != Announced::Sent {
             tracing::debug!(?announced, "not gossiped; reconciling will bring it");
             // What gossip knows it has passed on already, but for a verdict that came too late.
-            if announced != Announced::Known || self.verdicts.is_lapsed(&message) {
+            // While catching up, greeting everybody for each of those would cost more than the catalogs.
+            let is_lapsed = self.verdicts.is_lapsed(&message) && !self.engine.is_catching_up();
+            if announced != Announced::Known || is_lapsed {
                 self.greetings.unannounced();
             }
         }
