@@ -332,7 +332,8 @@ fn network_file(name: &str, founders: &[Part]) -> Result<NetworkFile, CastError>
         )
     };
     let founders: String = founders.iter().map(founder).collect();
-    NetworkFile::parse(&format!(
+    // Not `NetworkFile::parse`: 11,000 founders exceed the size that a real file may have.
+    toml::from_str(&format!(
         "name = \"{name}\"\nsalt = \"{}\"\n{founders}",
         "07".repeat(16)
     ))
@@ -365,6 +366,12 @@ mod tests {
         assert_eq!(cast.name(NodeId(401)), "gemeinde-00401");
         assert_eq!(cast.admission.members().count(), 402);
         assert_eq!(cast.number(&cast.publisher(NodeId(17))), Some(NodeId(17)));
+    }
+
+    #[test]
+    fn a_continent_has_a_cast() {
+        let cast = Cast::new(11_000).unwrap();
+        assert_eq!(cast.admission.members().count(), 11_000);
     }
 
     #[test]
