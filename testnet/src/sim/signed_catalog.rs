@@ -60,9 +60,11 @@ impl SignedCatalog {
     ) -> Result<Self, SignError> {
         let held: &[Leaf] = before.map_or(&[], |before| &before.leaves);
         let revision = Revision::of(held, draft.changes, draft.position.seq, 0)?;
+        // As in the signer guard, a first head names some predecessor if a crash burned number 1.
+        let burned = (draft.position.seq > 1).then(|| Digest::of(&[]));
         let head = Head::new(HeadClaims {
             position: draft.position,
-            prev: before.map(|before| before.head.digest()),
+            prev: before.map(|before| before.head.digest()).or(burned),
             revision: revision.summary(),
             issued: draft.issued,
             expires: draft.issued.plus(HEAD_LIFETIME_SECONDS_MAX),

@@ -42,6 +42,11 @@ fn restarts_bad_links_and_wrong_clocks_end_in_the_same_catalogs() {
 }
 
 #[test]
+fn a_county_that_stops_while_it_signs_its_first_head_publishes_afterwards() {
+    holds("churn", None, 71_026..71_027);
+}
+
+#[test]
 fn a_crash_between_any_two_steps_loses_nothing_that_was_acknowledged() {
     holds("crash", None, 0..3);
 }

@@ -107,7 +107,7 @@ fn not_converged(world: &World) -> Unmet {
     let Some((publisher, newest)) = world.agreement.first_behind() else {
         return Unmet::NotConverged {
             behind,
-            first: String::new(),
+            first: "a county has never published".to_owned(),
         };
     };
     let lacks = |node: &NodeId| world.node(*node).store.position(publisher) != Some(newest);
