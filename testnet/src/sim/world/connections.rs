@@ -127,12 +127,10 @@ impl World {
         {
             return Vec::new();
         }
-        let last = self.nodes.len() - 1;
-        [0, 1, last - 1, last]
-            .map(NodeId::of)
-            .into_iter()
-            .filter(|peer| *peer != node)
-            .collect()
+        // Hostile peers tell each other nothing.
+        let honest: Vec<NodeId> = self.honest().collect();
+        let ends = honest.iter().take(2).chain(honest.iter().rev().take(2));
+        ends.copied().collect()
     }
 
     pub(super) fn dial_anchors(&mut self, node: NodeId) {
