@@ -62,7 +62,6 @@ impl Figures {
                 "payload_bytes_per_node": self.payload_per_change(),
                 "requests_per_node": self.requests_per_change(),
                 "loopback_bytes_per_node": self.loopback_per_change(),
-                "loopback_bytes_per_node": per(self.propagation.traffic.loopback, self.nodes * self.propagation.rounds),
             },
             "idle": self.idle.as_ref().map(|idle| json!({
                 "seconds": idle.seconds,
