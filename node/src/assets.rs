@@ -14,12 +14,14 @@ mod manifest;
 mod own;
 mod serving;
 mod session;
+mod sightings;
 mod withheld;
 
 pub(crate) use copies::Copies;
 pub(crate) use fetch::Chosen;
 pub(crate) use own::OwnFiles;
 pub(crate) use serving::FileServing;
+pub(crate) use sightings::{Sighting, unconfirmed};
 
 use std::sync::Arc;
 use std::time::Instant;
@@ -37,7 +39,7 @@ use crate::config::{Assets as Settings, Share};
 use crate::derived::Subject;
 use crate::home::Home;
 use crate::network::address_book::AddressBook;
-use crate::storage::StoreView;
+use crate::storage::{StorageHandle, StoreView};
 
 /// An asset with the list of files that its entry promises.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -73,6 +75,8 @@ pub struct NamedAsset {
     pub(crate) files: Option<AssetFiles>,
     /// Its bytes' digest, where another one than the present was asked for.
     pub(crate) entry: Option<Digest>,
+    /// Epoch of the catalog in which it was looked up.
+    pub(crate) epoch: u64,
 }
 
 impl NamedAsset {
@@ -81,6 +85,7 @@ impl NamedAsset {
         publisher: PublisherId,
         entry: &Entry,
         digest: Option<Digest>,
+        epoch: u64,
     ) -> Self {
         let version = entry.content_version().map(str::to_owned);
         Self {
@@ -88,6 +93,7 @@ impl NamedAsset {
             version,
             files: AssetFiles::of(publisher, entry),
             entry: digest,
+            epoch,
         }
     }
 }
@@ -103,6 +109,7 @@ pub(crate) struct Assets {
     founders: Arc<Vec<(PublisherId, Contact)>>,
     copies: Copies,
     withheld: withheld::Shared,
+    sightings: sightings::Sightings,
     /// Notified when a fetch finds a false checksum, so that its files are deleted.
     rejected: Arc<Notify>,
     /// When the node started.
@@ -117,8 +124,10 @@ impl Assets {
         book: AddressBook,
         founders: Vec<(PublisherId, Contact)>,
         withheld: withheld::Shared,
+        storage: StorageHandle,
     ) -> Self {
         Self {
+            sightings: sightings::Sightings::new(store_view.reader.clone(), storage),
             store,
             net,
             store_view,

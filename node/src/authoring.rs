@@ -5,15 +5,16 @@
 //! changes. Entries without a draft stay as they are, so publishing never withdraws anything. Files
 //! of assets are copied into the store and are durable before the entry that lists them is signed.
 
+mod acknowledge;
 mod adopt;
 mod adoption;
-mod after_revocation;
 mod announce;
 mod changes;
 mod confirmation;
 mod draft_context;
 pub mod drafts;
 mod files;
+mod lost_entries;
 mod node_entry;
 mod plan;
 mod problems;
@@ -25,25 +26,28 @@ mod vouch;
 mod withdraw;
 
 pub(crate) use crate::authoring::problems::problem;
+pub use acknowledge::acknowledge_stopped;
 pub use announce::{Announce, NoNetwork};
 pub(crate) use draft_context::DraftContext;
 pub(crate) use files::FileLister;
+pub use lost_entries::save_lost_entries;
+pub(crate) use lost_entries::to_draft;
 
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, Document, Moment, Publisher, Source};
-use kreisnetz_catalog::{Change, Position};
+use kreisnetz_api::{Answer, Document, Expected, Moment, Publisher, Source};
+use kreisnetz_catalog::{Change, Rank, Ranked};
 use kreisnetz_entries::ThisNode;
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_store::Reader;
 use tokio::sync::watch;
 
 use crate::assets::OwnFiles;
 use crate::derived::{Derived, MembershipView, RECALL, Suggester};
-use crate::storage::{PublishOrder, Signed, StorageHandle, StoreView, moved};
-use crate::system::clock::{Clock, ClockComparison, moment_of};
+use crate::storage::{PublishOrder, Signed, StorageHandle, StoreView};
+use crate::system::clock::{Clock, moment_of};
 
 /// Times that a plan is made again because the catalog moved on under it.
 const PLANS_MAX: usize = 4;
@@ -108,58 +112,23 @@ impl<N: Announce> Authoring<N> {
         self
     }
 
-    /// Signs a new head over an unchanged catalog where the newest one is older than `age_seconds`.
+    /// Signs a new head over the unchanged catalog of the head `based_on`.
     ///
     /// # Errors
     ///
-    /// Those of [`StorageHandle::publish`]. Before the first publication there is nothing to renew.
-    pub async fn renew(&self, age_seconds: u64) -> Result<Option<Signed>, Failure> {
-        let view = self.sources.view();
-        let Some((position, issued)) = view
-            .derived
-            .head(&view.own())
-            .map(|head| (head.position(), head.issued))
-        else {
-            return Ok(None);
-        };
-        // Who signed a voided head is not believed, so its catalog is not signed anew.
-        // In a new epoch nobody takes the head of the former one for the newest word any more.
-        let is_due = self.sources.clock.now().since(issued) >= age_seconds
-            || view
-                .derived
-                .publisher(&view.own())
-                .is_some_and(after_revocation::is_of_former_epoch);
-        if !is_due || after_revocation::is_voided(&view) {
-            return Ok(None);
-        }
-        self.require_clock().await?;
+    /// Those of [`StorageHandle::publish`].
+    pub async fn renew(&self, based_on: Rank) -> Result<Signed, Failure> {
         self.sign(PublishOrder {
             changes: Vec::new(),
-            based_on: Some(position),
+            based_on: Some(based_on),
         })
         .await
-        .map(Some)
     }
 
     /// Returns how many other nodes were seen to hold the newest own head; asks nobody.
     #[must_use]
     pub fn holders(&self) -> usize {
         self.network.holders()
-    }
-
-    /// Refuses to go on while others would not take what this machine's clock dates. Asked before
-    /// anything else is judged by that clock: a draft or a key must not be blamed for it.
-    async fn require_clock(&self) -> Result<(), Failure> {
-        let difference = self.network.clock_difference().await;
-        let view = self.sources.view();
-        let clock = ClockComparison::new(
-            self.sources.clock.now(),
-            difference,
-            view.derived.last_signed_by_others(&view.own()),
-        );
-        view.derived
-            .publisher(&view.own())
-            .map_or(Ok(()), |own| clock.require_for(&own.log))
     }
 
     /// Signs, tells the network, and then waits until a search finds the changes.
@@ -231,8 +200,15 @@ impl View {
         self.membership.own
     }
 
-    fn position(&self) -> Option<Position> {
-        self.derived.head(&self.own()).map(|head| head.position())
+    fn rank(&self) -> Option<Rank> {
+        self.derived.head(&self.own()).map(Ranked::rank)
+    }
+
+    /// Whether the own head is `age_seconds` old, or dated that far in the future.
+    fn is_renewal_due(&self, now: Timestamp, age_seconds: u64) -> bool {
+        self.derived
+            .head(&self.own())
+            .is_some_and(|head| now.as_seconds().abs_diff(head.issued.as_seconds()) >= age_seconds)
     }
 
     fn own_publisher(&self) -> Result<Publisher, Failure> {
@@ -243,23 +219,25 @@ impl View {
         Ok(self.membership.publisher(known))
     }
 
-    /// Fails unless the own head has the number that is expected.
-    fn expect(&self, expected: Option<u64>) -> Result<(), Failure> {
-        let position = self.position();
-        let actual = position.map_or(0, |position| position.seq);
-        match expected {
-            Some(expected) if expected != actual => {
-                let epoch = position.map_or(1, |position| position.epoch);
-                Err(moved(
-                    Some(Position {
-                        epoch,
-                        seq: expected,
-                    }),
-                    position,
-                ))
-            }
-            _ => Ok(()),
+    /// Fails unless the own head is the expected one. An empty catalog has number 0 in any epoch.
+    fn expect(&self, expected: Option<Expected>) -> Result<(), Failure> {
+        let Some(expected) = expected else {
+            return Ok(());
+        };
+        let seq = self.rank().map_or(0, |rank| rank.seq);
+        let actual = match expected {
+            Expected::Seq(_) => Expected::Seq(seq),
+            Expected::Position { epoch, .. } => Expected::Position {
+                epoch: self.rank().map_or(epoch, |rank| rank.epoch),
+                seq,
+            },
+        };
+        if actual == expected {
+            return Ok(());
         }
+        Err(Failure::new(ErrorCode::ExpectationFailed)
+            .with("expected", expected)
+            .with("actual", actual))
     }
 }
 

@@ -1,10 +1,8 @@
 //! Backups of a home: one tar file with everything that no other county has.
 //!
 //! A backup contains the own catalog as it was signed, the identity, the settings, the network
-//! file, the policy and the drafts. It never contains the signer guard, the signing key or the
-//! transport key: with a copy of them the county could contradict itself or be impersonated. Root
-//! keys delegate to a new signing key instead. Catalogs of other counties come back from the
-//! network.
+//! file, the policy and the drafts. It never contains a key: after a restore, `recover` creates
+//! new ones. Catalogs of other counties come back from the network.
 //!
 //! `SHA256SUMS` is the last member, so `sha256sum -c` checks an unpacked backup and a truncated
 //! file is recognised. The county's signing key signs that list.
@@ -12,16 +10,15 @@
 mod archive;
 mod clear_home;
 mod create;
-mod fresh_store;
-mod from_identity;
 mod members;
 mod rehearse;
 mod restore;
 mod signature;
 mod verify;
 
-pub use crate::backup::from_identity::KeysAlone;
 pub use create::{file_name, is_of, list, newest};
+pub(crate) use restore::unpack_missing;
+pub(crate) use verify::{WholeBackup, verify};
 
 use std::fs::File;
 use std::path::PathBuf;
@@ -64,9 +61,6 @@ pub enum BackupRequest {
         /// Current time.
         now: Moment,
     },
-    /// Make a home where there is no backup: the identity comes from the file beside the root keys,
-    /// all else from the network.
-    KeysAlone(KeysAlone),
 }
 
 /// Performs a request on a home.
@@ -83,7 +77,7 @@ pub fn perform(loaded: &Loaded, request: BackupRequest) -> Result<BackupData, Fa
             now,
         } => create::create(loaded, &slug, catalog, &target, now),
         BackupRequest::Verify { file } => {
-            rehearse::rehearse(loaded, verify::verify(&file)?.require_signed()?)
+            rehearse::rehearse(loaded, &verify(&file)?.require_signed()?)
         }
         BackupRequest::Restore {
             file,
@@ -92,24 +86,15 @@ pub fn perform(loaded: &Loaded, request: BackupRequest) -> Result<BackupData, Fa
             dry_run,
             now,
         } => {
-            let backup = verify::verify(&file)?;
+            let backup = verify(&file)?;
             let backup = if unsigned {
                 backup
             } else {
                 backup.require_signed()?
             };
-            restore::restore(loaded.home(), backup, replace, dry_run, now)
+            restore::restore(loaded.home(), &backup, replace, dry_run, now)
         }
-        BackupRequest::KeysAlone(request) => from_identity::restore(loaded.home(), &request),
     }
-}
-
-/// Begins a home with keys and nothing else, wherever it lies.
-pub(crate) fn begin_with_keys(
-    root: &std::path::Path,
-    request: &KeysAlone,
-) -> Result<BackupData, Failure> {
-    from_identity::restore(root, request)
 }
 
 /// The member that says what the backup is of.

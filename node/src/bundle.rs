@@ -10,5 +10,7 @@ mod import;
 mod summary;
 
 pub(crate) use crate::bundle::export::start_export;
+#[cfg(test)]
+pub(crate) use crate::bundle::export::write_bundle;
 pub use crate::bundle::export::{Export, ExportPlan};
 pub(crate) use crate::bundle::import::Importing;

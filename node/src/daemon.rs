@@ -10,6 +10,8 @@ mod announcer;
 mod copy_expiry;
 mod dial_back;
 mod disk;
+mod forks;
+mod isolation;
 mod log;
 mod network_memory;
 mod notify;
@@ -39,17 +41,16 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::Part;
 use kreisnetz_catalog::NetworkFile;
 use kreisnetz_entries::ThisNode;
-use kreisnetz_identity::{KeyRole, PublisherId};
+use kreisnetz_identity::{Delegation, KeyRole, PublisherId, Signed};
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::driver::{self, DriverSettings};
-use kreisnetz_net::gossip::Topics;
+use kreisnetz_net::gossip;
 use kreisnetz_net::https::WebServers;
 use kreisnetz_net::limits::MEMORY_BYTES_MAX;
 use kreisnetz_net::listening::{ListenError, ListenReason};
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::proxy::Proxy;
-use kreisnetz_net::pulse::Pulse;
-use kreisnetz_net::swarm::{HttpsSettings, NetworkSettings, StartError};
+use kreisnetz_net::swarm::{HttpsSettings, NetworkSettings, StartError, dial_rules};
 use kreisnetz_protocol::{Config as EngineConfig, Knowledge};
 use rand_core::Rng;
 use tokio::net::TcpListener;
@@ -73,6 +74,7 @@ use crate::system::clock::Clock;
 use crate::system::entropy::Entropy;
 use admission::PolicyFile;
 use announcer::Announcer;
+use isolation::Isolation;
 use log::LogControl;
 use log::flood::Flood;
 use notify::{Notifier, Starting};
@@ -151,7 +153,7 @@ async fn serve(
     let network = founding::configured(&home, &loaded.config)?;
     let policy = policy::read(&policy::path(&home, &loaded.config))?;
     let open = || storage::open(&home, &network, policy.clone(), clock);
-    let Some((mut storage, store_view)) = after_readers(&home, &stop, open)? else {
+    let Some((storage, store_view)) = after_readers(&home, &stop, open)? else {
         return Ok(());
     };
     home.note_credential();
@@ -159,12 +161,7 @@ async fn serve(
         .index()
         .set_stale_after(loaded.config.search.stale_after.duration());
     let identity = Arc::clone(storage.identity());
-    if let Some(record) = storage::boot_record(loaded.boot_folder(), &identity.publisher()) {
-        storage = storage.with_boot_record(record);
-    }
-    let pulse = Pulse::start().map_err(Failure::internal)?;
-    storage = storage.with_pulse(pulse.clone());
-    let own_line = storage.own_line();
+    let delegation = storage.delegation().clone();
     let (handle, thread) = storage.start()?;
     let stored = Stored {
         handle,
@@ -187,12 +184,20 @@ async fn serve(
         &home,
         &network,
         (&stored.store_view, &book),
-        (clock, pulse),
+        (clock, delegation),
         (jobs, serving),
     )?;
     engine.network.proxy = proxy;
-    engine.engine.own_line = own_line;
+    let rules = dial_rules(&engine.network);
     let (net, driver) = driver::start(engine).map_err(start_failure)?;
+    let isolation = Isolation {
+        identity: Arc::clone(&identity),
+        rules,
+        net: net.clone(),
+        book: book.clone(),
+        store_view: stored.store_view.clone(),
+        storage: stored.handle.clone(),
+    };
     let sockets = Sockets::open(&loaded).await?;
     let web = listen(&loaded.config.web).await?;
     let web_socket = match loaded.web_socket() {
@@ -216,6 +221,7 @@ async fn serve(
         book.clone(),
         founders(&network),
         withheld,
+        stored.handle.clone(),
     );
     let (announcer, announcing) = Announcer::new(
         net.clone(),
@@ -261,6 +267,19 @@ async fn serve(
     });
     parts.require("storing", storing::keep(queue, stored.handle.clone()));
     parts.require("announcing", announcing);
+    parts.require_until_stop("isolation", isolation.watch());
+    parts.require_until_stop(
+        "losers",
+        forks::offer_losers(stored.store_view.clone(), net.clone()),
+    );
+    parts.require_until_stop(
+        "lost_entries",
+        forks::save_lost_entries(
+            home.clone(),
+            stored.store_view.clone(),
+            stored.handle.clone(),
+        ),
+    );
     parts.require(
         "control",
         control::serve(sockets, Arc::clone(&node), requests, stop.clone()),
@@ -353,7 +372,9 @@ async fn serve(
             reach::keep_published(node, net, reach, stop)
         });
     }
-    parts.keep(Part::Renewal, node, renewal::renew);
+    parts.keep(Part::Renewal, (node, net.clone()), |(node, net), stop| {
+        renewal::renew(node, net, stop)
+    });
     parts.keep(Part::Log, log.flood.clone(), Flood::tell);
     parts.keep(
         Part::Storage,
@@ -495,31 +516,28 @@ fn driver_settings(
     home: &Home,
     network: &NetworkFile,
     (store_view, book): (&StoreView, &AddressBook),
-    (clock, pulse): (Clock, Pulse),
+    (clock, delegation): (Clock, Signed<Delegation>),
     (store, files): (mpsc::Sender<kreisnetz_net::storing::StoreJob>, FileServing),
 ) -> Result<DriverSettings, Failure> {
     let mut entropy = Entropy::system()?;
     let derived = store_view.derived();
     let membership = store_view.membership();
-    let logs = derived.publishers.values().map(|known| known.log.clone());
+    let identities = derived
+        .publishers
+        .values()
+        .map(|known| known.identity.clone());
     let heads = derived
         .publishers
         .values()
         .filter_map(|known| known.head.clone())
         .map(Arc::new);
-    let proofs = derived.publishers.values().flat_map(|known| {
-        known
-            .contradictions
-            .incidents()
-            .proofs
-            .iter()
-            .map(|(proof, _)| proof.clone())
-    });
-    let knowledge = Knowledge::new(network.id(), logs, heads, proofs);
+    let conflicts = derived
+        .publishers
+        .values()
+        .filter_map(|known| known.conflict.as_deref().cloned());
+    let knowledge = Knowledge::new(network.id(), identities, heads, conflicts);
     let key = read_key(&home.transport_key(), KeyRole::Transport)?;
-    let prefix: String = network.id().to_string().chars().take(16).collect();
-    let mut engine = EngineConfig::new(network.id(), Some(membership.own), entropy.next_u64());
-    engine.run = entropy.next_u64();
+    let mut engine = EngineConfig::new(network.id(), Some(delegation), entropy.next_u64());
     engine.reconcile_every_ms =
         u64::try_from(config.replication.reconcile_every.duration().as_millis())
             .unwrap_or(engine.reconcile_every_ms);
@@ -538,10 +556,7 @@ fn driver_settings(
             connections_in: config.network.connections_in,
             connections_out: config.network.connections_out,
             memory_bytes_max: MEMORY_BYTES_MAX,
-            topics: Topics::new(
-                format!("kreisnetz/1/{prefix}/heads"),
-                format!("kreisnetz/1/{prefix}/proofs"),
-            ),
+            topic: gossip::topic(&network.id()),
         },
         engine,
         admission: Arc::new(membership.admission.clone()),
@@ -552,7 +567,6 @@ fn driver_settings(
         wall: kreisnetz_net::clock::Clock::new(move || {
             Duration::from_secs(clock.now().as_seconds())
         }),
-        pulse,
         entropy: Box::new(move || entropy.next_u64()),
         store,
         source: Arc::new(storing::Serving::new(store_view.clone())),

@@ -5,7 +5,6 @@
 //! publishers belong to the network.
 
 mod adoptions;
-pub(crate) mod contradictions;
 mod effort;
 pub(crate) mod evidence;
 pub(crate) mod follow;
@@ -16,6 +15,7 @@ mod membership;
 pub(crate) mod mirrors;
 mod naming;
 mod own_slug;
+mod postdated;
 pub(crate) mod recalls;
 mod received;
 mod repositories;
@@ -24,15 +24,15 @@ mod suggestions;
 mod vouches;
 
 pub use adoptions::{Adoption, AdoptionClass, Ledger, Subject};
-pub use contradictions::Contradictions;
 pub use effort::Effort;
 pub(crate) use evidence::evidence;
 pub(crate) use follow::derive;
 pub use judgements::{Client, Judgement, Judgements};
-pub use known_publisher::KnownPublisher;
+pub use known_publisher::{KnownPublisher, SILENT_AFTER_SECONDS};
 pub use membership::MembershipView;
 pub use naming::NamingError;
 pub use own_slug::own_slug;
+pub(crate) use postdated::Postdated;
 pub use recalls::RECALL;
 pub(crate) use recalls::{in_use, recalled};
 pub use received::{RECEIVED_MAX, Received};
@@ -40,4 +40,4 @@ pub use repositories::Repositories;
 pub(crate) use repositories::Repository;
 pub use state::Derived;
 pub(crate) use suggestions::Suggester;
-pub use vouches::{Given, Vouches};
+pub use vouches::Vouches;

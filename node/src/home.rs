@@ -1,7 +1,7 @@
 //! The home folder of a node: the path of every file in it, their permissions, and safe ways to
 //! read and write them.
 //!
-//! This module does not interpret the store, the guard or drafts; their own modules do.
+//! This module does not interpret the store or drafts; their own modules do.
 
 mod atomic_file;
 mod credential;
@@ -14,7 +14,7 @@ mod owner;
 pub(crate) mod proposals;
 mod read;
 mod scratch;
-pub(crate) mod signing_key;
+mod signer;
 pub(crate) mod store;
 pub(crate) mod store_copy;
 mod text;
@@ -22,15 +22,13 @@ mod write;
 
 pub use atomic_file::AtomicFile;
 pub use disk_space::{Room, Space};
-pub use key::OPEN_TO_OTHERS;
-pub(crate) use key::{bad_key, read_key_file};
+pub(crate) use key::write_key;
 pub use key::{peer_id, read_key};
 pub use lock::HomeLock;
 pub(crate) use owner::MACHINE_HOME;
 pub use read::{is_absent, open_file, read_beginning, read_file, read_text};
 pub use scratch::Scratch;
-pub(crate) use signing_key::settle;
-pub use store::{open_reader, own_log};
+pub use store::{open_reader, own_identity};
 pub use text::{NotText, decode};
 pub use write::{
     DASH, create_folder, io_failure, replace, require_absent, sync_folder_of, write_new,
@@ -118,10 +116,10 @@ impl Home {
         self.keys().join("signing.key")
     }
 
-    /// Returns the file of the key that will sign heads once root keys have delegated to it.
+    /// Returns the file of the signed delegation to the signing key.
     #[must_use]
-    pub fn next_signing_key(&self) -> PathBuf {
-        self.keys().join("signing.next")
+    pub fn delegation(&self) -> PathBuf {
+        self.keys().join("delegation.cbor")
     }
 
     /// Returns the file of the key that authenticates connections.
@@ -142,10 +140,10 @@ impl Home {
         self.root.join("store.redb")
     }
 
-    /// Returns the signer guard's file.
+    /// Returns the file of the signed inception, which is public.
     #[must_use]
-    pub fn guard(&self) -> PathBuf {
-        self.root.join("guard.redb")
+    pub fn identity(&self) -> PathBuf {
+        self.root.join("identity.cbor")
     }
 
     /// Returns the folder of assets' files.
@@ -172,11 +170,10 @@ impl Home {
         self.root.join("run")
     }
 
-    /// Returns whether the home holds an identity. The signing key is the last file that `init`
-    /// writes.
+    /// Whether the home has an identity. After `backup restore` it has no keys yet.
     #[must_use]
     pub fn is_initialised(&self) -> bool {
-        self.signing_key().exists() || self.guard().exists() && !self.unfinished().exists()
+        (self.signing_key().exists() || self.store().exists()) && !self.unfinished().exists()
     }
 
     /// Fails unless the home holds an identity.

@@ -1,15 +1,12 @@
-//! `init`: makes an identity with its keys and an empty catalog.
+//! `init`: creates an identity, its keys and its recovery sheet.
 //!
-//! Everything is prepared in memory first. The signing key is the last file that is written. Until
-//! it exists the home has no identity, and an interrupted `init` can be run again. No head is
-//! signed; the first publication does that.
+//! Everything is prepared in memory first. A journal lists the files until all are durable, so an
+//! interrupted `init` can be run again. No head is signed; the first publication does that.
 
 mod draft;
 mod holder;
 mod journal;
-mod keys;
 mod plan;
-mod predecessors;
 mod request;
 mod settings;
 #[cfg(test)]
@@ -17,27 +14,27 @@ mod tests;
 
 pub(crate) use draft::node as node_draft;
 pub(crate) use holder::Holder;
-pub use request::InitRequest;
-pub(crate) use settings::of as settings_text;
+pub(crate) use journal::Journal;
+pub use request::{InitRequest, RootKeys, RootKeysError};
+#[cfg(test)]
+pub(crate) use tests::test_home;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{InitData, InitFile, InitNetwork, Publisher};
-use kreisnetz_identity::{IdentityLog, PublisherId};
-use kreisnetz_store::{Guard, Incarnation, Store};
-use rand_core::Rng;
+use kreisnetz_identity::{
+    FIRST_EPOCH, Identity, KeyRole, PublisherId, RecoveryKey, SecretKey, Signer,
+};
 
 use crate::home::{
-    FOLDER_MODE, Home, HomeLock, PLAIN_MODE, SECRET_MODE, create_folder, identity_file, peer_id,
-    read_key, require_absent, store, write_new,
+    FOLDER_MODE, Home, HomeLock, PLAIN_MODE, SECRET_MODE, create_folder, io_failure, peer_id,
+    read_key, store, write_key, write_new,
 };
-use crate::keys::{Officer, Passphrases, RootKeysTo, SetKind, passphrase_file};
-use crate::storage::boot_record;
-use crate::system::clock::Clock;
+use crate::sheet::NewSheet;
+use crate::system::clock::{Clock, moment_of};
 use crate::system::entropy::Entropy;
-use journal::Journal;
-use keys::NewKeys;
 use plan::Plan;
 
 /// The result of `init`.
@@ -45,28 +42,45 @@ use plan::Plan;
 pub struct Initialised {
     /// The answer; it holds no secret.
     pub data: InitData,
-    /// The files of root and next keys.
-    pub keys: Vec<PathBuf>,
     /// Whether an identity was there already and nothing was changed.
     pub unchanged: bool,
 }
 
-/// Makes an identity in a home, or finds that the same one is there. Each officer sees the
-/// passphrase of the own keys once.
+/// The person who receives the recovery sheets if no file is named for them.
+pub trait Custodian {
+    /// Shows a sheet, and returns once the person has copied it.
+    ///
+    /// # Errors
+    ///
+    /// `missing_input` if there is no terminal, `declined`.
+    fn show(&mut self, sheet: &NewSheet<'_>) -> Result<(), Failure>;
+}
+
+/// A [`Custodian`] for callers without a terminal.
+#[derive(Clone, Copy, Debug)]
+pub struct Unattended;
+
+impl Custodian for Unattended {
+    fn show(&mut self, _: &NewSheet<'_>) -> Result<(), Failure> {
+        Err(Failure::new(ErrorCode::MissingInput)
+            .with("flag", "--sheet")
+            .hint("sheet"))
+    }
+}
+
+/// Creates an identity in a home, unless it already has the same one.
 ///
 /// # Errors
 ///
-/// `not_found` or `ambiguous` for the county, `usage` for anything else that cannot be used,
-/// `network_mismatch` for a network file that does not belong to what is there,
-/// `already_initialised` where another identity is there, `exists` for a file in the way,
-/// `home_in_use`, `permission_denied` and `disk_full` as everywhere; `missing_input` where nobody
-/// would see the passphrases.
+/// `not_found` or `ambiguous` for the county, `usage` for other invalid input, `network_mismatch`,
+/// `already_initialised` if another identity is there, `exists` for a file in the way,
+/// `home_in_use`, `permission_denied`, `disk_full`, and those of the [`Custodian`].
 pub fn init(
     request: &InitRequest,
     clock: Clock,
-    officer: &mut dyn Officer,
+    custodian: &mut dyn Custodian,
 ) -> Result<Initialised, Failure> {
-    init_with(request, clock, Entropy::of_environment, officer)
+    init_with(request, clock, Entropy::of_environment, custodian)
 }
 
 /// As [`init`], with keys from a source that is chosen for the county's AGS.
@@ -78,11 +92,10 @@ pub fn init_with(
     request: &InitRequest,
     clock: Clock,
     source: impl FnOnce(&str) -> Result<Entropy, Failure>,
-    officer: &mut dyn Officer,
+    custodian: &mut dyn Custodian,
 ) -> Result<Initialised, Failure> {
     let home = Home::new(&request.home);
-    if !request.dry_run && home.unfinished().exists() && !home.is_initialised() {
-        // What an interrupted run has left must not be taken for a person's.
+    if !request.dry_run && home.unfinished().exists() {
         let _lock = HomeLock::acquire(&home)?;
         Journal::clear(&home)?;
     }
@@ -90,224 +103,225 @@ pub fn init_with(
     if home.is_initialised() {
         return found(&plan, &home, request);
     }
-    request.keys.check(request.root_keys.keys())?;
-    if request.dry_run {
-        return Ok(planned(&plan, &home, request));
+    if let Some(sheet) = &request.sheet {
+        require_outside(&home, sheet)?;
     }
-    let entropy = source(&plan.holder.key())?;
-    if !entropy.is_throwaway() && request.keys.passphrases.is_none() {
-        officer.can_be_shown()?;
-    }
-    create_folder(home.root(), FOLDER_MODE)?;
-    let _lock = HomeLock::acquire(&home)?;
-    make(&plan, &home, request, clock, entropy, officer)
+    let data = if request.dry_run {
+        planned(&plan, &home, request)
+    } else {
+        let entropy = source(&plan.holder.key())?;
+        create(&plan, &home, request, clock, entropy, custodian)?
+    };
+    Ok(Initialised {
+        data,
+        unchanged: false,
+    })
 }
 
-fn make(
+fn create(
     plan: &Plan,
     home: &Home,
     request: &InitRequest,
     clock: Clock,
     mut entropy: Entropy,
-    officer: &mut dyn Officer,
-) -> Result<Initialised, Failure> {
-    // Before anybody writes down a passphrase.
-    offline_files(request)
-        .iter()
-        .try_for_each(|(path, _)| require_absent(path))?;
-    let throwaway = entropy.is_throwaway();
-    let keys = NewKeys::draw(&mut entropy, request.root_keys)?;
-    let log = keys.identity(
-        &plan.holder,
-        plan.network.id(),
-        &plan.predecessors,
-        clock.now(),
-    )?;
-    let passphrases = Passphrases::hand_over(
-        &mut entropy,
-        opens(request),
-        request.keys.passphrases.as_deref(),
-        officer,
-    )?;
-    let sealed = keys.root_files(&request.keys, &passphrases, &mut entropy)?;
-    let mut incarnation = [0; 16];
-    entropy.fill_bytes(&mut incarnation);
+    custodian: &mut dyn Custodian,
+) -> Result<InitData, Failure> {
+    let keys: Vec<RecoveryKey> = (0..request.root_keys.count)
+        .map(|_| RecoveryKey::generate(&mut entropy))
+        .collect();
+    let signer = first_signer(plan, &keys, request.root_keys, entropy.secret_key())?;
+    let (identity, transport) = (signer.identity(), entropy.secret_key());
+    let sheets = (1..).zip(&keys).map(|(number, key)| NewSheet {
+        key,
+        number,
+        identity,
+        network: &plan.network,
+        network_text: &plan.network_text,
+        created: moment_of(clock.now()),
+        language: request.language,
+    });
 
-    let files = Files::of(plan, home, request, &keys, sealed)
-        .with_passphrases(&passphrases)
-        .with_identity(request, &log);
-    Journal::begin(home, &request.keys.named(), files.paths())?;
-    for file in &files.0 {
-        file.write()?;
-    }
-    make_ground(
+    create_folder(home.root(), FOLDER_MODE)?;
+    let _lock = HomeLock::acquire(home)?;
+    let (files, sheet_files) = (files(plan, home), sheet_files(request));
+    let paths = files.iter().map(|(path, _)| path).chain(&sheet_files);
+    Journal::begin(
         home,
-        plan,
-        &log,
-        Incarnation::from_bytes(incarnation),
-        request.boot_folder.clone(),
+        &paths.cloned().chain([home.store()]).collect::<Vec<_>>(),
     )?;
-    for folder in [home.blobs(), home.index()] {
-        create_folder(&folder, FOLDER_MODE)?;
+    for (index, sheet) in sheets.enumerate() {
+        match sheet_files.get(index) {
+            Some(path) => write_new(path, SECRET_MODE, sheet.for_file(path).as_bytes())?,
+            None => custodian.show(&sheet)?,
+        }
     }
-    // From here on the home holds an identity.
-    write_new(
-        &home.signing_key(),
-        SECRET_MODE,
-        keys.signing_file().as_bytes(),
-    )?;
+    let peer = peer_id(&transport);
+    write_plain_files(plan, home, request, identity, &peer)?;
+    store::create(home, identity)?;
+    write_key(&home.transport_key(), KeyRole::Transport, &transport)?;
+    home.write_signer(&signer)?;
     Journal::end(home)?;
-
-    let mut data = data(
-        plan,
-        home,
-        request,
-        &log.publisher(),
-        peer_id(&keys.transport),
-    );
-    data.files = files.listed(home);
-    data.root_encrypted = !throwaway;
-    data.passphrases_shown = passphrases.were_shown();
-    Ok(Initialised {
-        data,
-        keys: opens(request).concat(),
-        unchanged: false,
+    Ok(InitData {
+        files: listed(home, files),
+        sheets: displayed(&sheet_files),
+        ..data(plan, home, &identity.publisher(), peer)
     })
 }
 
-/// Guard and store of a home belong together by their incarnation; the store knows the identity
-/// from the beginning.
-fn make_ground(
-    home: &Home,
+fn first_signer(
     plan: &Plan,
-    log: &IdentityLog,
-    incarnation: Incarnation,
-    boot_folder: Option<PathBuf>,
-) -> Result<(), Failure> {
-    let guard = Guard::create(&home.guard(), incarnation)
-        .map_err(|error| store::open_failure(&home.guard(), &error))?;
-    if let Some(record) = boot_record(boot_folder, &log.publisher()) {
-        drop(guard.with_boot_record(record));
-    }
-    let store = Store::create(&home.store(), plan.network.id(), incarnation);
-    let mut store = store.map_err(|error| store::open_failure(&home.store(), &error))?;
-    store::begin_own(&mut store, log)
+    keys: &[RecoveryKey],
+    shape: RootKeys,
+    signing: SecretKey,
+) -> Result<Signer, Failure> {
+    let roots: Vec<SecretKey> = keys.iter().map(RecoveryKey::root_key).collect();
+    let roots: Vec<&SecretKey> = roots.iter().collect();
+    let holder = &plan.holder;
+    let identity = Identity::create(
+        plan.network.id(),
+        holder.class(),
+        holder.ags(),
+        &holder.full_name(),
+        &roots,
+        shape.threshold,
+    );
+    let identity = Arc::new(identity.map_err(Failure::internal)?);
+    Signer::delegate(identity, &roots, signing, FIRST_EPOCH).map_err(Failure::internal)
 }
 
-/// A home that holds an identity already: the same one is fine, another is not replaced.
+fn write_plain_files(
+    plan: &Plan,
+    home: &Home,
+    request: &InitRequest,
+    identity: &Identity,
+    peer: &str,
+) -> Result<(), Failure> {
+    let drafts = home.drafts();
+    for folder in [&drafts, &home.blobs(), &home.index()] {
+        create_folder(folder, FOLDER_MODE)?;
+    }
+    let profile = draft::profile(&plan.holder, &request.contact);
+    let mut texts = vec![
+        (home.config(), settings::text(plan, request)),
+        (drafts.join("county.toml"), profile),
+        (drafts.join("node.toml"), draft::node(&plan.holder, peer)),
+    ];
+    if !plan.network_is_there {
+        texts.push((home.network(), plan.network_text.clone()));
+    }
+    for (path, text) in texts {
+        write_new(&path, PLAIN_MODE, text.as_bytes())?;
+    }
+    write_new(&home.identity(), PLAIN_MODE, identity.bytes())
+}
+
+/// Returns the files that `init` writes into the home besides the store, with their roles.
+fn files(plan: &Plan, home: &Home) -> Vec<(PathBuf, &'static str)> {
+    let mut files = vec![
+        (home.config(), "config"),
+        (home.drafts().join("county.toml"), "draft"),
+        (home.drafts().join("node.toml"), "draft"),
+        (home.identity(), "identity"),
+        (home.transport_key(), "transport"),
+        (home.signing_key(), "signing"),
+        (home.delegation(), "delegation"),
+    ];
+    files.extend((!plan.network_is_there).then(|| (home.network(), "network")));
+    files
+}
+
+/// Returns a path for each sheet. Several sheets are numbered before the extension.
+fn sheet_files(request: &InitRequest) -> Vec<PathBuf> {
+    let numbered = |path: &Path, number: usize| {
+        let mut name = path.file_stem().unwrap_or_default().to_owned();
+        name.push(format!("-{number}"));
+        let extension = path.extension().unwrap_or_default();
+        path.with_file_name(name).with_added_extension(extension)
+    };
+    match (&request.sheet, request.root_keys.count) {
+        (None, _) => Vec::new(),
+        (Some(path), 1) => vec![path.clone()],
+        (Some(path), count) => (1..=count).map(|number| numbered(path, number)).collect(),
+    }
+}
+
+/// A sheet in the home would be lost or stolen together with the signing key.
+fn require_outside(home: &Home, sheet: &Path) -> Result<(), Failure> {
+    if resolved(sheet)?.starts_with(resolved(home.root())?) {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("sheet_in_home")
+            .hint("sheet_in_home")
+            .with("file", sheet.display()));
+    }
+    Ok(())
+}
+
+/// Resolves the links in the part of a path that exists.
+fn resolved(path: &Path) -> Result<PathBuf, Failure> {
+    let path = std::path::absolute(path).map_err(|error| io_failure(path, &error))?;
+    let resolved = path.ancestors().find_map(|ancestor| {
+        let rest = path.strip_prefix(ancestor).ok()?;
+        Some(ancestor.canonicalize().ok()?.join(rest))
+    });
+    Ok(resolved.unwrap_or(path))
+}
+
+/// Accepts an initialised home if it has the requested identity. Another one is never replaced.
 fn found(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Initialised, Failure> {
-    let log = store::own_log(home)?;
+    let identity = store::own_identity(home)?;
     let differs = |what: &str| {
-        let failure =
-            Failure::new(ErrorCode::AlreadyInitialised).with("home", home.root().display());
-        failure
-            .with("publisher", log.publisher())
+        Failure::new(ErrorCode::AlreadyInitialised)
+            .with("home", home.root().display())
+            .with("publisher", identity.publisher())
             .with("differs", what)
     };
-    if !plan.holder.holds(&log) {
+    if !plan.holder.holds(&identity) {
         return Err(differs("county"));
     }
-    if log.network() != plan.network.id() {
+    if identity.network() != plan.network.id() {
         return Err(differs("network"));
     }
     if settings::contact(home)?.is_some_and(|contact| contact != request.contact) {
         return Err(differs("contact"));
     }
-    let transport = read_key(
-        &home.transport_key(),
-        kreisnetz_identity::KeyRole::Transport,
-    )?;
-    let data = data(plan, home, request, &log.publisher(), peer_id(&transport));
+    let transport = read_key(&home.transport_key(), KeyRole::Transport)?;
     Ok(Initialised {
-        data,
-        keys: Vec::new(),
+        data: data(plan, home, &identity.publisher(), peer_id(&transport)),
         unchanged: true,
     })
 }
 
-fn planned(plan: &Plan, home: &Home, request: &InitRequest) -> Initialised {
-    let nobody = PublisherId::from_bytes([0; 32]);
-    let data = InitData {
+fn planned(plan: &Plan, home: &Home, request: &InitRequest) -> InitData {
+    let data = data(plan, home, &PublisherId::from_bytes([0; 32]), String::new());
+    InitData {
         publisher: Publisher {
             id: String::new(),
-            ..plan::publisher(plan, &nobody)
+            ..data.publisher
         },
         check_digits: String::new(),
-        files: planned_files(home, request),
+        files: listed(home, files(plan, home)),
+        sheets: displayed(&sheet_files(request)),
         next: Vec::new(),
-        ..data(plan, home, request, &nobody, String::new())
-    };
-    Initialised {
-        data,
-        keys: Vec::new(),
-        unchanged: false,
+        ..data
     }
 }
 
-fn planned_files(home: &Home, request: &InitRequest) -> Vec<InitFile> {
-    let own = [
-        (home.config(), "config"),
-        (home.network(), "network"),
-        (home.drafts().join("county.toml"), "draft"),
-        (home.drafts().join("node.toml"), "draft"),
-        (home.transport_key(), "transport"),
-        (home.signing_key(), "signing"),
-    ];
-    let own = own.into_iter().map(|(path, role)| InitFile {
+fn listed(home: &Home, files: Vec<(PathBuf, &str)>) -> Vec<InitFile> {
+    let file = |(path, role): (PathBuf, &str)| InitFile {
         path: home.display_path(&path),
         role: role.to_owned(),
-    });
-    let offline = offline_files(request).into_iter();
-    own.chain(offline.map(|(path, role)| InitFile {
-        path: path.display().to_string(),
-        role: role.to_owned(),
-    }))
-    .collect()
+    };
+    files.into_iter().map(file).collect()
 }
 
-/// Returns the files that do not belong on the node, with their roles.
-fn offline_files(request: &InitRequest) -> Vec<(PathBuf, &'static str)> {
-    let keys = [SetKind::Root, SetKind::Next].into_iter();
-    let keys = keys.flat_map(|set| {
-        keys::set_files(&request.keys, set, request.root_keys)
-            .into_iter()
-            .map(move |path| (path, set.as_str()))
-    });
-    let identity = request
-        .keys
-        .named()
-        .into_iter()
-        .map(|folder| (folder.join(identity_file::NAME), "identity"));
-    let words = request.keys.passphrases.iter();
-    let words = words.flat_map(|folder| {
-        (1..=request.root_keys.keys())
-            .map(|officer| (passphrase_file(folder, officer), "passphrase"))
-    });
-    keys.chain(identity).chain(words).collect()
-}
-
-/// Returns the key files of each officer: a root key, and the one that follows it.
-fn opens(request: &InitRequest) -> Vec<Vec<PathBuf>> {
-    let files = |set| keys::set_files(&request.keys, set, request.root_keys);
-    files(SetKind::Root)
-        .into_iter()
-        .zip(files(SetKind::Next))
-        .map(|(root, next)| vec![root, next])
+fn displayed(paths: &[PathBuf]) -> Vec<String> {
+    paths
+        .iter()
+        .map(|path| path.display().to_string())
         .collect()
 }
 
-fn data(
-    plan: &Plan,
-    home: &Home,
-    request: &InitRequest,
-    publisher: &PublisherId,
-    peer_id: String,
-) -> InitData {
-    let shown = |folder: &std::path::Path| folder.display().to_string();
-    let root_dirs: Vec<String> = match &request.keys.root {
-        RootKeysTo::OneFolder(folder) => vec![shown(folder)],
-        RootKeysTo::Officers(folders) => folders.iter().map(|folder| shown(folder)).collect(),
-    };
+fn data(plan: &Plan, home: &Home, publisher: &PublisherId, peer_id: String) -> InitData {
     InitData {
         publisher: plan::publisher(plan, publisher),
         peer_id,
@@ -315,12 +329,7 @@ fn data(
         network: network(plan),
         home: home.root().display().to_string(),
         files: Vec::new(),
-        root_dir: root_dirs.first().cloned().unwrap_or_default(),
-        root_dirs,
-        next_dir: shown(&request.keys.next),
-        passphrase_dir: request.keys.passphrases.as_deref().map(shown),
-        root_encrypted: true,
-        passphrases_shown: false,
+        sheets: Vec::new(),
         undo: None,
         next: vec![
             home.start_command().to_owned(),
@@ -335,138 +344,5 @@ fn network(plan: &Plan) -> InitNetwork {
         id: plan.network.id().to_string(),
         name: plan.network.name().to_owned(),
         founding: plan.network.founders().len() as u64,
-    }
-}
-
-/// A file to be written, with its content.
-struct NewFile {
-    path: std::path::PathBuf,
-    role: &'static str,
-    mode: u32,
-    content: zeroize::Zeroizing<Vec<u8>>,
-}
-
-impl NewFile {
-    fn write(&self) -> Result<(), Failure> {
-        if let Some(folder) = self.path.parent() {
-            create_folder(folder, FOLDER_MODE)?;
-        }
-        write_new(&self.path, self.mode, &self.content)
-    }
-}
-
-fn secret(text: &str) -> zeroize::Zeroizing<Vec<u8>> {
-    zeroize::Zeroizing::new(text.as_bytes().to_vec())
-}
-
-/// All files but the store, the guard and the signing key, in the order in which they are written.
-struct Files(Vec<NewFile>);
-
-impl Files {
-    fn of(
-        plan: &Plan,
-        home: &Home,
-        request: &InitRequest,
-        keys: &NewKeys,
-        sealed: Vec<keys::SetFile>,
-    ) -> Self {
-        let own = |path, role, mode, content: String| NewFile {
-            path,
-            role,
-            mode,
-            content: content.into_bytes().into(),
-        };
-        let peer = peer_id(&keys.transport);
-        let mut files = vec![
-            own(
-                home.config(),
-                "config",
-                PLAIN_MODE,
-                settings::text(plan, request),
-            ),
-            own(
-                home.drafts().join("county.toml"),
-                "draft",
-                PLAIN_MODE,
-                draft::profile(&plan.holder, &request.contact),
-            ),
-            own(
-                home.drafts().join("node.toml"),
-                "draft",
-                PLAIN_MODE,
-                draft::node(&plan.holder, &peer),
-            ),
-        ];
-        if !plan.network_is_there {
-            files.push(own(
-                home.network(),
-                "network",
-                PLAIN_MODE,
-                plan.network_text.clone(),
-            ));
-        }
-        files.extend(sealed.into_iter().map(|file| NewFile {
-            path: file.path,
-            role: file.set.as_str(),
-            mode: SECRET_MODE,
-            content: secret(&file.text),
-        }));
-        let transport = secret(&keys.transport_file());
-        files.push(NewFile {
-            path: home.transport_key(),
-            role: "transport",
-            mode: SECRET_MODE,
-            content: transport,
-        });
-        Self(files)
-    }
-
-    fn with_passphrases(mut self, passphrases: &Passphrases) -> Self {
-        let files = passphrases.files().into_iter();
-        self.0.extend(files.map(|(path, content)| NewFile {
-            path,
-            role: "passphrase",
-            mode: SECRET_MODE,
-            content,
-        }));
-        self
-    }
-
-    /// Adds the file that says whose the keys are, to every folder of theirs: any of them may be
-    /// the last one left.
-    fn with_identity(mut self, request: &InitRequest, log: &IdentityLog) -> Self {
-        let files = request
-            .keys
-            .named()
-            .into_iter()
-            .map(|folder| folder.join(identity_file::NAME));
-        let content = identity_file::bytes(log);
-        self.0.extend(files.map(|path| NewFile {
-            path,
-            role: "identity",
-            mode: PLAIN_MODE,
-            content: content.clone().into(),
-        }));
-        self
-    }
-
-    fn paths(&self) -> Vec<std::path::PathBuf> {
-        self.0.iter().map(|file| file.path.clone()).collect()
-    }
-
-    fn listed(&self, home: &Home) -> Vec<InitFile> {
-        let mut listed: Vec<InitFile> = self
-            .0
-            .iter()
-            .map(|file| InitFile {
-                path: home.display_path(&file.path),
-                role: file.role.to_owned(),
-            })
-            .collect();
-        listed.push(InitFile {
-            path: home.display_path(&home.signing_key()),
-            role: "signing".to_owned(),
-        });
-        listed
     }
 }

@@ -15,9 +15,9 @@
 //!   serves the answers.
 //! - [`authoring`] turns drafts, adoptions and vouches into signed entries of the county's own
 //!   catalog.
-//! - [`home`] and [`config`] know the files of a home and its settings. [`init`], [`keys`],
-//!   [`backup`], [`migrate`] and [`drill`] work on a home without a running node, [`doctor`] also
-//!   without a home.
+//! - [`home`] and [`config`] know the files of a home and its settings. [`init`], [`recover`],
+//!   [`backup`] and [`migrate`] work on a home without a running node, [`doctor`] also without a
+//!   home. [`sheet`] writes and parses recovery sheets.
 //!
 //! The verified data types and the protocol live in their own crates below this one:
 //! `kreisnetz-identity`, `kreisnetz-catalog`, `kreisnetz-entries`, `kreisnetz-store`,
@@ -35,17 +35,16 @@ pub mod config;
 pub mod daemon;
 pub mod derived;
 pub mod doctor;
-pub mod drill;
 pub mod home;
 pub mod http;
 pub mod index;
 pub mod init;
-pub mod keys;
 pub mod migrate;
 pub mod network;
-pub mod own_head;
 pub mod query;
+pub mod recover;
 pub mod service;
+pub mod sheet;
 pub mod storage;
 pub mod system;
 

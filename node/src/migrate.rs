@@ -5,7 +5,7 @@ use std::path::Path;
 
 use kreisnetz_api::MigrateData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_store::{FORMAT, OpenError, OwnEvents, layout_of};
+use kreisnetz_store::{FORMAT, OpenError, layout_of};
 
 use crate::home::failpoint::Failpoint;
 use crate::home::store::{self, ask_store, open_failure};
@@ -48,22 +48,16 @@ pub fn undo(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
     home.require_initialised()?;
     let _lock = HomeLock::acquire(home)?;
     let (store, copy) = (home.store(), StoreCopy::of(home));
-    let current = ask_store(home, || {
-        let events = OwnEvents::read(&store).map_err(|error| open_failure(&store, &error))?;
-        Ok((Some(layout(&store)?), events))
-    });
     let has_copy = copy.path().exists();
-    let (format_before, events) = match current {
-        Err(failure) if has_copy && failure.slug() == ErrorCode::StoreDamaged => {
-            (None, OwnEvents::default())
-        }
-        current => current?,
+    let format_before = match ask_store(home, || layout(&store)) {
+        Err(failure) if has_copy && failure.slug() == ErrorCode::StoreDamaged => None,
+        current => Some(current?),
     };
     let format_after = layout(if has_copy { copy.path() } else { &store })?;
     if !dry_run {
         // With equal layouts the migration never happened, and the store may have moved on since.
         if format_before != Some(format_after) {
-            Failpoint::Migration.during(|| put_back(home, copy.path(), &events))?;
+            Failpoint::Migration.during(|| put_back(home, copy.path()))?;
         }
         copy.discard()?;
     }
@@ -74,11 +68,7 @@ pub fn undo(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
     })
 }
 
-fn put_back(home: &Home, copy: &Path, events: &OwnEvents) -> Result<(), Failure> {
-    // Root keys must not sign a second event in the place of one made since the migration.
-    events
-        .add_to(copy)
-        .map_err(|error| open_failure(copy, &error))?;
+fn put_back(home: &Home, copy: &Path) -> Result<(), Failure> {
     // The index has seen changes whose numbers the copy will give to others.
     index::folder::clear(&home.index()).map_err(|error| io_failure(&home.index(), &error))?;
     fs::rename(copy, home.store()).map_err(|error| io_failure(copy, &error))?;

@@ -70,7 +70,7 @@ pub use running_node::{ChangedSettings, NetworkView, RunningNode};
 pub use software_item::{
     ADDRESS_MAX, CodeHosting, PUBLICCODE_MAX, PublisherItem, SoftwareItem, id, publisher_id,
 };
-pub use status::StatusContext;
+pub use status::{StatusContext, foreign_heads};
 pub use stopped::open_stopped;
 
 use std::path::Path;

@@ -5,18 +5,20 @@
 //! implement [`Reading`], so the command line does not need to know which one answers.
 
 mod stopped_node;
+mod superseded;
 
 pub use stopped_node::StoppedNode;
+pub use superseded::mark_superseded;
 
 use std::fs::File;
 use std::future::Future;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    AdoptData, AdoptRequest, CatalogueRequest, DialRequest, EventsData, EventsRequest,
-    ExportRequest, FetchData, FetchProgress, FetchRequest, ImportData, ImportRequest, InboxData,
-    PeersData, PubliccodeRequest, PublishData, PublishRequest, ReachData, ReadRequest, TrustData,
-    TrustRequest, VouchData, VouchRequest, WithdrawRequest,
+    AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, CatalogueRequest, DialRequest,
+    EventsData, EventsRequest, ExportRequest, FetchData, FetchProgress, FetchRequest, ImportData,
+    ImportRequest, InboxData, PeersData, PubliccodeRequest, PublishData, PublishRequest, ReachData,
+    ReadRequest, TrustData, TrustRequest, VouchData, VouchRequest, WithdrawRequest,
 };
 use kreisnetz_identity::Digest;
 use tokio::sync::watch;
@@ -109,6 +111,11 @@ pub trait Service: Reading + 'static {
         &self,
         request: WithdrawRequest,
     ) -> impl Future<Output = Answered<PublishData>> + Send;
+    /// Ends the alarm about own heads that this machine did not sign.
+    fn acknowledge(
+        &self,
+        request: AcknowledgeRequest,
+    ) -> impl Future<Output = Answered<AcknowledgeData>> + Send;
     /// Plans or declares an adoption.
     fn adopt(&self, request: AdoptRequest) -> impl Future<Output = Answered<AdoptData>> + Send;
     /// Plans or gives a vouch.

@@ -1,4 +1,4 @@
-//! The storage thread: it alone writes the store, and it owns the signer guard and the signing key.
+//! The storage thread: it alone writes the store, and it owns the signing key.
 //!
 //! To store or sign something, send a command through a [`StorageHandle`]. To read, take a
 //! [`StoreView`] and read on any other thread. The search index has its own thread and follows
@@ -9,9 +9,8 @@
 mod actor;
 mod admission;
 mod batch;
-mod boot;
 mod command;
-mod equivocations;
+mod forks;
 mod handle;
 mod import;
 mod open;
@@ -19,13 +18,14 @@ mod open_files;
 mod pinned_entries;
 mod publish;
 mod state;
+#[cfg(test)]
+mod tests;
 pub(crate) mod throttle;
 mod verify;
 mod view;
 mod witnesses;
 
 pub(crate) use admission::membership_of;
-pub(crate) use boot::boot_record;
 pub use command::{Import, Imported};
 pub(crate) use handle::Writes;
 pub use handle::{COMMANDS_MAX, StorageHandle, StorageStopped};
@@ -34,7 +34,6 @@ pub use open::open;
 pub(crate) use open::open_lagging;
 pub use open_files::OpenFiles;
 pub(crate) use pinned_entries::versions_named;
-pub(crate) use publish::moved;
 pub use publish::{PublishOrder, Signed};
 pub use state::Storage;
 pub use view::StoreView;

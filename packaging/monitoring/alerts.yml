@@ -1,5 +1,5 @@
 # Prometheus rules for a scrape job named "kreisnetz". They follow the checks of `kreisnetz status`,
-# so the thresholds for peers, lag, disk, backups and keys are those under [health] in the node's settings.
+# so the thresholds for peers, lag, disk and backups are those under [health] in the node's settings.
 groups:
   - name: kreisnetz
     rules:
@@ -18,22 +18,28 @@ groups:
           summary: "kreisnetz on {{ $labels.instance }} is not ready"
           description: "See: kreisnetz status"
       - alert: KreisnetzError
-        expr: kreisnetz_check == 2
+        expr: kreisnetz_check{id!~"foreign_head|moved"} == 2
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "kreisnetz on {{ $labels.instance }}: {{ $labels.id }}"
           description: "See: kreisnetz status; kreisnetz help {{ $labels.id }}"
       - alert: KreisnetzWarning
-        expr: kreisnetz_check == 1
+        expr: kreisnetz_check{id!~"foreign_head|moved"} == 1
         for: 30m
         labels: { severity: warning }
         annotations:
           summary: "kreisnetz on {{ $labels.instance }}: {{ $labels.id }}"
           description: "See: kreisnetz status; kreisnetz help {{ $labels.id }}"
-      - alert: KreisnetzSigningKeyEnds
-        expr: kreisnetz_delegation_expires_seconds < 7 * 86400
+      - alert: KreisnetzForeignHead
+        expr: kreisnetz_check{id="foreign_head"} > 0
         labels: { severity: critical }
         annotations:
-          summary: "The signing key on {{ $labels.instance }} has less than a week left"
-          description: "The officers must renew it. See: kreisnetz help key"
+          summary: "Another machine has signed with the key of {{ $labels.instance }}"
+          description: "Unless the machine was restored or cloned, the key is stolen. See: kreisnetz status; kreisnetz help foreign_head"
+      - alert: KreisnetzMoved
+        expr: kreisnetz_check{id="moved"} > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "kreisnetz on {{ $labels.instance }} no longer signs: the county was recovered on another machine"
+          description: "If nobody in the county did that, the recovery sheet is stolen. See: kreisnetz help moved"

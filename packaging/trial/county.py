@@ -1,4 +1,4 @@
-"""Sets up what exists before the manual begins: an administrator, sticks, a certificate, and a network of three counties."""
+"""Sets up what exists before the manual begins: an administrator, a certificate, and a network of three counties."""
 
 from manual import REPOSITORY
 from shell import ADMIN, expect, sh
@@ -9,11 +9,6 @@ FOUNDERS = {"coesfeld": 5001, "celle": 5002, "goslar": 5003}
 
 def founder(name):
     return f"/srv/unpacked/usr/bin/kreisnetz --home /srv/{name}/home --yes"
-
-
-def mount_sticks(*folders):
-    for folder in folders:
-        sh(f"mkdir -p {folder}; mount -t tmpfs -o uid=kreisnetz,mode=700 stick {folder}")
 
 
 def prepare():
@@ -29,8 +24,8 @@ def prepare():
     addresses = ""
     for name, port in FOUNDERS.items():
         sh(f"""
-            {founder(name)} init --network founding.toml --county {name} --contact it@{name}.example \
-                --root-keys 1/1 --root-dir /srv/{name}/keys --passphrase-dir /srv/{name}/passphrases
+            mkdir -p /srv/{name}
+            {founder(name)} init --network founding.toml --county {name} --contact it@{name}.example --sheet /srv/{name}/sheet.txt
             {founder(name)} config set network.listen '["/ip4/127.0.0.1/tcp/{port}"]'
             {founder(name)} config set network.private_ranges '["127.0.0.0/8"]'
             cp -r {REPOSITORY}/testnet/content/uelzen/kuubu{{,.toml}} /srv/{name}/home/drafts
@@ -38,7 +33,7 @@ def prepare():
         """)
         peer = sh(rf"grep -om1 '12D3\w*' /srv/{name}/home/drafts/node.toml")
         addresses += f" --address {name}=/ip4/127.0.0.1/tcp/{port}/p2p/{peer}"
-    sh(f"{founder('celle')} network found founding.toml /srv/*/keys/identity.cbor {addresses} -o network.toml")
+    sh(f"{founder('celle')} network found founding.toml /srv/*/home/identity.cbor {addresses} -o network.toml")
     for name in FOUNDERS:
         sh(f"{founder(name)} network take network.toml; systemd-run --unit {name} --service-type notify {founder(name)} run")
     for name in FOUNDERS:

@@ -5,9 +5,9 @@ from contextlib import contextmanager
 from pathlib import Path
 from unittest.mock import patch
 
-from county import FOUNDERS, HOST, founder, mount_sticks
+from county import FOUNDERS, HOST, founder
 from service import pid, restart
-from shell import STICKS, expect, passphrases, sh
+from shell import expect, sh, sheet
 
 HOME = "/var/lib/kreisnetz"
 CURL = "curl --silent --show-error --include"
@@ -54,8 +54,6 @@ def installing(text):
     # As at a reboot before `init`.
     sh("systemctl is-enabled kreisnetz; systemctl start kreisnetz; ! systemctl is-active kreisnetz kreisnetz-backup.timer")
     sh("""mkdir /etc/kreisnetz/conf.d; echo 'network.private_ranges = ["127.0.0.0/8"]' >/etc/kreisnetz/conf.d/trial.toml""")
-    # The other folders are missing, so that `init` has to create them.
-    mount_sticks("/media/new-safe", "/media/third-safe")
     assert "sudo systemctl start kreisnetz" in text.run()
     expect("kuubu", "kreisnetz search ehrenamt")
     print(f"  {time.monotonic() - start:.1f} s from apt to the first hit from another county (the aim is 30 s)")
@@ -101,21 +99,6 @@ def backup(text):
     text.run(FILE="$(sudo find /srv/backup -type f)")
 
 
-@section("Restoring to a new machine")
-def restoring(text):
-    sh("""
-        install -d -o kreisnetz /tmp/carried; kreisnetz backup create /tmp/carried
-        cp -r /etc/kreisnetz/{conf.d,network.toml} /root
-        dpkg --purge kreisnetz; dpkg --install kreisnetz_*.deb; mv /root/{conf.d,network.toml} /etc/kreisnetz
-    """)
-    text.run(until="start", FILE=sh("find /tmp/carried -type f"))
-    expect("celle/kuubu", "kreisnetz search ehrenamt")
-    # Not ready until the new epoch is open.
-    text.run(until="status", status="status || [ $? = 1 ]")
-    text.run()
-    publishes()
-
-
 @section("The signing key as a credential")
 def credential(text):
     text.run(until="shred")
@@ -126,11 +109,9 @@ def credential(text):
 
 @section("Cloned machines")
 def cloned(text):
-    text.run(until="disable")
+    text.run()
     assert pid() == 0
     sh("systemctl enable --now kreisnetz kreisnetz-backup.timer")
-    text.run()
-    publishes()
 
 
 @section("Upgrade")
@@ -199,22 +180,63 @@ def portals(text):
             expect(f"HTTP/1.1 {status}", f"{CURL} {address}/{path}")
 
 
-@section("First start", "Without a terminal", "To try the program out")
-def first_start(text):
-    """Root begins without any data folder. The second Uelzen stays away from the network."""
-    sh(f"systemctl stop kreisnetz; mv {HOME} {HOME}.aside")
-    mount_sticks(*STICKS)
+@contextmanager
+def home_put_back():
+    """For sections that create a second Uelzen."""
+    sh(f"systemctl stop kreisnetz; cp -a {HOME} {HOME}.aside")
     try:
-        with patch.dict(passphrases):
-            text.run()
-        assert sh(f"find {HOME} ! -user kreisnetz") == ""
-        sh("kreisnetz config set network.private_ranges '[]'; systemctl start kreisnetz")
+        with patch.dict(sheet):
+            yield
     finally:
-        sh(f"systemctl stop kreisnetz; umount {' '.join(STICKS)}; rm -rf {HOME}; mv {HOME}.aside {HOME}")
+        sh(f"systemctl stop kreisnetz; rm -rf {HOME} {HOME}.old /run/recovery; mv {HOME}.aside {HOME}")
         restart()
 
 
-@section("Going back", "Twice a year: renew the signing key", "A stick is lost", "An officer leaves")
+@section("The recovery sheet")
+def sheet_in_a_file(text):
+    with home_put_back():
+        sh(f"rm -r {HOME}")
+        text.run()
+        assert sh(f"find {HOME} ! -user kreisnetz") == ""
+        expect("Uelzen", "kreisnetz recover --sheet /run/recovery/sheet.html --offline --dry-run", seconds=0)
+
+
+@section("The machine is lost")
+def machine_lost(text):
+    sh("""
+        install -d -o kreisnetz /tmp/carried; kreisnetz backup create /tmp/carried
+        cp -r /etc/kreisnetz/{conf.d,network.toml} /root
+        dpkg --purge kreisnetz; dpkg --install kreisnetz_*.deb; mv /root/{conf.d,network.toml} /etc/kreisnetz
+    """)
+    text.run(until="start", FILE=sh("find /tmp/carried -type f"))
+    publishes()
+    sh("systemctl stop kreisnetz")
+    text.run(**{"http://proxy.intern:3128": "none", "10.0.0.0/8": "127.0.0.0/8"})
+    restart()
+    expect("celle/kuubu", "kreisnetz search ehrenamt")
+    publishes()
+
+
+@section("Status reports a foreign head")
+def foreign_head(text):
+    sh(f"systemctl stop kreisnetz; cp -a {HOME} {HOME}.snapshot")
+    restart()
+    publishes()
+    sh(f"systemctl stop kreisnetz; rm -r {HOME}; mv {HOME}.snapshot {HOME}")
+    restart()
+    expect("Heads signed elsewhere", "kreisnetz status")
+    assert "Acknowledged" in text.run()
+    publishes()
+
+
+@section("The sheet is lost or stolen")
+def new_identity(text):
+    with home_put_back():
+        text.run()
+        expect("kuubu", "kreisnetz show self/kuubu")
+
+
+@section("Going back", "A damaged store", "The key is stolen")
 def still_publishes(text):
     text.run()
     publishes()

@@ -32,7 +32,7 @@ def only_root_and_the_group_see_the_status():
 
 def manual_pages_and_completions_work():
     assert sh("for page in /usr/share/man/{,de/}man1/kreisnetz*; do LANG=C.UTF-8 man --warnings -l $page >/dev/null; done") == ""
-    expect("--officer", "man kreisnetz init")
+    expect("--sheet", "man kreisnetz init")
     sh(". /usr/share/bash-completion/completions/kreisnetz; complete -p kreisnetz")
 
 

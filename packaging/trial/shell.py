@@ -7,22 +7,19 @@ import time
 import pexpect
 
 ADMIN = "anna"
-STICKS = ["/media/it", "/media/security", "/media/head", "/media/safe"]
 ANSWERS = {
     r"County \(name or AGS\):": "Uelzen",
     r"Role mailbox:": "it@kreis.example",
     r"none: no proxy\):": "",
-    **{rf"Root key of officer {number} of 3 to \(.*\):": STICKS[number - 1] for number in (1, 2, 3)},
-    r"another building\):": STICKS[3],
-    r"only you see the screen\.": "",
     r"\[[yY]/[nN]\]": "y",
     r"[Nn]ew password:": "geheim",
 }
-SHOWS_PASSPHRASE = r"This passphrase opens (.*?)\. Write.*?\n  (.*?)\r.*it disappears\."
-ASKS_PASSPHRASE = r"Passphrase of (\S+) \(not shown\):"
+SHOWS_KEY = r"(?P<key>(?:[0-9A-Z]{5} ){7}[0-9A-Z]{5}).*it disappears\."
+ASKS_GROUP = r"Group (\d) of the key:"
+ASKS_KEY = r"Recovery key \(8 groups\):"
 
-# What the officers wrote down, by key file.
-passphrases = {}
+# What the administrator wrote down.
+sheet = {}
 
 
 def sh(script, exits=(0,)):
@@ -45,13 +42,18 @@ def type_in(command):
         "runuser", ["-u", ADMIN, "--", "bash", "-o", "pipefail", "-c", command], encoding="utf-8", timeout=600, dimensions=(500, 500),
         env={"PATH": "/usr/bin:/usr/sbin", "TERM": "dumb", "LANG": "C.UTF-8", "PAGER": "cat"},
     )
-    patterns = [pexpect.EOF, SHOWS_PASSPHRASE, ASKS_PASSPHRASE, *ANSWERS]
+    patterns = [pexpect.EOF, SHOWS_KEY, ASKS_GROUP, ASKS_KEY, *ANSWERS]
     output = ""
     while (pattern := patterns[child.expect(patterns)]) is not pexpect.EOF:
         output += child.before + child.after
-        if pattern == SHOWS_PASSPHRASE:
-            passphrases.update(dict.fromkeys(child.match[1].split(", "), child.match[2]))
-        child.sendline(passphrases[child.match[1]] if pattern == ASKS_PASSPHRASE else ANSWERS.get(pattern, ""))
+        answer = ANSWERS.get(pattern, "")
+        if pattern == SHOWS_KEY:
+            sheet["key"] = child.match["key"]
+        elif pattern == ASKS_GROUP:
+            answer = sheet["key"].split()[int(child.match[1]) - 1]
+        elif pattern == ASKS_KEY:
+            answer = sheet["key"]
+        child.sendline(answer)
     output += child.before
     code = child.wait()
     warnings = 1 if "nagios" in command else 3 if re.search("kreisnetz (status|doctor)", command) else 0

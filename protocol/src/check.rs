@@ -4,21 +4,21 @@
 use std::fmt;
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Head, HeadRefused, verify_signature};
-use kreisnetz_identity::{IdentityLog, Signed, Verified};
+use kreisnetz_catalog::{Head, HeadRefused, verify_head};
+use kreisnetz_identity::{Identity, Signed, Verified};
 
-/// Checks the signatures of heads against the identity of their publisher. Whether a head stands is
-/// judged each time, elsewhere.
+/// Checks the signatures of heads against the identity of their publisher.
 ///
 /// A [`Verified`] comes out of a true check only, so another implementation can remember and can
 /// refuse, and can never believe more.
 pub trait HeadCheck: fmt::Debug + Send + Sync {
-    /// Checks that the key to which the log delegated there signed the head.
+    /// Verifies the head and its delegation, as [`verify_head`] does.
     ///
     /// # Errors
     ///
     /// [`HeadRefused`].
-    fn check(&self, head: Signed<Head>, log: &IdentityLog) -> Result<Verified<Head>, HeadRefused>;
+    fn check(&self, head: Signed<Head>, identity: &Identity)
+    -> Result<Verified<Head>, HeadRefused>;
 }
 
 /// Checks every head anew.
@@ -26,8 +26,12 @@ pub trait HeadCheck: fmt::Debug + Send + Sync {
 pub struct UncachedHeadCheck;
 
 impl HeadCheck for UncachedHeadCheck {
-    fn check(&self, head: Signed<Head>, log: &IdentityLog) -> Result<Verified<Head>, HeadRefused> {
-        verify_signature(head, log)
+    fn check(
+        &self,
+        head: Signed<Head>,
+        identity: &Identity,
+    ) -> Result<Verified<Head>, HeadRefused> {
+        verify_head(head, identity)
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_identity::{PublisherId, Timestamp};
 
-use crate::limits::{CLOCKS_AGREE_SECONDS, IDLE_MS_MAX, PEERS_MAX, QUESTIONS_PER_PEER};
+use crate::limits::{IDLE_MS_MAX, QUESTIONS_PER_PEER};
 use crate::{Moment, NodeOwners, RequestId};
 
 /// How far the own clock is from those of other members.
@@ -26,8 +26,6 @@ pub(crate) struct Clocks<P> {
     /// seconds since 1970; nothing while it has not answered. It stays as it is when the own clock
     /// is set.
     began: BTreeMap<P, Option<i64>>,
-    /// The same of peers that are gone too: what shows that this process stood still.
-    before: BTreeMap<P, i64>,
 }
 
 #[derive(Debug)]
@@ -42,7 +40,6 @@ impl<P: Clone + Ord> Clocks<P> {
             due: BTreeSet::new(),
             asked: BTreeMap::new(),
             began: BTreeMap::new(),
-            before: BTreeMap::new(),
         }
     }
 
@@ -81,20 +78,14 @@ impl<P: Clone + Ord> Clocks<P> {
         self.asked.get(&request).map(|asked| &asked.peer)
     }
 
-    /// Takes what a peer's clock showed, about half way between question and answer. Says whether
-    /// that clock went on by more than the time that has passed here since it was last asked.
-    pub(crate) fn told(&mut self, request: RequestId, theirs: Timestamp, now: u64) -> bool {
+    /// Takes what a peer's clock showed, about half way between question and answer.
+    pub(crate) fn told(&mut self, request: RequestId, theirs: Timestamp, now: u64) {
         let Some(RequestClass { peer, at }) = self.asked.remove(&request) else {
-            return false;
+            return;
         };
         let shown_at = at + now.saturating_sub(at) / 2;
         let began = seconds(theirs.as_seconds()).saturating_sub(seconds(shown_at / 1_000));
-        self.began.insert(peer.clone(), Some(began));
-        let before = self.before.insert(peer, began);
-        if self.before.len() > PEERS_MAX {
-            self.before.pop_first();
-        }
-        before.is_some_and(|before| began.saturating_sub(before) > seconds(CLOCKS_AGREE_SECONDS))
+        self.began.insert(peer, Some(began));
     }
 
     /// Ends a question without an answer.
@@ -110,7 +101,7 @@ impl<P: Clone + Ord> Clocks<P> {
     }
 
     /// Returns the seconds by which the own clock is ahead of a peer's.
-    pub(crate) fn ahead_of(&self, peer: &P, now: Moment) -> Option<i64> {
+    fn ahead_of(&self, peer: &P, now: Moment) -> Option<i64> {
         let theirs = (*self.began.get(peer)?)?;
         Some(
             seconds(now.wall.as_seconds())
@@ -228,16 +219,6 @@ mod tests {
                 .difference(&owners, |_| true, at(62_000, 5_000))
                 .map(|difference| difference.seconds),
             Some(-61)
-        );
-        clocks.forget(&"uelzen");
-        let mut asked_again = |shown, at| {
-            clocks.asked(RequestId(9), "uelzen", at);
-            clocks.told(RequestId(9), Timestamp::from_seconds(shown), at)
-        };
-        assert!(!asked_again(5_058, 60_000));
-        assert!(
-            asked_again(5_180, 120_000),
-            "an hour or a minute may have passed while this machine was an image"
         );
         clocks.forget(&"uelzen");
         assert!(!clocks.has_asked(&"uelzen") && clocks.has_asked(&"lörrach"));

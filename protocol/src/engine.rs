@@ -7,11 +7,8 @@ mod asking;
 mod batches;
 mod changes;
 mod clocks;
-mod duplicate_node;
-mod equivocation;
 mod fallback;
-mod identity_events;
-mod own_head;
+mod forks;
 mod scheduling;
 mod serving;
 mod stored;
@@ -20,24 +17,22 @@ mod unknown_identities;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Admission, Head, Position};
-use kreisnetz_identity::{IdentityLog, NetworkId, PublisherId, SecretKey, Verified};
+use kreisnetz_catalog::{Admission, Conflict, Head, Rank, Ranked};
+use kreisnetz_identity::{Identity, PublisherId, Verified};
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::SeedableRng;
 
 use crate::backoff::Backoff;
 use crate::catch_up::CatchUp;
 use crate::clocks::Clocks;
-use crate::duplicate_node::{Processes, Twins};
 use crate::fetch::Fetches;
 use crate::followed::Followed;
 use crate::inquiries::Inquiries;
 use crate::intake::Intake;
 use crate::judge::Judge;
-use crate::limits::{KNOCK_MS_MIN, PEERS_MAX, PUBLISHERS_MAX, RECONCILE_EVERY_MS};
+use crate::limits::{KNOCK_MS_MIN, PEERS_MAX, PUBLISHERS_MAX};
+use crate::losers::{LoserPulls, Offers};
 use crate::newcomers::Newcomers;
-use crate::own_head::{OwnLine, OwnLineStart};
-use crate::quota::Bucket;
 use crate::reconcile::{ReconcileStep, Reconciles};
 use crate::relays::Relays;
 use crate::session::Sessions;
@@ -45,50 +40,17 @@ use crate::unknown_identities::UnknownIdentities;
 use crate::verdict_cache::VerdictCache;
 use crate::waiting_requests::WaitingRequests;
 use crate::{
-    ClockDifference, Frontier, HeadCheck, Hello, Input, Knowledge, Moment, NodeOwners, Notice,
-    Offence, Output, Patience, Reason, RequestId, Response, SMALL_DELTAS, Topic, UncachedHeadCheck,
+    ClockDifference, Config, Frontier, Hello, Input, Knowledge, Moment, NodeOwners, Notice,
+    Offence, Output, Patience, Reason, RequestId, Response,
 };
 
-/// What an engine is made for.
-#[derive(Clone, Debug)]
-pub struct Config {
-    /// The network that the node takes part in.
-    pub network: NetworkId,
-    /// The publisher of this node, where it signs.
-    pub own: Option<PublisherId>,
-    /// What is known at the start of the last own head. Unless that is settled, members are asked
-    /// which one is the newest, before [`OwnLineConfirmed`](Output::OwnLineConfirmed) says that one
-    /// may sign; until the first signature a newer own head is taken from them.
-    pub own_line: OwnLineStart,
-    /// Random number of this start, sent in greetings by nodes that sign. Nobody may be able to
-    /// guess it.
-    pub run: u64,
-    /// The key of this node's transport, by which it states what it is told of other processes;
-    /// without one it states nothing.
-    pub transport_key: Option<Arc<SecretKey>>,
-    /// Seed of everything that is to vary: jitter, and the choice of peers.
-    pub seed: u64,
-    /// Milliseconds between two rounds of reconciliation.
-    pub reconcile_every_ms: u64,
-    /// Who checks the signatures of heads.
-    pub check: Arc<dyn HeadCheck>,
-}
-
-impl Config {
-    /// Returns the usual configuration.
-    #[must_use]
-    pub fn new(network: NetworkId, own: Option<PublisherId>, seed: u64) -> Self {
-        Self {
-            network,
-            own,
-            own_line: OwnLineStart::Settled,
-            run: seed,
-            transport_key: None,
-            seed,
-            reconcile_every_ms: RECONCILE_EVERY_MS,
-            check: UncachedHeadCheck::shared(),
-        }
-    }
+/// Progress towards [`Output::CaughtUp`].
+#[derive(Clone, Copy, Debug)]
+enum Startup {
+    Comparing,
+    /// Waiting for a newer own catalog, until this deadline.
+    Pulling(u64),
+    Done,
 }
 
 /// The replication engine of one node. `P` names a peer.
@@ -99,17 +61,13 @@ pub struct Engine<P> {
     outbox: VecDeque<Output<P>>,
     admission: Arc<Admission>,
     owners: NodeOwners<P>,
-    /// How many other members there are, and of how many a node is known.
+    /// How many other members there are.
     other_members: usize,
-    known_members: usize,
     clocks: Clocks<P>,
     knowledge: Knowledge,
     /// The newest heads that gossip brought and whose catalogs are not held yet.
     announced: BTreeMap<PublisherId, Verified<Head>>,
-    rates: BTreeMap<PublisherId, Bucket>,
-    /// One for each topic: what is valid on one is an offence on the other.
     head_verdicts: VerdictCache,
-    proof_verdicts: VerdictCache,
     relays: Relays<P>,
     catch_up: CatchUp,
     sessions: Sessions<P>,
@@ -117,7 +75,7 @@ pub struct Engine<P> {
     reconciles: Reconciles<P>,
     fetches: Fetches<P>,
     /// When members are asked for a catalog that has not arrived by then.
-    fallbacks: BTreeMap<PublisherId, u64>,
+    fallbacks: BTreeMap<PublisherId, fallback::Fallback>,
     next_fallback_comparison: u64,
     inquiries: Inquiries<P>,
     unknown_identities: UnknownIdentities<P>,
@@ -129,9 +87,9 @@ pub struct Engine<P> {
     knocks: u32,
     waiting_requests: WaitingRequests,
     followed: Followed<P>,
-    own_line: OwnLine<P>,
-    twins: Twins<P>,
-    processes: Processes<P>,
+    offers: Offers,
+    loser_pulls: LoserPulls<P>,
+    startup: Startup,
     /// Whether catalogs are pulled.
     pulls: bool,
     next_request: u64,
@@ -149,20 +107,17 @@ impl<P: Clone + Ord> Engine<P> {
         patience: Vec<Patience<P>>,
         now: Moment,
     ) -> Self {
-        knowledge.sort(|publisher| admission.membership(publisher).is_relayed());
+        knowledge.sort(|publisher| admission.membership(publisher).is_member());
         let mut engine = Self {
             now,
             outbox: VecDeque::new(),
             admission,
             owners: NodeOwners::default(),
             other_members: 0,
-            known_members: 0,
             clocks: Clocks::new(),
             knowledge,
             announced: BTreeMap::new(),
-            rates: BTreeMap::new(),
             head_verdicts: VerdictCache::default(),
-            proof_verdicts: VerdictCache::default(),
             relays: Relays::new(),
             catch_up: CatchUp::default(),
             sessions: Sessions::new(),
@@ -174,21 +129,14 @@ impl<P: Clone + Ord> Engine<P> {
             inquiries: Inquiries::new(),
             unknown_identities: UnknownIdentities::new(),
             newcomers: Newcomers::default(),
-            intake: Intake::default(),
+            intake: Intake::new(config.intake_bytes_per_day),
             next_knock: now.millis,
             knocks: 0,
             waiting_requests: WaitingRequests::default(),
             followed: Followed::new(),
-            own_line: OwnLine::new(
-                if config.own.is_some() {
-                    config.own_line
-                } else {
-                    OwnLineStart::Settled
-                },
-                now.millis,
-            ),
-            twins: Twins::new(),
-            processes: Processes::new(),
+            offers: Offers::default(),
+            loser_pulls: LoserPulls::new(),
+            startup: Startup::Comparing,
             pulls: true,
             next_request: 0,
             entropy: ChaCha8Rng::seed_from_u64(config.seed),
@@ -210,18 +158,7 @@ impl<P: Clone + Ord> Engine<P> {
             Input::Connected { peer, outbound } => self.connected(&peer, outbound),
             Input::Located { peer, block } => self.sessions.located(&peer, block, self.now.millis),
             Input::Disconnected { peer } => self.disconnected(&peer),
-            Input::Gossip {
-                peer,
-                topic: Topic::Heads,
-                token,
-                bytes,
-            } => self.head_gossip(peer, token, &bytes),
-            Input::Gossip {
-                peer,
-                topic: Topic::Proofs,
-                token,
-                bytes,
-            } => self.proof_gossip(peer, token, &bytes),
+            Input::Gossip { peer, token, bytes } => self.head_gossip(peer, token, &bytes),
             Input::Requested {
                 peer,
                 stream,
@@ -231,15 +168,20 @@ impl<P: Clone + Ord> Engine<P> {
             Input::Failed { request, failure } => self.request_failed(request, failure),
             Input::Stored { publisher, outcome } => self.stored(publisher, outcome),
             Input::Published { head, change } => self.published(head, change),
-            Input::Examined { peer, proof } => self.examined(&peer, proof),
+            Input::Examined {
+                peer,
+                head,
+                conflict,
+                is_unmerged,
+            } => self.examined(&peer, *head, conflict, is_unmerged),
+            Input::Merged { outcome } => self.merged(outcome),
+            Input::Losers { heads } => self.offers.set(&heads, self.now.millis),
             Input::Imported { head } => self.imported(head),
-            Input::IdentityExtended { log } => self.identity_extended(log),
+            Input::IdentityAdded { identity } => self.knowledge.add_identity(identity),
             Input::AdmissionChanged { admission } => self.admit(admission),
             Input::OwnersChanged { owners } => self.owners_changed(owners),
             Input::IdentitiesWanted { publishers } => self.want_identities(publishers),
             Input::WitnessesWanted { publisher } => self.seek_witnesses(publisher),
-            Input::OwnLineDoubted { run, is_recent } => self.doubt_own_line(run, is_recent),
-            Input::OwnLineStated => self.own_line_stated(),
             Input::Followed { nodes } => self.follow(nodes),
             Input::ReconcileNow { peer } => self.reconciles.plan(&peer, ReconcileStep::List),
             Input::Unannounced => self.greet_all(),
@@ -269,7 +211,8 @@ impl<P: Clone + Ord> Engine<P> {
             .min(self.waiting_requests.deadline());
         let waiting = waiting
             .min(self.unknown_identities.deadline())
-            .min(self.processes.deadline())
+            .min(self.offers.deadline())
+            .min(self.loser_pulls.deadline())
             .min(self.knock_deadline())
             .min(self.fallback_deadline())
             .min(self.relays.deadline())
@@ -279,7 +222,10 @@ impl<P: Clone + Ord> Engine<P> {
             .deadline(self.now.millis)
             .min(self.reconciles.deadline())
             .min(waiting)
-            .min(self.own_line.deadline(self.now.millis))
+            .min(match self.startup {
+                Startup::Pulling(deadline) => deadline,
+                Startup::Comparing | Startup::Done => u64::MAX,
+            })
     }
 
     /// Returns the newest heads held.
@@ -301,12 +247,10 @@ impl<P: Clone + Ord> Engine<P> {
         self.backoff.patience(self.now.millis)
     }
 
-    /// Returns the ids of the proofs that a publisher contradicted itself.
-    pub fn equivocations(
-        &self,
-        publisher: &PublisherId,
-    ) -> impl Iterator<Item = &kreisnetz_identity::Digest> {
-        self.knowledge.equivocations.of(publisher).map(|(id, _)| id)
+    /// Returns the conflict that is kept for a member.
+    #[must_use]
+    pub fn conflict(&self, publisher: &PublisherId) -> Option<&Conflict> {
+        self.knowledge.frontier.conflict(publisher)
     }
 
     /// Compares the own wall clock with those of other members' nodes; nothing while none is known.
@@ -330,8 +274,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Returns a publisher's identity, where it is known.
     #[must_use]
-    pub fn identity(&self, publisher: &PublisherId) -> Option<&Arc<IdentityLog>> {
-        self.knowledge.identities.log(publisher)
+    pub fn identity(&self, publisher: &PublisherId) -> Option<&Arc<Identity>> {
+        self.knowledge.identities.get(publisher)
     }
 
     fn connected(&mut self, peer: &P, outbound: bool) {
@@ -340,8 +284,11 @@ impl<P: Clone + Ord> Engine<P> {
         self.knocks = 0;
         self.next_knock = self.next_knock.min(self.now.millis + KNOCK_MS_MIN);
         self.clocks.plan(peer);
+        for owner in self.owners.of(peer) {
+            self.offers.restart(*owner, self.now.millis);
+        }
         if outbound {
-            self.sessions.dialled(peer, self.now.millis);
+            self.sessions.set_owes_greeting(peer, true, self.now.millis);
             self.reconciles.plan(peer, ReconcileStep::Greet);
         }
     }
@@ -364,13 +311,11 @@ impl<P: Clone + Ord> Engine<P> {
 
     fn disconnected(&mut self, peer: &P) {
         self.sessions.disconnected(peer, self.now.millis);
-        self.twins.forget(peer);
-        self.processes.forget(peer);
         self.reconciles.forget(peer);
         self.fetches.forget(peer, self.now.millis);
         self.unknown_identities.forget(peer);
         self.clocks.forget(peer);
-        self.own_line.forget(peer);
+        self.loser_pulls.forget(peer);
         for inquiry in self.inquiries.forget(peer) {
             self.inquiry_over(&inquiry);
         }
@@ -378,19 +323,18 @@ impl<P: Clone + Ord> Engine<P> {
 
     fn judge(&self) -> Judge<'_> {
         Judge {
-            network: self.config.network,
-            own: self.told_own(),
+            config: &self.config,
             admission: &self.admission,
             knowledge: &self.knowledge,
-            check: self.config.check.as_ref(),
-            now: self.now.wall,
         }
     }
 
-    /// Returns the publisher whose line this node tells, and nobody else: its own, once it has
-    /// signed since the start.
-    fn told_own(&self) -> Option<PublisherId> {
-        self.config.own.filter(|_| !self.own_line.takes())
+    fn own(&self) -> Option<PublisherId> {
+        self.config.own.as_ref().map(|own| own.claims().publisher)
+    }
+
+    fn held(&self, publisher: &PublisherId) -> Option<Rank> {
+        self.knowledge.head(publisher).map(|head| head.rank())
     }
 
     fn hello(&self) -> Hello {
@@ -399,19 +343,17 @@ impl<P: Clone + Ord> Engine<P> {
         let (fingerprint, count) = (frontier.fingerprint(), frontier.len() as u64);
         Hello {
             network,
-            features: SMALL_DELTAS,
             fingerprint,
             count,
-            run: self.config.run,
         }
     }
 
     fn admit(&mut self, admission: Arc<Admission>) {
         let is_grown = admission.members().any(|member| !self.is_member(&member));
         self.knowledge
-            .sort(|publisher| admission.membership(publisher).is_relayed());
+            .sort(|publisher| admission.membership(publisher).is_member());
         self.newcomers
-            .admitted(|publisher| admission.membership(publisher).is_relayed());
+            .admitted(|publisher| admission.membership(publisher).is_member());
         self.admission = admission;
         self.count_members();
         if is_grown {
@@ -422,13 +364,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     fn count_members(&mut self) {
         let counts = |publisher: &_| self.is_other_member(publisher);
-        (self.other_members, self.known_members) = (
-            self.admission.members().filter(counts).count(),
-            self.owners
-                .publishers()
-                .filter(|owner| counts(owner))
-                .count(),
-        );
+        self.other_members = self.admission.members().filter(counts).count();
     }
 
     /// Takes a stored head into what is known.
@@ -438,44 +374,67 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     fn is_member(&self, publisher: &PublisherId) -> bool {
-        self.admission.membership(publisher).is_relayed()
+        self.admission.membership(publisher).is_member()
     }
 
-    /// Wants a newer head of a publisher from a peer, unless it is held, our own, or of nobody who
-    /// counts.
+    /// Whether a peer is the node of another member. During a member's recovery its known nodes do not
+    /// count, because the old epoch names them and they may be a thief's.
+    fn is_members_node(&self, peer: &P) -> bool {
+        self.owners
+            .of(peer)
+            .any(|owner| self.is_other_member(owner) && !self.is_recovering(owner))
+    }
+
+    /// Plans to pull a member's catalog from a peer, if the target is higher than the head held.
     fn want(
         &mut self,
         publisher: PublisherId,
-        target: Position,
+        target: Rank,
         peer: &P,
         not_before: u64,
         by_gossip: bool,
     ) {
         let frontier = &self.knowledge.frontier;
-        let is_newer = frontier
-            .position(&publisher)
-            .is_none_or(|held| held < target);
-        let is_frozen = self
-            .identity(&publisher)
-            .is_some_and(|log| log.frozen().is_some())
-            && frontier.position(&publisher).is_some();
-        if !is_newer
-            || is_frozen
-            || self.told_own() == Some(publisher)
+        if frontier.rank(&publisher) >= Some(target)
+            || self.config.is_former_epoch(&publisher, target.epoch)
             || !self.is_member(&publisher)
             || frontier.len() >= PUBLISHERS_MAX
         {
             return;
         }
-        let not_before = not_before.max(self.intake.open_from(&publisher, self.now.millis));
+        let not_before = not_before.max(self.intake.open_from(
+            &publisher,
+            target.epoch,
+            self.now.millis,
+        ));
         self.fetches
             .want(publisher, target, peer, not_before, by_gossip);
         if self.identity(&publisher).is_none() {
             self.fetches.need_identity(&publisher);
         }
-        if not_before <= self.now.millis {
+        if not_before <= self.now.millis && !self.awaits_later_epoch(&publisher, target.epoch) {
             self.prefer_member(publisher, peer);
         }
+    }
+
+    /// Returns the highest head from gossip, as long as its catalog is being fetched.
+    fn awaited(&self, publisher: &PublisherId) -> Option<&Verified<Head>> {
+        let target = self.fetches.target(publisher)?;
+        self.announced
+            .get(publisher)
+            .filter(|head| head.rank() <= target)
+    }
+
+    /// Whether a recovery is under way, which the holder of an older key must not hold up.
+    fn awaits_later_epoch(&self, publisher: &PublisherId, epoch: u64) -> bool {
+        self.awaited(publisher)
+            .is_some_and(|head| head.epoch > epoch)
+    }
+
+    /// Whether a higher epoch than that of the held catalog is being pulled.
+    fn is_recovering(&self, publisher: &PublisherId) -> bool {
+        let held = self.held(publisher);
+        held.is_some_and(|held| self.awaits_later_epoch(publisher, held.epoch))
     }
 
     /// Wants nothing of a publisher any more.

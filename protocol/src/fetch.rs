@@ -5,7 +5,7 @@ mod batches;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_catalog::{Delta, Position, Since};
+use kreisnetz_catalog::{Delta, Rank, Since};
 use kreisnetz_identity::PublisherId;
 
 use crate::RequestId;
@@ -41,9 +41,9 @@ pub(crate) struct Fetches<P> {
 
 #[derive(Debug)]
 struct Want<P> {
-    target: Position,
+    target: Rank,
     tries: u32,
-    /// The identity log is to be asked for before the catalog.
+    /// The inception is to be asked for before the catalog.
     identity_first: bool,
     /// The leaves did not give the root: the next try asks for all of them.
     whole: bool,
@@ -52,6 +52,8 @@ struct Want<P> {
     by_gossip: bool,
     /// Sources that never claimed to have the catalog. Each is asked once.
     guesses: BTreeSet<P>,
+    /// Sources that have failed. They are asked again only after the others.
+    failed: BTreeSet<P>,
     phase: Phase<P>,
 }
 
@@ -61,7 +63,6 @@ enum Phase<P> {
     Batched(RequestId),
     Identity {
         answer: Answering<P>,
-        events: Vec<Vec<u8>>,
     },
     /// `bytes` are those that it brings; of a whole catalog its head says so.
     Delta {
@@ -112,7 +113,7 @@ pub(crate) enum What {
 /// Where a request of ours stands.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Stage {
-    /// Collecting the events of an identity.
+    /// Waiting for an inception.
     Identity,
     /// Waiting for the head of a delta.
     Head,
@@ -141,7 +142,7 @@ impl<P: Ord + Clone> Fetches<P> {
     pub(crate) fn want(
         &mut self,
         publisher: PublisherId,
-        target: Position,
+        target: Rank,
         source: &P,
         not_before: u64,
         by_gossip: bool,
@@ -158,6 +159,7 @@ impl<P: Ord + Clone> Fetches<P> {
             alone: false,
             by_gossip,
             guesses: BTreeSet::new(),
+            failed: BTreeSet::new(),
             phase,
         };
         let want = self.wants.entry(publisher).or_insert_with(new);
@@ -196,7 +198,7 @@ impl<P: Ord + Clone> Fetches<P> {
         now: u64,
     ) -> Option<RequestId> {
         let request = match &self.wants.get(&publisher)?.phase {
-            Phase::Identity { answer, .. } | Phase::Delta { answer, .. } => Some(answer.request),
+            Phase::Identity { answer } | Phase::Delta { answer, .. } => Some(answer.request),
             Phase::Waiting | Phase::Batched(_) => None,
             Phase::Storing { .. } => return None,
         };
@@ -205,6 +207,7 @@ impl<P: Ord + Clone> Fetches<P> {
         (want.phase, want.tries) = (Phase::Waiting, 0);
         self.sources.put_off(&publisher, now + LATE_MS, None);
         for member in members {
+            want.failed.remove(member);
             if self.sources.add_member(publisher, member, now) && is_guess {
                 want.guesses.insert(member.clone());
             }
@@ -229,19 +232,19 @@ impl<P: Ord + Clone> Fetches<P> {
         self.urgent = publishers;
     }
 
-    /// Returns the place of the head that is wanted of a publisher.
-    pub(crate) fn target(&self, publisher: &PublisherId) -> Option<Position> {
+    /// Returns the rank of the head that is wanted of a publisher.
+    pub(crate) fn target(&self, publisher: &PublisherId) -> Option<Rank> {
         self.wants.get(publisher).map(|want| want.target)
     }
 
-    /// Asks for the identity log before the next try.
+    /// Asks for the inception before the next try.
     pub(crate) fn need_identity(&mut self, publisher: &PublisherId) {
         if let Some(want) = self.wants.get_mut(publisher) {
             want.identity_first = true;
         }
     }
 
-    /// Notes that the identity log has come.
+    /// Notes that the inception has come.
     pub(crate) fn has_identity(&mut self, publisher: &PublisherId) {
         if let Some(want) = self.wants.get_mut(publisher) {
             want.identity_first = false;
@@ -271,19 +274,43 @@ impl<P: Ord + Clone> Fetches<P> {
         }
         self.adopt_orphans(now, peers.clone());
         for peer in peers.clone() {
-            if let Some(publisher) = self.sources.take_of(&self.urgent, peer, now) {
-                return self.start(publisher, peer);
+            while let Some(publisher) = self.sources.take_of(&self.urgent, peer, now) {
+                if !self.yield_turn(&publisher, peer, now) {
+                    return self.start(publisher, peer);
+                }
             }
         }
         if is_full {
             return None;
         }
         for peer in peers {
-            if let Some(publisher) = self.sources.take(peer, now) {
-                return self.start(publisher, peer);
+            while let Some(publisher) = self.sources.take(peer, now) {
+                if !self.yield_turn(&publisher, peer, now) {
+                    return self.start(publisher, peer);
+                }
             }
         }
         None
+    }
+
+    /// Returns a catalog to the queues if it was taken for a source that has failed, and another
+    /// source has not been asked yet. Otherwise two hostile sources could alternate for ever.
+    fn yield_turn(&mut self, publisher: &PublisherId, peer: &P, now: u64) -> bool {
+        let want = self.wants.get_mut(publisher);
+        let Some(want) = want.filter(|want| want.failed.contains(peer)) else {
+            return false;
+        };
+        let mut due = self.sources.due(publisher, now + LATE_MS);
+        if due.all(|source| want.failed.contains(source)) {
+            want.failed.clear();
+            return false;
+        }
+        drop(due);
+        self.sources.freed(peer, Coming::Nothing);
+        self.sources
+            .put_off(publisher, now + RETRY_MS_MIN, Some(peer));
+        self.sources.resume(publisher);
+        true
     }
 
     fn start(&self, publisher: PublisherId, peer: &P) -> Option<Start<P>> {
@@ -338,10 +365,7 @@ impl<P: Ord + Clone> Fetches<P> {
         };
         self.due.insert((answer.due, start.publisher));
         want.phase = match start.what {
-            What::Identity => Phase::Identity {
-                answer,
-                events: Vec::new(),
-            },
+            What::Identity => Phase::Identity { answer },
             What::Delta { .. } if is_whole => {
                 self.sources.expect(&answer.peer);
                 Phase::Delta {
@@ -374,7 +398,7 @@ impl<P: Ord + Clone> Fetches<P> {
     ) -> Option<(PublisherId, P, Stage)> {
         let publisher = *self.requests.get(&request)?;
         let (answer, stage) = match &mut self.wants.get_mut(&publisher)?.phase {
-            Phase::Identity { answer, .. } => (answer, Stage::Identity),
+            Phase::Identity { answer } => (answer, Stage::Identity),
             Phase::Delta { answer, pull, .. } => (
                 answer,
                 if pull.is_some() {
@@ -394,32 +418,11 @@ impl<P: Ord + Clone> Fetches<P> {
         Some((publisher, answer.peer.clone(), stage))
     }
 
-    /// Collects events of an identity; at most as many as a log may have.
-    pub(crate) fn collect_events(
-        &mut self,
-        publisher: &PublisherId,
-        more: Vec<Vec<u8>>,
-        most: usize,
-    ) -> bool {
-        let Some(Want {
-            phase: Phase::Identity { events, .. },
-            ..
-        }) = self.wants.get_mut(publisher)
-        else {
-            return false;
-        };
-        events.extend(more);
-        events.len() <= most
-    }
-
-    /// Ends the request for an identity and returns the events that came; the catalog is next.
-    pub(crate) fn take_events(&mut self, request: RequestId) -> Vec<Vec<u8>> {
-        let Some((publisher, Phase::Identity { events, .. })) = self.end(request) else {
-            return Vec::new();
-        };
-        self.has_identity(&publisher);
-        self.sources.resume(&publisher);
-        events
+    /// Ends the request for an inception; the catalog is next.
+    pub(crate) fn identity_answered(&mut self, request: RequestId) {
+        if let Some((publisher, _)) = self.end(request) {
+            self.sources.resume(&publisher);
+        }
     }
 
     /// Lends the pull of a publisher for the next frame.
@@ -499,7 +502,7 @@ impl<P: Ord + Clone> Fetches<P> {
     pub(crate) fn stored(
         &mut self,
         publisher: &PublisherId,
-        position: Position,
+        rank: Rank,
     ) -> (bool, Option<RequestId>) {
         let Some(want) = self.wants.get_mut(publisher) else {
             return (false, None);
@@ -507,7 +510,7 @@ impl<P: Ord + Clone> Fetches<P> {
         let was_storing = leave_store(&mut want.phase, &mut self.bytes);
         let announce = !want.by_gossip && was_storing;
         let mut useless = None;
-        if want.target <= position {
+        if want.target <= rank {
             useless = self.drop_want(publisher);
         } else if was_storing {
             (want.tries, want.whole) = (0, false);
@@ -518,9 +521,9 @@ impl<P: Ord + Clone> Fetches<P> {
 
     /// The catalog came another way: a wish that it fulfils is dropped, unless a peer is answering
     /// already.
-    pub(crate) fn held(&mut self, publisher: &PublisherId, position: Position) {
+    pub(crate) fn held(&mut self, publisher: &PublisherId, rank: Rank) {
         let is_fulfilled =
-            |want: &Want<P>| want.target <= position && matches!(want.phase, Phase::Waiting);
+            |want: &Want<P>| want.target <= rank && matches!(want.phase, Phase::Waiting);
         if self.wants.get(publisher).is_some_and(is_fulfilled) {
             self.drop_want(publisher);
         }
@@ -567,7 +570,7 @@ impl<P: Ord + Clone> Fetches<P> {
     /// sent to.
     pub(crate) fn failed(&mut self, request: RequestId, now: u64) -> Option<P> {
         let (publisher, phase) = self.end(request)?;
-        let (Phase::Identity { answer, .. } | Phase::Delta { answer, .. }) = phase else {
+        let (Phase::Identity { answer } | Phase::Delta { answer, .. }) = phase else {
             return None;
         };
         self.retry(&publisher, &answer.peer, now);
@@ -579,7 +582,7 @@ impl<P: Ord + Clone> Fetches<P> {
         let want = self.wants.get_mut(publisher)?;
         leave_store(&mut want.phase, &mut self.bytes);
         let request = match &want.phase {
-            Phase::Identity { answer, .. } | Phase::Delta { answer, .. } => Some(answer.request),
+            Phase::Identity { answer } | Phase::Delta { answer, .. } => Some(answer.request),
             Phase::Waiting | Phase::Batched(_) | Phase::Storing { .. } => None,
         };
         request.and_then(|request| self.end(request));
@@ -630,7 +633,7 @@ impl<P: Ord + Clone> Fetches<P> {
         let late = self.due.iter().take_while(|(due, _)| *due <= now);
         let batches = self.batches.iter().filter(|(_, batch)| batch.due <= now);
         late.filter_map(|(_, publisher)| match &self.wants.get(publisher)?.phase {
-            Phase::Identity { answer, .. } | Phase::Delta { answer, .. } => Some(answer.request),
+            Phase::Identity { answer } | Phase::Delta { answer, .. } => Some(answer.request),
             Phase::Waiting | Phase::Batched(_) | Phase::Storing { .. } => None,
         })
         .chain(batches.map(|(request, _)| *request))
@@ -658,7 +661,7 @@ impl<P: Ord + Clone> Fetches<P> {
         let publisher = self.requests.remove(&request)?;
         let want = self.wants.get_mut(&publisher)?;
         let phase = std::mem::replace(&mut want.phase, Phase::Waiting);
-        if let Phase::Identity { answer, .. } | Phase::Delta { answer, .. } = &phase {
+        if let Phase::Identity { answer } | Phase::Delta { answer, .. } = &phase {
             self.due.remove(&(answer.due, publisher));
             self.window.ended(request, answer.late);
             let coming = match &phase {
@@ -690,12 +693,22 @@ impl<P: Ord + Clone> Fetches<P> {
         }
         let wait = doubled(RETRY_MS_MIN, want.tries, RETRY_MS_MAX);
         want.tries += 1;
-        if want.tries > TRIES_MAX {
+        want.failed
+            .retain(|failed| self.sources.of(publisher).any(|source| source == failed));
+        want.failed.insert(peer.clone());
+        let has_untried = self
+            .sources
+            .of(publisher)
+            .any(|source| !want.failed.contains(source));
+        if want.tries > TRIES_MAX + u32::from(has_untried) * SOURCES_MAX as u32 {
             self.drop_want(publisher);
             return;
         }
         // The one that failed comes last, but not much later: there may be no other.
-        self.sources.put_off(publisher, now + wait, None);
+        self.sources.put_off(publisher, now + RETRY_MS_MIN, None);
+        for failed in &want.failed {
+            self.sources.put_off(publisher, now + wait, Some(failed));
+        }
         self.sources
             .put_off(publisher, now + wait + wait / 2, Some(peer));
         self.wait(publisher);
@@ -708,10 +721,10 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Returns who is being asked for a catalog or its identity log.
+    /// Returns who is being asked for a catalog or its inception.
     pub(crate) fn answering(&self, publisher: &PublisherId) -> Option<&P> {
         match &self.wants.get(publisher)?.phase {
-            Phase::Identity { answer, .. } | Phase::Delta { answer, .. } => Some(&answer.peer),
+            Phase::Identity { answer } | Phase::Delta { answer, .. } => Some(&answer.peer),
             Phase::Batched(request) => Some(&self.batches.get(request)?.peer),
             Phase::Waiting | Phase::Storing { .. } => None,
         }

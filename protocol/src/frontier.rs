@@ -2,17 +2,14 @@
 //! id.
 //!
 //! A bucket is shared until it changes, so a copy of the whole frontier costs 256 pointers, and the
-//! fingerprint of a bucket is computed once for each state. Peers compare one item for each
-//! publisher. For a publisher that contradicted itself, the item is made of the proofs instead of
-//! the head, because nodes may hold different heads of it forever.
-//!
-//! A head that a later identity event voided is neither sent nor compared, and an older valid head
-//! may replace it. Its row stays, because the item also covers the identity events.
+//! fingerprint of a bucket is computed once for each state.
 
 use std::sync::{Arc, OnceLock};
 
-use kreisnetz_catalog::{Fingerprint, FrontierItem, Head, Position, fingerprint, fingerprint_of};
-use kreisnetz_identity::{IdentityLog, PublisherId, Verified};
+use kreisnetz_catalog::{
+    Conflict, Fingerprint, FrontierItem, Head, Position, Rank, Ranked, fingerprint, fingerprint_of,
+};
+use kreisnetz_identity::{PublisherId, Verified};
 
 use crate::limits::BUCKETS;
 
@@ -36,8 +33,22 @@ struct Bucket {
 struct Row {
     item: FrontierItem,
     head: Arc<Verified<Head>>,
-    /// Whether the identity of its publisher vouches for the head.
-    stands: bool,
+    /// Of the head's epoch.
+    conflict: Option<Arc<Conflict>>,
+}
+
+impl Row {
+    fn new(head: Arc<Verified<Head>>, conflict: Option<Arc<Conflict>>) -> Arc<Self> {
+        let item = FrontierItem {
+            conflict: conflict.as_deref().map(Conflict::id),
+            ..FrontierItem::of(&head)
+        };
+        Arc::new(Self {
+            item,
+            head,
+            conflict,
+        })
+    }
 }
 
 impl Default for Frontier {
@@ -51,72 +62,81 @@ impl Default for Frontier {
 }
 
 impl Frontier {
-    /// Takes a newer head of a publisher whose identity is this. Says whether it was newer than the
-    /// one held that stands.
-    pub(crate) fn advance(&mut self, head: Arc<Verified<Head>>, log: &IdentityLog) -> bool {
-        let publisher = head.publisher;
-        if self
-            .position(&publisher)
-            .is_some_and(|held| held >= head.position())
-        {
+    /// Records a head if it is higher than the one held, and returns whether it is.
+    pub(crate) fn advance(&mut self, head: Arc<Verified<Head>>) -> bool {
+        let held = self.row(&head.publisher);
+        if held.is_some_and(|held| held.item.rank >= head.rank()) {
             return false;
         }
-        let item = FrontierItem::of(&head, log);
-        self.put(Row {
-            item,
+        let conflict = held.filter(|held| held.head.epoch == head.epoch);
+        self.put(Row::new(
             head,
-            stands: true,
-        });
+            conflict.and_then(|held| held.conflict.clone()),
+        ));
         true
     }
 
-    /// Gives a held publisher another item to be compared by, and says whether its head stands.
-    pub(crate) fn mark(&mut self, item: FrontierItem, stands: bool) {
-        if let Some(row) = self
-            .row(&item.publisher)
-            .filter(|row| row.item != item || row.stands != stands)
-        {
-            let head = Arc::clone(&row.head);
-            self.put(Row { item, head, stands });
+    /// Records a conflict if it is of the held epoch and replaces the previous one. Returns whether
+    /// it does.
+    pub(crate) fn keep_conflict(&mut self, conflict: &Conflict) -> bool {
+        let Some(row) = self.row(&conflict.publisher()).filter(|row| {
+            row.head.epoch == conflict.position().epoch
+                && row
+                    .conflict
+                    .as_ref()
+                    .is_none_or(|held| conflict.replaces(held))
+        }) else {
+            return false;
+        };
+        self.put(Row::new(
+            Arc::clone(&row.head),
+            Some(Arc::new(conflict.clone())),
+        ));
+        true
+    }
+
+    pub(crate) fn conflict(&self, publisher: &PublisherId) -> Option<&Conflict> {
+        self.row(publisher)?.conflict.as_deref()
+    }
+
+    /// Moves the selected publishers to another frontier.
+    pub(crate) fn move_to(&mut self, other: &mut Self, is_moved: impl Fn(&PublisherId) -> bool) {
+        let moved: Vec<PublisherId> = self
+            .items()
+            .map(|item| item.publisher)
+            .filter(is_moved)
+            .collect();
+        for publisher in moved {
+            if let Ok(place) = self.bucket(&publisher).place(&publisher) {
+                other.put(self.change(&publisher).rows.remove(place));
+                self.count -= 1;
+            }
         }
     }
 
-    /// Returns the head that is kept of a publisher, whether or not it stands.
-    pub(crate) fn kept(&self, publisher: &PublisherId) -> Option<&Arc<Verified<Head>>> {
+    /// Returns the position of the head held of a publisher.
+    #[must_use]
+    pub fn position(&self, publisher: &PublisherId) -> Option<Position> {
+        self.rank(publisher).map(Rank::position)
+    }
+
+    /// Returns the rank of the head held of a publisher.
+    #[must_use]
+    pub fn rank(&self, publisher: &PublisherId) -> Option<Rank> {
+        self.item(publisher).map(|item| item.rank)
+    }
+
+    /// Returns the head held of a publisher.
+    #[must_use]
+    pub fn head(&self, publisher: &PublisherId) -> Option<&Arc<Verified<Head>>> {
         self.row(publisher).map(|row| &row.head)
     }
 
-    /// Takes a publisher out and returns its head.
-    pub(crate) fn remove(&mut self, publisher: &PublisherId) -> Option<Arc<Verified<Head>>> {
-        let place = self.bucket(publisher).place(publisher).ok()?;
-        let row = self.change(publisher).rows.remove(place);
-        self.count -= 1;
-        Some(Arc::clone(&row.head))
-    }
-
-    /// Returns the place of the head held of a publisher; nothing where it does not stand.
-    #[must_use]
-    pub fn position(&self, publisher: &PublisherId) -> Option<Position> {
-        self.head(publisher).map(|head| head.position())
-    }
-
-    /// Returns the head held of a publisher; nothing where it does not stand.
-    #[must_use]
-    pub fn head(&self, publisher: &PublisherId) -> Option<&Arc<Verified<Head>>> {
-        self.row(publisher)
-            .filter(|row| row.stands)
-            .map(|row| &row.head)
-    }
-
-    /// Returns the heads held that stand, sorted by publisher.
+    /// Returns all heads, sorted by publisher.
     pub fn heads(&self) -> impl Iterator<Item = &Arc<Verified<Head>>> {
-        self.buckets.iter().flat_map(|bucket| {
-            bucket
-                .rows
-                .iter()
-                .filter(|row| row.stands)
-                .map(|row| &row.head)
-        })
+        self.buckets
+            .iter()
+            .flat_map(|bucket| bucket.rows.iter().map(|row| &row.head))
     }
 
     /// Returns the item by which a publisher is compared.
@@ -175,8 +195,8 @@ impl Frontier {
             .map(|place| &*bucket.rows[place])
     }
 
-    fn put(&mut self, row: Row) {
-        let (publisher, row) = (row.item.publisher, Arc::new(row));
+    fn put(&mut self, row: Arc<Row>) {
+        let publisher = row.item.publisher;
         let bucket = self.change(&publisher);
         match bucket.place(&publisher) {
             Ok(place) => bucket.rows[place] = row,

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Admission, Equivocation, Head};
-use kreisnetz_identity::{IdentityLog, PublisherId, Verified};
+use kreisnetz_catalog::{Admission, Conflict, Head};
+use kreisnetz_identity::{Identity, PublisherId, Signed, Verified};
 
-use crate::{NodeOwners, RequestId, SmallDelta, Topic};
+use crate::{NodeOwners, RequestId, SmallDelta};
 
 /// Names a stream on which a peer waits for an answer; given by the driver.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
@@ -35,12 +35,10 @@ pub enum Input<P> {
         /// The peer that is no longer connected.
         peer: P,
     },
-    /// A message on a topic.
+    /// A gossip message.
     Gossip {
         /// Who passed it on.
         peer: P,
-        /// Which topic.
-        topic: Topic,
         /// Names the message for the verdict.
         token: u64,
         /// The message as received.
@@ -88,18 +86,32 @@ pub enum Input<P> {
     Examined {
         /// The peer that sent the head.
         peer: P,
-        /// The contradiction that it is part of, where it is.
-        proof: Option<Box<Equivocation>>,
+        /// The examined head.
+        head: Box<Verified<Head>>,
+        /// The conflict with a head in the history.
+        conflict: Option<Box<Conflict>>,
+        /// Whether it is under the own delegation, and this machine has neither signed nor merged it.
+        is_unmerged: bool,
+    },
+    /// The store has dealt with [`Output::Merge`](crate::Output::Merge).
+    Merged {
+        /// The result.
+        outcome: StoreOutcome,
+    },
+    /// The losing catalogs in the store have changed. They are offered to their publishers' nodes.
+    Losers {
+        /// The heads of all of them.
+        heads: Vec<Signed<Head>>,
     },
     /// A catalog came by another way than from a peer, and is stored: out of a file.
     Imported {
         /// Its head.
         head: Verified<Head>,
     },
-    /// An identity grew by an event that no peer brought.
-    IdentityExtended {
-        /// The log with the new event.
-        log: Arc<IdentityLog>,
+    /// An identity was stored that no peer brought.
+    IdentityAdded {
+        /// The new identity.
+        identity: Arc<Identity>,
     },
     /// The members changed.
     AdmissionChanged {
@@ -112,7 +124,7 @@ pub enum Input<P> {
         owners: NodeOwners<P>,
     },
     /// Members vouch for these publishers, or people here asked for them: peers are asked for the
-    /// logs that are not known, and those that are known give way to no newcomer.
+    /// inceptions that are not known, and those that are known give way to no newcomer.
     IdentitiesWanted {
         /// Whose, in place of those wanted before; of more than
         /// [`STRANGERS_WANTED_MAX`](crate::limits::STRANGERS_WANTED_MAX) unknown ones the first.
@@ -123,18 +135,6 @@ pub enum Input<P> {
         /// The publisher whose head is to be witnessed.
         publisher: PublisherId,
     },
-    /// This process may be an older copy of itself: members are asked again which own head is the
-    /// newest. Also the answer to [`Output::OwnLineDoubted`](crate::Output::OwnLineDoubted).
-    OwnLineDoubted {
-        /// A new random number for this process; a copy of its memory had the one before.
-        run: u64,
-        /// Whether only a copy that signed within the last minute could make it older: it stood
-        /// still for so long at most. Then one member that holds nothing newer is enough, as after
-        /// a plain restart.
-        is_recent: bool,
-    },
-    /// A person states that nothing newer was signed for this publisher anywhere.
-    OwnLineStated,
     /// Something that these publishers offer is in use here; the nodes that their entries name are
     /// asked in every round, and what they publish is pulled before everything else.
     Followed {
@@ -184,10 +184,10 @@ pub enum Failure {
 pub enum StoreOutcome {
     /// It is verified and durable.
     Stored(Verified<Head>),
-    /// As new or newer is held already.
+    /// It was an own catalog, and the store has signed this head for the merged one.
+    Repaired(Verified<Head>),
+    /// The stored catalog stays.
     Superseded,
-    /// It contradicts a head that is kept; the proof of that is durable.
-    Contradicted(Box<Equivocation>),
     /// The leaves do not give the root: the whole list may help.
     RootMismatch,
     /// It is not the catalog of its head: the sender's fault.

@@ -1,10 +1,8 @@
-//! Small requests to one peer about one publisher: for kept heads, proofs, a witness or an identity
-//! log. Each is answered with one frame, except for identity logs.
+//! Small requests to one peer about one publisher. Each is answered with one frame.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_catalog::Position;
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{Digest, PublisherId};
 
 use crate::RequestId;
 use crate::limits::{IDLE_MS_MAX, INQUIRIES_WAITING_MAX, QUESTIONS_PER_PEER};
@@ -12,14 +10,10 @@ use crate::limits::{IDLE_MS_MAX, INQUIRIES_WAITING_MAX, QUESTIONS_PER_PEER};
 /// What is asked.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum Question {
-    /// The proofs that the publisher contradicted itself.
-    Proofs,
-    /// The heads kept from a place on.
-    Heads(Position),
-    /// A witness.
+    Conflict,
+    /// Offers the losing catalog of the head with this digest.
+    Offer(Digest),
     Witness,
-    /// The events of its identity: a revocation may have come that no head names.
-    Identity,
 }
 
 /// One question.
@@ -35,8 +29,6 @@ pub(crate) struct Inquiry<P> {
 pub(crate) struct Inquiries<P> {
     waiting: BTreeSet<Inquiry<P>>,
     asked: BTreeMap<RequestId, (Inquiry<P>, u64)>,
-    /// Events that came so far.
-    events: BTreeMap<RequestId, Vec<Vec<u8>>>,
 }
 
 impl<P: Ord + Clone> Inquiries<P> {
@@ -44,7 +36,6 @@ impl<P: Ord + Clone> Inquiries<P> {
         Self {
             waiting: BTreeSet::new(),
             asked: BTreeMap::new(),
-            events: BTreeMap::new(),
         }
     }
 
@@ -93,26 +84,8 @@ impl<P: Ord + Clone> Inquiries<P> {
             .count()
     }
 
-    /// Returns a question that is under way.
-    pub(crate) fn get(&self, request: RequestId) -> Option<&Inquiry<P>> {
-        self.asked.get(&request).map(|(inquiry, _)| inquiry)
-    }
-
-    /// Collects events of an identity, at most `most`; says whether there was room.
-    pub(crate) fn collect(&mut self, request: RequestId, more: Vec<Vec<u8>>, most: usize) -> bool {
-        let events = self.events.entry(request).or_default();
-        events.extend(more);
-        events.len() <= most
-    }
-
-    /// Takes the events that came.
-    pub(crate) fn take_events(&mut self, request: RequestId) -> Vec<Vec<u8>> {
-        self.events.remove(&request).unwrap_or_default()
-    }
-
     /// Ends a question and returns it.
     pub(crate) fn end(&mut self, request: RequestId) -> Option<Inquiry<P>> {
-        self.events.remove(&request);
         self.asked.remove(&request).map(|(inquiry, _)| inquiry)
     }
 
@@ -172,11 +145,11 @@ impl<P: Ord + Clone> Inquiries<P> {
 mod tests {
     use super::*;
 
-    fn proofs(peer: &'static str, publisher: u8) -> Inquiry<&'static str> {
+    fn conflict(peer: &'static str, publisher: u8) -> Inquiry<&'static str> {
         Inquiry {
             peer,
             publisher: PublisherId::from_bytes([publisher; 32]),
-            question: Question::Proofs,
+            question: Question::Conflict,
         }
     }
 
@@ -185,13 +158,13 @@ mod tests {
         let mut inquiries = Inquiries::new();
         for publisher in 0..6 {
             assert!(
-                inquiries.plan(proofs("uelzen", publisher))
-                    && inquiries.plan(proofs("uelzen", publisher))
+                inquiries.plan(conflict("uelzen", publisher))
+                    && inquiries.plan(conflict("uelzen", publisher))
             );
         }
         for peer in ["coesfeld", "loerrach", "loerrach"] {
             let publisher = u8::try_from(inquiries.waiting.len()).unwrap();
-            assert!(inquiries.plan(proofs(peer, publisher)));
+            assert!(inquiries.plan(conflict(peer, publisher)));
         }
         let mut asked = Vec::new();
         while let Some(inquiry) = inquiries.next(|_| true, |peer| usize::from(*peer == "loerrach"))

@@ -1,71 +1,159 @@
-//! Limits how much of each publisher's catalog is taken in a day, so that a publisher that changes
-//! its catalog without end delays only itself.
+//! Limits the heads and bytes taken of each publisher, so that one that changes its catalog without
+//! end delays only itself.
+//!
+//! A new epoch starts with fresh quotas, so that a thief cannot use up those of the owner.
 
 use std::collections::BTreeMap;
 
+use kreisnetz_catalog::Head;
 use kreisnetz_identity::PublisherId;
 
-use crate::limits::{DAY_MS, INTAKE_BYTES_PER_DAY};
+use crate::limits::{DAY_MS, HEADS_BURST, HEADS_REFILL_MS, QUOTA_RENEWALS_PER_DAY};
+use crate::quota::{Bucket, Taken};
 
-/// Bytes of entries that came of each publisher, since the first of its day.
-#[derive(Debug, Default)]
+/// The quotas of all members that have published since the start.
+#[derive(Debug)]
 pub(crate) struct Intake {
-    /// Bounded by the members; those whose day is over are forgotten as others come.
-    publishers: BTreeMap<PublisherId, Day>,
+    bytes_per_day: u64,
+    quotas: BTreeMap<PublisherId, Quota>,
 }
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Debug)]
+struct Quota {
+    /// The highest epoch of a verified head.
+    epoch: u64,
+    heads: Bucket,
+    day: Day,
+    /// Shared by all lower epochs.
+    older_day: Day,
+    renewals: Bucket,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
 struct Day {
-    began: u64,
+    ends: u64,
     bytes: u64,
 }
 
 impl Intake {
-    /// Counts what came of a publisher. Says whether that was the last that is taken in its day.
-    pub(crate) fn took(&mut self, publisher: PublisherId, bytes: u64, now: u64) -> bool {
-        self.publishers.retain(|_, day| day.began + DAY_MS > now);
-        let day = self.publishers.entry(publisher).or_insert(Day {
-            began: now,
-            bytes: 0,
-        });
-        let had_room = day.bytes < INTAKE_BYTES_PER_DAY;
-        day.bytes = day.bytes.saturating_add(bytes);
-        had_room && day.bytes >= INTAKE_BYTES_PER_DAY
+    pub(crate) const fn new(bytes_per_day: u64) -> Self {
+        Self {
+            bytes_per_day,
+            quotas: BTreeMap::new(),
+        }
     }
 
-    /// Returns when more is taken of a publisher: at once, or when its day is over.
-    pub(crate) fn open_from(&self, publisher: &PublisherId, now: u64) -> u64 {
-        let day = self
-            .publishers
+    /// Takes a token for relaying a verified head.
+    pub(crate) fn take_head(&mut self, head: &Head, now: u64) -> Taken {
+        self.quota(head.publisher, head.epoch, now).heads.take(now)
+    }
+
+    /// Counts the bytes of a verified catalog. Returns whether they exhaust the day's quota.
+    pub(crate) fn took(
+        &mut self,
+        publisher: PublisherId,
+        epoch: u64,
+        bytes: u64,
+        now: u64,
+    ) -> bool {
+        let limit = self.bytes_per_day;
+        let quota = self.quota(publisher, epoch, now);
+        let day = if epoch < quota.epoch {
+            &mut quota.older_day
+        } else {
+            &mut quota.day
+        };
+        if day.ends <= now {
+            *day = Day {
+                ends: now + DAY_MS,
+                bytes: 0,
+            };
+        }
+        let was_open = day.bytes < limit;
+        day.bytes = day.bytes.saturating_add(bytes);
+        was_open && day.bytes >= limit
+    }
+
+    /// Returns when the catalog of a verified head may be pulled.
+    pub(crate) fn open_for(&mut self, head: &Head, now: u64) -> u64 {
+        self.quota(head.publisher, head.epoch, now);
+        self.open_from(&head.publisher, head.epoch, now)
+    }
+
+    /// Returns when a catalog of a claimed epoch may be requested.
+    pub(crate) fn open_from(&self, publisher: &PublisherId, epoch: u64, now: u64) -> u64 {
+        let quota = self
+            .quotas
             .get(publisher)
-            .filter(|day| day.bytes >= INTAKE_BYTES_PER_DAY);
-        day.map_or(now, |day| (day.began + DAY_MS).max(now))
+            .filter(|quota| epoch <= quota.epoch);
+        let day = quota.map(|quota| {
+            if epoch < quota.epoch {
+                quota.older_day
+            } else {
+                quota.day
+            }
+        });
+        let exhausted = day.filter(|day| day.bytes >= self.bytes_per_day);
+        exhausted.map_or(now, |day| day.ends.max(now))
+    }
+
+    fn quota(&mut self, publisher: PublisherId, epoch: u64, now: u64) -> &mut Quota {
+        let heads = Bucket::full(HEADS_BURST, HEADS_REFILL_MS, now);
+        let renewal_ms = DAY_MS / u64::from(QUOTA_RENEWALS_PER_DAY);
+        let quota = self.quotas.entry(publisher).or_insert_with(|| Quota {
+            epoch,
+            heads,
+            day: Day::default(),
+            older_day: Day::default(),
+            renewals: Bucket::full(QUOTA_RENEWALS_PER_DAY, renewal_ms, now),
+        });
+        if epoch > quota.epoch {
+            quota.epoch = epoch;
+            if quota.renewals.take(now) == Taken::Yes {
+                (quota.heads, quota.older_day) = (heads, std::mem::take(&mut quota.day));
+            }
+        }
+        quota
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::limits::INTAKE_BYTES_PER_DAY;
+
+    const LOUD: PublisherId = PublisherId::from_bytes([1; 32]);
+    const QUIET: PublisherId = PublisherId::from_bytes([2; 32]);
 
     #[test]
-    fn whoever_changes_much_waits_until_its_day_is_over() {
-        let (loud, quiet) = (
-            PublisherId::from_bytes([1; 32]),
-            PublisherId::from_bytes([2; 32]),
-        );
-        let mut intake = Intake::default();
-        assert!(!intake.took(loud, INTAKE_BYTES_PER_DAY - 1, 5));
-        assert_eq!(intake.open_from(&loud, 6), 6);
+    fn exhausted_quota_lasts_a_day() {
+        let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
+        assert!(!intake.took(LOUD, 1, INTAKE_BYTES_PER_DAY - 1, 5));
+        assert_eq!(intake.open_from(&LOUD, 1, 6), 6);
         assert!(
-            intake.took(loud, 1, 7) && !intake.took(loud, 1, 8),
-            "said once"
+            intake.took(LOUD, 1, 1, 7) && !intake.took(LOUD, 1, 1, 8),
+            "reported once"
         );
-        assert_eq!(
-            (intake.open_from(&loud, 9), intake.open_from(&quiet, 9)),
-            (5 + DAY_MS, 9)
-        );
-        assert_eq!(intake.open_from(&loud, 5 + DAY_MS), 5 + DAY_MS);
-        assert!(!intake.took(loud, 1, 6 + DAY_MS));
-        assert_eq!(intake.open_from(&loud, 7 + DAY_MS), 7 + DAY_MS, "a new day");
+        assert_eq!(intake.open_from(&LOUD, 1, 9), 5 + DAY_MS);
+        assert_eq!(intake.open_from(&QUIET, 1, 9), 9);
+        assert!(!intake.took(LOUD, 1, 1, 6 + DAY_MS));
+        assert_eq!(intake.open_from(&LOUD, 1, 7 + DAY_MS), 7 + DAY_MS);
+    }
+
+    #[test]
+    fn thief_cannot_use_the_next_epochs_quota() {
+        let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
+        intake.took(LOUD, 1, INTAKE_BYTES_PER_DAY, 0);
+        intake.took(LOUD, 2, 1, 1);
+        intake.took(LOUD, 1, INTAKE_BYTES_PER_DAY, 2);
+        assert_eq!(intake.open_from(&LOUD, 1, 3), DAY_MS);
+        assert_eq!(intake.open_from(&LOUD, 2, 3), 3);
+    }
+
+    #[test]
+    fn endless_epochs_get_no_endless_quota() {
+        let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
+        let fresh = (1..100).filter(|epoch| intake.took(LOUD, *epoch, INTAKE_BYTES_PER_DAY, 0));
+        assert_eq!(fresh.count(), 1 + QUOTA_RENEWALS_PER_DAY as usize);
     }
 }

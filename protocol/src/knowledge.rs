@@ -1,129 +1,82 @@
-//! The state that an engine starts with: identities, newest heads and proofs of contradictions.
+//! The state that an engine starts with: identities, highest heads and conflicts.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Equivocation, FrontierItem, Head, stands};
-use kreisnetz_identity::{IdentityLog, NetworkId, PublisherId, Verified};
+use kreisnetz_catalog::{Conflict, Head};
+use kreisnetz_identity::{Identity, NetworkId, PublisherId, Verified};
 
 use crate::Frontier;
-use crate::equivocations::Equivocations;
-use crate::identities::Identities;
 
 /// Verified knowledge, cheap to clone: copies share what they have in common.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Knowledge {
-    pub(crate) identities: Identities,
+    pub(crate) identities: Arc<BTreeMap<PublisherId, Arc<Identity>>>,
     pub(crate) frontier: Frontier,
-    /// Newest heads of publishers that are not members: reachable by their id, compared with
-    /// nobody.
+    /// Heads of publishers that are not members. They are served, but not compared.
     pub(crate) strangers: Frontier,
-    pub(crate) equivocations: Equivocations,
 }
 
 impl Knowledge {
-    /// Returns what a node knows that holds nothing.
+    /// Returns the knowledge of an empty node.
     #[must_use]
     pub fn nothing(network: NetworkId) -> Self {
-        Self {
-            identities: Identities::new(network),
-            frontier: Frontier::default(),
-            strangers: Frontier::default(),
-            equivocations: Equivocations::default(),
-        }
+        Self::new(network, [], [], [])
     }
 
-    /// Returns what a node held when it was last stopped, verified again from its bytes by who
-    /// hands it over.
+    /// Returns the knowledge of a node from its store.
     ///
-    /// Heads whose identity is not among the logs are left out; a peer will bring both. All heads
-    /// count as members' until the engine is told who the members are.
+    /// Identities of other networks and heads without an identity are left out. All heads count as
+    /// members' until the engine knows the members.
     #[must_use]
     pub fn new(
         network: NetworkId,
-        logs: impl IntoIterator<Item = Arc<IdentityLog>>,
+        identities: impl IntoIterator<Item = Arc<Identity>>,
         heads: impl IntoIterator<Item = Arc<Verified<Head>>>,
-        proofs: impl IntoIterator<Item = Equivocation>,
+        conflicts: impl IntoIterator<Item = Conflict>,
     ) -> Self {
-        let mut knowledge = Self::nothing(network);
-        logs.into_iter()
-            .for_each(|log| knowledge.identities.insert(log));
-        for proof in proofs {
-            if let Some(log) = knowledge.identities.log(&proof.publisher()) {
-                knowledge.equivocations.keep(proof, log);
-            }
+        let mut knowledge = Self::default();
+        for identity in identities
+            .into_iter()
+            .filter(|identity| identity.network() == network)
+        {
+            knowledge.add_identity(identity);
         }
         for head in heads {
             knowledge.hold(head, true);
         }
+        for conflict in conflicts {
+            knowledge.frontier.keep_conflict(&conflict);
+        }
         knowledge
     }
 
-    /// Takes a newer head of a publisher whose identity is known. Says whether it was newer.
+    pub(crate) fn add_identity(&mut self, identity: Arc<Identity>) {
+        Arc::make_mut(&mut self.identities).insert(identity.publisher(), identity);
+    }
+
+    pub(crate) fn forget_identity(&mut self, publisher: &PublisherId) {
+        Arc::make_mut(&mut self.identities).remove(publisher);
+    }
+
+    /// Records a head of a known identity. Returns whether it is higher than the previous one.
     pub(crate) fn hold(&mut self, head: Arc<Verified<Head>>, is_member: bool) -> bool {
-        let publisher = head.publisher;
-        let Some(log) = self.identities.log(&publisher) else {
-            return false;
-        };
         let frontier = if is_member {
             &mut self.frontier
         } else {
             &mut self.strangers
         };
-        let is_newer = frontier.advance(head, log);
-        self.mark(&publisher);
-        is_newer
+        self.identities.contains_key(&head.publisher) && frontier.advance(head)
     }
 
-    /// Brings a publisher up to what is known of its identity and contradictions: whether its head
-    /// stands, and its item.
-    ///
-    /// The item of a head that does not stand says that nothing is held, so that peers which hold
-    /// an older one are asked for it; its events tell why.
-    pub(crate) fn mark(&mut self, publisher: &PublisherId) {
-        let Some(log) = self.identities.log(publisher) else {
-            return;
-        };
-        for frontier in [&mut self.frontier, &mut self.strangers] {
-            let Some(head) = frontier.kept(publisher) else {
-                continue;
-            };
-            let stands = stands(head, log).is_ok();
-            let plain = if stands {
-                FrontierItem::of(head, log)
-            } else {
-                FrontierItem::without_head(log)
-            };
-            frontier.mark(self.equivocations.item(plain, log), stands);
-        }
-    }
-
-    /// Moves heads to where their publishers belong now.
+    /// Moves heads between the frontier and the strangers after a change of membership.
     pub(crate) fn sort(&mut self, is_member: impl Fn(&PublisherId) -> bool) {
-        let leaving: Vec<PublisherId> = self
-            .frontier
-            .items()
-            .map(|item| item.publisher)
-            .filter(|id| !is_member(id))
-            .collect();
-        let coming: Vec<PublisherId> = self
-            .strangers
-            .items()
-            .map(|item| item.publisher)
-            .filter(|id| is_member(id))
-            .collect();
-        for publisher in leaving {
-            if let Some(head) = self.frontier.remove(&publisher) {
-                self.hold(head, false);
-            }
-        }
-        for publisher in coming {
-            if let Some(head) = self.strangers.remove(&publisher) {
-                self.hold(head, true);
-            }
-        }
+        self.frontier
+            .move_to(&mut self.strangers, |publisher| !is_member(publisher));
+        self.strangers.move_to(&mut self.frontier, is_member);
     }
 
-    /// Returns the newest head held of a publisher, a member or not.
+    /// Returns the highest head held of a publisher, a member or not.
     pub(crate) fn head(&self, publisher: &PublisherId) -> Option<&Arc<Verified<Head>>> {
         self.frontier
             .head(publisher)

@@ -3,39 +3,34 @@
 //! Limits of signed objects are defined with their types, and repeated here where a relation
 //! between limits is asserted.
 
-use kreisnetz_catalog::{CATALOG_BYTES_MAX, EQUIVOCATION_BYTES_MAX, HEAD_BYTES_MAX, LEAVES_MAX};
+use kreisnetz_catalog::{CATALOG_BYTES_MAX, CONFLICT_BYTES_MAX, HEAD_BYTES_MAX, LEAVES_MAX};
 use kreisnetz_entries::ENTRY_BYTES_MAX;
-pub use kreisnetz_identity::CLOCK_TOLERANCE_SECONDS;
-use kreisnetz_identity::{EVENT_BYTES_MAX, LOG_EVENTS_MAX};
+use kreisnetz_identity::INCEPTION_BYTES_MAX;
 
 /// Bytes of one gossip message at most. A larger change costs fewer bytes if it is pulled, because
 /// gossip delivers some messages twice.
-pub const GOSSIP_MESSAGE_BYTES_MAX: usize = 3 * 1024;
+pub const GOSSIP_MESSAGE_BYTES_MAX: usize = 3 * 1024 + 512;
 /// Bytes to which a gossiped change inflates at most.
-pub const CHANGE_BYTES_MAX: usize = 4 * 1024;
-/// Bytes of a gossip message above which a node declines further copies (IDONTWANT).
-pub const DECLINED_ABOVE_BYTES: usize = HEAD_BYTES_MAX;
+pub const CHANGE_BYTES_MAX: usize = 4 * 1024 + 512;
+/// Bytes of a gossip message above which a node declines further copies (IDONTWANT). A bare
+/// head with the signatures of one or two root keys is smaller.
+pub const DECLINED_ABOVE_BYTES: usize = 864;
 /// Of a hundred nodes, so many relay a stored change at once.
 pub const RELAY_AT_ONCE_PERCENT: u64 = 42;
 /// Peers up to which a node always relays at once: it causes few duplicates, and may be the only way.
 pub const RELAY_AT_ONCE_PEERS: usize = 3;
 /// Milliseconds for which a change waits at most if it is not relayed at once.
 pub const RELAY_DELAY_MS_MAX: u64 = 250;
-/// Milliseconds for which a change waits for the greeting of a peer that has just connected. Its
-/// head alone would overtake it elsewhere, and make nodes pull.
-pub const GREETING_WAIT_MS: u64 = 250;
 /// Bytes of one frame on a stream at most, without its four bytes of length.
 pub const FRAME_BYTES_MAX: usize = 256 * 1024;
 /// Bytes of one request at most; the longest is a batch.
-pub const REQUEST_BYTES_MAX: usize = 4 * 1024;
+pub const REQUEST_BYTES_MAX: usize = 6 * 1024;
 /// Catalogs in one batch at most.
 pub const BATCH_CATALOGS_MAX: usize = 64;
 /// Bytes of the head, leaves and entries of one catalog in a batch at most.
 pub const BATCH_CATALOG_BYTES_MAX: usize = 32 * 1024;
 /// Leaves of a catalog whose changes are looked up for a batch at most.
 pub const BATCH_CATALOG_LEAVES_MAX: u64 = 1_000;
-/// Bytes of one identity log in a batch at most.
-pub const BATCH_LOG_BYTES_MAX: usize = 16 * 1024;
 /// Members whose catalogs a node lacks, above which a first catalog makes it begin to catch up.
 pub const CATCH_UP_AFTER: usize = 32;
 /// Milliseconds between its comparisons while first catalogs keep coming.
@@ -52,19 +47,13 @@ pub const BUCKETS: usize = 256;
 /// Publishers up to which the plain list answers a greeting that differs: then it is hardly longer
 /// than the fingerprints.
 pub const PLAIN_LIST_MAX: usize = 500;
-/// Proofs of contradiction kept of one publisher at most: those with the smallest ids.
-pub const PROOFS_PER_PUBLISHER: usize = 4;
-/// Proofs of contradiction taken from one peer's gossip within a minute.
-pub const PROOFS_PER_MINUTE: u32 = 20;
-/// Old heads with a new signature of one peer that are looked up in the store within a minute.
+/// Heads from one peer that are compared with the history in the store within a minute.
 pub const EXAMINATIONS_PER_MINUTE: u32 = 60;
-/// Heads of one publisher that are asked for or given at once; as many as a store keeps.
-pub const HEADS_PER_FRAME: usize = 64;
 /// Addresses at which a node is dialled back at most.
 pub const DIALLED_BACK_MAX: usize = 8;
 /// Bytes of a witness at most.
 pub const WITNESS_BYTES_MAX: usize = 4 * 1024;
-/// Small questions (heads, proofs, witnesses, its clock, identity logs of strangers) under way with
+/// Small questions (conflicts, offers, witnesses, its clock, inceptions of strangers) under way with
 /// one peer at most, whichever part of the engine asks them.
 pub const QUESTIONS_PER_PEER: usize = 2;
 /// Small questions that wait for their turn at most; what is not asked comes with the next
@@ -72,22 +61,19 @@ pub const QUESTIONS_PER_PEER: usize = 2;
 pub const INQUIRIES_WAITING_MAX: usize = 4_096;
 /// Peers that are asked for a witness of one publisher at most.
 pub const WITNESSES_ASKED_MAX: usize = 64;
-/// Strangers that members vouch for whose identity logs are wanted at the same time.
+/// Strangers that members vouch for whose inceptions are wanted at the same time.
 pub const STRANGERS_WANTED_MAX: usize = 1_024;
-/// Identity logs of strangers that are asked for at once.
+/// Inceptions of strangers that are asked for at once.
 pub const STRANGERS_AT_ONCE: usize = 8;
-/// Peers that are asked for the log of one stranger in a round of reconciliation.
+/// Peers that are asked for the inception of one stranger in a round of reconciliation.
 pub const STRANGER_PEERS_MAX: usize = 8;
-/// Strangers that announced themselves and wait to be asked for their logs.
+/// Strangers that announced themselves and wait to be asked for their inceptions.
 pub const KNOCKS_MAX: usize = 16;
 /// Strangers that one peer may make known in a minute.
 pub const KNOCKS_PER_MINUTE: u32 = 4;
 /// Strangers that are known because they made themselves known; the next one takes the place of
 /// another. Those that somebody speaks for are known besides.
 pub const STRANGERS_KNOWN_MAX: usize = 256;
-/// Events of such a stranger that are taken at most: it is judged by its first ones, and all are
-/// read at each start.
-pub const STRANGER_EVENTS_MAX: usize = 8;
 /// Milliseconds after which a node that is no member announces its own head again, so that its
 /// identity is asked for: doubled each time up to the most, and from the least again whenever
 /// somebody connects.
@@ -98,21 +84,19 @@ pub const KNOCK_MS_MAX: u64 = 60 * 60 * 1_000;
 pub const INQUIRIES_PER_TEN_SECONDS: u32 = 100;
 /// Items of a frontier in one frame at most.
 pub const FRONTIER_ITEMS_PER_FRAME: usize = 1_500;
-/// Bytes of one frontier item at most: two ids of 34 bytes, a digest of 34, two numbers of 9 and
-/// the array's head.
-pub const FRONTIER_ITEM_BYTES_MAX: usize = 34 * 3 + 9 * 2 + 1;
+/// Bytes of one frontier item at most: three digests of 34 bytes, two numbers of 9 and two array
+/// heads.
+pub const FRONTIER_ITEM_BYTES_MAX: usize = 34 * 3 + 9 * 2 + 2;
 /// Leaves of a delta in one frame at most.
 pub const LEAVES_PER_FRAME: usize = 1_000;
 /// Bytes of one leaf at most: slug 66, kind 34, number 9, digest 34, length 9, the array's head.
 pub const LEAF_BYTES_MAX: usize = 66 + 34 + 9 + 34 + 9 + 1;
 /// Bytes of entries put into one frame before the next is begun.
 pub const ENTRY_BYTES_PER_FRAME: usize = 192 * 1024;
-/// Events of an identity log in one frame at most.
-pub const EVENTS_PER_FRAME: usize = 30;
 /// Deltas in flight from one peer at most.
 pub const DELTAS_PER_PEER: usize = 4;
 /// Requests under way with one peer at most, each on a stream of its own: catalogs, small
-/// questions, a comparison, and a greeting over its oldest connection. A transport has to carry as
+/// questions, a comparison, and a losing own catalog. A transport has to carry as
 /// many, for one that it refuses is lost.
 pub const REQUESTS_PER_PEER: usize = DELTAS_PER_PEER + QUESTIONS_PER_PEER + 2;
 /// Bytes of entries on their way from one peer above which it is asked for no further catalog:
@@ -127,7 +111,7 @@ pub const WINDOW_MIN: u32 = 2;
 pub const WINDOW_MAX: u32 = 512;
 /// Milliseconds after which a first frame is late: somebody has too much to do.
 pub const LATE_MS: u64 = 2_000;
-/// Bytes of entries that are taken of one publisher in a day: its whole catalog, and once more. Its
+/// Bytes of entries that are taken of one publisher and epoch in a day: its whole catalog, and once more. Its
 /// next heads wait until the day is over.
 pub const INTAKE_BYTES_PER_DAY: u64 = 2 * CATALOG_BYTES_MAX;
 /// Milliseconds of a day.
@@ -138,24 +122,27 @@ pub const WANTS_MAX: usize = PUBLISHERS_MAX;
 pub const SOURCES_MAX: usize = 8;
 /// Milliseconds that a guest has to deliver a head it announced, before members are asked instead.
 pub const GUEST_PULL_MS: u64 = 500;
+/// Milliseconds until members are asked again for the catalog of a higher epoch; doubled each time.
+pub const RECOVERY_FALLBACK_MS: u64 = 4_000;
+/// Maximum number of such repetitions. They span two minutes; after that, reconciliation finds it.
+pub const RECOVERY_FALLBACKS: u32 = 5;
 /// Members that are then asked, one after the other.
 pub const FALLBACK_PEERS: usize = 3;
 /// Bytes of entries on their way in at the same time, above which no further pull begins.
 pub const PULL_BYTES_IN_FLIGHT: u64 = 32 * 1024 * 1024;
-/// Verdicts that are remembered at most for each topic, accept and reject alike.
+/// Verdicts that are remembered at most, accept and reject alike.
 pub const VERDICTS_MAX: usize = 8_192;
 /// Peers whose session the engine keeps at most, those that left included.
 pub const PEERS_MAX: usize = 1_024;
-/// Heads of one publisher taken from gossip at once; then one a minute.
+/// Heads of one publisher and epoch taken from gossip at once; then one a minute.
 pub const HEADS_BURST: u32 = 10;
 /// Milliseconds until one more head of a publisher is taken from gossip.
 pub const HEADS_REFILL_MS: u64 = 60_000;
-/// `hello` requests of one peer within a minute: a node that starts again may not sign before it
-/// was answered.
+/// `hello` requests of one peer within a minute.
 pub const HELLOS_PER_MINUTE: u32 = 10;
 /// Requests of one peer for the frontier or parts of it within ten seconds.
 pub const LISTS_PER_TEN_SECONDS: u32 = 10;
-/// Requests for an identity log of one peer within ten seconds; a first sync asks one for each
+/// Requests for an inception of one peer within ten seconds; a first sync asks one for each
 /// publisher.
 pub const IDENTITIES_PER_TEN_SECONDS: u32 = 500;
 /// Requests for deltas of one peer within ten seconds; a first sync asks one for each publisher.
@@ -163,47 +150,23 @@ pub const IDENTITIES_PER_TEN_SECONDS: u32 = 500;
 pub const DELTAS_PER_TEN_SECONDS: u32 = 500;
 /// Times its quota after which a peer's requests are an offence rather than answered by BUSY.
 pub const QUOTA_OFFENCE_FACTOR: u32 = 10;
-/// A head may not be further ahead than this without a root event.
-pub const SEQ_JUMP_MAX: u64 = 1 << 20;
 /// Milliseconds that a request may take in all.
 pub const REQUEST_MS_MAX: u64 = 120_000;
 /// Milliseconds without a frame after which a request has failed.
 pub const IDLE_MS_MAX: u64 = 15_000;
-/// Members that must hold nothing newer of one's own line before it is gone on with, where there
-/// are so many, at least.
-pub const OWN_ANSWERS_MIN: usize = 3;
-/// Such members at most, however many there are.
-pub const OWN_ANSWERS_MAX: usize = 8;
-/// Milliseconds for which the answers of early peers are gathered after a plain restart, before a
-/// single one is enough.
-pub const OWN_GATHER_MS: u64 = 1_500;
-/// Milliseconds after a start for which what a node holds may be as old as the image or backup that
-/// it started from, at least: by itself its word is not enough then.
-pub const OWN_CATCH_UP_MS: u64 = 5_000;
-/// The same at most, while catalogs of others are still coming.
-pub const OWN_CATCH_UP_MS_MAX: u64 = 60_000;
-/// Milliseconds after which a single such member is enough in any case.
-pub const OWN_PATIENCE_MS: u64 = 15 * 60 * 1_000;
-/// Milliseconds within which two runs of one node under one name mean that there are two of it, and
-/// for which its line is doubted after a peer has said so.
-pub const TWINS_MS: u64 = 10 * 60 * 1_000;
-/// Milliseconds after which a newer own head that a peer brought was signed by another process:
-/// whoever pulls a catalog may hold a head of ours before the engine is told of it.
-pub const OWN_HEAD_TOLD_MS: u64 = 5_000;
-/// Milliseconds after which two processes of one node are asked about each other again.
-pub const TWINS_ASKED_AGAIN_MS: u64 = 60_000;
-/// Milliseconds for which a member is waited for that says it hears another process of this node,
-/// and does not prove it.
-pub const TWIN_PROOF_MS: u64 = 15_000;
-/// Questions to single processes of peers that wait at most.
-pub const PROCESS_QUESTIONS_MAX: usize = 256;
-/// Other processes of this node that are remembered at most, so that each counts once.
-pub const TWINS_MAX: usize = 64;
-/// Milliseconds for which a peer is waited for that says it holds a newer own head, and does not
-/// show it.
-pub const OWN_AHEAD_MS: u64 = 60_000;
-/// Seconds by which the clocks of two machines may differ that show the same time.
-pub const CLOCKS_AGREE_SECONDS: u64 = 60;
+/// Maximum wait for a newer own catalog after the first comparison, in milliseconds. Anybody can
+/// claim to have one.
+pub const CAUGHT_UP_MS_MAX: u64 = 60_000;
+/// New epochs of one publisher that get fresh quotas within a day. Otherwise the holder of the root
+/// keys would have no limit.
+pub const QUOTA_RENEWALS_PER_DAY: u32 = 4;
+/// Milliseconds until a losing catalog is offered again; doubled each time, up to a day.
+pub const OFFER_MS_MIN: u64 = 5_000;
+/// Answered offers of one losing catalog after which its publisher is no longer dialled for it. The
+/// second one covers a pull that failed.
+pub const OFFER_DIALS_MAX: u32 = 2;
+/// Maximum number of losing own catalogs that wait to be pulled from one peer.
+pub const LOSERS_QUEUED_PER_PEER: usize = 4;
 /// Milliseconds between two reconciliations with somebody, unless configured otherwise.
 pub const RECONCILE_EVERY_MS: u64 = 5 * 60 * 1_000;
 /// Comparisons under way at most: while catalogs stream in, each list is old when it is read, and
@@ -265,8 +228,8 @@ pub const TRANSFER_RATE_MS: u64 = 60_000;
 pub const TRANSFER_LISTS_PER_TEN_SECONDS: u32 = 40;
 
 const _: () = assert!(
-    2 * HEAD_BYTES_MAX + 16 <= GOSSIP_MESSAGE_BYTES_MAX,
-    "a proof, two heads, fits one gossip message"
+    HEAD_BYTES_MAX + 16 <= GOSSIP_MESSAGE_BYTES_MAX && HEAD_BYTES_MAX + 16 <= REQUEST_BYTES_MAX,
+    "a head fits a gossip message and an offer"
 );
 const _: () = assert!(
     ENTRY_BYTES_PER_FRAME + ENTRY_BYTES_MAX + 64 * 1024 / 2 <= FRAME_BYTES_MAX,
@@ -281,27 +244,15 @@ const _: () = assert!(
     "fingerprints fit a frame, buckets a request"
 );
 const _: () = assert!(
-    HEADS_PER_FRAME * (HEAD_BYTES_MAX + 3) + 16 <= FRAME_BYTES_MAX,
-    "the kept heads of a publisher fit a frame"
-);
-const _: () = assert!(
-    EQUIVOCATION_BYTES_MAX <= GOSSIP_MESSAGE_BYTES_MAX,
-    "a proof fits a gossip message"
-);
-const _: () = assert!(
-    PROOFS_PER_PUBLISHER * (EQUIVOCATION_BYTES_MAX + 3) + 16 <= FRAME_BYTES_MAX,
-    "the proofs of a publisher fit a frame"
+    CONFLICT_BYTES_MAX + 16 <= FRAME_BYTES_MAX && INCEPTION_BYTES_MAX + 16 <= FRAME_BYTES_MAX,
+    "a conflict and an inception each fit a frame"
 );
 const _: () = assert!(
     LEAVES_PER_FRAME * LEAF_BYTES_MAX + 16 <= FRAME_BYTES_MAX,
     "a part of the leaves fits a frame"
 );
 const _: () = assert!(
-    EVENTS_PER_FRAME * (EVENT_BYTES_MAX + 5) + 16 <= FRAME_BYTES_MAX,
-    "a part of an identity log fits a frame"
-);
-const _: () = assert!(
-    LEAVES_MAX <= 1 << 20 && LOG_EVENTS_MAX <= 1 << 10,
+    LEAVES_MAX <= 1 << 20,
     "what a pull collects is counted in small numbers"
 );
 const _: () = assert!(
@@ -325,7 +276,7 @@ const _: () = assert!(
     RETRY_MS_MIN < RETRY_MS_MAX && BACKOFF_MS_MIN < BACKOFF_MS_MAX && IDLE_MS_MAX < REQUEST_MS_MAX
 );
 const _: () = assert!(
-    BATCH_CATALOGS_MAX * (34 + 9 * 2 + 2) + 8 <= REQUEST_BYTES_MAX
-        && 2 * (BATCH_CATALOG_BYTES_MAX + BATCH_LOG_BYTES_MAX) <= ENTRY_BYTES_PER_FRAME,
+    BATCH_CATALOGS_MAX * (34 * 2 + 9 * 2 + 2) + 8 <= REQUEST_BYTES_MAX
+        && 2 * (BATCH_CATALOG_BYTES_MAX + INCEPTION_BYTES_MAX) <= ENTRY_BYTES_PER_FRAME,
     "a batch fits a request, and its first part always fits the answer"
 );

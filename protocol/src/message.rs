@@ -8,18 +8,18 @@ use std::io::Write;
 use flate2::write::DeflateEncoder;
 use flate2::{Compression, Decompress, FlushDecompress, Status};
 use kreisnetz_catalog::{
-    EQUIVOCATION_BYTES_MAX, Fingerprint, FrontierItem, HEAD_BYTES_MAX, Leaf, Position,
+    CONFLICT_BYTES_MAX, Fingerprint, FrontierItem, HEAD_BYTES_MAX, Leaf, Rank,
 };
-use kreisnetz_identity::{NetworkId, PublisherId, Signature, Timestamp};
+use kreisnetz_identity::{Digest, INCEPTION_BYTES_MAX, NetworkId, PublisherId, Timestamp};
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use crate::buckets::Buckets;
 use crate::limits::{
-    BATCH_CATALOGS_MAX, BUCKETS, CHANGE_BYTES_MAX, DIALLED_BACK_MAX, EVENTS_PER_FRAME,
-    FRAME_BYTES_MAX, FRONTIER_ITEMS_PER_FRAME, GOSSIP_MESSAGE_BYTES_MAX, HEADS_PER_FRAME,
-    LEAVES_PER_FRAME, PROOFS_PER_PUBLISHER, REQUEST_BYTES_MAX, WITNESS_BYTES_MAX,
+    BATCH_CATALOGS_MAX, BUCKETS, CHANGE_BYTES_MAX, DIALLED_BACK_MAX, FRAME_BYTES_MAX,
+    FRONTIER_ITEMS_PER_FRAME, GOSSIP_MESSAGE_BYTES_MAX, LEAVES_PER_FRAME, REQUEST_BYTES_MAX,
+    WITNESS_BYTES_MAX,
 };
 use crate::small_delta::SmallDelta;
 
@@ -27,43 +27,26 @@ use crate::small_delta::SmallDelta;
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct RequestId(pub(crate) u64);
 
-/// The greeting: `[first 8 bytes of the network, features, frontier fingerprint, count, run]`.
+/// The greeting: `[first 8 bytes of the network, frontier fingerprint, count]`.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "HelloRow", into = "HelloRow")]
 pub struct Hello {
     /// First eight bytes of the network's id.
     pub network: [u8; 8],
-    /// [`HEARD_TWICE`], `UNCERTAIN` and [`SMALL_DELTAS`]; unknown bits are ignored.
-    pub features: u64,
     /// What the sender's frontier comes to, its own head included.
     pub fingerprint: Fingerprint,
     /// Number of publishers in it.
     pub count: u64,
-    /// Eight random bytes of this start, sent by nodes that sign; zero by others.
-    pub run: u64,
 }
 
-/// Bit of the features in a greeting: whoever is greeted was heard under another `run` too, within
-/// the last ten minutes. It asks for patience until [`Request::Processes`] proves it.
-pub const HEARD_TWICE: u64 = 1;
-/// Bit of the features in a greeting: the sender may be an older copy of itself: it has just
-/// started, or does not know yet whether it holds the newest head of its own.
-pub(crate) const UNCERTAIN: u64 = 2;
-
-/// Bit of the features in a greeting: the sender understands [`Announcement::Change`] and
-/// [`Request::Batch`]. Older nodes count both as offences. Bit 4 stood for uncompressed changes.
-pub const SMALL_DELTAS: u64 = 8;
-
-type HelloRow = (u64, u64, Fingerprint, u64, u64);
+type HelloRow = (u64, Fingerprint, u64);
 
 impl From<HelloRow> for Hello {
-    fn from((network, features, fingerprint, count, run): HelloRow) -> Self {
+    fn from((network, fingerprint, count): HelloRow) -> Self {
         Self {
             network: network.to_be_bytes(),
-            features,
             fingerprint,
             count,
-            run,
         }
     }
 }
@@ -72,10 +55,8 @@ impl From<Hello> for HelloRow {
     fn from(hello: Hello) -> Self {
         (
             u64::from_be_bytes(hello.network),
-            hello.features,
             hello.fingerprint,
             hello.count,
-            hello.run,
         )
     }
 }
@@ -107,39 +88,33 @@ pub enum Request {
         /// The publisher of the catalog.
         publisher: PublisherId,
         /// The head held; none asks for the whole catalog.
-        since: Option<Position>,
+        since: Option<Rank>,
     },
     /// What changed in these catalogs since the heads that I hold? From 1 to [`BATCH_CATALOGS_MAX`].
-    Batch(Vec<(PublisherId, Option<Position>)>),
-    /// The identity log of this publisher.
+    Batch(Vec<(PublisherId, Option<Rank>)>),
+    /// The inception of this publisher.
     Identity {
-        /// The publisher whose log is requested.
+        /// The publisher whose inception is requested.
         publisher: PublisherId,
     },
-    /// The heads of this publisher that you keep, from this place on.
-    Heads {
-        /// The publisher of the heads.
+    /// The conflict that is kept for this publisher.
+    Conflict {
+        /// The publisher of the two heads.
         publisher: PublisherId,
-        /// The first place that is asked for.
-        from: Position,
     },
-    /// The proofs that this publisher contradicted itself.
-    Proofs {
-        /// The publisher that contradicted itself.
+    /// Tells a publisher's node that the catalog of this signed head lost a fork and is kept here.
+    Offer(Vec<u8>),
+    /// A losing catalog that was offered. Only the publisher's nodes get it.
+    Loser {
+        /// The publisher of the catalog.
         publisher: PublisherId,
+        /// Digest of its head.
+        head: Digest,
     },
     /// A head of your own that had seen a head of this publisher, with the path that shows it.
     Witness {
         /// Whose head is to be witnessed.
         publisher: PublisherId,
-    },
-    /// Two processes were heard under the key of your node. The one of them that is asked answers
-    /// that it was told of the other; anybody else that nothing is held.
-    Processes {
-        /// By the `run` of their greetings.
-        runs: [u64; 2],
-        /// What the first one of them states, where it has been asked.
-        signature: Option<Signature>,
     },
     /// What does your wall clock show?
     Clock,
@@ -168,23 +143,14 @@ pub enum Response {
     Leaves(Vec<Leaf>),
     /// Bytes of entries of a delta.
     Entries(Vec<Vec<u8>>),
-    /// Signed events of an identity log, in order over all parts.
-    Events(Vec<Vec<u8>>),
+    /// A signed inception.
+    Inception(Vec<u8>),
     /// The fingerprint of each bucket of the frontier, 256 of them.
     Fingerprints(Vec<Fingerprint>),
-    /// Heads of one publisher as signed, the oldest first.
-    Heads(Vec<Vec<u8>>),
-    /// Proofs of contradiction.
-    Proofs(Vec<Vec<u8>>),
+    /// An encoded conflict.
+    Conflict(Vec<u8>),
     /// One witness.
     Witness(Vec<u8>),
-    /// The answerer is this process, and was told of the other one.
-    Process {
-        /// The answerer, by the `run` of its greetings.
-        run: u64,
-        /// By the key of its transport, over both numbers.
-        signature: Signature,
-    },
     /// What the answerer's wall clock shows.
     Clock(Timestamp),
     /// Where the answerer reached the one that asked, and where not.
@@ -197,13 +163,13 @@ pub enum Response {
     End,
 }
 
-/// One publisher's part of the answer to a batch: CBOR `[[event, …], [delta]]`. What is left out has
+/// One publisher's part of the answer to a batch: CBOR `[[inception], [delta]]`. What is left out has
 /// to be asked for on its own.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "PartRow", into = "PartRow")]
 pub struct BatchPart {
-    /// The identity log, if the request named no head and the log is short.
-    pub events: Vec<Vec<u8>>,
+    /// The signed inception, if the request named no head.
+    pub inception: Option<Vec<u8>>,
     /// What changed, if that is little.
     pub delta: Option<SmallDelta>,
 }
@@ -211,10 +177,10 @@ pub struct BatchPart {
 type PartRow = (Vec<ByteBuf>, Vec<SmallDelta>);
 
 impl From<PartRow> for BatchPart {
-    // A part with two deltas would be encoded differently, so the decoder refuses it.
-    fn from((events, mut deltas): PartRow) -> Self {
+    // A part with two of either would be encoded differently, so the decoder refuses it.
+    fn from((mut inceptions, mut deltas): PartRow) -> Self {
         Self {
-            events: vectors(events),
+            inception: inceptions.pop().map(ByteBuf::into_vec),
             delta: deltas.pop(),
         }
     }
@@ -223,13 +189,13 @@ impl From<PartRow> for BatchPart {
 impl From<BatchPart> for PartRow {
     fn from(part: BatchPart) -> Self {
         (
-            part.events.into_iter().map(ByteBuf::from).collect(),
+            part.inception.into_iter().map(ByteBuf::from).collect(),
             part.delta.into_iter().collect(),
         )
     }
 }
 
-/// A message on [`Topic::Heads`].
+/// A gossip message.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Announcement<'a> {
     /// A head as it was signed; not parsed yet.
@@ -351,11 +317,11 @@ mod kind {
     pub(super) const END: u64 = 8;
     pub(super) const FINGERPRINTS: u64 = 9;
     pub(super) const LISTS: u64 = 10;
-    pub(super) const HEADS: u64 = 11;
-    pub(super) const PROOFS: u64 = 12;
+    pub(super) const OFFER: u64 = 11;
+    pub(super) const CONFLICT: u64 = 12;
     pub(super) const WITNESS: u64 = 13;
     pub(super) const CLOCK: u64 = 14;
-    pub(super) const PROCESSES: u64 = 15;
+    pub(super) const LOSER: u64 = 15;
     pub(super) const DIAL_BACK: u64 = 16;
     pub(super) const BATCH: u64 = 17;
     pub(super) const CHANGE: u64 = 19;
@@ -369,12 +335,12 @@ impl Request {
             Self::Hello(hello) => kreisnetz_canonical::encode(&(kind::HELLO, hello)),
             Self::Frontier => kreisnetz_canonical::encode(&(kind::FRONTIER, NOTHING)),
             Self::Delta { publisher, since } => {
-                kreisnetz_canonical::encode(&(kind::DELTA, (publisher, numbers(*since))))
+                kreisnetz_canonical::encode(&(kind::DELTA, (publisher, OptionalRank::from(*since))))
             }
             Self::Batch(wanted) => {
                 let rows: Vec<_> = wanted
                     .iter()
-                    .map(|(publisher, since)| (publisher, numbers(*since)))
+                    .map(|(publisher, since)| (publisher, OptionalRank::from(*since)))
                     .collect();
                 kreisnetz_canonical::encode(&(kind::BATCH, rows))
             }
@@ -383,15 +349,14 @@ impl Request {
             }
             Self::Fingerprints => kreisnetz_canonical::encode(&(kind::FINGERPRINTS, NOTHING)),
             Self::Lists(buckets) => kreisnetz_canonical::encode(&(kind::LISTS, buckets)),
-            Self::Heads { publisher, from } => {
-                kreisnetz_canonical::encode(&(kind::HEADS, (publisher, from.epoch, from.seq)))
+            Self::Offer(head) => encode_bytes(kind::OFFER, head),
+            Self::Conflict { publisher } => {
+                kreisnetz_canonical::encode(&(kind::CONFLICT, publisher))
             }
-            Self::Proofs { publisher } => kreisnetz_canonical::encode(&(kind::PROOFS, publisher)),
+            Self::Loser { publisher, head } => {
+                kreisnetz_canonical::encode(&(kind::LOSER, (publisher, head)))
+            }
             Self::Witness { publisher } => kreisnetz_canonical::encode(&(kind::WITNESS, publisher)),
-            Self::Processes { runs, signature } => kreisnetz_canonical::encode(&(
-                kind::PROCESSES,
-                (runs, signature_bytes(signature.as_ref())),
-            )),
             Self::Clock => kreisnetz_canonical::encode(&(kind::CLOCK, NOTHING)),
             Self::DialBack => kreisnetz_canonical::encode(&(kind::DIAL_BACK, NOTHING)),
         }
@@ -407,21 +372,22 @@ impl Request {
             kind::HELLO => body(bytes, REQUEST_BYTES_MAX).map(Self::Hello),
             kind::FRONTIER => body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::Frontier),
             kind::DELTA => {
-                let (publisher, since): (PublisherId, Vec<u64>) = body(bytes, REQUEST_BYTES_MAX)?;
+                let (publisher, since): (PublisherId, OptionalRank) =
+                    body(bytes, REQUEST_BYTES_MAX)?;
                 Ok(Self::Delta {
                     publisher,
-                    since: position(&since)?,
+                    since: since.into(),
                 })
             }
             kind::BATCH => {
-                let rows: Vec<(PublisherId, Vec<u64>)> = list(bytes, BATCH_CATALOGS_MAX)?;
+                let rows: Vec<(PublisherId, OptionalRank)> = list(bytes, BATCH_CATALOGS_MAX)?;
                 if rows.is_empty() {
                     return Err(MessageError::Malformed("an empty batch".into()));
                 }
                 let wanted = rows
-                    .iter()
-                    .map(|(publisher, since)| Ok((*publisher, position(since)?)));
-                wanted.collect::<Result<_, _>>().map(Self::Batch)
+                    .into_iter()
+                    .map(|(publisher, since)| (publisher, since.into()));
+                Ok(Self::Batch(wanted.collect()))
             }
             kind::IDENTITY => {
                 body(bytes, REQUEST_BYTES_MAX).map(|publisher| Self::Identity { publisher })
@@ -430,40 +396,42 @@ impl Request {
                 body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::Fingerprints)
             }
             kind::LISTS => body(bytes, REQUEST_BYTES_MAX).map(Self::Lists),
-            kind::HEADS => {
-                let (publisher, epoch, seq) = body(bytes, REQUEST_BYTES_MAX)?;
-                Ok(Self::Heads {
-                    publisher,
-                    from: Position { epoch, seq },
-                })
+            kind::OFFER => decode_bytes(bytes, HEAD_BYTES_MAX).map(Self::Offer),
+            kind::CONFLICT => {
+                body(bytes, REQUEST_BYTES_MAX).map(|publisher| Self::Conflict { publisher })
             }
-            kind::PROOFS => {
-                body(bytes, REQUEST_BYTES_MAX).map(|publisher| Self::Proofs { publisher })
-            }
+            kind::LOSER => body(bytes, REQUEST_BYTES_MAX)
+                .map(|(publisher, head)| Self::Loser { publisher, head }),
             kind::WITNESS => {
                 body(bytes, REQUEST_BYTES_MAX).map(|publisher| Self::Witness { publisher })
             }
             kind::CLOCK => body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::Clock),
             kind::DIAL_BACK => body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::DialBack),
-            kind::PROCESSES => {
-                signed(bytes).map(|(runs, signature)| Self::Processes { runs, signature })
-            }
             unknown => Err(MessageError::UnknownType(unknown)),
         }
     }
 }
 
-fn numbers(position: Option<Position>) -> Vec<u64> {
-    position.map_or_else(Vec::new, |position| vec![position.epoch, position.seq])
+/// CBOR `[]` or `[epoch, seq, digest]`.
+#[derive(Deserialize, Serialize)]
+#[serde(untagged)]
+enum OptionalRank {
+    None([u64; 0]),
+    Some(Rank),
 }
 
-fn position(numbers: &[u64]) -> Result<Option<Position>, MessageError> {
-    match *numbers {
-        [] => Ok(None),
-        [epoch, seq] => Ok(Some(Position { epoch, seq })),
-        _ => Err(MessageError::Malformed(
-            "a place has an epoch and a number".into(),
-        )),
+impl From<Option<Rank>> for OptionalRank {
+    fn from(rank: Option<Rank>) -> Self {
+        rank.map_or(Self::None([]), Self::Some)
+    }
+}
+
+impl From<OptionalRank> for Option<Rank> {
+    fn from(rank: OptionalRank) -> Self {
+        match rank {
+            OptionalRank::None(_) => None,
+            OptionalRank::Some(rank) => Some(rank),
+        }
     }
 }
 
@@ -484,23 +452,12 @@ impl Response {
             Self::Entries(entries) => {
                 kreisnetz_canonical::encode(&(kind::ENTRIES, byte_strings(entries)))
             }
-            Self::Events(events) => {
-                kreisnetz_canonical::encode(&(kind::IDENTITY, byte_strings(events)))
-            }
+            Self::Inception(inception) => encode_bytes(kind::IDENTITY, inception),
             Self::Fingerprints(fingerprints) => {
                 kreisnetz_canonical::encode(&(kind::FINGERPRINTS, fingerprints))
             }
-            Self::Heads(heads) => kreisnetz_canonical::encode(&(kind::HEADS, byte_strings(heads))),
-            Self::Proofs(proofs) => {
-                kreisnetz_canonical::encode(&(kind::PROOFS, byte_strings(proofs)))
-            }
-            Self::Witness(witness) => {
-                kreisnetz_canonical::encode(&(kind::WITNESS, serde_bytes::Bytes::new(witness)))
-            }
-            Self::Process { run, signature } => kreisnetz_canonical::encode(&(
-                kind::PROCESSES,
-                (run, signature_bytes(Some(signature))),
-            )),
+            Self::Conflict(conflict) => encode_bytes(kind::CONFLICT, conflict),
+            Self::Witness(witness) => encode_bytes(kind::WITNESS, witness),
             Self::Clock(shows) => kreisnetz_canonical::encode(&(kind::CLOCK, shows.as_seconds())),
             Self::DialledBack(places) => kreisnetz_canonical::encode(&(kind::DIAL_BACK, places)),
             Self::Absent => kreisnetz_canonical::encode(&(kind::ABSENT, NOTHING)),
@@ -535,9 +492,7 @@ impl Response {
             kind::ENTRIES => {
                 list(bytes, FRAME_BYTES_MAX).map(|entries| Self::Entries(vectors(entries)))
             }
-            kind::IDENTITY => {
-                list(bytes, EVENTS_PER_FRAME).map(|events| Self::Events(vectors(events)))
-            }
+            kind::IDENTITY => decode_bytes(bytes, INCEPTION_BYTES_MAX).map(Self::Inception),
             kind::FINGERPRINTS => match list(bytes, BUCKETS)? {
                 fingerprints if fingerprints.len() == BUCKETS => {
                     Ok(Self::Fingerprints(fingerprints))
@@ -546,21 +501,11 @@ impl Response {
                     "there are {BUCKETS} buckets"
                 ))),
             },
-            kind::HEADS => pieces(bytes, HEADS_PER_FRAME, HEAD_BYTES_MAX).map(Self::Heads),
-            kind::PROOFS => {
-                pieces(bytes, PROOFS_PER_PUBLISHER, EQUIVOCATION_BYTES_MAX).map(Self::Proofs)
-            }
-            kind::WITNESS => body::<ByteBuf>(bytes, WITNESS_BYTES_MAX + 8)
-                .map(|witness| Self::Witness(witness.into_vec())),
+            kind::CONFLICT => decode_bytes(bytes, CONFLICT_BYTES_MAX).map(Self::Conflict),
+            kind::WITNESS => decode_bytes(bytes, WITNESS_BYTES_MAX).map(Self::Witness),
             kind::CLOCK => body(bytes, REQUEST_BYTES_MAX)
                 .map(|seconds| Self::Clock(Timestamp::from_seconds(seconds))),
             kind::DIAL_BACK => list(bytes, DIALLED_BACK_MAX).map(Self::DialledBack),
-            kind::PROCESSES => match signed(bytes)? {
-                (run, Some(signature)) => Ok(Self::Process { run, signature }),
-                (_, None) => Err(MessageError::Malformed(
-                    "a process signs what it states".into(),
-                )),
-            },
             kind::ABSENT => body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::Absent),
             kind::BUSY => body(bytes, REQUEST_BYTES_MAX).map(Self::Busy),
             kind::END => body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::End),
@@ -608,46 +553,18 @@ fn list<T: Serialize + DeserializeOwned>(
     }
 }
 
-/// Reads byte strings of which each has a limit of its own.
-fn pieces(bytes: &[u8], most: usize, longest: usize) -> Result<Vec<Vec<u8>>, MessageError> {
-    let pieces = vectors(list(bytes, most)?);
-    let fit = pieces.iter().all(|piece| piece.len() <= longest);
-    if fit {
-        Ok(pieces)
-    } else {
-        Err(MessageError::Malformed(format!(
-            "a part of more than {longest} bytes"
-        )))
-    }
+fn encode_bytes(kind: u64, body: &[u8]) -> Vec<u8> {
+    kreisnetz_canonical::encode(&(kind, serde_bytes::Bytes::new(body)))
 }
 
-fn signature_bytes(signature: Option<&Signature>) -> &serde_bytes::Bytes {
-    serde_bytes::Bytes::new(signature.map_or(&[], |signature| &signature.as_bytes()[..]))
-}
-
-/// Reads something and the signature under it; no bytes are none.
-fn signed<T: Serialize + DeserializeOwned>(
-    bytes: &[u8],
-) -> Result<(T, Option<Signature>), MessageError> {
-    let (stated, signature): (T, ByteBuf) = body(bytes, REQUEST_BYTES_MAX)?;
-    match signature[..].try_into() {
-        Ok(signature) => Ok((stated, Some(Signature::from_bytes(signature)))),
-        Err(_) if signature.is_empty() => Ok((stated, None)),
-        Err(_) => Err(MessageError::Malformed("a signature has 64 bytes".into())),
-    }
+/// Decodes a message whose body is a byte string of at most `limit` bytes.
+fn decode_bytes(bytes: &[u8], limit: usize) -> Result<Vec<u8>, MessageError> {
+    // The array, the type and the length of the string take five bytes.
+    body(bytes, limit + 5).map(ByteBuf::into_vec)
 }
 
 fn malformed(error: kreisnetz_canonical::DecodeError) -> MessageError {
     MessageError::Malformed(error.to_string())
-}
-
-/// What gossip is about.
-#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub enum Topic {
-    /// Heads, one [`Announcement`] a message.
-    Heads,
-    /// Proofs of contradictions, one a message.
-    Proofs,
 }
 
 #[cfg(test)]
@@ -661,10 +578,8 @@ mod tests {
         let fingerprint = kreisnetz_catalog::fingerprint(&[]);
         Hello {
             network: [0xff; 8],
-            features: 0,
             fingerprint,
             count: 400,
-            run: u64::MAX,
         }
     }
 
@@ -678,10 +593,7 @@ mod tests {
     #[test]
     fn every_request_reads_back() {
         let publisher = PublisherId::from_bytes([7; 32]);
-        let since = Some(Position {
-            epoch: 1,
-            seq: u64::MAX,
-        });
+        let since = Some(Rank::from((u64::MAX, u64::MAX, Digest::of(b""))));
         let requests = [
             Request::Hello(hello()),
             Request::Frontier,
@@ -695,20 +607,13 @@ mod tests {
             Request::Batch(vec![(publisher, None)]),
             Request::Batch(vec![(publisher, since); BATCH_CATALOGS_MAX]),
             Request::Lists([0, 9, 255].into_iter().collect()),
-            Request::Heads {
+            Request::Offer(vec![3; HEAD_BYTES_MAX]),
+            Request::Conflict { publisher },
+            Request::Loser {
                 publisher,
-                from: Position { epoch: 2, seq: 9 },
+                head: Digest::of(b""),
             },
-            Request::Proofs { publisher },
             Request::Witness { publisher },
-            Request::Processes {
-                runs: [7, 0],
-                signature: None,
-            },
-            Request::Processes {
-                runs: [u64::MAX, 1],
-                signature: Some(Signature::from_bytes([6; 64])),
-            },
             Request::Clock,
             Request::DialBack,
         ];
@@ -729,15 +634,10 @@ mod tests {
             },
             Response::Leaves(vec![leaf]),
             Response::Entries(vec![vec![1; 1200], vec![]]),
-            Response::Events(vec![vec![2; 600]]),
+            Response::Inception(vec![2; INCEPTION_BYTES_MAX]),
             Response::Fingerprints(vec![kreisnetz_catalog::fingerprint(&[]); BUCKETS]),
-            Response::Heads(vec![vec![3; 415]; 64]),
-            Response::Proofs(vec![vec![4; 836]]),
+            Response::Conflict(vec![4; CONFLICT_BYTES_MAX]),
             Response::Witness(vec![5; 4096]),
-            Response::Process {
-                run: 9,
-                signature: Signature::from_bytes([6; 64]),
-            },
             Response::Clock(Timestamp::from_seconds(1_795_000_000)),
             Response::DialledBack(vec![DialledBack {
                 address: "/ip4/84.10.0.1/tcp/4480".into(),
@@ -756,9 +656,8 @@ mod tests {
     fn parts_beyond_their_number_or_length_are_refused() {
         let frames = [
             Response::Fingerprints(vec![kreisnetz_catalog::fingerprint(&[]); BUCKETS - 1]),
-            Response::Heads(vec![vec![3; 415]; 65]),
-            Response::Heads(vec![vec![3; 513]]),
-            Response::Proofs(vec![vec![4; 9]; 5]),
+            Response::Inception(vec![2; INCEPTION_BYTES_MAX + 1]),
+            Response::Conflict(vec![4; CONFLICT_BYTES_MAX + 1]),
             Response::Witness(vec![5; 4200]),
         ];
         for frame in frames {

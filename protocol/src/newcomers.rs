@@ -66,11 +66,6 @@ impl Newcomers {
         before.difference(&self.spoken_for).copied().collect()
     }
 
-    /// Says whether somebody speaks for a publisher.
-    pub(crate) fn is_spoken_for(&self, publisher: &PublisherId) -> bool {
-        self.spoken_for.contains(publisher)
-    }
-
     /// A publisher became a member.
     pub(crate) fn admitted(&mut self, is_member: impl Fn(&PublisherId) -> bool) {
         self.known.retain(|publisher, _| !is_member(publisher));

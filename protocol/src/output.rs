@@ -3,10 +3,10 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Delta, Equivocation, Head, Position, Since};
-use kreisnetz_identity::{IdentityLog, PublisherId, Verified};
+use kreisnetz_catalog::{Conflict, Delta, Head, Position, Since};
+use kreisnetz_identity::{Digest, Identity, PublisherId, Verified};
 
-use crate::{RequestId, StreamToken, Topic};
+use crate::{RequestId, StreamToken};
 
 /// What is read from the store for a peer.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -20,12 +20,12 @@ pub enum Reading {
         /// From where; a store that holds less than this answers absent.
         since: Since,
     },
-    /// The kept heads of a publisher from a place on, as [`Answer::heads`](crate::Answer::heads).
-    Heads {
-        /// The publisher of the heads.
+    /// A losing catalog, streamed whole as [`DeltaFrames`](crate::DeltaFrames).
+    Loser {
+        /// The publisher of the catalog.
         publisher: PublisherId,
-        /// The first place.
-        from: Position,
+        /// Digest of its head.
+        head: Digest,
     },
     /// The newest head of our own that had seen a head of this publisher, as
     /// [`Answer::witness`](crate::Answer::witness).
@@ -39,18 +39,9 @@ pub enum Reading {
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct BatchReading {
     pub(crate) publisher: PublisherId,
-    pub(crate) events: Vec<Vec<u8>>,
+    pub(crate) inception: Option<Vec<u8>>,
     /// From where its delta counts; `None` if none is sent.
     pub(crate) since: Option<Since>,
-}
-
-/// Which connection with a peer a request goes over, where there are several.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Over {
-    /// The newest: an older one may be dead without knowing it.
-    Newest,
-    /// The oldest: another process may hold it than the one that was heard last.
-    Oldest,
 }
 
 /// Something to do outside of the engine, in this order.
@@ -65,15 +56,13 @@ pub enum Output<P> {
         /// What becomes of it.
         verdict: Verdict,
     },
-    /// Publish bytes on a topic.
+    /// Publish a gossip message.
     Announce {
-        /// The gossip topic to publish on.
-        topic: Topic,
-        /// The [`Announcement`](crate::Announcement), or the proof.
+        /// The encoded [`Announcement`](crate::Announcement).
         bytes: Vec<u8>,
     },
     /// Connect to a peer, whatever else is connected, to ask it: it is the node of a publisher
-    /// whose work is in use here.
+    /// whose work is in use here, or whose losing catalog is kept here.
     Connect {
         /// The peer to dial.
         peer: P,
@@ -86,8 +75,6 @@ pub enum Output<P> {
         request: RequestId,
         /// The encoded request.
         bytes: Vec<u8>,
-        /// Over which of the connections with the peer.
-        over: Over,
     },
     /// Forget a request and close its stream.
     Cancel {
@@ -117,21 +104,21 @@ pub enum Output<P> {
     },
     /// Make an identity durable, before anything that rests on it.
     StoreIdentity {
-        /// The log with all its events.
-        log: Arc<IdentityLog>,
+        /// The new identity.
+        identity: Arc<Identity>,
     },
     /// A newcomer for whom nobody speaks gave way to another: its identity need not be kept.
     ForgetIdentity {
-        /// The publisher whose log may be deleted.
+        /// The publisher whose identity may be deleted.
         publisher: PublisherId,
     },
-    /// Make a proof of contradiction durable, for ever.
-    StoreProof {
-        /// The proof.
-        proof: Box<Equivocation>,
+    /// Store a conflict in place of the publisher's previous one.
+    StoreConflict {
+        /// The two heads.
+        conflict: Box<Conflict>,
     },
-    /// Compare a head, which its publisher signed, with those that the store keeps of it; then tell
-    /// `Examined`.
+    /// Compare a head with the history in the store, record it if it is a foreign own head, and report
+    /// [`Input::Examined`](crate::Input::Examined).
     Examine {
         /// The peer that sent the head.
         peer: P,
@@ -152,21 +139,21 @@ pub enum Output<P> {
         /// Whose head is witnessed.
         publisher: PublisherId,
     },
-    /// Verify a pulled catalog against what is held, and make it durable; then tell `Stored`.
+    /// Verify a pulled catalog against what is held, and make it durable; then tell `Stored`. An own
+    /// catalog is merged with the stored one.
     Store {
         /// What was pulled.
         delta: Box<Delta>,
     },
-    /// Enough members hold nothing newer of one's own line, or a person has stated that there is
-    /// nothing: it may be gone on with.
-    OwnLineConfirmed,
-    /// Another process may have signed for this publisher: nothing is signed until
-    /// `OwnLineConfirmed` says so again. Answered by
-    /// [`Input::OwnLineDoubted`](crate::Input::OwnLineDoubted).
-    OwnLineDoubted {
-        /// What speaks for it.
-        doubt: Doubt<P>,
+    /// Verify a losing own catalog, merge it with the stored one, and report
+    /// [`Input::Merged`](crate::Input::Merged).
+    Merge {
+        /// The whole catalog.
+        delta: Box<Delta>,
     },
+    /// The first comparison with a peer is over, and any newer own catalog has arrived. Automatic heads
+    /// wait for this, to avoid needless forks. Reported once, and only by nodes that sign.
+    CaughtUp,
     /// Something that counts against a peer, never against a publisher.
     Offence {
         /// The peer that misbehaved.
@@ -176,26 +163,6 @@ pub enum Output<P> {
     },
     /// Something to count and to log.
     Notice(Notice<P>),
-}
-
-/// What speaks for another process that signs for the same publisher.
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub enum Doubt<P> {
-    /// One has stated that it runs under our name. Somebody is to look.
-    Doubled {
-        /// Who brought the statement.
-        by: P,
-    },
-    /// A newer own head is signed with our key, and not by this process.
-    SignedElsewhere {
-        /// The peer that sent the head.
-        by: P,
-    },
-    /// This process stood still while time went on for others, as in an image of a machine.
-    Slept,
-    /// Another process ran under our name some minutes ago: it may still do, or have signed until
-    /// lately.
-    AskedAgain,
 }
 
 /// What becomes of a gossip message.
@@ -222,34 +189,17 @@ pub enum Reason {
     WrongNetwork,
     /// Of a publisher that is not a member.
     Unadmitted,
-    /// Issued in the future.
-    Future,
-    /// Past its time.
-    Expired,
-    /// Valid for longer than allowed.
-    Lifetime,
-    /// Older than what is held.
+    /// Lower than what is held.
     Old,
     /// Held already.
     Known,
-    /// Another head at the same place.
-    Contradiction,
-    /// Too far ahead.
-    SeqJump,
-    /// The identity event that it names is not known yet, or its publisher is still being fetched.
+    /// The inception of its publisher is not known yet, or the catalog is still being stored.
     NeedIdentity,
-    /// No key is delegated to sign it.
-    NotDelegated,
-    /// A later event of its publisher's identity voided it: a revocation, a closed epoch, a lost
-    /// fork. Nobody who relayed it is to blame.
-    Revoked,
-    /// Others stand in its publisher's place; nothing newer is taken.
-    Succeeded,
-    /// The signature does not hold.
+    /// The signature of the head or of its delegation is invalid.
     BadSignature,
     /// The catalog is not the one of its head.
     BadCatalog,
-    /// The identity log does not hold together.
+    /// The inception is invalid, or belongs to another publisher.
     BadIdentity,
     /// An answer that does not fit its request.
     BrokenPromise,
@@ -257,11 +207,6 @@ pub enum Reason {
     Rate,
     /// Too many requests.
     Quota,
-    /// The publisher contradicted itself there, in its heads or in its identity: nothing newer is
-    /// taken before root keys decide.
-    Frozen,
-    /// A head of our own that we do not hold.
-    OwnHead,
     /// Nothing came.
     Timeout,
     /// Bytes of a file that do not match its root.
@@ -278,25 +223,15 @@ impl Reason {
             Self::UnknownVersion => "unknown_version",
             Self::WrongNetwork => "wrong_network",
             Self::Unadmitted => "unadmitted",
-            Self::Future => "future",
-            Self::Expired => "expired",
-            Self::Lifetime => "lifetime",
             Self::Old => "old",
             Self::Known => "known",
-            Self::Contradiction => "contradiction",
-            Self::SeqJump => "seq_jump",
             Self::NeedIdentity => "need_identity",
-            Self::NotDelegated => "not_delegated",
-            Self::Revoked => "revoked",
-            Self::Succeeded => "succeeded",
             Self::BadSignature => "bad_signature",
             Self::BadCatalog => "bad_catalog",
             Self::BadIdentity => "bad_identity",
             Self::BrokenPromise => "broken_promise",
             Self::Rate => "rate",
             Self::Quota => "quota",
-            Self::Frozen => "frozen",
-            Self::OwnHead => "own_head",
             Self::Timeout => "timeout",
             Self::WrongGroup => "wrong_group",
         }
@@ -322,9 +257,6 @@ impl Offence {
             | Reason::Malformed
             | Reason::WrongNetwork
             | Reason::BadCatalog
-            | Reason::Lifetime
-            | Reason::SeqJump
-            | Reason::NotDelegated
             | Reason::WrongGroup => 20,
             Reason::Quota | Reason::BrokenPromise => 5,
             Reason::Timeout => 2,
@@ -346,14 +278,6 @@ pub enum Notice<P> {
         /// Why it was refused.
         reason: Reason,
     },
-    /// The head that is held does not count any more: a later event of its publisher's identity
-    /// voided it.
-    Voided {
-        /// The publisher of the head.
-        publisher: PublisherId,
-        /// Epoch and number of the head.
-        place: Position,
-    },
     /// A reconciliation with a peer is complete: both hold the same, or what was missing has been
     /// asked for.
     Reconciled {
@@ -366,19 +290,12 @@ pub enum Notice<P> {
         /// Whether the peer holds the newest own head.
         holds_own: bool,
     },
-    /// A publisher contradicted itself; the proof is new here.
-    Equivocation {
-        /// Who brought it or made it plain.
-        peer: P,
-        /// Whose line of heads it is.
+    /// A publisher has signed two heads with one number, and the pair is new here.
+    Conflict {
+        /// The publisher of the heads.
         publisher: PublisherId,
-        /// The lowest disputed place.
-        place: Position,
-    },
-    /// A node is heard as two processes; both are told.
-    HeardTwice {
-        /// The node that runs twice.
-        peer: P,
+        /// Their epoch and number.
+        position: Position,
     },
     /// A publisher changed so much that its next heads wait until the day is over.
     MuchChanged {

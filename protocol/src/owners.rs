@@ -40,13 +40,13 @@ impl<P: Clone + Ord> NodeOwners<P> {
         self.0.get(peer).into_iter().flatten()
     }
 
-    /// Returns the publishers that name a peer, each once.
-    pub(crate) fn publishers(&self) -> impl Iterator<Item = &PublisherId> {
-        self.0
-            .values()
-            .flatten()
-            .collect::<BTreeSet<_>>()
-            .into_iter()
+    /// Returns the peers that a publisher names.
+    pub(crate) fn nodes(&self, publisher: PublisherId) -> impl Iterator<Item = &P> {
+        let named = self
+            .0
+            .iter()
+            .filter(move |(_, owners)| owners.contains(&publisher));
+        named.map(|(peer, _)| peer)
     }
 
     /// Returns the publishers that peers speak for, each with the peer that does: one voice a

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_catalog::{Fingerprint, FrontierItem, Position};
+use kreisnetz_catalog::{Fingerprint, FrontierItem, Rank};
 use kreisnetz_identity::PublisherId;
 
 use crate::frontier::bucket_of;
@@ -56,13 +56,11 @@ pub(crate) struct Compared<P> {
 #[derive(Debug, Default)]
 pub(crate) struct Difference {
     /// Heads that the peer has newer, or that we lack.
-    pub(crate) newer_there: Vec<(PublisherId, Position)>,
+    pub(crate) newer_there: Vec<(PublisherId, Rank)>,
     /// Publishers that the peer lacks or has older.
     pub(crate) newer_here: usize,
-    /// Publishers of which the peer holds another head at the same place.
-    pub(crate) contradictions: Vec<(PublisherId, Position)>,
-    /// Publishers of which the peer knows other identity events or proofs.
-    pub(crate) identities: Vec<PublisherId>,
+    /// Publishers for which the peer keeps another conflict.
+    pub(crate) conflicts: Vec<PublisherId>,
 }
 
 impl<P: Ord + Clone> Reconciles<P> {
@@ -297,28 +295,16 @@ impl Difference {
     }
 
     fn add(&mut self, ours: Option<&FrontierItem>, theirs: &FrontierItem) {
-        let Some(ours) = ours else {
-            // Of a head that does not stand the peer has only the reason.
-            return match theirs.position.seq {
-                0 => self.identities.push(theirs.publisher),
-                _ => self.newer_there.push((theirs.publisher, theirs.position)),
-            };
-        };
-        let knows_the_same = theirs.unnamed_events == ours.unnamed_events;
-        if !knows_the_same {
-            self.identities.push(theirs.publisher);
-        }
-        match theirs.position.cmp(&ours.position) {
-            std::cmp::Ordering::Greater => {
-                self.newer_there.push((theirs.publisher, theirs.position))
-            }
+        match Some(theirs.rank).cmp(&ours.map(|ours| ours.rank)) {
+            std::cmp::Ordering::Greater => self.newer_there.push((theirs.publisher, theirs.rank)),
             std::cmp::Ordering::Less => self.newer_here += 1,
-            // What either is compared by may be made of proofs: two heads at one place tell nothing
-            // before these are the same.
-            std::cmp::Ordering::Equal if knows_the_same && theirs.head != ours.head => self
-                .contradictions
-                .push((theirs.publisher, theirs.position)),
             std::cmp::Ordering::Equal => {}
+        }
+        let differs = |ours: &FrontierItem| {
+            ours.rank.epoch == theirs.rank.epoch && ours.conflict != theirs.conflict
+        };
+        if theirs.conflict.is_some() && ours.is_some_and(differs) {
+            self.conflicts.push(theirs.publisher);
         }
     }
 }

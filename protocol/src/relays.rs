@@ -20,21 +20,12 @@ pub(crate) struct Relay<P> {
     pub(crate) token: u64,
     pub(crate) peer: P,
     pub(crate) head: Verified<Head>,
-    pub(crate) stage: Stage,
+    /// Whether the store has verified the change.
+    pub(crate) is_stored: bool,
     /// Milliseconds between storing and relaying.
     pub(crate) delay: u64,
     /// When the verdict is given.
     pub(crate) due: u64,
-}
-
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(crate) enum Stage {
-    /// The store has not confirmed it.
-    Storing,
-    /// The change is verified and may be relayed.
-    Stored,
-    /// It would have been relayed, but a new peer has not greeted yet.
-    AwaitingGreeting,
 }
 
 impl<P> Relays<P> {
@@ -60,9 +51,7 @@ impl<P> Relays<P> {
 
     /// Returns the change of a publisher that waits for the store.
     pub(crate) fn storing(&mut self, publisher: &PublisherId) -> Option<&mut Relay<P>> {
-        self.0
-            .get_mut(publisher)
-            .filter(|relay| relay.stage == Stage::Storing)
+        self.0.get_mut(publisher).filter(|relay| !relay.is_stored)
     }
 
     pub(crate) fn take_due(&mut self, now: u64) -> Vec<Relay<P>> {

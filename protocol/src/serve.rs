@@ -4,8 +4,7 @@ use kreisnetz_catalog::{Fingerprint, FrontierItem, Leaf, Since};
 use kreisnetz_identity::{PublisherId, Timestamp};
 
 use crate::limits::{
-    ENTRY_BYTES_PER_FRAME, EVENTS_PER_FRAME, FRAME_BYTES_MAX, FRONTIER_ITEMS_PER_FRAME,
-    LEAVES_PER_FRAME,
+    ENTRY_BYTES_PER_FRAME, FRAME_BYTES_MAX, FRONTIER_ITEMS_PER_FRAME, LEAVES_PER_FRAME,
 };
 use crate::{BatchPart, BatchReading, Response, SmallDelta};
 
@@ -31,7 +30,7 @@ impl Answer {
         // One byte more, for the length of a long list.
         let mut bytes = Response::Batch(Vec::new()).encode().len() + 1;
         let parts = readings.into_iter().map(|reading| BatchPart {
-            events: reading.events,
+            inception: reading.inception,
             delta: reading
                 .since
                 .and_then(|since| read(&reading.publisher, since)),
@@ -43,34 +42,10 @@ impl Answer {
         vec![Response::Batch(fitting.collect()).encode()]
     }
 
-    /// Returns the frames of an identity log.
+    /// Returns the frame of a signed inception.
     #[must_use]
-    pub fn identity<'a>(events: impl IntoIterator<Item = &'a [u8]>) -> Vec<Vec<u8>> {
-        let events: Vec<Vec<u8>> = events.into_iter().map(<[u8]>::to_vec).collect();
-        let parts = events
-            .chunks(EVENTS_PER_FRAME)
-            .map(|part| Response::Events(part.to_vec()).encode());
-        parts.chain([Response::End.encode()]).collect()
-    }
-
-    /// Returns the frame of a publisher's kept heads, at most 64, the oldest first.
-    #[must_use]
-    pub fn heads(heads: Vec<Vec<u8>>) -> Vec<Vec<u8>> {
-        if heads.is_empty() {
-            Self::absent()
-        } else {
-            vec![Response::Heads(heads).encode()]
-        }
-    }
-
-    /// Returns the frame of the proofs about a publisher.
-    #[must_use]
-    pub fn proofs(proofs: Vec<Vec<u8>>) -> Vec<Vec<u8>> {
-        if proofs.is_empty() {
-            Self::absent()
-        } else {
-            vec![Response::Proofs(proofs).encode()]
-        }
+    pub fn identity(inception: &[u8]) -> Vec<Vec<u8>> {
+        vec![Response::Inception(inception.to_vec()).encode()]
     }
 
     /// Returns the frame of a witness.

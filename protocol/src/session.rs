@@ -4,10 +4,9 @@ use std::collections::BTreeMap;
 
 use crate::limits::{
     DELTAS_PER_TEN_SECONDS, EXAMINATIONS_PER_MINUTE, HELLOS_PER_MINUTE, IDENTITIES_PER_TEN_SECONDS,
-    INQUIRIES_PER_TEN_SECONDS, KNOCKS_PER_MINUTE, LATE_MS, LISTS_PER_TEN_SECONDS, PEERS_MAX,
-    PROOFS_PER_MINUTE, QUOTA_OFFENCE_FACTOR, RETURN_MS_MIN,
+    INQUIRIES_PER_TEN_SECONDS, KNOCKS_PER_MINUTE, LISTS_PER_TEN_SECONDS, PEERS_MAX,
+    QUOTA_OFFENCE_FACTOR, RETURN_MS_MIN,
 };
-use crate::message::SMALL_DELTAS;
 use crate::quota::{Bucket, Taken};
 
 /// What kind of request a quota is for.
@@ -40,9 +39,6 @@ pub(crate) struct Sessions<P> {
 #[derive(Debug)]
 struct Session {
     connected: bool,
-    connected_at: u64,
-    /// Whether it has greeted with [`SMALL_DELTAS`]; `None` if it has not greeted since it connected.
-    takes_small_deltas: Option<bool>,
     /// Whether we dialled it and no greetings were exchanged since.
     owes_greeting: bool,
     /// The block of addresses that it is in; 0 where none was told.
@@ -52,9 +48,7 @@ struct Session {
     delta: Bucket,
     identity: Bucket,
     inquiry: Bucket,
-    /// Proofs that its gossip brought.
-    proofs: Bucket,
-    /// Old heads of its gossip that the store looked up.
+    /// Its heads that were compared with others for signs of a fork.
     examinations: Bucket,
     /// Strangers that its gossip made known.
     knocks: Bucket,
@@ -67,8 +61,6 @@ impl Session {
     const fn new(now: u64) -> Self {
         Self {
             connected: false,
-            connected_at: now,
-            takes_small_deltas: None,
             owes_greeting: false,
             block: 0,
             hello: Bucket::full(HELLOS_PER_MINUTE, 60_000 / HELLOS_PER_MINUTE as u64, now),
@@ -92,7 +84,6 @@ impl Session {
                 10_000 / INQUIRIES_PER_TEN_SECONDS as u64,
                 now,
             ),
-            proofs: Bucket::full(PROOFS_PER_MINUTE, 60_000 / PROOFS_PER_MINUTE as u64, now),
             examinations: Bucket::full(
                 EXAMINATIONS_PER_MINUTE,
                 60_000 / EXAMINATIONS_PER_MINUTE as u64,
@@ -113,50 +104,21 @@ impl<P: Ord + Clone> Sessions<P> {
     }
 
     pub(crate) fn connected(&mut self, peer: &P, now: u64) {
-        let session = self.session(peer, now);
-        (session.connected, session.connected_at) = (true, now);
+        self.session(peer, now).connected = true;
     }
 
     pub(crate) fn disconnected(&mut self, peer: &P, now: u64) {
-        let session = self.session(peer, now);
-        (session.connected, session.takes_small_deltas) = (false, None);
+        self.session(peer, now).connected = false;
     }
 
-    pub(crate) fn greeted(&mut self, peer: &P, features: u64, now: u64) {
-        let session = self.session(peer, now);
-        session.takes_small_deltas = Some(features & SMALL_DELTAS != 0);
-        session.owes_greeting = false;
-    }
-
-    pub(crate) fn dialled(&mut self, peer: &P, now: u64) {
-        self.session(peer, now).owes_greeting = true;
+    pub(crate) fn set_owes_greeting(&mut self, peer: &P, owes: bool, now: u64) {
+        self.session(peer, now).owes_greeting = owes;
     }
 
     pub(crate) fn owes_greeting(&self, peer: &P) -> bool {
         self.peers
             .get(peer)
             .is_some_and(|session| session.owes_greeting)
-    }
-
-    pub(crate) fn takes_small_deltas(&self, peer: &P) -> bool {
-        self.peers
-            .get(peer)
-            .is_some_and(|session| session.takes_small_deltas == Some(true))
-    }
-
-    /// Says whether a peer has greeted without [`SMALL_DELTAS`], or is late with its greeting.
-    pub(crate) fn has_older_peer(&self, now: u64) -> bool {
-        let mut connected = self.peers.values().filter(|session| session.connected);
-        connected.any(|session| match session.takes_small_deltas {
-            Some(takes) => !takes,
-            None => now >= session.connected_at + LATE_MS,
-        })
-    }
-
-    pub(crate) fn all_take_small_deltas(&self) -> bool {
-        self.peers
-            .values()
-            .all(|session| session.takes_small_deltas == Some(true) || !session.connected)
     }
 
     pub(crate) fn located(&mut self, peer: &P, block: u64, now: u64) {
@@ -201,12 +163,7 @@ impl<P: Ord + Clone> Sessions<P> {
         }
     }
 
-    /// Says whether one more proof of a peer's gossip is looked at.
-    pub(crate) fn may_accuse(&mut self, peer: &P, now: u64) -> bool {
-        self.session(peer, now).proofs.take(now) == Taken::Yes
-    }
-
-    /// Says whether one more old head of a peer's gossip is looked up.
+    /// Rate-limits the search for forks, per peer.
     pub(crate) fn may_be_examined(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).examinations.take(now) == Taken::Yes
     }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_identity::PublisherId;
 
-use crate::limits::{DELTAS_PER_PEER, PULL_BYTES_PER_PEER, SOURCES_MAX};
+use crate::limits::{DELTAS_PER_PEER, PULL_BYTES_PER_PEER, RETRY_MS_MAX, SOURCES_MAX};
 
 /// Queues by peer, and how many requests each peer is answering.
 #[derive(Debug)]
@@ -76,7 +76,18 @@ impl<P: Ord + Clone> Sources<P> {
         let known = self.publishers.entry(publisher).or_default();
         match known.get(peer) {
             Some(since) if *since <= not_before => {}
-            None if known.len() >= SOURCES_MAX => {}
+            None if known.len() >= SOURCES_MAX => {
+                // Sources that wait for a quota must not keep out one with a new epoch.
+                let latest = known.iter().max_by_key(|(_, since)| **since);
+                let latest = latest.filter(|(_, since)| **since > not_before + 2 * RETRY_MS_MAX);
+                if let Some((latest, since)) = latest.map(|(peer, since)| (peer.clone(), *since)) {
+                    known.remove(&latest);
+                    if let Some(latest) = self.peers.get_mut(&latest) {
+                        latest.queue.remove(&(since, publisher));
+                    }
+                    self.set(publisher, peer, not_before);
+                }
+            }
             _ => self.set(publisher, peer, not_before),
         }
     }
@@ -93,6 +104,14 @@ impl<P: Ord + Clone> Sources<P> {
     pub(crate) fn of(&self, publisher: &PublisherId) -> impl Iterator<Item = &P> {
         let known = self.publishers.get(publisher);
         known.into_iter().flat_map(BTreeMap::keys)
+    }
+
+    /// Returns the sources that may be asked for a catalog by this time.
+    pub(crate) fn due(&self, publisher: &PublisherId, by: u64) -> impl Iterator<Item = &P> {
+        let known = self.publishers.get(publisher).into_iter().flatten();
+        known
+            .filter(move |(_, since)| **since <= by)
+            .map(|(peer, _)| peer)
     }
 
     /// Removes one source of a publisher that is in no queue.

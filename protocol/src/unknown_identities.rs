@@ -1,18 +1,18 @@
-//! Requests for identity logs of publishers that are not members yet: those that members vouch for,
+//! Requests for inceptions of publishers that are not members yet: those that members vouch for,
 //! and those whose own nodes announce a head. Nothing else is requested of them, and only a few at
 //! a time.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_identity::{LOG_EVENTS_MAX, PublisherId};
+use kreisnetz_identity::PublisherId;
 
 use crate::RequestId;
 use crate::limits::{
-    IDLE_MS_MAX, KNOCKS_MAX, QUESTIONS_PER_PEER, REQUEST_MS_MAX, STRANGER_PEERS_MAX,
-    STRANGERS_AT_ONCE, STRANGERS_WANTED_MAX,
+    IDLE_MS_MAX, KNOCKS_MAX, QUESTIONS_PER_PEER, STRANGER_PEERS_MAX, STRANGERS_AT_ONCE,
+    STRANGERS_WANTED_MAX,
 };
 
-/// UnknownIdentities whose logs are wanted, and the requests under way.
+/// Strangers whose inceptions are wanted, and the requests under way.
 #[derive(Debug)]
 pub(crate) struct UnknownIdentities<P> {
     /// Those that are vouched for, with the peers that were asked in this round.
@@ -28,10 +28,6 @@ pub(crate) struct UnknownIdentities<P> {
 struct Asking<P> {
     publisher: PublisherId,
     peer: P,
-    events: Vec<Vec<u8>>,
-    /// When all of the answer has to be there.
-    end: u64,
-    /// When the next frame has to be there.
     due: u64,
 }
 
@@ -45,7 +41,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         }
     }
 
-    /// Wants the logs of these, in place of those wanted before; who was asked in vain is not asked
+    /// Wants the inceptions of these, in place of those wanted before; who was asked in vain is not asked
     /// again in this round.
     pub(crate) fn want(&mut self, publishers: impl IntoIterator<Item = PublisherId>) {
         let mut before = std::mem::take(&mut self.vouched);
@@ -66,7 +62,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         has_room
     }
 
-    /// Says whether no log waits to be asked for.
+    /// Says whether no inception waits to be asked for.
     pub(crate) fn is_empty(&self) -> bool {
         self.vouched.is_empty() && self.knocking.is_empty()
     }
@@ -122,46 +118,25 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
     }
 
     pub(crate) fn asked(&mut self, request: RequestId, publisher: PublisherId, peer: P, now: u64) {
-        let (end, due) = (now + REQUEST_MS_MAX, now + IDLE_MS_MAX);
+        let due = now + IDLE_MS_MAX;
         self.asked.insert(
             request,
             Asking {
                 publisher,
                 peer,
-                events: Vec::new(),
-                end,
                 due,
             },
         );
     }
 
-    /// Returns whose log a request is for and who answers, and keeps the request alive.
-    pub(crate) fn subject(&mut self, request: RequestId, now: u64) -> Option<(PublisherId, P)> {
-        let asking = self.asked.get_mut(&request)?;
-        asking.due = (now + IDLE_MS_MAX).min(asking.end);
-        Some((asking.publisher, asking.peer.clone()))
-    }
-
-    /// Collects events; returns whose they are and how many there are by now, or nothing where
-    /// there are more than a log may have.
-    pub(crate) fn collect(
-        &mut self,
-        request: RequestId,
-        more: Vec<Vec<u8>>,
-    ) -> Option<(PublisherId, usize)> {
-        let asking = self.asked.get_mut(&request)?;
-        asking.events.extend(more);
-        (asking.events.len() <= LOG_EVENTS_MAX).then_some((asking.publisher, asking.events.len()))
-    }
-
-    /// Ends a request and returns whose log it was for, who answered, and the events that came.
-    pub(crate) fn end(&mut self, request: RequestId) -> Option<(PublisherId, P, Vec<Vec<u8>>)> {
+    /// Ends a request, and returns its publisher and peer.
+    pub(crate) fn end(&mut self, request: RequestId) -> Option<(PublisherId, P)> {
         self.asked
             .remove(&request)
-            .map(|asking| (asking.publisher, asking.peer, asking.events))
+            .map(|asking| (asking.publisher, asking.peer))
     }
 
-    /// The log of a stranger is known: nobody is asked for it any more.
+    /// The inception of a stranger is known: nobody is asked for it any more.
     pub(crate) fn known(&mut self, publisher: &PublisherId) {
         self.vouched.remove(publisher);
         self.knocking.remove(publisher);
@@ -173,7 +148,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         self.knocking.retain(|_, knocking| knocking != peer);
     }
 
-    /// Returns how many logs a peer is being asked for.
+    /// Returns how many inceptions a peer is being asked for.
     pub(crate) fn under_way(&self, peer: &P) -> usize {
         answering(&self.asked, peer)
     }
@@ -232,7 +207,7 @@ mod tests {
             let mut told = BTreeSet::new();
             for _ in PEERS {
                 assert_eq!(ask(&mut strangers, &PEERS).len(), 1, "round {round}");
-                told.extend(strangers.end(RequestId(0)).map(|(_, peer, _)| peer));
+                told.extend(strangers.end(RequestId(0)).map(|(_, peer)| peer));
                 strangers.want([stranger(1)]);
             }
             assert_eq!(told, BTreeSet::from(PEERS));

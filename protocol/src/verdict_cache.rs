@@ -1,4 +1,4 @@
-//! Remembers the verdicts on recent messages of one topic, so that one that arrives thousands of times is
+//! Remembers the verdicts on recent gossip messages, so that one that arrives thousands of times is
 //! checked once.
 
 use std::collections::{BTreeMap, VecDeque};

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_catalog::Position;
+use kreisnetz_catalog::Rank;
 use kreisnetz_identity::PublisherId;
 
 use crate::StreamToken;
@@ -23,7 +23,7 @@ pub(crate) struct WaitingRequests {
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) struct Waiting {
     pub(crate) stream: StreamToken,
-    pub(crate) since: Option<Position>,
+    pub(crate) since: Option<Rank>,
     until: u64,
 }
 
@@ -33,7 +33,7 @@ impl WaitingRequests {
         &mut self,
         publisher: PublisherId,
         stream: StreamToken,
-        since: Option<Position>,
+        since: Option<Rank>,
         now: u64,
     ) -> bool {
         if self.count >= PARKED_MAX {

@@ -12,12 +12,12 @@ mod stage;
 mod victims;
 
 mod calm;
+mod conflict_flood;
 mod dial_back_scan;
 mod endless_body;
 mod endless_form;
 mod false_addresses;
 mod false_checksum;
-mod false_twin;
 mod forged_heads;
 mod forwarded_garbage;
 mod half_requests;
@@ -27,9 +27,8 @@ mod idle_guests;
 mod idle_streams;
 mod invented_identities;
 mod large_catalog;
-mod long_logs;
-mod needless_signatures;
 mod newer_head;
+mod offered_losers;
 mod reading_socket;
 mod slow_head;
 mod sparse_backup;
@@ -37,7 +36,6 @@ mod stalled_pulls;
 mod strangers_heads;
 mod unread_catalogs;
 mod unwanted_files;
-mod void_proofs;
 
 use clap::Args;
 
@@ -75,7 +73,7 @@ const ATTACKS: &[Attack] = &[
     },
     Attack {
         name: "forged-heads",
-        what: "heads in a member's name with a false signature",
+        what: "heads in a member's name with a forged delegation or signature",
         run: forged_heads::run,
     },
     Attack {
@@ -109,29 +107,24 @@ const ATTACKS: &[Attack] = &[
         run: unread_catalogs::run,
     },
     Attack {
-        name: "false-twin",
-        what: "greetings that claim to have heard a second process of the node",
-        run: false_twin::run,
-    },
-    Attack {
         name: "newer-head",
         what: "claims to hold a newer head of the node itself, after its start",
         run: newer_head::run,
     },
     Attack {
-        name: "needless-signatures",
-        what: "identity logs full of signatures that nobody asked for",
-        run: needless_signatures::run,
+        name: "conflict-flood",
+        what: "a member that signs one pair of conflicting heads after the other",
+        run: conflict_flood::run,
+    },
+    Attack {
+        name: "offered-losers",
+        what: "a thief of the signing key who offers losing heads and never delivers",
+        run: offered_losers::run,
     },
     Attack {
         name: "invented-identities",
         what: "more identities than there is room for",
         run: invented_identities::run,
-    },
-    Attack {
-        name: "long-logs",
-        what: "strangers' identity logs that are as long as may be",
-        run: long_logs::run,
     },
     Attack {
         name: "idle-streams",
@@ -207,11 +200,6 @@ const ATTACKS: &[Attack] = &[
         name: "long-polls",
         what: "64 questions for news over the reading socket",
         run: reading_socket::polls,
-    },
-    Attack {
-        name: "void-proofs",
-        what: "a member whose void contradictions leave no room for a true one",
-        run: void_proofs::run,
     },
     Attack {
         name: "sparse-backup",

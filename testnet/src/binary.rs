@@ -51,7 +51,7 @@ pub(crate) fn provide(terminal: Terminal) -> Result<PathBuf, BuildError> {
 }
 
 /// Returns a development build to run `init` with, if `binary` is a release. A release refuses keys
-/// that follow from a seed, and takes seconds to encrypt real ones.
+/// that follow from a seed.
 ///
 /// # Errors
 ///

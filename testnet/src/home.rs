@@ -34,7 +34,7 @@ pub(crate) enum HomeError {
     NetworkFile(#[from] toml::ser::Error),
 }
 
-/// Makes the home of a county's node with throw-away keys that follow from `seed`.
+/// Makes the home of a county's node and its recovery sheet. The keys follow from `seed`.
 ///
 /// # Errors
 ///
@@ -42,6 +42,7 @@ pub(crate) enum HomeError {
 pub(crate) fn create(
     node: &Node,
     home: &Path,
+    sheet: &Path,
     county: &County,
     network: &Path,
     seed: u64,
@@ -52,16 +53,15 @@ pub(crate) fn create(
         source,
     })?;
     let contact = format!("digital@{}.example", county.slug);
-    let roots = home.join("root");
-    let (network, roots) = (network.to_string_lossy(), roots.to_string_lossy());
+    let (network, sheet) = (network.to_string_lossy(), sheet.to_string_lossy());
     let arguments = [
         "init",
         "--county",
         &county.ags,
         "--contact",
         &contact,
-        "--root-dir",
-        &roots,
+        "--sheet",
+        &sheet,
         "--network",
         &network,
         "--proxy",

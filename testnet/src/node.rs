@@ -20,14 +20,7 @@ const POLL: Duration = Duration::from_millis(3);
 const POLL_MAX: Duration = Duration::from_millis(500);
 const WAITED_SHARE: u32 = 20;
 /// Errors that pass by themselves: a slow node has not heard from its peers yet.
-const TRANSIENT: [&str; 4] = [
-    "node_starting",
-    "own_head_unconfirmed",
-    "no_holder",
-    "files_incomplete",
-];
-/// Names the folder that a reboot empties (XDG Base Directory Specification 0.8).
-const RUNTIME_VARIABLE: &str = "XDG_RUNTIME_DIR";
+const TRANSIENT: [&str; 3] = ["node_starting", "no_holder", "files_incomplete"];
 /// Of the surroundings, what would change how a node behaves.
 const FOREIGN_VARIABLES: [&str; 11] = [
     "ALL_PROXY",
@@ -115,11 +108,6 @@ impl Node {
         }
         // Hundreds of nodes on one machine need no room on the disk each.
         command.env("KREISNETZ_NODE__RESERVE", "0B");
-        // Where the machine has no folder for what a reboot forgets, as in containers, a node that
-        // has just begun would wait for many others.
-        if std::env::var_os(RUNTIME_VARIABLE).is_none_or(|folder| folder.is_empty()) {
-            command.env(RUNTIME_VARIABLE, &self.home);
-        }
         command.env("KREISNETZ_HOME", &self.home).args(arguments);
         command
     }
@@ -480,7 +468,7 @@ mod tests {
     #[test]
     fn retries_only_transient_errors() {
         let (_folder, node) = node_that(
-            r#"slug=not_found; mkdir "$KREISNETZ_HOME/once" && slug=own_head_unconfirmed
+            r#"slug=not_found; mkdir "$KREISNETZ_HOME/once" && slug=node_starting
             echo '{"error":{"slug":"'$slug'","message":"no"}}'; exit 4"#,
         );
         let error = node.json_retrying(&["publish"], PATIENCE).unwrap_err();

@@ -5,6 +5,7 @@
 //! engine are modelled; engines, wire messages, signatures and catalogs are the real ones. What a
 //! simulated entry weighs on the wire is a nominal length.
 
+mod acknowledged;
 mod agreement;
 mod args;
 mod bounds;
@@ -13,7 +14,6 @@ mod check;
 mod clock;
 mod cut;
 mod dice;
-mod engine;
 mod entries;
 mod event;
 mod firewalls;

@@ -159,6 +159,11 @@ impl Folder {
         self.0.join(slug)
     }
 
+    /// Returns the recovery sheet of a county, which is stored beside its home.
+    pub(crate) fn sheet(&self, slug: &str) -> PathBuf {
+        self.0.join(format!("{slug}.sheet.txt"))
+    }
+
     /// Returns where the network's file lies while homes are made.
     pub(crate) fn network_file(&self) -> PathBuf {
         self.0.join("network.toml")
@@ -242,7 +247,7 @@ impl Folder {
         fs::rename(&new, self.file()).map_err(io_error)
     }
 
-    /// Removes the homes of `testnet`, its state, and the folder if nothing else is in it.
+    /// Removes the homes and sheets of `testnet`, its state, and the folder if nothing else is in it.
     ///
     /// # Errors
     ///
@@ -251,6 +256,7 @@ impl Folder {
         for node in &testnet.nodes {
             // Never follow the recorded path out of our folder.
             absent_is_fine(fs::remove_dir_all(self.home(&node.slug)))
+                .and_then(|()| absent_is_fine(fs::remove_file(self.sheet(&node.slug))))
                 .map_err(|source| self.io(source))?;
         }
         for file in [self.network_file(), self.file()] {
@@ -369,6 +375,7 @@ mod tests {
         let testnet = network(&folder);
         folder.create(&testnet, std::iter::empty()).unwrap();
         fs::create_dir_all(folder.home("uelzen").join("keys")).unwrap();
+        fs::write(folder.sheet("uelzen"), "").unwrap();
         folder.remove(&testnet).unwrap();
         assert!(!folder.path().exists());
         assert!(matches!(folder.load(), Err(StateError::NotUp)));

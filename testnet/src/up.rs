@@ -179,6 +179,7 @@ pub(crate) fn make_homes(
         let identity = home::create(
             &node,
             &home,
+            &network.folder.sheet(&county.slug),
             county,
             &file,
             network.testnet.seed + *place as u64,

@@ -2,6 +2,7 @@
 //!
 //! Every answer names its schema, such as `kreisnetz.search/1`, and when its data was true.
 
+pub(super) mod acknowledge;
 pub(super) mod admission;
 pub(super) mod adopt;
 pub(super) mod adopters;
@@ -13,12 +14,10 @@ pub(super) mod config;
 pub(super) mod costs;
 pub(super) mod doctor;
 pub(super) mod draft;
-pub(super) mod drill;
 pub(super) mod events;
 pub(super) mod fetch;
 pub(super) mod inbox;
 pub(super) mod init;
-pub(super) mod key;
 pub(super) mod migrate;
 pub(super) mod mirror;
 pub(super) mod network;
@@ -30,6 +29,7 @@ pub(super) mod proposal;
 pub(super) mod publish;
 pub(super) mod publisher;
 pub(super) mod reach;
+pub(super) mod recover;
 pub(super) mod search;
 pub(super) mod show;
 pub(super) mod stated;
@@ -161,12 +161,6 @@ impl<T: Document> Answer<T> {
     pub fn warn(mut self, slug: &str, place: Option<String>) -> Self {
         self.warnings.push(Warning::new(slug, place));
         self
-    }
-
-    /// Returns whether the envelope names the schema of its data.
-    #[must_use]
-    pub fn is_of_its_schema(&self) -> bool {
-        self.schema == T::SCHEMA
     }
 }
 

@@ -50,8 +50,6 @@ pub enum Admission {
     Pending,
     /// Two identities claim one county.
     Conflict,
-    /// Stopped by a proof of equivocation.
-    Frozen,
     /// Blocked by local policy.
     Blocked,
 }
@@ -66,8 +64,6 @@ pub enum Freshness {
     Stale,
     /// The entry was withdrawn.
     Withdrawn,
-    /// Its catalog is frozen.
-    Frozen,
 }
 
 /// The numbers of counties that use an entry, from their own signed adoptions.
@@ -110,7 +106,7 @@ pub struct Entry {
     pub lang: String,
     /// What the publisher calls the version.
     pub version: Option<Foreign>,
-    /// Number of the head at which the entry last changed.
+    /// Number of the head at which the entry last changed; 1 after a recovery.
     pub seq: u64,
     /// SHA-256 of the entry's bytes, 64 hex digits.
     pub digest: String,

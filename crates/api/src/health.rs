@@ -49,40 +49,20 @@ checks! {
     DiskFull "disk_full" Error;
     /// Files are gone that the next start needs, or others lie in their place.
     FilesLost "files_lost" Error;
-    /// Two heads contradict each other that were signed with this county's key.
-    OwnHeadConflict "own_head_conflict" Error;
-    /// Another process signs under this county's identity.
-    SecondProcess "second_process" Error;
-    /// The machine's clock is so wrong that others would not take what is signed; nothing is.
-    ClockWrong "clock_wrong" Error;
-    /// No key is delegated that could sign.
+    /// The home has no signing key, as after a restore.
     KeyMissing "key_missing" Error;
-    /// Another signing key is delegated than the one that this node has.
-    KeyOther "key_other" Error;
-    /// The signing key is revoked.
-    KeyRevoked "key_revoked" Error;
-    /// The delegation of the signing key is over.
-    KeyExpired "key_expired" Error;
-    /// The delegation of the signing key has not begun.
-    KeyNotBegun "key_not_begun" Error;
-    /// The newest own head was voided by root keys.
-    OwnHeadVoided "own_head_voided" Warning;
-    /// The newest own head is past its time: others do not find the catalog any more.
-    OwnHeadExpired "own_head_expired" Warning;
-    /// Peers have not confirmed yet which own head is the newest.
-    OwnHeadUnconfirmed "own_head_unconfirmed" Warning;
+    /// The county has moved to another machine; this one signs nothing.
+    Moved "moved" Error;
+    /// Another machine signed with this county's key, and nobody has acknowledged it.
+    ForeignHead "foreign_head" Warning;
+    /// The newest own head is older than 30 days, so searches hide the catalog.
+    Silent "silent" Warning;
     /// The machine's clock is more than a minute off.
     ClockOff "clock_off" Warning;
     /// Fewer peers are connected than the settings want.
     NoPeers "no_peers" Warning;
     /// The catalogs were not compared with a peer's for too long.
     Lag "lag" Warning;
-    /// Somebody claims new root keys of this county.
-    RecoveryClaimed "recovery_claimed" Warning;
-    /// Root or next keys lie in the home.
-    RootKeysHere "root_keys_here" Warning;
-    /// The delegation of the signing key ends soon.
-    KeyExpiring "key_expiring" Warning;
     /// There is no room for catalogs of others on the disk.
     DiskScarce "disk_scarce" Warning;
     /// Less is free on the disk than the settings want.
@@ -103,20 +83,8 @@ checks! {
     VouchesExpiring "vouches_expiring" Warning;
     /// This county uses what its publisher recalled.
     Recalled "recalled" Warning;
-    /// Other publishers contradicted themselves.
-    Frozen "frozen" Warning;
-}
-
-impl CheckId {
-    /// The checks of the signing key, of which one fails at a time.
-    pub const OF_KEY: [Self; 6] = [
-        Self::KeyMissing,
-        Self::KeyOther,
-        Self::KeyRevoked,
-        Self::KeyExpired,
-        Self::KeyNotBegun,
-        Self::KeyExpiring,
-    ];
+    /// This county uses files that their publisher has not published again since it recovered.
+    FilesUnconfirmed "files_unconfirmed" Warning;
 }
 
 /// A part of the running node that can fail while the others work.
@@ -301,7 +269,7 @@ mod tests {
             NodeState::Degraded
         );
         assert_eq!(
-            state_of(&checks(&[CheckId::Lag, CheckId::KeyExpired], true)),
+            state_of(&checks(&[CheckId::Lag, CheckId::Moved], true)),
             NodeState::NotReady
         );
         assert_eq!(checks(&[CheckId::Lag], true).len(), CheckId::ALL.len());

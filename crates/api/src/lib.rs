@@ -31,6 +31,7 @@ pub mod terminal;
 mod time;
 pub mod wording;
 
+pub use answer::acknowledge::AcknowledgeData;
 pub use answer::admission::{
     LackNote, LackWhat, LocalRule, PendingData, PendingNote, PendingStanding, TrustData,
     VouchCounts, VouchData, VouchGiven, VouchNote, VoucherNote,
@@ -48,12 +49,10 @@ pub use answer::config::{ConfigData, ConfigKey, ConfigOrigin};
 pub use answer::costs::{Amount, CostRange, CostSummary, Costs, MissingCosts, Sureness, UnitPrice};
 pub use answer::doctor::DoctorData;
 pub use answer::draft::{DraftData, DraftItem, DraftListData, DraftState, LintData};
-pub use answer::drill::{DrillData, DrillStep};
 pub use answer::events::{EventItem, EventKind, EventsData};
 pub use answer::fetch::{FetchData, FetchProgress};
 pub use answer::inbox::{InboxData, InboxItem, InboxKind};
 pub use answer::init::{InitData, InitFile, InitNetwork};
-pub use answer::key::{KeyClaim, KeyData, KeyEventData, KeyHead, KeyStep, SigningKey, SigningNote};
 pub use answer::migrate::MigrateData;
 pub use answer::mirror::{MirrorImportData, MirrorItem, MirrorOutcome, MirrorsData};
 pub use answer::network::{FounderNote, NetworkFileData};
@@ -67,10 +66,10 @@ pub use answer::proof::{
 pub use answer::proposal::{ProposalData, ProposalItem};
 pub use answer::publish::{Change, Operation, PlannedFile, PublishData};
 pub use answer::publisher::{
-    AdmissionPath, AdmissionRule, ContraryHead, EquivocationNote, FrozenAt, FrozenCause, HeadLink,
-    HeadNote, IdentityNote, KeyNote, KeyPurpose, KeysInForce, PublisherData,
+    AdmissionPath, AdmissionRule, ConflictHead, ConflictNote, HeadLink, HeadNote, PublisherData,
 };
 pub use answer::reach::ReachData;
+pub use answer::recover::{CatalogSource, IgnoredChange, LeafChange, RecoverData, RecoveredEntry};
 pub use answer::search::{FacetValue, HitReason, SearchData, SearchHit, Substitute, quoted_words};
 pub use answer::show::{
     Adopter, ContactNote, CountySize, Difference, EvaluationNote, Experience, JudgementNote, Link,
@@ -79,8 +78,8 @@ pub use answer::show::{
 };
 pub use answer::stated::{Stated, StatedRange};
 pub use answer::status::{
-    BackupStatus, CatalogStatus, Check, Inbox, KeysStatus, Level, Members, Network, NodeState,
-    OwnHead, PeerCounts, Replica, StatusData, StoreStatus, TrafficStatus,
+    BackupStatus, CatalogStatus, Check, ForeignHead, ForeignHeads, Inbox, KeysStatus, Level,
+    Members, Network, NodeState, PeerCounts, Replica, StatusData, StoreStatus, TrafficStatus,
 };
 pub use answer::version::VersionData;
 pub use answer::web::WebData;
@@ -94,11 +93,11 @@ pub use problem::{Problem, ProblemLevel};
 pub use query::encode as encode_path;
 pub use query::{Query, path_of_entry};
 pub use request::{
-    AdoptRequest, AdoptersRequest, AdoptionsRequest, CatalogueRequest, CompareRequest, DialRequest,
-    DraftImportRequest, DraftNewRequest, DraftText, EventsRequest, ExportRequest, FetchRequest,
-    ImportRequest, InboxRequest, LintRequest, MirrorsRequest, OverviewRequest, PaperRequest,
-    PeersRequest, PendingRequest, PubliccodeRequest, PublishRequest, PublisherRequest, ReadRequest,
-    SearchRequest, ShowRequest, StatusRequest, TrustRequest, VouchRequest, VouchesRequest,
-    WithdrawRequest,
+    AcknowledgeRequest, AdoptRequest, AdoptersRequest, AdoptionsRequest, CatalogueRequest,
+    CompareRequest, DialRequest, DraftImportRequest, DraftNewRequest, DraftText, EventsRequest,
+    Expected, ExportRequest, FetchRequest, ImportRequest, InboxRequest, LintRequest,
+    MirrorsRequest, OverviewRequest, PaperRequest, PeersRequest, PendingRequest, PubliccodeRequest,
+    PublishRequest, PublisherRequest, ReadRequest, SearchRequest, ShowRequest, StatusRequest,
+    TrustRequest, VouchRequest, VouchesRequest, WithdrawRequest,
 };
 pub use time::{Day, Moment, NotATime};

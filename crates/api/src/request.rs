@@ -237,6 +237,45 @@ pub struct ImportRequest {
     pub check: bool,
 }
 
+/// The own head that a request is based on: `SEQ` or `EPOCH.SEQ` as text, a number or an object
+/// in JSON.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(untagged)]
+pub enum Expected {
+    /// A number in any epoch. Numbers restart after a recovery.
+    Seq(u64),
+    /// A number in one epoch.
+    Position {
+        /// Epoch of the head.
+        epoch: u64,
+        /// Number of the head within its epoch.
+        seq: u64,
+    },
+}
+
+impl std::str::FromStr for Expected {
+    type Err = std::num::ParseIntError;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        Ok(match text.split_once('.') {
+            None => Self::Seq(text.parse()?),
+            Some((epoch, seq)) => Self::Position {
+                epoch: epoch.parse()?,
+                seq: seq.parse()?,
+            },
+        })
+    }
+}
+
+impl std::fmt::Display for Expected {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Seq(seq) => write!(formatter, "{seq}"),
+            Self::Position { epoch, seq } => write!(formatter, "{epoch}.{seq}"),
+        }
+    }
+}
+
 /// `POST /v1/publish`.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
@@ -245,13 +284,11 @@ pub struct PublishRequest {
     pub drafts: Vec<DraftText>,
     /// Only these; all that changed if empty.
     pub slugs: Vec<String>,
-    /// The number that the own head must have now.
-    pub expect: Option<u64>,
-    /// Wait until this many nodes hold the new head.
+    /// The request fails if the own catalog has another head.
+    pub expect: Option<Expected>,
+    /// Wait until this many nodes hold the new head. With 0, wait briefly for the first one if a
+    /// peer is connected. Without it, `held_by` stays empty.
     pub wait: Option<u64>,
-    /// A person states that the own head of this number is the newest that was ever signed, where
-    /// no other county can say so.
-    pub last_head: Option<u64>,
     /// Digest of the changes that a person has seen and agreed to: others are not signed.
     pub shown: Option<String>,
     /// Whether only a plan is made and nothing changes.
@@ -275,7 +312,7 @@ pub struct DraftText {
     pub published: bool,
     /// Digest of the entry that it became when it was last published, where that is known. A draft
     /// that was changed since then undoes nothing that was published in between from elsewhere,
-    /// unless it is named.
+    /// unless it is named. Empty if it was never published: it then replaces no entry.
     #[serde(default)]
     pub entry: Option<String>,
 }
@@ -292,9 +329,19 @@ pub struct WithdrawRequest {
     pub reason: String,
     /// As [`PublishRequest::shown`].
     pub shown: Option<String>,
-    /// The number that the own head must have now.
-    pub expect: Option<u64>,
+    /// The request fails if the own catalog has another head.
+    pub expect: Option<Expected>,
     /// Whether only a plan is made and nothing changes.
+    pub dry_run: bool,
+}
+
+/// `POST /v1/acknowledge`.
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct AcknowledgeRequest {
+    /// Number of foreign heads that the person has seen. With any other number, nothing changes.
+    pub count: Option<u64>,
+    /// Whether the heads are only listed.
     pub dry_run: bool,
 }
 
@@ -349,8 +396,8 @@ pub struct VouchRequest {
     pub method: Vec<String>,
     /// For how many months, 1 to 24; 24 if absent.
     pub months: Option<u64>,
-    /// Number at which the own catalog must be.
-    pub expect: Option<u64>,
+    /// The request fails if the own catalog has another head.
+    pub expect: Option<Expected>,
     /// Whether only a plan is made and nothing changes.
     pub dry_run: bool,
 }

@@ -11,6 +11,7 @@ pub mod entry;
 mod fact;
 pub mod fields;
 pub mod findings;
+pub mod heads;
 pub mod labels;
 mod praise;
 pub mod related;

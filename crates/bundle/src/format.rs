@@ -5,8 +5,8 @@
 //! record   = length (u32, big-endian, at most 256 KiB), then so many bytes of deterministic CBOR: [type, body]
 //!
 //! begin    = [64, network]                                  the first record: whose network this is, 32 bytes
-//! catalog  = events+ head leaves* entries* end              one after the other, sorted by publisher
-//!   events   = [3, [event, …]]                              identity events as signed, in order over all records
+//! catalog  = identity head leaves* entries* end              one after the other, sorted by publisher
+//!   identity = [3, inception]                               the signed inception
 //!   head     = [2, [head, 0]]                               the newest head as signed
 //!   leaves   = [4, [leaf, …]]                               all leaves, sorted by slug over all records
 //!   entries  = [5, [bytes, …]]                              the bytes of the live entries

@@ -7,7 +7,7 @@
 use std::io::{self, Read};
 
 use kreisnetz_catalog::{Delta, Head, Since};
-use kreisnetz_identity::{Digest, LOG_EVENTS_MAX, NetworkId, PublisherId, Verified};
+use kreisnetz_identity::{Digest, NetworkId, PublisherId, Verified};
 use kreisnetz_protocol::limits::PUBLISHERS_MAX;
 use kreisnetz_protocol::{Progress, Pull, Response};
 
@@ -55,10 +55,10 @@ pub enum Part {
 /// The beginning of a catalog, unverified.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Opening {
-    /// Whose it claims to be: the digest of the first event.
+    /// Digest of the inception.
     pub publisher: PublisherId,
-    /// The events of its identity.
-    pub events: Vec<Vec<u8>>,
+    /// The signed inception.
+    pub inception: Vec<u8>,
     /// The newest head.
     pub head: Vec<u8>,
 }
@@ -136,7 +136,7 @@ impl<R: Read> Reader<R> {
         })
     }
 
-    /// Returns the network that the bundle says it is of; every event and head says so too, and
+    /// Returns the network that the bundle says it is of; every inception and head says so too, and
     /// signed.
     #[must_use]
     pub const fn network(&self) -> NetworkId {
@@ -179,7 +179,7 @@ impl<R: Read> Reader<R> {
                 self.place = Place::Ended(ending);
                 Ok(Part::End(ending))
             }
-            Some(kind::EVENTS) => self.opening(record),
+            Some(kind::INCEPTION) => self.opening(&record),
             _ => {
                 self.place = Place::Inside;
                 Ok(Part::Refused(Refused {
@@ -199,7 +199,7 @@ impl<R: Read> Reader<R> {
     pub fn body(&mut self, head: Verified<Head>) -> Result<Body, ReadError> {
         let mut pull = Pull::begin(head, Since::Nothing);
         loop {
-            let Some(record) = self.record_before(kind::EVENTS)? else {
+            let Some(record) = self.record_before(kind::INCEPTION)? else {
                 return Ok(Body::Refused(Refusal::CutOff));
             };
             let Ok(response) = Response::decode(&record) else {
@@ -219,59 +219,33 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    fn opening(&mut self, first: Vec<u8>) -> Result<Part, ReadError> {
+    /// Reads the head that follows an inception. A repeated or unsorted publisher is refused.
+    fn opening(&mut self, first: &[u8]) -> Result<Part, ReadError> {
         self.place = Place::Inside;
-        let (mut events, mut record) = (Vec::new(), first);
-        let mut publisher = None;
-        let refusal = loop {
-            match Response::decode(&record) {
-                Ok(Response::Events(more)) if events.len() + more.len() <= LOG_EVENTS_MAX => {
-                    events.extend(more)
-                }
-                Ok(Response::Head { head, since: 0 }) => {
-                    return Ok(self.opened(publisher, events, head));
-                }
-                _ => break Refusal::Form,
-            }
-            publisher = publisher.or_else(|| {
-                events
-                    .first()
-                    .map(|event| PublisherId::from(Digest::of(event)))
-            });
-            match self.record_before(kind::TRAILER)? {
-                Some(next) => record = next,
-                None => break Refusal::CutOff,
-            }
+        let refused = |publisher, refusal| Ok(Part::Refused(Refused { publisher, refusal }));
+        let Ok(Response::Inception(inception)) = Response::decode(first) else {
+            return refused(None, Refusal::Form);
         };
-        Ok(Part::Refused(Refused { publisher, refusal }))
-    }
-
-    /// One that comes twice or out of order is not looked at.
-    fn opened(
-        &mut self,
-        publisher: Option<PublisherId>,
-        events: Vec<Vec<u8>>,
-        head: Vec<u8>,
-    ) -> Part {
-        match publisher {
-            Some(publisher) if self.last < Some(publisher) => {
+        let publisher = PublisherId::from(Digest::of(&inception));
+        let Some(record) = self.record_before(kind::INCEPTION)? else {
+            return refused(Some(publisher), Refusal::CutOff);
+        };
+        match Response::decode(&record) {
+            Ok(Response::Head { head, since: 0 }) if self.last < Some(publisher) => {
                 self.last = Some(publisher);
-                Part::Catalog(Opening {
+                Ok(Part::Catalog(Opening {
                     publisher,
-                    events,
+                    inception,
                     head,
-                })
+                }))
             }
-            publisher => Part::Refused(Refused {
-                publisher,
-                refusal: Refusal::Form,
-            }),
+            _ => refused(Some(publisher), Refusal::Form),
         }
     }
 
     /// Reads past the end of a catalog; the entries are counted, since the trailer counts them.
     fn skip(&mut self) -> Result<(), ReadError> {
-        while let Some(record) = self.record_before(kind::EVENTS)? {
+        while let Some(record) = self.record_before(kind::INCEPTION)? {
             match record::kind_of(&record) {
                 Some(kind::END) => {
                     self.left();

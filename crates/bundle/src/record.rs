@@ -7,7 +7,7 @@ use crate::format::RECORD_BYTES_MAX;
 
 /// Types of records; those below 64 are the wire's.
 pub(crate) mod kind {
-    pub(crate) const EVENTS: u64 = 3;
+    pub(crate) const INCEPTION: u64 = 3;
     pub(crate) const ENTRIES: u64 = 5;
     pub(crate) const END: u64 = 8;
     pub(crate) const BEGIN: u64 = 64;
@@ -101,8 +101,8 @@ mod tests {
     #[test]
     fn the_type_of_every_record_is_told_from_its_first_bytes() {
         assert_eq!(
-            kind_of(&Response::Events(vec![vec![1]]).encode()),
-            Some(kind::EVENTS)
+            kind_of(&Response::Inception(vec![1]).encode()),
+            Some(kind::INCEPTION)
         );
         assert_eq!(kind_of(&Response::End.encode()), Some(kind::END));
         assert_eq!(

@@ -1,31 +1,43 @@
-//! Why a catalog of a bundle is not taken: the same reasons as for a peer's answer, under the names
-//! of the interface.
+//! Reasons for refusing one catalog of a bundle.
 
-use kreisnetz_catalog::{BadCatalog, Equivocation};
+use kreisnetz_catalog::BadCatalog;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_protocol::Reason;
 
-/// Why one catalog is not taken; the others go on.
-#[derive(Clone, Debug, Eq, PartialEq)]
+/// Why one catalog is refused. The other catalogs of the bundle are not affected.
+#[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Refusal {
-    /// It breaks a rule for peers' answers.
-    Rule(Reason),
-    /// Its entries and leaves do not give the root of its head.
-    Catalog(BadCatalog),
-    /// It contradicts a head that is held; both are signed by its publisher.
-    Contradiction(Box<Equivocation>),
-    /// Its records are not in their form or order.
+    /// The records or the head are malformed or out of order.
+    #[error("the catalog is malformed")]
     Form,
-    /// The bundle ends within it.
+    /// The inception or the head has a later version.
+    #[error("the catalog needs a newer kreisnetz")]
+    UnknownVersion,
+    /// The inception or the head names another network than the bundle.
+    #[error("the catalog belongs to another network")]
+    Network,
+    /// The publisher is not a member. Only an importing node checks this.
+    #[error("the publisher is not a member")]
+    Unadmitted,
+    /// The inception does not verify.
+    #[error("the identity is invalid")]
+    Identity,
+    /// The publisher did not sign the head or its delegation.
+    #[error("the publisher did not sign the head")]
+    Signature,
+    /// The leaves and entries do not match the head.
+    #[error(transparent)]
+    Catalog(#[from] BadCatalog),
+    /// The catalog is incomplete.
+    #[error("the catalog is cut off")]
     CutOff,
 }
 
-/// A catalog that is not taken.
+/// A refused catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Refused {
-    /// Whose it claims to be; nothing where not even that can be read.
+    /// The claimed publisher, if it can be read.
     pub publisher: Option<PublisherId>,
-    /// Why it is not taken.
+    /// The reason.
     pub refusal: Refusal,
 }
 
@@ -35,42 +47,25 @@ pub const REFUSAL_CODES: &[&str] = &[
     "unknown_version",
     "network_mismatch",
     "not_admitted",
-    "future",
-    "lifetime",
-    "seq_jump",
-    "need_identity",
-    "not_delegated",
-    "signature_invalid",
     "bad_identity",
-    "own_head",
-    "equivocation",
+    "signature_invalid",
     "hash_mismatch",
     "cut_off",
 ];
 
 impl Refusal {
-    /// Returns the stable code: the slug of the interface where one says the same, else that of the
-    /// rule.
+    /// Returns the stable code that the API reports.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
-            Self::Rule(reason) => code_of(*reason),
-            Self::Catalog(_) => "hash_mismatch",
-            Self::Contradiction(_) => "equivocation",
             Self::Form => "encoding_invalid",
+            Self::UnknownVersion => "unknown_version",
+            Self::Network => "network_mismatch",
+            Self::Unadmitted => "not_admitted",
+            Self::Identity => "bad_identity",
+            Self::Signature => "signature_invalid",
+            Self::Catalog(_) => "hash_mismatch",
             Self::CutOff => "cut_off",
         }
-    }
-}
-
-const fn code_of(reason: Reason) -> &'static str {
-    match reason {
-        Reason::WrongNetwork => "network_mismatch",
-        Reason::Unadmitted => "not_admitted",
-        Reason::BadSignature => "signature_invalid",
-        Reason::BadCatalog => "hash_mismatch",
-        Reason::Contradiction => "equivocation",
-        Reason::Malformed | Reason::TooLarge | Reason::BrokenPromise => "encoding_invalid",
-        reason => reason.code(),
     }
 }

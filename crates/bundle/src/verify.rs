@@ -2,9 +2,10 @@
 
 use std::io::Read;
 
-use kreisnetz_catalog::{Head, Leaf, parse_head, verify_standing_head};
-use kreisnetz_identity::{Digest, IdentityLog, NetworkId, Verified};
-use kreisnetz_protocol::Reason;
+use kreisnetz_catalog::{
+    Head, HeadError, HeadRefused, Leaf, VerifiedUpdate, parse_head, verify_head,
+};
+use kreisnetz_identity::{Digest, Identity, IdentityError, NetworkId, PublisherId, Verified};
 
 use crate::{Body, Ending, OpenError, Opening, Part, ReadError, Reader, Refusal, Refused};
 
@@ -32,7 +33,7 @@ pub struct BundleReport {
 #[derive(Clone, Debug)]
 pub struct CatalogReport {
     /// Whose it is.
-    pub identity: IdentityLog,
+    pub identity: Identity,
     /// Its head.
     pub head: Verified<Head>,
     /// Live entries.
@@ -56,6 +57,20 @@ pub enum VerifyError {
     Read(#[from] ReadError),
 }
 
+/// Error extracting one catalog from a bundle.
+#[derive(Debug, thiserror::Error)]
+pub enum FindError {
+    /// The catalog is there, but does not verify.
+    #[error(transparent)]
+    Refused(#[from] Refusal),
+    /// The bundle is cut off or altered, so the catalog may have been in it.
+    #[error("the bundle is cut off or altered")]
+    Damaged,
+    /// The source failed.
+    #[error(transparent)]
+    Read(#[from] ReadError),
+}
+
 impl BundleReport {
     /// Says whether everything in it verifies and nothing is missing.
     #[must_use]
@@ -73,8 +88,7 @@ impl BundleReport {
 impl Bundle {
     /// Verifies every catalog; where a network is known, only a bundle of that one is looked at.
     ///
-    /// Who is a member, what time it is and what is held elsewhere are not asked: see
-    /// [`Standing`](crate::Standing).
+    /// Membership is not checked, nor whether a higher head exists.
     ///
     /// # Errors
     ///
@@ -104,8 +118,12 @@ impl Bundle {
         let (mut catalogs, mut refused) = (Vec::new(), Vec::new());
         let ending = loop {
             match reader.next_part()? {
-                Part::Catalog(opening) => match verify_catalog(&mut reader, &opening, network)? {
-                    Ok(catalog) => catalogs.push(catalog),
+                Part::Catalog(opening) => match reader.verify_catalog(&opening)? {
+                    Ok((identity, update)) => catalogs.push(CatalogReport {
+                        identity,
+                        head: update.head().clone(),
+                        entries: update.leaves().iter().filter_map(Leaf::entry).count() as u64,
+                    }),
                     Err(refusal) => refused.push(Refused {
                         publisher: Some(opening.publisher),
                         refusal,
@@ -127,43 +145,72 @@ impl Bundle {
     }
 }
 
-fn verify_catalog<R: Read>(
-    reader: &mut Reader<R>,
-    opening: &Opening,
-    network: NetworkId,
-) -> Result<Result<CatalogReport, Refusal>, ReadError> {
-    let (identity, head) = match verify_opening(opening, network) {
-        Ok(verified) => verified,
-        Err(reason) => return Ok(Err(Refusal::Rule(reason))),
-    };
-    let delta = match reader.body(head.clone())? {
-        Body::Whole(delta) => delta,
-        Body::Refused(refusal) => return Ok(Err(refusal)),
-    };
-    Ok(match delta.verify(&[], |_| None) {
-        Ok(update) => {
-            let entries = update.leaves().iter().filter_map(Leaf::entry).count() as u64;
-            Ok(CatalogReport {
-                identity,
-                head,
-                entries,
-            })
+impl<R: Read> Reader<R> {
+    /// Skips to the catalog of `publisher` and verifies it. Returns `None` if an intact bundle does
+    /// not contain it.
+    ///
+    /// # Errors
+    ///
+    /// [`FindError`].
+    pub fn find(
+        &mut self,
+        publisher: &PublisherId,
+    ) -> Result<Option<(Identity, VerifiedUpdate)>, FindError> {
+        loop {
+            match self.next_part()? {
+                Part::Catalog(opening) if opening.publisher == *publisher => {
+                    return Ok(Some(self.verify_catalog(&opening)??));
+                }
+                Part::Refused(refused) if refused.publisher == Some(*publisher) => {
+                    return Err(refused.refusal.into());
+                }
+                Part::Catalog(_) | Part::Refused(_) => {}
+                Part::End(Ending::Whole) => return Ok(None),
+                Part::End(Ending::CutOff | Ending::Altered) => return Err(FindError::Damaged),
+            }
         }
-        Err(bad) => Err(Refusal::Catalog(bad)),
-    })
+    }
+
+    fn verify_catalog(
+        &mut self,
+        opening: &Opening,
+    ) -> Result<Result<(Identity, VerifiedUpdate), Refusal>, ReadError> {
+        let (identity, head) = match opening.verify(self.network()) {
+            Ok(verified) => verified,
+            Err(refusal) => return Ok(Err(refusal)),
+        };
+        Ok(match self.body(head)? {
+            Body::Whole(delta) => match delta.verify(&[], |_| None) {
+                Ok(update) => Ok((identity, update)),
+                Err(bad) => Err(bad.into()),
+            },
+            Body::Refused(refusal) => Err(refusal),
+        })
+    }
 }
 
-fn verify_opening(
-    opening: &Opening,
-    network: NetworkId,
-) -> Result<(IdentityLog, Verified<Head>), Reason> {
-    let events = opening.events.iter().map(Vec::as_slice);
-    let log = IdentityLog::read(events, network).map_err(|_| Reason::BadIdentity)?;
-    let head = parse_head(&opening.head).map_err(|_| Reason::Malformed)?;
-    let claims = head.claims();
-    if claims.network != network || claims.publisher != log.publisher() {
-        return Err(Reason::BrokenPromise);
+impl Opening {
+    /// Verifies the inception, and that its publisher signed the head.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal`].
+    pub fn verify(&self, network: NetworkId) -> Result<(Identity, Verified<Head>), Refusal> {
+        let identity = Identity::verify(&self.inception, network).map_err(|error| match error {
+            IdentityError::UnknownVersion(_) => Refusal::UnknownVersion,
+            IdentityError::Network => Refusal::Network,
+            IdentityError::Cose(_) | IdentityError::Bounds(_) | IdentityError::Signatures => {
+                Refusal::Identity
+            }
+        })?;
+        let head = parse_head(&self.head).map_err(|error| match error {
+            HeadError::UnknownVersion(_) => Refusal::UnknownVersion,
+            HeadError::Cose(_) | HeadError::Bounds(_) => Refusal::Form,
+        })?;
+        let head = verify_head(head, &identity).map_err(|error| match error {
+            HeadRefused::Network => Refusal::Network,
+            HeadRefused::Delegation(_) | HeadRefused::Signature => Refusal::Signature,
+        })?;
+        Ok((identity, head))
     }
-    let head = verify_standing_head(head, &log).map_err(kreisnetz_protocol::reason_of)?;
-    Ok((log, head))
 }

@@ -3,8 +3,7 @@
 use std::io::{self, Write};
 
 use kreisnetz_catalog::{Head, Leaf, Since};
-use kreisnetz_identity::{Digest, IdentityLog, NetworkId, PublisherId, Verified};
-use kreisnetz_protocol::limits::EVENTS_PER_FRAME;
+use kreisnetz_identity::{Digest, Identity, NetworkId, PublisherId, Verified};
 use kreisnetz_protocol::{DeltaFrames, Response};
 
 use crate::format::{MAGIC, VERSION};
@@ -69,15 +68,14 @@ impl<W: Write> Writer<W> {
         })
     }
 
-    /// Writes one catalog: all of its identity's events, its head, all leaves, and its entries as
-    /// they are read.
+    /// Writes one catalog: inception, head, all leaves, and the entries as they are read.
     ///
     /// # Errors
     ///
     /// [`WriteError`]; the bundle can then not be finished.
     pub fn catalog<E>(
         &mut self,
-        identity: &IdentityLog,
+        identity: &Identity,
         head: &Verified<Head>,
         leaves: &[Leaf],
         entries: impl IntoIterator<Item = Result<Vec<u8>, E>>,
@@ -86,7 +84,7 @@ impl<W: Write> Writer<W> {
             return Err(WriteError::Order);
         }
         self.last = Some(identity.publisher());
-        self.identity(identity)?;
+        self.record(&Response::Inception(identity.bytes().to_vec()).encode())?;
         for record in DeltaFrames::opening(head.bytes(), Since::Nothing, leaves) {
             self.record(&record)?;
         }
@@ -125,17 +123,6 @@ impl<W: Write> Writer<W> {
             bytes: self.tally.bytes(),
             sha256: self.tally.digest(),
         })
-    }
-
-    fn identity(&mut self, identity: &IdentityLog) -> io::Result<()> {
-        let events: Vec<Vec<u8>> = identity
-            .events()
-            .map(|event| event.bytes().to_vec())
-            .collect();
-        for part in events.chunks(EVENTS_PER_FRAME) {
-            self.record(&Response::Events(part.to_vec()).encode())?;
-        }
-        Ok(())
     }
 
     fn record(&mut self, record: &[u8]) -> io::Result<()> {

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use jiff::ToSpan;
 use jiff::civil::{Date, date};
 use kreisnetz_catalog::NetworkFile;
-use kreisnetz_catalog::admission::{Holds, Identity, Outcome, Register};
+use kreisnetz_catalog::admission::{Holds, Outcome, Profile, Register};
 use kreisnetz_entries::{Vouch, county};
 use kreisnetz_identity::{Ags, Class, Digest, PublisherId};
 
@@ -24,7 +24,7 @@ const FOUNDERS: usize = 7;
 
 struct Germany {
     register: Register,
-    identities: Vec<(PublisherId, Identity)>,
+    identities: Vec<(PublisherId, Profile)>,
     vouches: usize,
 }
 
@@ -52,13 +52,13 @@ fn germany(by: usize) -> Germany {
     let counties: Vec<Ags> = (0..COUNTIES)
         .map(|number| county::all()[number * 57 % COUNTIES].ags())
         .collect();
-    let identities: Vec<(PublisherId, Identity)> = (0..PUBLISHERS)
+    let identities: Vec<(PublisherId, Profile)> = (0..PUBLISHERS)
         .map(|number| {
             let identity = match counties.get(number) {
-                Some(ags) => Identity::new(Class::County, Some(*ags)),
+                Some(ags) => Profile::new(Class::County, Some(*ags)),
                 None => {
                     let ags = format!("{}{:03}", counties[number % COUNTIES], number / COUNTIES);
-                    Identity::new(Class::Municipality, ags.parse().ok())
+                    Profile::new(Class::Municipality, ags.parse().ok())
                 }
             };
             (
@@ -120,7 +120,7 @@ fn network(founders: &[(PublisherId, Option<Ags>)]) -> NetworkFile {
 fn one_more(
     register: &mut Register,
     now: &Outcome,
-    identities: &[(PublisherId, Identity)],
+    identities: &[(PublisherId, Profile)],
     seen: usize,
 ) -> Outcome {
     let newcomer = PublisherId::from(Digest::of(format!("newcomer {}", seen / 2).as_bytes()));
@@ -131,7 +131,7 @@ fn one_more(
         .map(|ags| format!("{ags}999"))
         .and_then(|ags| ags.parse().ok());
     if seen.is_multiple_of(2) {
-        register.set_identity(newcomer, Identity::new(Class::Municipality, ags));
+        register.set_identity(newcomer, Profile::new(Class::Municipality, ags));
     }
     // Its own county, then one that has vouches left: only they count.
     let author = identities[if seen.is_multiple_of(2) {

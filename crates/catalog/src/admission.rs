@@ -6,7 +6,7 @@
 //! the function reads, prepared for running it again after each change:
 //!
 //! * the network file, and the local [`Policy`];
-//! * an [`Identity`] for every publisher whose log is known;
+//! * an [`Profile`] for every publisher whose inception is known;
 //! * the [`Vouch`](kreisnetz_entries::Vouch)es of every author, as the entries of its newest catalog say them.
 //!
 //! [`Register::admit`] takes the day and what the store kept of the run before ([`Holds`]), and
@@ -17,12 +17,12 @@ mod budget;
 mod claim;
 mod counted;
 mod holds;
-mod identity;
 mod incremental;
 mod index;
 mod members;
 mod paths;
 mod policy;
+mod profile;
 mod reason;
 mod register;
 mod rule;
@@ -33,9 +33,9 @@ mod step;
 pub use budget::{VOUCHES_A_YEAR, WINDOW_DAYS};
 pub use counted::Counting;
 pub use holds::Holds;
-pub use identity::Identity;
 pub use members::{Admission, Membership};
 pub use policy::Policy;
+pub use profile::Profile;
 pub use reason::{Lack, Reason, Voucher};
 pub use register::Register;
 pub use rule::{LAENDER_MIN, MUNICIPALITY_VOUCHERS, QUORUM};

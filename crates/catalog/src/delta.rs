@@ -1,13 +1,12 @@
 //! Turns a held catalog into the publisher's newer one, and verifies that the result matches the
 //! signed head.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_canonical::text;
 use kreisnetz_entries::{ENTRY_BYTES_MAX, Slug};
 use kreisnetz_identity::{Digest, Verified};
 
-use crate::revision::Summary;
 use crate::{ENTRIES_MAX, Head, LEAVES_MAX, Leaf, LeafTree};
 
 /// What a delta counts from.
@@ -160,6 +159,33 @@ impl Delta {
 }
 
 impl VerifiedUpdate {
+    /// Returns the update for a head that was just signed over this tree.
+    pub(crate) fn signed(
+        head: Verified<Head>,
+        held: &LeafTree,
+        tree: LeafTree,
+        entries: Vec<Vec<u8>>,
+        held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
+    ) -> Result<Self, BadCatalog> {
+        check_summary(&head, &tree)?;
+        let (changed, removed) = difference(held, &tree);
+        let named: BTreeSet<Digest> = changed
+            .iter()
+            .filter_map(|leaf| Some(leaf.entry()?.0))
+            .collect();
+        let entries = entries
+            .into_iter()
+            .filter(|entry| named.contains(&Digest::of(entry)));
+        let entries = check_entries(&changed, entries.collect(), held_entry)?;
+        Ok(Self {
+            head,
+            tree,
+            changed,
+            removed,
+            entries,
+        })
+    }
+
     /// Returns the head.
     #[must_use]
     pub const fn head(&self) -> &Verified<Head> {
@@ -274,14 +300,16 @@ fn difference(held: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
     (changed, removed)
 }
 
+/// The root is checked first: after a fork, an honest delta can turn the held catalog into anything,
+/// which must not count against the sender.
 fn check_summary(head: &Head, tree: &LeafTree) -> Result<(), BadCatalog> {
+    let summary = (tree.root(), tree.count() as u64, tree.bytes());
+    // Leaves held from another epoch can have a `rev` that a peer would refuse in the whole list.
+    if summary != (head.root, head.count, head.bytes) || tree.highest_rev() > head.seq {
+        return Err(BadCatalog::Root);
+    }
     if tree.live() > ENTRIES_MAX {
         return Err(BadCatalog::TooMany);
     }
-    let summary = Summary::of_tree(tree, head.purge_floor);
-    if (summary.root, summary.count, summary.bytes) == (head.root, head.count, head.bytes) {
-        Ok(())
-    } else {
-        Err(BadCatalog::Root)
-    }
+    Ok(())
 }

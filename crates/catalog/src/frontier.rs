@@ -3,75 +3,58 @@
 
 use std::fmt;
 
-use kreisnetz_identity::{Digest, IdentityLog, PublisherId, Verified};
+use kreisnetz_identity::{Digest, PublisherId, Verified};
 use serde::{Deserialize, Serialize};
 
-use crate::{Head, Position, merkle_root};
+use crate::{Head, Rank, Ranked, merkle_root};
 
-/// CBOR `[publisher, epoch, seq, digest of the head, digest of the sorted ids of the events that
-/// the head does not name]`.
+/// CBOR `[publisher, epoch, seq, digest of the head, []]`. The last list contains the id of the
+/// publisher's [`Conflict`](crate::Conflict), if one is kept.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(from = "Row", into = "Row")]
 pub struct FrontierItem {
     /// The publisher of the head.
     pub publisher: PublisherId,
-    /// Epoch and number of the head.
-    pub position: Position,
-    /// Digest of the head.
-    pub head: Digest,
-    /// Digest over the sorted ids of the publisher's identity events that the head does not name
-    /// ([`IdentityLog::unnamed_events`]): nodes that hold the same head and know different events
-    /// differ here.
-    pub unnamed_events: Digest,
+    /// Epoch, number and digest of the head.
+    pub rank: Rank,
+    /// Always `None` under a `seen_root`.
+    pub conflict: Option<Digest>,
 }
 
 impl FrontierItem {
-    /// Returns the item of a head that stands.
+    /// Returns the item of a head, without a conflict.
     #[must_use]
-    pub fn of(head: &Verified<Head>, log: &IdentityLog) -> Self {
-        let unnamed_events = log.unnamed_events(Some(head.identity_tip));
+    pub fn of(head: &Verified<Head>) -> Self {
         Self {
             publisher: head.publisher,
-            position: head.position(),
-            head: head.digest(),
-            unnamed_events,
-        }
-    }
-
-    /// Returns the item of a publisher none of whose heads stands here: its events tell why.
-    #[must_use]
-    pub fn without_head(log: &IdentityLog) -> Self {
-        let position = Position { epoch: 0, seq: 0 };
-        Self {
-            publisher: log.publisher(),
-            position,
-            head: Digest::default(),
-            unnamed_events: log.unnamed_events(None),
+            rank: head.rank(),
+            conflict: None,
         }
     }
 }
 
-type Row = (PublisherId, u64, u64, Digest, Digest);
+type Row = (PublisherId, u64, u64, Digest, Vec<Digest>);
 
 impl From<Row> for FrontierItem {
-    fn from((publisher, epoch, seq, head, unnamed_events): Row) -> Self {
+    // A longer list would be encoded differently, so the decoder refuses it.
+    fn from((publisher, epoch, seq, digest, mut conflict): Row) -> Self {
         Self {
             publisher,
-            position: Position { epoch, seq },
-            head,
-            unnamed_events,
+            rank: Rank { epoch, seq, digest },
+            conflict: conflict.pop(),
         }
     }
 }
 
 impl From<FrontierItem> for Row {
     fn from(item: FrontierItem) -> Self {
+        let Rank { epoch, seq, digest } = item.rank;
         (
             item.publisher,
-            item.position.epoch,
-            item.position.seq,
-            item.head,
-            item.unnamed_events,
+            epoch,
+            seq,
+            digest,
+            Vec::from_iter(item.conflict),
         )
     }
 }

@@ -1,50 +1,46 @@
-//! The signed head of a catalog. One signature covers all entries.
+//! The signed head of a catalog, and the order of heads. One signature covers all entries.
 
 use kreisnetz_identity::{
-    Digest, HeadPosition, HeadRef, IdentityLog, NetworkId, NotDelegated, PublisherId, SecretKey,
-    Signed, Timestamp, Verified, cose,
+    Delegation, DelegationError, Digest, Identity, NetworkId, PublisherId, Signed, Signer,
+    Timestamp, Verified, cose,
 };
 use serde::{Deserialize, Serialize};
 
-/// Bytes of a head with its signature at most.
-pub const HEAD_BYTES_MAX: usize = 512;
-/// Seconds from `issued` to `expires` at most: 30 days.
-pub const HEAD_LIFETIME_SECONDS_MAX: u64 = 30 * 24 * 60 * 60;
-/// The version of the format that is read and written here.
+/// Maximum size of a signed head. With one root key it has about 700 bytes.
+pub const HEAD_BYTES_MAX: usize = 1_280;
 const VERSION: u64 = 1;
 
-/// What the publisher signs: the state of its catalog, and whom it has seen.
+/// Payload of a head: the state of a catalog, and the heads of others that its publisher had seen.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Head {
     v: u64,
-    /// Number of this head; counts on over epochs, the first has 1.
+    /// Number of this head. It starts at 1 in each epoch.
     pub seq: u64,
-    /// Digest of the head before; none for the first.
+    /// Digest of the previous head; `None` exactly if `seq` is 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub prev: Option<Digest>,
     /// Merkle root over the leaves.
     pub root: Digest,
     /// Sum of the lengths of the live entries.
     pub bytes: u64,
-    /// Number of leaves, tombstones too.
+    /// Number of leaves, including tombstones.
     pub count: u64,
-    /// Epoch of the signing key.
+    /// Epoch of the delegation.
     pub epoch: u64,
-    /// When it was signed.
+    /// Time of signing, by the signer's clock. Used for display only, and may have any value.
     pub issued: Timestamp,
-    /// When it is stale; at most 30 days later.
-    pub expires: Timestamp,
-    /// The network it belongs to.
+    /// The network that the publisher belongs to.
     pub network: NetworkId,
-    /// Whose catalog this is.
+    /// The owner of the catalog.
     pub publisher: PublisherId,
-    /// Merkle root over the frontier of all other publishers at that moment.
+    /// Merkle root over the frontier of all other publishers at the time of signing.
     pub seen_root: Digest,
-    /// Tombstones of this `rev` and before are gone.
+    /// The delegation to the key that signs this head. Because it is embedded, the inception is
+    /// enough to verify any head.
+    pub delegation: Signed<Delegation>,
+    /// Tombstones up to this `rev` are purged, unless they are permanent.
     pub purge_floor: u64,
-    /// Digest of the last event of the identity log.
-    pub identity_tip: Digest,
 }
 
 impl cose::Payload for Head {
@@ -52,72 +48,136 @@ impl cose::Payload for Head {
     const BYTES_MAX: usize = HEAD_BYTES_MAX;
 }
 
-/// The place of a head in its publisher's line; the order of heads.
+/// Epoch and number of a head. After a fork, two heads can have the same position.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 pub struct Position {
-    /// Epoch, which a root event opens; compared first.
+    /// Epoch of the delegation; compared first.
     pub epoch: u64,
-    /// Number of the head.
+    /// Number of the head within its epoch.
     pub seq: u64,
 }
 
-/// Why bytes are no head that can be judged.
+/// The total order of a publisher's heads; CBOR `[epoch, seq, digest]`.
+///
+/// Of all validly signed heads whose catalogs verify, the one with the highest rank is the catalog.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, PartialEq, Serialize)]
+#[serde(from = "(u64, u64, Digest)", into = "(u64, u64, Digest)")]
+pub struct Rank {
+    /// Epoch of the delegation.
+    pub epoch: u64,
+    /// Number of the head within its epoch.
+    pub seq: u64,
+    /// Digest of the signed head.
+    pub digest: Digest,
+}
+
+impl Ord for Rank {
+    /// The ordering rule.
+    fn cmp(&self, other: &Self) -> std::cmp::Ordering {
+        (self.epoch, self.seq, self.digest).cmp(&(other.epoch, other.seq, other.digest))
+    }
+}
+
+impl PartialOrd for Rank {
+    fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl Rank {
+    /// Returns epoch and number.
+    #[must_use]
+    pub const fn position(self) -> Position {
+        Position {
+            epoch: self.epoch,
+            seq: self.seq,
+        }
+    }
+}
+
+impl From<(u64, u64, Digest)> for Rank {
+    fn from((epoch, seq, digest): (u64, u64, Digest)) -> Self {
+        Self { epoch, seq, digest }
+    }
+}
+
+impl From<Rank> for (u64, u64, Digest) {
+    fn from(rank: Rank) -> Self {
+        (rank.epoch, rank.seq, rank.digest)
+    }
+}
+
+/// A signed head, verified or not.
+pub trait Ranked {
+    /// Returns the head's rank.
+    fn rank(&self) -> Rank;
+}
+
+impl Ranked for Verified<Head> {
+    fn rank(&self) -> Rank {
+        (self.epoch, self.seq, self.digest()).into()
+    }
+}
+
+impl Ranked for Signed<Head> {
+    fn rank(&self) -> Rank {
+        (self.claims().epoch, self.claims().seq, self.digest()).into()
+    }
+}
+
+/// Error parsing a head.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum HeadError {
-    /// Not the COSE form, or not the payload of this version.
+    /// Not a `COSE_Sign1` with a head as its payload.
     #[error(transparent)]
     Cose(#[from] cose::CoseError),
-    /// A later version: nobody's fault, to be ignored.
+    /// A later version of the format, which is not the sender's fault.
     #[error("a head of version {0}, which needs a newer kreisnetz")]
     UnknownVersion(u64),
-    /// A field outside its bounds.
+    /// The named field is invalid.
     #[error("the field `{0}` is outside its bounds")]
     Bounds(&'static str),
 }
 
-/// Why a well-formed head is not accepted from its publisher.
-#[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
+/// Error verifying a well-formed head.
+#[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum HeadRefused {
-    /// No key of the publisher may sign it.
+    /// The head names another network than its publisher's inception.
+    #[error("the head belongs to another network than its publisher")]
+    Network,
+    /// The publisher's root keys did not sign the delegation.
     #[error(transparent)]
-    NotDelegated(#[from] NotDelegated),
-    /// The signature does not hold.
+    Delegation(#[from] DelegationError),
+    /// The delegated key did not sign the head.
     #[error("the signature of the head is not valid")]
     Signature,
 }
 
 impl Head {
-    /// Returns the head that says this; `sign_head` makes it one that counts.
+    /// Returns the unsigned head of an empty catalog, as the first of the signer's epoch.
+    ///
+    /// [`Revision::sign`](crate::Revision::sign) is the usual way to a head.
     #[must_use]
-    pub fn new(claims: HeadClaims) -> Self {
-        let HeadClaims {
-            position,
-            prev,
-            revision,
-            issued,
-            expires,
-            seen_root,
-            identity,
-        } = claims;
+    pub fn first(signer: &Signer, issued: Timestamp) -> Self {
+        let empty = crate::merkle_root(Vec::<Vec<u8>>::new());
         Self {
             v: VERSION,
-            seq: position.seq,
-            prev,
-            root: revision.root,
-            bytes: revision.bytes,
-            count: revision.count,
-            epoch: position.epoch,
+            seq: 1,
+            prev: None,
+            root: empty,
+            bytes: 0,
+            count: 0,
+            epoch: signer.epoch(),
             issued,
-            expires,
-            network: identity.network,
-            publisher: identity.publisher,
-            seen_root,
-            purge_floor: revision.purge_floor,
-            identity_tip: identity.tip,
+            network: signer.identity().network(),
+            publisher: signer.publisher(),
+            seen_root: empty,
+            delegation: signer.delegation().clone(),
+            purge_floor: 0,
         }
     }
 
-    /// Returns the place in the publisher's line.
+    /// Returns epoch and number.
     #[must_use]
     pub const fn position(&self) -> Position {
         Position {
@@ -126,76 +186,36 @@ impl Head {
         }
     }
 
-    /// Says whether the head is past its time, within a tolerance for wrong clocks.
+    /// Whether the head names this delegation. Payloads are compared, because a thief of the signing
+    /// key can replace its signature on the delegation with another valid one.
     #[must_use]
-    pub fn is_expired(&self, now: Timestamp, tolerance: u64) -> bool {
-        self.expires.plus(tolerance) < now
+    pub fn is_under(&self, delegation: &Signed<Delegation>) -> bool {
+        self.delegation.claims() == delegation.claims()
     }
 
     fn check(&self) -> Result<(), HeadError> {
+        let delegation = self.delegation.claims();
         let rules = [
             ("seq", self.seq > 0),
-            ("epoch", self.epoch > 0),
+            ("epoch", self.epoch == delegation.epoch),
+            ("publisher", self.publisher == delegation.publisher),
             ("prev", self.prev.is_none() == (self.seq == 1)),
             ("count", self.count <= crate::LEAVES_MAX as u64),
             ("bytes", self.bytes <= crate::CATALOG_BYTES_MAX),
             ("purge_floor", self.purge_floor < self.seq),
         ];
-        match rules.iter().find(|(_, holds)| !holds) {
+        match rules.iter().find(|(_, is_valid)| !is_valid) {
             Some((field, _)) => Err(HeadError::Bounds(field)),
             None => Ok(()),
         }
     }
 }
 
-/// What goes into a head, put together by who signs.
-#[derive(Clone, Debug)]
-pub struct HeadClaims {
-    /// Epoch and number of the head.
-    pub position: Position,
-    /// Digest of the head before.
-    pub prev: Option<Digest>,
-    /// What the catalog comes to.
-    pub revision: crate::revision::Summary,
-    /// When it is signed.
-    pub issued: Timestamp,
-    /// When it is stale.
-    pub expires: Timestamp,
-    /// Root over the frontier of the others.
-    pub seen_root: Digest,
-    /// The publisher, and the identity event that lets it sign.
-    pub identity: Author,
-}
-
-/// Whose head it is: the part of an identity that a head names.
-#[derive(Clone, Copy, Debug)]
-pub struct Author {
-    network: NetworkId,
-    publisher: PublisherId,
-    tip: Digest,
-}
-
-impl From<&IdentityLog> for Author {
-    fn from(log: &IdentityLog) -> Self {
-        Self {
-            network: log.network(),
-            publisher: log.publisher(),
-            tip: log.tip(),
-        }
-    }
-}
-
-/// Signs a head.
-#[must_use]
-pub fn sign_head(head: &Head, key: &SecretKey) -> Vec<u8> {
-    cose::sign1(head, key)
-}
-
-/// Reads a head without believing it: form, version and bounds.
+/// Parses a head and checks its version and bounds, but no signature.
 ///
 /// # Errors
 ///
-/// [`HeadError`]; an unknown version blames nobody.
+/// [`HeadError`].
 pub fn parse_head(bytes: &[u8]) -> Result<Signed<Head>, HeadError> {
     #[derive(Deserialize)]
     struct Version {
@@ -212,54 +232,18 @@ pub fn parse_head(bytes: &[u8]) -> Result<Signed<Head>, HeadError> {
     Ok(head)
 }
 
-/// Checks that a head stands: its publisher's identity vouches for it now, and the key that is
-/// delegated there signed it.
+/// Verifies that the publisher's root keys signed the delegation, and that the delegated key signed
+/// the head. Whether a higher head exists is a separate question.
 ///
 /// # Errors
 ///
-/// [`HeadRefused`]; where the tip is unknown, the log is to be asked for.
-pub fn verify_standing_head(
-    head: Signed<Head>,
-    log: &IdentityLog,
-) -> Result<Verified<Head>, HeadRefused> {
-    let signer = log.judge(&judged(head.claims(), head.digest()))?;
-    head.verify(signer).map_err(|_| HeadRefused::Signature)
-}
-
-/// Checks that the key signed a head that was delegated where the head says, whatever became of
-/// branch, epoch or key since. Whether it counts now says [`stands`].
-///
-/// # Errors
-///
-/// [`HeadRefused`]; where the tip is unknown, the log is to be asked for.
-pub fn verify_signature(
-    head: Signed<Head>,
-    log: &IdentityLog,
-) -> Result<Verified<Head>, HeadRefused> {
+/// [`HeadRefused`].
+pub fn verify_head(head: Signed<Head>, identity: &Identity) -> Result<Verified<Head>, HeadRefused> {
     let claims = head.claims();
-    let signer = log.signer_once(&claims.identity_tip, claims.epoch, claims.issued)?;
-    head.verify(signer).map_err(|_| HeadRefused::Signature)
-}
-
-/// Says whether a head that its publisher signed still counts: later events of its identity may
-/// have voided it (docs/protocol.md, "Which heads stand").
-///
-/// # Errors
-///
-/// [`NotDelegated`], why it does not.
-pub fn stands(head: &Verified<Head>, log: &IdentityLog) -> Result<(), NotDelegated> {
-    log.judge(&judged(head, head.digest())).map(drop)
-}
-
-fn judged(head: &Head, digest: Digest) -> HeadPosition {
-    let place = HeadRef {
-        epoch: head.epoch,
-        seq: head.seq,
-        head: digest,
-    };
-    HeadPosition {
-        head: place,
-        tip: head.identity_tip,
-        issued: head.issued,
+    if claims.network != identity.network() {
+        return Err(HeadRefused::Network);
     }
+    claims.delegation.check(identity)?;
+    let signer = claims.delegation.claims().signer;
+    head.verify(&signer).map_err(|_| HeadRefused::Signature)
 }

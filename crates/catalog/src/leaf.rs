@@ -15,6 +15,9 @@ use crate::merkle::leaf_hash;
 /// Bytes of a kind's or reason's name at most.
 const NAME_BYTES_MAX: usize = 32;
 
+/// Reasons of withdrawals that are never purged and that win every merge.
+const PERMANENT_REASONS: [&str; 3] = ["recall", "legal", "personal-data"];
+
 /// CBOR `[slug, kind, rev, digest, length]`, or `[slug, kind, rev, reason]` for an entry that was
 /// withdrawn.
 ///
@@ -106,6 +109,30 @@ impl Leaf {
             Content::Live { digest, length } => Some((*digest, *length)),
             Content::Withdrawn { .. } => None,
         }
+    }
+
+    /// Whether this is a withdrawal for `recall`, `legal` or `personal-data`.
+    #[must_use]
+    pub fn is_permanent(&self) -> bool {
+        matches!(self.content(), Content::Withdrawn { reason } if PERMANENT_REASONS.contains(&reason.as_str()))
+    }
+
+    /// Whether this is a tombstone that a catalog with this purge floor no longer lists.
+    #[must_use]
+    pub fn is_purged(&self, purge_floor: u64) -> bool {
+        self.rev() <= purge_floor && self.entry().is_none() && !self.is_permanent()
+    }
+
+    /// Returns the same leaf with another `rev`.
+    #[must_use]
+    pub fn with_rev(&self, rev: u64) -> Self {
+        let Shared {
+            slug,
+            kind,
+            content,
+            ..
+        } = &*self.0;
+        Self::new(slug.clone(), kind.clone(), rev, content.clone())
     }
 
     /// Returns the bytes that the root commits to.

@@ -26,8 +26,9 @@ struct Block {
     /// Number and bytes of the live entries.
     live: usize,
     bytes: u64,
-    /// The `rev` of the oldest tombstone.
+    /// The `rev` of the oldest tombstone that can be purged.
     oldest_tombstone: Option<u64>,
+    highest_rev: u64,
     root: OnceLock<Digest>,
 }
 
@@ -60,6 +61,23 @@ impl LeafTree {
     #[must_use]
     pub fn count(&self) -> usize {
         self.blocks.iter().map(|block| block.leaves.len()).sum()
+    }
+
+    /// Returns the `rev` of the oldest tombstone that can be purged.
+    #[must_use]
+    pub fn oldest_tombstone(&self) -> Option<u64> {
+        self.blocks
+            .iter()
+            .filter_map(|block| block.oldest_tombstone)
+            .min()
+    }
+
+    pub(crate) fn highest_rev(&self) -> u64 {
+        self.blocks
+            .iter()
+            .map(|block| block.highest_rev)
+            .max()
+            .unwrap_or(0)
     }
 
     pub(crate) fn live(&self) -> usize {
@@ -102,7 +120,7 @@ impl LeafTree {
         changed: impl Iterator<Item = &'a Leaf>,
         purge_floor: u64,
     ) -> Self {
-        let stays = |leaf: &&Leaf| leaf.rev() > purge_floor || leaf.entry().is_some();
+        let stays = |leaf: &&Leaf| !leaf.is_purged(purge_floor);
         let mut changed = changed.peekable();
         let (mut blocks, mut loose) = (Vec::new(), Vec::new());
         for block in self.blocks.iter() {
@@ -138,12 +156,13 @@ impl Block {
                 .iter()
                 .filter_map(Leaf::entry)
                 .map(|(_, length)| length);
-            let tombstones = leaves.iter().filter(|leaf| leaf.entry().is_none());
+            let tombstones = leaves.iter().filter(|leaf| leaf.is_purged(u64::MAX));
             Arc::new(Self {
                 leaves: leaves.to_vec(),
                 live: lengths.clone().count(),
                 bytes: lengths.fold(0, u64::saturating_add),
                 oldest_tombstone: tombstones.map(Leaf::rev).min(),
+                highest_rev: leaves.iter().map(Leaf::rev).max().unwrap_or(0),
                 root: OnceLock::new(),
             })
         })

@@ -9,19 +9,20 @@
 //! The crate is pure: it has no disk, no network and no clock. It depends on `kreisnetz-canonical`,
 //! `kreisnetz-identity` and `kreisnetz-entries`.
 //!
-//! Begin with `head.rs` and `delta.rs`; for membership, with `admission.rs`.
+//! Begin with `head.rs`, whose [`Rank`] decides which head is the catalog, and `delta.rs`; for the
+//! repair after a fork, with `merge.rs`; for membership, with `admission.rs`.
 
 mod absence_proof;
 pub mod admission;
+mod conflict;
 mod delta;
-mod equivocation;
-mod freeze;
 mod frontier;
 pub mod groups;
 mod head;
 mod inclusion;
 mod leaf;
 mod leaf_tree;
+mod merge;
 mod merkle;
 mod network;
 mod proof;
@@ -31,26 +32,23 @@ mod witness;
 
 pub use absence_proof::Neighbours;
 pub use admission::{Admission, Membership};
+pub use conflict::{CONFLICT_BYTES_MAX, Conflict, ConflictError};
 pub use delta::{BadCatalog, Delta, Since, VerifiedUpdate};
-pub use equivocation::{
-    EQUIVOCATION_BYTES_MAX, Equivocation, NoEquivocation, Weight, contradict, is_healed, is_open,
-};
-pub use freeze::FreezePoint;
 pub use frontier::{Fingerprint, FrontierItem, fingerprint, fingerprint_of, seen_root};
 pub use head::{
-    Author, HEAD_BYTES_MAX, HEAD_LIFETIME_SECONDS_MAX, Head, HeadClaims, HeadError, HeadRefused,
-    Position, parse_head, sign_head, stands, verify_signature, verify_standing_head,
+    HEAD_BYTES_MAX, Head, HeadError, HeadRefused, Position, Rank, Ranked, parse_head, verify_head,
 };
 pub use inclusion::InclusionPath;
 pub use leaf::{Content, Leaf};
 pub use leaf_tree::LeafTree;
+pub use merge::{Merge, is_fork};
 pub use merkle::merkle_root;
 pub use network::{Founder, NetworkFile, NetworkFileError, name_of as network_name_of};
 pub use proof::{
     Evidence, PROOF_BYTES_MAX, PROOF_WITNESSES_MAX, Proof, ProofError, ProofReport, ProvenClaim,
     ProvenPublisher, ProvenWitness,
 };
-pub use revision::{Change, Revision, RevisionError, Summary};
+pub use revision::{Change, Revision, RevisionError};
 pub use stewards::{Pledge, STEWARD_WEIGHT_MAX, STEWARDS, stewards};
 pub use witness::{BadWitness, Sight, VerifiedWitness, WITNESS_BYTES_MAX, Witness};
 
@@ -61,5 +59,6 @@ pub const ENTRIES_MAX: usize = 10_000;
 pub const CATALOG_BYTES_MAX: u64 = 32 * 1024 * 1024;
 /// Leaves of one catalog at most, tombstones too.
 pub const LEAVES_MAX: usize = 20_000;
-/// Seconds for which a withdrawn entry leaves a tombstone: 180 days.
+/// Seconds for which a withdrawn entry leaves a tombstone, unless that is
+/// [permanent](Leaf::is_permanent): 180 days.
 pub const TOMBSTONE_SECONDS: u64 = 180 * 24 * 60 * 60;

@@ -2,21 +2,21 @@
 //!
 //! It shows that a publisher listed an entry in the catalog of one signed head, or listed none with
 //! a given slug, and which other counties had seen that head. It does not show that the head is the
-//! newest, that no key was revoked since, or that the publisher is the county that its inception
+//! newest, that its signing key was not replaced or stolen, or that the publisher is the county that its inception
 //! names. For the last, people compare the check digits.
 
 mod file;
 mod report;
 
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{IdentityLog, NetworkId, Verified, VerifyEventError};
+use kreisnetz_identity::{Identity, IdentityError, NetworkId, Verified};
 
 use crate::{BadWitness, Head, HeadError, HeadRefused, Leaf, VerifiedWitness, parse_head};
 use file::File;
 pub use report::{ProofReport, ProvenClaim, ProvenPublisher, ProvenWitness};
 
 /// Bytes of a proof file at most.
-pub const PROOF_BYTES_MAX: usize = 4 * 1024 * 1024;
+pub const PROOF_BYTES_MAX: usize = 512 * 1024;
 /// Witnesses of one proof at most.
 pub const PROOF_WITNESSES_MAX: usize = 64;
 
@@ -26,7 +26,7 @@ pub struct Evidence<'a> {
     /// The head whose catalog is meant.
     pub head: &'a Verified<Head>,
     /// The publisher's identity.
-    pub identity: &'a IdentityLog,
+    pub identity: &'a Identity,
     /// All leaves of the head's catalog, sorted.
     pub leaves: &'a [Leaf],
     /// The name that is asked for, listed or not.
@@ -34,7 +34,7 @@ pub struct Evidence<'a> {
     /// The entry's bytes, where it is live.
     pub entry: Option<&'a [u8]>,
     /// Witnesses with their identities; those that say nothing about the head are left out.
-    pub witnesses: Vec<(VerifiedWitness, IdentityLog)>,
+    pub witnesses: Vec<(VerifiedWitness, Identity)>,
 }
 
 /// The bytes of a proof file.
@@ -58,18 +58,15 @@ pub enum ProofError {
     /// It belongs to another network than the one that was named.
     #[error("the proof belongs to another network")]
     Network,
-    /// The events of the publisher are no identity.
+    /// The inception of the publisher is invalid.
     #[error("the identity of the publisher: {0}")]
-    Identity(VerifyEventError),
+    Identity(IdentityError),
     /// The head cannot be read.
     #[error("the head: {0}")]
     Head(#[from] HeadError),
     /// The head is not signed by the publisher's key.
     #[error("the head: {0}")]
     Refused(#[from] HeadRefused),
-    /// The head is another publisher's.
-    #[error("the head belongs to another publisher than the identity")]
-    Publisher,
     /// The leaf is none, or has another name.
     #[error("the leaf is not that of the name asked for")]
     Leaf,
@@ -90,13 +87,13 @@ pub enum ProofError {
         /// What is wrong with it.
         error: BadWitness,
     },
-    /// The events of a witness are no identity; counted from 1.
+    /// The inception of a witness is invalid; counted from 1.
     #[error("the identity of the witness at place {place}: {error}")]
     WitnessIdentity {
         /// Its place among the witnesses.
         place: usize,
         /// What is wrong with the identity.
-        error: VerifyEventError,
+        error: IdentityError,
     },
     /// A witness that says nothing about the head, or one out of order; counted from 1.
     #[error(
@@ -112,14 +109,10 @@ impl Proof {
     /// # Errors
     ///
     /// [`ProofError::Leaf`], [`ProofError::Entry`] or [`ProofError::Neighbours`] where the evidence
-    /// is not of one catalog, [`ProofError::TooLarge`] for an identity that fills the file alone.
+    /// is not of one catalog.
     pub fn of(evidence: Evidence<'_>) -> Result<Self, ProofError> {
         let bytes = File::of(evidence)?.encode();
-        if bytes.len() > PROOF_BYTES_MAX {
-            Err(ProofError::TooLarge)
-        } else {
-            Ok(Self { bytes })
-        }
+        Ok(Self { bytes })
     }
 
     /// Returns the bytes.
@@ -141,7 +134,7 @@ impl Proof {
         if claimed.claims().network != network {
             return Err(ProofError::Network);
         }
-        let identity = file::log(&file.events, network).map_err(ProofError::Identity)?;
+        let identity = Identity::verify(&file.inception, network).map_err(ProofError::Identity)?;
         report::check(&file, claimed, &identity)
     }
 }

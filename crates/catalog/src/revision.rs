@@ -1,11 +1,14 @@
-//! Applies changes to the own catalog and prepares its next state for signing.
+//! Builds and signs the next state of the own catalog.
 
 use std::collections::BTreeMap;
 
 use kreisnetz_entries::{ENTRY_BYTES_MAX, Slug};
-use kreisnetz_identity::Digest;
+use kreisnetz_identity::{Digest, Signer, Timestamp, Verified, cose};
 
-use crate::{CATALOG_BYTES_MAX, ENTRIES_MAX, LEAVES_MAX, Leaf, LeafTree};
+use crate::{
+    BadCatalog, CATALOG_BYTES_MAX, ENTRIES_MAX, Head, LEAVES_MAX, Leaf, LeafTree, Merge,
+    VerifiedUpdate, parse_head,
+};
 
 /// One change to one's own catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -19,7 +22,7 @@ pub enum Change {
         /// The encoded entry.
         entry: Vec<u8>,
     },
-    /// An entry is withdrawn.
+    /// An entry is withdrawn, or an earlier withdrawal gets a [permanent](Leaf::is_permanent) reason.
     Withdraw {
         /// The entry's slug.
         slug: Slug,
@@ -55,79 +58,45 @@ pub enum RevisionError {
     /// What is to be withdrawn is not there.
     #[error("there is no entry {0} to withdraw")]
     NotThere(Slug),
+    /// The previous head has the highest possible number. Only a new epoch can follow it.
+    #[error("no number is left in this epoch")]
+    SeqExhausted,
+    /// An entry is malformed, does not match its leaf, or is missing.
+    #[error(transparent)]
+    Catalog(#[from] BadCatalog),
 }
 
-/// What a catalog comes to: the figures that its head states.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub struct Summary {
-    /// Merkle root over the leaves.
-    pub root: Digest,
-    /// Number of leaves.
-    pub count: u64,
-    /// Sum of the lengths of the live entries.
-    pub bytes: u64,
-    /// Tombstones of this `rev` and before are gone.
-    pub purge_floor: u64,
-}
-
-impl Summary {
-    /// Returns the figures of sorted leaves.
-    #[must_use]
-    pub fn of(leaves: &[Leaf], purge_floor: u64) -> Self {
-        Self::of_tree(&LeafTree::new(leaves), purge_floor)
-    }
-
-    pub(crate) fn of_tree(tree: &LeafTree, purge_floor: u64) -> Self {
-        Self {
-            root: tree.root(),
-            count: tree.count() as u64,
-            bytes: tree.bytes(),
-            purge_floor,
-        }
-    }
-}
-
-/// The next state of one's own catalog.
+/// The next state of the own catalog, not signed yet.
 #[derive(Clone, Debug)]
 pub struct Revision {
+    seq: u64,
+    prev: Option<Digest>,
     tree: LeafTree,
-    changed: Vec<Leaf>,
+    purge_floor: u64,
+    /// Bytes of the entries that may not be stored yet.
     entries: Vec<Vec<u8>>,
-    summary: Summary,
 }
 
 impl Revision {
-    /// Applies changes to the sorted leaves held now; they are all of the head `seq`.
+    /// Applies changes to the catalog of the head `prev`, whose leaves are `held`. Without a head,
+    /// `held` is empty. `purge_floor` is at least that of `prev`, and at most its `seq`.
     ///
     /// # Errors
     ///
-    /// [`RevisionError`]; nothing is changed.
-    pub fn of(
-        held: &[Leaf],
+    /// [`RevisionError`].
+    pub fn after(
+        prev: Option<&Verified<Head>>,
+        held: &LeafTree,
         changes: Vec<Change>,
-        seq: u64,
         purge_floor: u64,
     ) -> Result<Self, RevisionError> {
-        Self::on(&LeafTree::new(held), changes, seq, purge_floor)
-    }
-
-    /// Applies changes as [`Self::of`] does, and reuses the hashes of the tree.
-    ///
-    /// # Errors
-    ///
-    /// [`RevisionError`]; nothing is changed.
-    pub fn on(
-        tree: &LeafTree,
-        changes: Vec<Change>,
-        seq: u64,
-        purge_floor: u64,
-    ) -> Result<Self, RevisionError> {
+        let seq = next_seq(prev)?;
         let mut newest: BTreeMap<Slug, Leaf> = BTreeMap::new();
         let find = |slug: &Slug| {
-            let held = tree.leaves();
+            let held = held.leaves();
             held.get(held.binary_search_by_key(&slug, Leaf::slug).ok()?)
         };
-        let (mut changed, mut entries) = (Vec::new(), Vec::new());
+        let mut entries = Vec::new();
         for change in changes {
             let leaf = match change {
                 Change::Put { slug, kind, entry } => {
@@ -142,48 +111,120 @@ impl Revision {
                     leaf
                 }
                 Change::Withdraw { slug, reason } => {
-                    match newest.get(&slug).or_else(|| find(&slug)) {
-                        Some(leaf) if leaf.entry().is_some() => {
-                            Leaf::withdrawn(slug, leaf.kind().to_owned(), seq, reason)
-                        }
-                        _ => return Err(RevisionError::NotThere(slug)),
+                    let Some(old) = newest.get(&slug).or_else(|| find(&slug)) else {
+                        return Err(RevisionError::NotThere(slug));
+                    };
+                    let leaf = Leaf::withdrawn(slug.clone(), old.kind().to_owned(), seq, reason);
+                    let changes_reason = leaf.is_permanent() && leaf.content() != old.content();
+                    if old.entry().is_none() && !changes_reason {
+                        return Err(RevisionError::NotThere(slug));
                     }
+                    leaf
                 }
             };
-            newest.insert(leaf.slug().clone(), leaf.clone());
-            changed.push(leaf);
+            newest.insert(leaf.slug().clone(), leaf);
         }
-        let tree = tree.merge(newest.values(), purge_floor);
-        let summary = Summary::of_tree(&tree, purge_floor);
+        let tree = held.merge(newest.values(), purge_floor);
+        Self::new(prev, tree, purge_floor, entries)
+    }
+
+    /// Continues `winner`, the higher of two merged heads, with the merged leaves. `entries` are the
+    /// bytes that came with the foreign catalog.
+    ///
+    /// # Errors
+    ///
+    /// [`RevisionError::TooMany`] or [`RevisionError::SeqExhausted`].
+    pub fn merged(
+        winner: &Verified<Head>,
+        merge: &Merge,
+        entries: Vec<Vec<u8>>,
+    ) -> Result<Self, RevisionError> {
+        let tree = LeafTree::new(&merge.leaves);
+        Self::new(Some(winner), tree, merge.purge_floor, entries)
+    }
+
+    /// Starts an epoch with these leaves, each with `rev` 1. Of two leaves with one slug the later
+    /// one is used. `entries` are the bytes that are not stored yet.
+    ///
+    /// # Errors
+    ///
+    /// [`RevisionError::TooMany`].
+    pub fn first_of_epoch(leaves: &[Leaf], entries: Vec<Vec<u8>>) -> Result<Self, RevisionError> {
+        let by_slug = leaves.iter().map(|leaf| (leaf.slug(), leaf.with_rev(1)));
+        let leaves = Vec::from_iter(BTreeMap::from_iter(by_slug).into_values());
+        Self::new(None, LeafTree::new(&leaves), 0, entries)
+    }
+
+    fn new(
+        prev: Option<&Verified<Head>>,
+        tree: LeafTree,
+        purge_floor: u64,
+        entries: Vec<Vec<u8>>,
+    ) -> Result<Self, RevisionError> {
+        let seq = next_seq(prev)?;
+        assert!(purge_floor < seq, "the purge floor lies in the past");
         if tree.live() > ENTRIES_MAX
             || tree.count() > LEAVES_MAX
-            || summary.bytes > CATALOG_BYTES_MAX
+            || tree.bytes() > CATALOG_BYTES_MAX
         {
             return Err(RevisionError::TooMany);
         }
         Ok(Self {
+            seq,
+            prev: prev.map(Verified::digest),
             tree,
-            changed,
+            purge_floor,
             entries,
-            summary,
         })
     }
 
-    /// Returns the figures for the head.
+    /// Returns the Merkle root over the leaves.
     #[must_use]
-    pub const fn summary(&self) -> Summary {
-        self.summary
+    pub fn root(&self) -> Digest {
+        self.tree.root()
     }
 
-    /// Returns all leaves, sorted by slug.
+    /// Returns the number of leaves, including tombstones.
     #[must_use]
-    pub fn leaves(&self) -> &[Leaf] {
-        self.tree.leaves()
+    pub fn count(&self) -> usize {
+        self.tree.count()
     }
 
-    /// Returns the leaves that changed, and the bytes of the new entries, as a delta carries them.
-    #[must_use]
-    pub fn into_delta_parts(self) -> (Vec<Leaf>, Vec<Vec<u8>>) {
-        (self.changed, self.entries)
+    /// Signs the head, and checks the changed entries as a peer will.
+    ///
+    /// The update is relative to `held`, the stored leaves. `held_entry` looks up stored entries.
+    ///
+    /// # Errors
+    ///
+    /// [`RevisionError::Catalog`].
+    pub fn sign(
+        self,
+        signer: &Signer,
+        issued: Timestamp,
+        seen_root: Digest,
+        held: &LeafTree,
+        held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
+    ) -> Result<VerifiedUpdate, RevisionError> {
+        let mut head = Head::first(signer, issued);
+        (head.seq, head.prev) = (self.seq, self.prev);
+        (head.root, head.count) = (self.tree.root(), self.tree.count() as u64);
+        (head.bytes, head.purge_floor) = (self.tree.bytes(), self.purge_floor);
+        head.seen_root = seen_root;
+        let head = parse_head(&cose::sign1(&head, signer.key()))
+            .expect("a revision is within the bounds of a head")
+            .verify(&signer.key().public())
+            .expect("a key verifies its own signature");
+        Ok(VerifiedUpdate::signed(
+            head,
+            held,
+            self.tree,
+            self.entries,
+            held_entry,
+        )?)
     }
+}
+
+fn next_seq(prev: Option<&Verified<Head>>) -> Result<u64, RevisionError> {
+    let seq = prev.map_or(0, |prev| prev.seq);
+    seq.checked_add(1).ok_or(RevisionError::SeqExhausted)
 }

@@ -5,17 +5,14 @@
 //! another publisher. It does not say that the county agreed with anything, or when it first saw
 //! the head.
 
-use kreisnetz_identity::{
-    Digest, IdentityLog, NotDelegated, PublisherId, Signed, Timestamp, Verified,
-};
+use kreisnetz_identity::{Digest, Identity, PublisherId, Signed, Timestamp, Verified};
 use serde_bytes::{ByteBuf, Bytes};
 
 use crate::{
-    FrontierItem, Head, HeadError, HeadRefused, InclusionPath, parse_head, seen_root,
-    verify_standing_head,
+    FrontierItem, Head, HeadError, HeadRefused, InclusionPath, parse_head, seen_root, verify_head,
 };
 
-/// Bytes of a witness at most; one in a full network of 16,384 publishers has about 1.2 KiB.
+/// Bytes of a witness at most; one in a full network of 16,384 publishers has about 1.3 KiB.
 pub const WITNESS_BYTES_MAX: usize = 4 * 1024;
 
 /// CBOR `[head, item, index, size, [hashes]]` as received: whose word it claims to be, and about
@@ -47,26 +44,12 @@ pub enum BadWitness {
     /// A head that its county did not sign, as far as is known here.
     #[error(transparent)]
     Refused(#[from] HeadRefused),
-    /// The log given is that of another county, or the head belongs to another network.
-    #[error("the head belongs to another county or network than the identity given")]
-    Publisher,
     /// A county's word about itself counts for nothing.
     #[error("a county does not witness itself")]
     Own,
     /// The item does not stand in the frontier of the head.
     #[error("the item does not stand in the frontier that the head names")]
     Path,
-}
-
-impl BadWitness {
-    /// Says whether a newer identity log of the witness may make it good.
-    #[must_use]
-    pub const fn needs_identity(&self) -> bool {
-        matches!(
-            self,
-            Self::Refused(HeadRefused::NotDelegated(NotDelegated::UnknownTip))
-        )
-    }
 }
 
 /// What a witness says about one head.
@@ -76,8 +59,7 @@ pub enum Sight {
     This,
     /// It had seen a later head of the same epoch.
     Later,
-    /// It had seen another head at the same place: a claim, which the other head turns into a
-    /// proof.
+    /// It had seen another head at the same place.
     Contradicts,
 }
 
@@ -107,13 +89,12 @@ impl Witness {
     ///
     /// # Errors
     ///
-    /// [`BadWitness`]; where it [needs an identity](BadWitness::needs_identity), the log is to be
-    /// asked for.
-    pub fn verify(bytes: &[u8], log: &IdentityLog) -> Result<VerifiedWitness, BadWitness> {
-        Self::parse(bytes)?.verify_by(log)
+    /// [`BadWitness`].
+    pub fn verify(bytes: &[u8], identity: &Identity) -> Result<VerifiedWitness, BadWitness> {
+        Self::parse(bytes)?.verify_by(identity)
     }
 
-    /// Returns who claims to speak: whose identity log [`Self::verify`] needs.
+    /// Returns who claims to speak: whose identity [`Self::verify`] needs.
     #[must_use]
     pub const fn witness(&self) -> PublisherId {
         self.head.claims().publisher
@@ -125,17 +106,20 @@ impl Witness {
         &self.item
     }
 
+    /// Returns the epoch of the head with which it claims to speak.
+    #[must_use]
+    pub const fn epoch(&self) -> u64 {
+        self.head.claims().epoch
+    }
+
     /// Returns when the county claims to have signed it.
     #[must_use]
     pub const fn issued(&self) -> Timestamp {
         self.head.claims().issued
     }
 
-    fn verify_by(self, log: &IdentityLog) -> Result<VerifiedWitness, BadWitness> {
-        if self.witness() != log.publisher() || self.head.claims().network != log.network() {
-            return Err(BadWitness::Publisher);
-        }
-        let head = verify_standing_head(self.head, log)?;
+    fn verify_by(self, identity: &Identity) -> Result<VerifiedWitness, BadWitness> {
+        let head = verify_head(self.head, identity)?;
         if !self
             .path
             .leads_to(&head.seen_root, &kreisnetz_canonical::encode(&self.item))
@@ -214,17 +198,17 @@ impl VerifiedWitness {
     /// Returns what it says about a head; nothing where it is about another publisher, an earlier
     /// head or another epoch.
     ///
-    /// A later epoch says nothing: its root event may have left this head behind.
+    /// A later epoch says nothing: the publisher may have recovered from a theft.
     #[must_use]
     pub fn sight(&self, head: &Verified<Head>) -> Option<Sight> {
         let (item, place) = (&self.item, head.position());
-        if item.publisher != head.publisher || item.position.epoch != place.epoch {
+        if item.publisher != head.publisher || item.rank.epoch != place.epoch {
             return None;
         }
-        match item.position.cmp(&place) {
+        match item.rank.seq.cmp(&place.seq) {
             std::cmp::Ordering::Less => None,
             std::cmp::Ordering::Greater => Some(Sight::Later),
-            std::cmp::Ordering::Equal if item.head == head.digest() => Some(Sight::This),
+            std::cmp::Ordering::Equal if item.rank.digest == head.digest() => Some(Sight::This),
             std::cmp::Ordering::Equal => Some(Sight::Contradicts),
         }
     }

@@ -4,7 +4,6 @@
 //! test compares both with this grammar. Flags may stand before or after the command.
 
 mod carrying;
-mod keys;
 mod network;
 mod reading;
 mod values;
@@ -12,10 +11,6 @@ mod writing;
 
 pub(super) use carrying::{
     BackupAction, BackupArgs, DcatArgs, ExportAction, ExportArgs, ImportArgs, ProofArgs, VerifyArgs,
-};
-pub(super) use keys::{
-    CeremonyArgs, DelegateArgs, KeyAction, KeyArgs, RecoverArgs, RevokeArgs, RotateArgs,
-    SucceedArgs,
 };
 pub(super) use network::{
     NetworkAction, NetworkArgs, PeersAction, PeersArgs, PendingAction, PendingArgs,
@@ -34,7 +29,7 @@ use clap::{ArgAction, Args, Parser, Subcommand, ValueEnum};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_entries::text::slug_of;
 use kreisnetz_node::config::Span;
-use kreisnetz_node::keys::SetShape;
+use kreisnetz_node::init::RootKeys;
 
 use crate::render::monitoring::Monitor;
 
@@ -126,6 +121,8 @@ pub(super) enum Command {
     Publish(PublishArgs),
     #[command(alias = "zurueckziehen")]
     Withdraw(WithdrawArgs),
+    #[command(alias = "bestaetigen")]
+    Acknowledge,
     #[command(aliases = ["entwurf", "entwuerfe"])]
     Draft(DraftArgs),
     #[command(aliases = ["suche", "suchen", "finden"])]
@@ -156,8 +153,8 @@ pub(super) enum Command {
     Pending(PendingArgs),
     #[command(alias = "vertrauen")]
     Trust(TrustArgs),
-    #[command(alias = "schluessel")]
-    Key(KeyArgs),
+    #[command(alias = "wiederherstellen")]
+    Recover(RecoverArgs),
     #[command(alias = "nachweis")]
     Proof(ProofArgs),
     #[command(alias = "pruefen")]
@@ -193,22 +190,30 @@ pub(super) struct InitArgs {
     pub(super) partner: Option<String>,
     #[arg(long, value_name = "MAIL")]
     pub(super) contact: Option<String>,
-    #[arg(long, value_name = "DIR", conflicts_with = "root_dir")]
-    pub(super) officer: Vec<PathBuf>,
-    #[arg(long, value_name = "DIR")]
-    pub(super) next_dir: Option<PathBuf>,
-    #[arg(long, value_name = "DIR")]
-    pub(super) root_dir: Option<PathBuf>,
-    #[arg(long, value_name = "DIR")]
-    pub(super) passphrase_dir: Option<PathBuf>,
+    #[arg(long, value_name = "FILE")]
+    pub(super) sheet: Option<PathBuf>,
     #[arg(long, value_name = "2/3")]
-    pub(super) root_keys: Option<SetShape>,
+    pub(super) root_keys: Option<RootKeys>,
     #[arg(long, value_name = "FILE")]
     pub(super) network: Option<PathBuf>,
     #[arg(long, value_name = "env|none|URL")]
     pub(super) proxy: Option<String>,
-    #[arg(long, value_name = "COUNTY", value_delimiter = ',')]
-    pub(super) from: Vec<String>,
+}
+
+#[derive(Args, Debug)]
+pub(super) struct RecoverArgs {
+    #[arg(long, value_name = "FILE")]
+    pub(super) sheet: Vec<PathBuf>,
+    #[arg(long, value_name = "FILE")]
+    pub(super) from: Option<PathBuf>,
+    #[arg(long, value_name = "SLUG", value_delimiter = ',')]
+    pub(super) drop: Vec<String>,
+    #[arg(long, value_name = "SLUG", value_delimiter = ',')]
+    pub(super) keep: Vec<String>,
+    #[arg(long, value_name = "FILE")]
+    pub(super) network: Option<PathBuf>,
+    #[arg(long)]
+    pub(super) offline: bool,
 }
 
 #[derive(Args, Debug)]

@@ -2,14 +2,13 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    Answer, BackupData, DraftData, DraftImportRequest, DraftListData, DraftNewRequest, DrillData,
-    InitData, KeyEventData, LintData, LintRequest,
+    Answer, BackupData, DraftData, DraftImportRequest, DraftListData, DraftNewRequest, InitData,
+    LintData, LintRequest,
 };
 use kreisnetz_node::backup::BackupRequest;
 use kreisnetz_node::config::Loaded;
 use kreisnetz_node::daemon::Verbosity;
-use kreisnetz_node::init::InitRequest;
-use kreisnetz_node::keys::{KeyRequest, Officer};
+use kreisnetz_node::init::{Custodian, InitRequest};
 use kreisnetz_node::service::Reading;
 
 /// Everything that the command line does with a home, besides asking questions.
@@ -17,13 +16,12 @@ pub trait Backend {
     /// Reads the store while no node runs.
     type Local: Reading;
 
-    /// Makes an identity, or finds that the same one is there; the officers see their passphrases
-    /// once.
+    /// Creates an identity, unless the home already has the same one.
     ///
     /// # Errors
     ///
     /// Whatever stands in the way; nothing is left half done.
-    fn init(&self, request: &InitRequest, officer: &mut dyn Officer) -> Result<Made, Failure>;
+    fn init(&self, request: &InitRequest, custodian: &mut dyn Custodian) -> Result<Made, Failure>;
 
     /// Runs the node until it is told to stop; it has the runtime, the signals and the log to
     /// itself.
@@ -79,31 +77,6 @@ pub trait Backend {
         loaded: &Loaded,
         request: &DraftImportRequest,
     ) -> Result<Answer<DraftData>, Failure>;
-
-    /// Does with an event of the root keys what is asked: at once, or one step of carrying it to
-    /// its officers.
-    ///
-    /// # Errors
-    ///
-    /// Whatever stands in the way; nothing is changed then.
-    fn key_event(
-        &self,
-        loaded: &Loaded,
-        request: &KeyRequest,
-        officer: &mut dyn Officer,
-    ) -> Result<Answer<KeyEventData>, Failure>;
-
-    /// Rehearses what is done with keys, on a network that is thrown away; `begins` is told of each
-    /// step.
-    ///
-    /// # Errors
-    ///
-    /// What keeps it from beginning; a step that does not pass is data.
-    fn drill(
-        &self,
-        loaded: &Loaded,
-        begins: &mut dyn FnMut(&str),
-    ) -> Result<Answer<DrillData>, Failure>;
 
     /// Writes, verifies or restores a backup.
     ///

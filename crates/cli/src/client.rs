@@ -14,10 +14,10 @@ use hyper::{Method, Request, Response, StatusCode};
 use hyper_util::rt::TokioIo;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    AdoptData, AdoptRequest, CatalogueRequest, DialRequest, EventsData, EventsRequest,
-    ExportRequest, ImportData, ImportRequest, InboxData, PeersData, PubliccodeRequest, PublishData,
-    PublishRequest, Query, ReachData, ReadRequest, TrustData, TrustRequest, VouchData,
-    VouchRequest, WithdrawRequest, encode_path, path_of_entry,
+    AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, CatalogueRequest, DialRequest,
+    EventsData, EventsRequest, ExportRequest, ImportData, ImportRequest, InboxData, PeersData,
+    PubliccodeRequest, PublishData, PublishRequest, Query, ReachData, ReadRequest, TrustData,
+    TrustRequest, VouchData, VouchRequest, WithdrawRequest, encode_path, path_of_entry,
 };
 use kreisnetz_node::bundle::Export;
 use kreisnetz_node::http::control::LEFT_OUT_HEADER;
@@ -91,6 +91,16 @@ impl Client {
         };
         let response = self.post("/v1/withdraw", request).await;
         outcome(response, request.dry_run, &check)
+    }
+
+    /// Acknowledges own heads that the node did not sign.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::publish`].
+    pub async fn acknowledge(&self, request: &AcknowledgeRequest) -> Answered<AcknowledgeData> {
+        let response = self.post("/v1/acknowledge", request).await;
+        outcome(response, request.dry_run, "kreisnetz status")
     }
 
     /// Declares an adoption.

@@ -5,6 +5,7 @@
 //! output is open. They have a second function that is called before: `perform`, `confirm` or
 //! `read`.
 
+pub(crate) mod acknowledge;
 pub(crate) mod adopt;
 mod adopt_files;
 pub(crate) mod adopters;
@@ -19,7 +20,6 @@ pub(crate) mod export;
 pub(crate) mod import;
 pub(crate) mod inbox;
 pub(crate) mod init;
-pub(crate) mod key;
 pub(crate) mod migrate;
 pub(crate) mod network;
 mod output_file;
@@ -28,8 +28,8 @@ pub(crate) mod peers;
 pub(crate) mod pending;
 pub(crate) mod proof;
 pub(crate) mod publish;
-mod published_drafts;
 pub(crate) mod publisher;
+pub(crate) mod recover;
 pub(crate) mod search;
 pub(crate) mod show;
 pub(crate) mod status;

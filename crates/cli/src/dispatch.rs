@@ -9,20 +9,20 @@ use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Answer, DrillData, KeyEventData, NetworkFileData, PublishData, TrustData, VouchData,
+    AcknowledgeData, Answer, NetworkFileData, PublishData, RecoverData, TrustData, VouchData,
 };
 use kreisnetz_entries::county;
 use kreisnetz_node::config::{Loaded, Sources, load, load_without_files};
 use kreisnetz_node::home::{Home, io_failure, is_absent, read_text};
 
-use crate::args::{Command, Global, KeyAction, KeyArgs, PeersAction, PeersArgs, RunArgs};
+use crate::args::{Command, Global, PeersAction, PeersArgs, RunArgs};
 use crate::backend::{Backend, Made};
 use crate::commands::draft::{self, DraftInput};
 use crate::commands::verify::{self, VerifyInput};
 use crate::commands::{
-    adopt, adopters, adoptions, backup, compare, config, doctor, export, import, inbox, init, key,
-    migrate, network, paper, peers, pending, proof, publish, publisher, search, show, status,
-    trust, version, vouch, watch, web, withdraw,
+    acknowledge, adopt, adopters, adoptions, backup, compare, config, doctor, export, import,
+    inbox, init, migrate, network, paper, peers, pending, proof, publish, publisher, recover,
+    search, show, status, trust, version, vouch, watch, web, withdraw,
 };
 use crate::draft_paths::DraftPaths;
 use crate::output::is_closed;
@@ -40,8 +40,8 @@ enum Prepared {
     Init(Made),
     Draft(DraftInput),
     Verify(VerifyInput),
-    KeyEvent(Box<Answer<KeyEventData>>),
-    KeyDrill(Answer<DrillData>),
+    Recovered(Box<Answer<RecoverData>>),
+    Acknowledged(Answer<AcknowledgeData>),
     Vouched(Box<Answer<VouchData>>),
     VouchWithdrawn(Box<Answer<PublishData>>),
     Trusted(Box<Answer<TrustData>>),
@@ -68,12 +68,17 @@ pub(super) fn run<B: Backend>(
     let home = Home::new(&sources.place.home);
     reject_ignored_flags(&global, &command)?;
     match &command {
-        // `run` refuses root; the others need root's access and read nothing in the home.
+        // `run` refuses root; the others need root's access and write nothing to the home.
         Command::Run(_) | Command::Verify(_) => {}
         Command::Config(config) if config.is_for_machine() => {}
         Command::Version => home.become_owner(&[])?,
         _ => {
             home.give_to_service_user()?;
+            if let Command::Recover(given) = &command
+                && home.is_used_by_root()
+            {
+                recover::continue_as_owner(process, &home, given)?;
+            }
             let answers = match &command {
                 Command::Init(given) if home.is_used_by_root() => {
                     init::prepare_as_root(process, &global, &load(sources.clone())?, given)?
@@ -178,16 +183,12 @@ fn prepare<B: Backend>(
             Prepared::Draft(draft::read_input(backend, process, global, loaded, given)?)
         }
         Command::Verify(given) => Prepared::Verify(verify::read(process, given)?),
-        Command::Key(KeyArgs {
-            action: Some(KeyAction::Drill),
-        }) => Prepared::KeyDrill(key::drill::perform(
-            backend, process, global, loaded, language,
-        )?),
-        Command::Key(KeyArgs {
-            action: Some(action),
-        }) if !matches!(action, KeyAction::Show) => Prepared::KeyEvent(Box::new(key::perform(
-            backend, process, global, loaded, action,
-        )?)),
+        Command::Recover(given) => {
+            Prepared::Recovered(Box::new(recover::perform(process, global, loaded, given)?))
+        }
+        Command::Acknowledge => {
+            Prepared::Acknowledged(acknowledge::perform(process, global, loaded, language)?)
+        }
         Command::Vouch(given) if given.withdraw => Prepared::VouchWithdrawn(Box::new(
             vouch::withdraw(backend, process, global, loaded, &given, language)?,
         )),
@@ -223,9 +224,9 @@ fn perform<B: Backend>(session: &mut Session<'_, B>, prepared: Prepared) -> Resu
     match prepared {
         Prepared::Init(made) => init::print(session, &made),
         Prepared::Draft(input) => draft::run(session, input),
-        Prepared::Verify(input) => verify::run(session, &input),
-        Prepared::KeyEvent(answer) => key::print(session, &answer),
-        Prepared::KeyDrill(answer) => key::drill::print(session, &answer),
+        Prepared::Verify(input) => runtime()?.block_on(verify::run(session, &input)),
+        Prepared::Recovered(answer) => recover::print(session, &answer),
+        Prepared::Acknowledged(answer) => acknowledge::print(session, &answer),
         Prepared::Vouched(answer) => vouch::print(session, &answer),
         Prepared::VouchWithdrawn(answer) => vouch::print_withdrawal(session, &answer),
         Prepared::Trusted(answer) => trust::print(session, &answer),
@@ -260,7 +261,6 @@ async fn ask<B: Backend>(session: &mut Session<'_, B>, command: Command) -> Resu
         Command::Pending(given) => pending::run(session, given).await,
         Command::Trust(given) => trust::run(session, given).await,
         Command::Proof(given) => proof::run(session, given).await,
-        Command::Key(_) => key::show(session).await,
         Command::Peers(given) => peers::run(session, given).await,
         Command::Publish(given) => publish::run(session, given).await,
         Command::Withdraw(given) => withdraw::run(session, given).await,
@@ -269,7 +269,9 @@ async fn ask<B: Backend>(session: &mut Session<'_, B>, command: Command) -> Resu
         Command::Import(given) => import::run(session, given).await,
         Command::Backup(given) => backup::run(session, given).await,
         Command::Init(_)
+        | Command::Recover(_)
         | Command::Run(_)
+        | Command::Acknowledge
         | Command::Draft(_)
         | Command::Config(_)
         | Command::Verify(_)

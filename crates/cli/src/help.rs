@@ -17,7 +17,6 @@ pub(super) const TOPICS: &[&str] = &[
     "formats",
     "accessibility",
     "admission",
-    "officers",
     "reachability",
     "recovery",
 ];
@@ -47,11 +46,8 @@ pub(super) fn text(topic: Option<&str>, language: Language) -> Result<String, Fa
         return Ok(language.say("help-top"));
     };
     if let Some(command) = command_of(&[topic.to_owned()]) {
-        let mut parts = vec![language.say(&format!("help-command-{command}"))];
-        // What is hardly ever needed is a page of its own, too.
-        parts.extend((command == "key").then(|| language.say("help-topic-recovery")));
-        parts.push(language.say("help-global"));
-        return Ok(parts.join("\n\n"));
+        let own = language.say(&format!("help-command-{command}"));
+        return Ok(format!("{own}\n\n{}", language.say("help-global")));
     }
     if let Ok(slug) = ErrorCode::from_str(topic) {
         return Ok(failure(slug, language));

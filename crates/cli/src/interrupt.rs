@@ -13,7 +13,7 @@ use kreisnetz_api::Event;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_node::home::{Scratch, read_text};
-use rustix::termios::{OptionalActions, tcgetattr, tcgetpgrp, tcsetattr};
+use rustix::termios::tcgetpgrp;
 use signal_hook::consts::SIGINT;
 use signal_hook::iterator::Signals;
 use signal_hook::low_level;
@@ -24,8 +24,6 @@ use crate::process::Process;
 /// How long tidying up may take: writing to a full pipe would never end.
 const PATIENCE: Duration = Duration::from_secs(1);
 
-static IS_HANDLED: AtomicBool = AtomicBool::new(false);
-static ASKS_SECRET: AtomicBool = AtomicBool::new(false);
 static SHOWS_SECRET: AtomicBool = AtomicBool::new(false);
 
 /// Handles Ctrl-C from now on, in a thread of its own.
@@ -44,7 +42,6 @@ pub(crate) fn handle(process: &Process<'_>, global: &Global, language: Language)
         _ => None,
     };
     let terminal = File::options().write(true).open(&process.terminal).ok();
-    let terminal = terminal.and_then(|file| Some((tcgetattr(&file).ok()?, file)));
     let mut signals = Signals::new([SIGINT])?;
     std::thread::Builder::new().spawn(move || {
         signals.forever().next();
@@ -54,15 +51,11 @@ pub(crate) fn handle(process: &Process<'_>, global: &Global, language: Language)
             die();
         });
         // A job in the background would be stopped for touching the terminal.
-        if let Some((modes, mut file)) = terminal
+        if let Some(mut file) = terminal
+            && SHOWS_SECRET.load(Ordering::SeqCst)
             && tcgetpgrp(&file) == Ok(rustix::process::getpgrp())
         {
-            if ASKS_SECRET.load(Ordering::SeqCst) {
-                let _ = tcsetattr(&file, OptionalActions::Now, &modes);
-            }
-            if SHOWS_SECRET.load(Ordering::SeqCst) {
-                let _ = file.write_all(b"\x1b[2J\x1b[?1049l");
-            }
+            let _ = file.write_all(b"\x1b[2J\x1b[?1049l");
         }
         Scratch::remove_all();
         let _ = match document {
@@ -71,27 +64,12 @@ pub(crate) fn handle(process: &Process<'_>, global: &Global, language: Language)
         };
         die();
     })?;
-    IS_HANDLED.store(true, Ordering::SeqCst);
     Ok(())
 }
 
 /// Notes whether a secret is on the alternate screen, which Ctrl-C must then erase and leave.
 pub(crate) fn shows_secret(shows: bool) {
     SHOWS_SECRET.store(shows, Ordering::SeqCst);
-}
-
-/// Notes whether the terminal's echo is off, which Ctrl-C must then undo. At other times its modes
-/// may be those of a pager.
-pub(crate) fn asks_secret(asks: bool) {
-    ASKS_SECRET.store(asks, Ordering::SeqCst);
-}
-
-/// Waits for the handler to end the process after Ctrl-C; returns the failure if there is no handler.
-pub(crate) fn wait() -> Failure {
-    while IS_HANDLED.load(Ordering::SeqCst) {
-        std::thread::park();
-    }
-    ErrorCode::Interrupted.into()
 }
 
 /// Says whether the signal is ignored, as in a job that a script started in the background.

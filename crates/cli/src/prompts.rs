@@ -8,14 +8,13 @@ use kreisnetz_api::i18n::{Args, Language, args};
 use kreisnetz_api::terminal;
 use kreisnetz_entries::county::{find_without_doubt, official_key};
 use kreisnetz_node::init::InitRequest;
-use kreisnetz_node::keys::{NewKeyFolders, RootKeysTo};
 
 use super::args::{Global, InitArgs};
 use super::process::Process;
 use crate::{fit, style};
 
 /// Answers that are refused before it gives up.
-const TRIES_MAX: usize = 3;
+pub(super) const TRIES_MAX: usize = 3;
 
 /// Collects what `init` needs: from flags, else by asking; nothing is written before the last
 /// answer.
@@ -32,11 +31,9 @@ pub(super) fn ask(
         language,
         may_ask,
     };
-    let keys_are_named = given.root_dir.is_some() || !given.officer.is_empty();
     let missing = [
         given.county.is_none() && given.partner.is_none(),
         given.contact.is_none(),
-        !keys_are_named,
     ]
     .iter()
     .filter(|missing| **missing)
@@ -60,20 +57,17 @@ pub(super) fn ask(
         .trim()
         .to_lowercase();
     let proxy = asker.proxy(given.proxy.clone(), missing > 0)?;
-    let root_keys = given.root_keys.unwrap_or_default();
-    let keys = asker.keys(given, root_keys.keys())?;
     let request = InitRequest {
         home,
         county,
         name,
         partner: given.partner.clone(),
-        root_keys,
+        root_keys: given.root_keys.unwrap_or_default(),
         contact,
-        keys,
+        sheet: given.sheet.clone(),
+        language,
         network: given.network.clone(),
         proxy,
-        from: given.from.clone(),
-        boot_folder: None,
         dry_run: global.dry_run,
     };
     if may_ask && missing > 0 && !global.yes && !global.dry_run {
@@ -155,16 +149,6 @@ impl Asker<'_, '_> {
         flag: &str,
         question: &str,
     ) -> Result<String, Failure> {
-        let question = self.language.say(question);
-        self.answer(given, flag, &question)
-    }
-
-    fn answer(
-        &mut self,
-        given: Option<String>,
-        flag: &str,
-        question: &str,
-    ) -> Result<String, Failure> {
         if let Some(given) = given {
             return Ok(given);
         }
@@ -174,7 +158,7 @@ impl Asker<'_, '_> {
                 .hint("flag"));
         }
         for _ in 0..TRIES_MAX {
-            self.ask(question);
+            self.prompt(question);
             let answer = self.line()?;
             if !answer.is_empty() {
                 return Ok(answer);
@@ -183,64 +167,6 @@ impl Asker<'_, '_> {
         Err(Failure::new(ErrorCode::MissingInput)
             .with("flag", flag)
             .hint("flag"))
-    }
-
-    /// Asks for a folder for each officer and one for the next set. Who names none for the second
-    /// officer tries the program out: one folder takes them all.
-    fn keys(&mut self, given: &InitArgs, officers: usize) -> Result<NewKeyFolders, Failure> {
-        let (root, next) = match (&given.root_dir, given.officer.as_slice()) {
-            (Some(folder), _) => (
-                RootKeysTo::OneFolder(folder.clone()),
-                given.next_dir.clone().or_else(|| Some(folder.clone())),
-            ),
-            (None, []) => {
-                let folders = self.officers(officers)?;
-                match folders.as_slice() {
-                    [one] if officers > 1 => (
-                        RootKeysTo::OneFolder(one.clone()),
-                        given.next_dir.clone().or_else(|| Some(one.clone())),
-                    ),
-                    _ => (RootKeysTo::Officers(folders), given.next_dir.clone()),
-                }
-            }
-            (None, named) => (RootKeysTo::Officers(named.to_vec()), given.next_dir.clone()),
-        };
-        let next = self.text(
-            next.map(|next| next.display().to_string()),
-            "--next-dir",
-            "init-next_dir",
-        )?;
-        Ok(NewKeyFolders {
-            root,
-            next: PathBuf::from(next),
-            passphrases: given.passphrase_dir.clone(),
-        })
-    }
-
-    fn officers(&mut self, officers: usize) -> Result<Vec<PathBuf>, Failure> {
-        let mut folders = Vec::new();
-        for officer in 1..=officers {
-            let question = if officer == 2 {
-                "init-officer-second"
-            } else {
-                "init-officer"
-            };
-            let question = self.language.text(
-                question,
-                &args!["officer" => officer, "officers" => officers],
-            );
-            let answer = if officer == 2 {
-                self.ask(&question);
-                self.line()?
-            } else {
-                self.answer(None, "--officer", &question)?
-            };
-            if answer.is_empty() {
-                break;
-            }
-            folders.push(PathBuf::from(answer));
-        }
-        Ok(folders)
     }
 
     /// The way out has an answer of its own, so it is asked only among other questions.

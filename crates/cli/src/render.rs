@@ -4,6 +4,7 @@
 //! returns text. It asks nothing and prints nothing. Text that others wrote is cleaned by
 //! [`kreisnetz_api::terminal`] first.
 
+pub mod acknowledge;
 pub mod admission;
 pub mod adopt;
 pub mod adopters;
@@ -14,13 +15,10 @@ pub mod compare;
 pub mod config;
 pub mod doctor;
 pub mod draft;
-pub mod drill;
 pub mod events;
 pub mod file;
 pub mod inbox;
 pub mod init;
-pub mod key;
-pub mod key_event;
 mod layout;
 pub mod mirror;
 pub mod monitoring;
@@ -32,6 +30,7 @@ pub mod proof;
 pub mod proposal;
 pub mod publish;
 pub mod publisher;
+pub mod recover;
 mod same;
 pub mod screen;
 pub mod search;

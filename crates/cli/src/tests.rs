@@ -106,7 +106,7 @@ impl Backend for Uelzen {
     fn init(
         &self,
         request: &InitRequest,
-        _: &mut dyn kreisnetz_node::keys::Officer,
+        _: &mut dyn kreisnetz_node::init::Custodian,
     ) -> Result<Made, Failure> {
         let data = InitData {
             publisher: uelzen(),
@@ -119,17 +119,11 @@ impl Backend for Uelzen {
             },
             home: request.home.display().to_string(),
             files: Vec::new(),
-            root_dir: String::new(),
-            root_dirs: request
-                .keys
-                .root_files(3)
+            sheets: request
+                .sheet
                 .iter()
-                .map(|file| file.display().to_string())
+                .map(|path| path.display().to_string())
                 .collect(),
-            next_dir: request.keys.next.display().to_string(),
-            passphrase_dir: None,
-            root_encrypted: true,
-            passphrases_shown: false,
             undo: None,
             next: Vec::new(),
         };
@@ -141,27 +135,6 @@ impl Backend for Uelzen {
 
     fn run(&self, _: Loaded, _: Verbosity) -> Result<(), Failure> {
         Err(Failure::new(ErrorCode::HomeInUse).with("home", "/srv/uelzen"))
-    }
-
-    fn key_event(
-        &self,
-        _: &Loaded,
-        _: &kreisnetz_node::keys::KeyRequest,
-        officer: &mut dyn kreisnetz_node::keys::Officer,
-    ) -> Result<Answer<kreisnetz_api::KeyEventData>, Failure> {
-        if officer.given().is_empty() {
-            officer.passphrase(Path::new("root-1.key"), true)?;
-        }
-        Err(ErrorCode::HomeInUse.into())
-    }
-
-    fn drill(
-        &self,
-        _: &Loaded,
-        begins: &mut dyn FnMut(&str),
-    ) -> Result<Answer<kreisnetz_api::DrillData>, Failure> {
-        begins("found");
-        Err(ErrorCode::DiskFull.into())
     }
 
     fn backup(
@@ -628,48 +601,29 @@ fn a_missing_answer_is_named_by_its_flag() {
 }
 
 #[test]
-fn init_asks_for_a_stick_of_each_officer_and_takes_one_folder_to_try_it_out() {
-    let answered = |keys: &str| {
-        called(
-            &["init"],
-            &[],
-            &format!("lüchow\ndigital@x.example\n\n{keys}"),
-            true,
-        )
+fn init_asks_for_missing_answers() {
+    let answered = |consent: &str| {
+        let input = format!("lüchow\ndigital@x.example\n\n{consent}\n");
+        called(&["init", "--sheet", "/media/sheet.html"], &[], &input, true)
     };
-    let officers = answered("/media/it\n/media/security\n/media/head\n/media/safe\ny\n");
-    assert_eq!(officers.exit, 0, "{}", officers.err);
+    let done = answered("y");
     assert!(
-        officers.out.contains("/media/security/root-2.key") && officers.out.contains("/media/safe"),
-        "{}",
-        officers.out
+        done.exit == 0 && done.out.contains("/media/sheet.html"),
+        "{done:?}"
     );
-    let trial = answered("/media/usb\n\ny\n");
-    assert!(
-        trial.exit == 0 && trial.out.contains("/media/usb/root/root-3.key"),
-        "{trial:?}"
-    );
-    assert_eq!(answered("/media/usb\n\nn\n").exit, 6);
+    assert_eq!(answered("n").exit, 6);
 }
 
 #[test]
-fn a_passphrase_comes_from_a_file_where_nobody_can_be_asked() {
-    let words = [
-        "key",
-        "delegate",
-        "--root-dir",
-        "x",
-        "--passphrase-file",
-        "-",
-    ];
-    assert_eq!(
-        called(&words, &[], "abacus zebra\n", false).exit,
-        5,
-        "it was read"
+fn recover_needs_a_valid_sheet() {
+    let bare = piped(&["recover"]).err;
+    assert!(bare.contains("--network is missing"), "{bare}");
+    assert!(bare.contains("--sheet"), "{bare}");
+    let mistyped = called(&["recover", "--sheet", "-"], &[], "0000U 00000\n", false);
+    assert!(
+        mistyped.exit == 7 && mistyped.err.contains("group 1"),
+        "{mistyped:?}"
     );
-    let called = called(&words, &[], "", false);
-    assert_eq!(called.exit, 2, "{}", called.err);
-    assert!(called.err.contains("--passphrase-file"), "{}", called.err);
 }
 
 #[test]

@@ -6,8 +6,9 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, ensure};
 use clap::{Args, Subcommand};
-use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_identity::PublisherId;
 use kreisnetz_node::home::Home;
+use kreisnetz_node::system::clock::Clock;
 
 use crate::blobs::iroh_blobs;
 use crate::catalogs::Sizes;
@@ -76,9 +77,6 @@ pub(crate) struct Filling {
     /// Names of the homes below the folder.
     #[arg(long, value_delimiter = ',')]
     homes: Vec<String>,
-    /// Seconds since 1970 at which everything is signed.
-    #[arg(long)]
-    now: u64,
     /// Changes of one entry that are stored and measured in the last home.
     #[arg(long, default_value_t = 0)]
     changes: usize,
@@ -108,13 +106,8 @@ fn fill(filling: Filling) -> anyhow::Result<StoreCost> {
         .iter()
         .map(|name| Home::new(filling.material.folder.join(name)))
         .collect();
-    let mut publishers = home::publishers(&sizes, Timestamp::from_seconds(filling.now))?;
-    home::fill(
-        &homes,
-        &mut publishers,
-        &sizes,
-        Timestamp::from_seconds(filling.now),
-    )?;
+    let mut publishers = home::publishers(&sizes)?;
+    home::fill(&homes, &mut publishers, &sizes, Clock::System.now())?;
     match (homes.last(), publishers.first_mut(), sizes.iter().nth(1)) {
         (Some(home), Some(publisher), Some((catalog, _))) if filling.changes > 0 => {
             store_cost::measure(home, publisher, catalog, filling.changes)
@@ -136,23 +129,18 @@ pub(crate) fn filled(
     homes: &[&str],
     changes: usize,
 ) -> anyhow::Result<(Vec<PublisherId>, StoreCost)> {
-    let now = kreisnetz_node::system::clock::Clock::System.now();
-    let (homes, seconds, changes) = (
-        homes.join(","),
-        now.as_seconds().to_string(),
-        changes.to_string(),
-    );
+    let (homes, changes) = (homes.join(","), changes.to_string());
     let told = call(
         "fill",
         folder,
         sizes,
-        &["--homes", &homes, "--now", &seconds, "--changes", &changes],
+        &["--homes", &homes, "--changes", &changes],
     )?;
-    let publishers = home::publishers(sizes, now)?;
+    let publishers = home::publishers(sizes)?;
     Ok((
         publishers
             .iter()
-            .map(|publisher| publisher.log.publisher())
+            .map(|publisher| publisher.signer.publisher())
             .collect(),
         serde_json::from_str(&told)?,
     ))

@@ -10,10 +10,10 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, anyhow};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_catalog::{Change, NetworkFile};
+use kreisnetz_catalog::{Change, NetworkFile, Ranked};
 use kreisnetz_identity::{KeyRole, PublisherId};
 use kreisnetz_net::driver::{self, DriverSettings};
-use kreisnetz_net::gossip::Topics;
+use kreisnetz_net::gossip;
 use kreisnetz_net::handle::{NetworkEvent, NetworkHandle, NetworkStatus};
 use kreisnetz_net::memory::NetworkMemory;
 use kreisnetz_net::peer_address::Contact;
@@ -83,13 +83,12 @@ impl County {
             .worker_threads(WORKER_THREADS)
             .enable_all()
             .build()?;
-        let (mut storage, shelf) = storage::open(home, network, Policy::default(), Clock::System)?;
-        // The home was made a moment ago, so no copy of it can have signed anything.
-        storage.confirm();
+        let (storage, shelf) = storage::open(home, network, Policy::default(), Clock::System)?;
         if index == Index::Paused {
             storage.pause_index();
         }
         let publisher = storage.identity().publisher();
+        let delegation = storage.delegation().clone();
         let (storage, thread) = storage.start()?;
         let (jobs, queue) = mpsc::channel(STORE_JOBS_MAX);
         let key = read_key(&home.transport_key(), KeyRole::Transport)?;
@@ -97,7 +96,6 @@ impl County {
         let derived = shelf.derived();
         let mut drawn = u64::from(publisher.as_bytes()[0]);
         let settings = DriverSettings {
-            pulse: kreisnetz_net::pulse::Pulse::unwatched(),
             network: NetworkSettings {
                 transport_key: key,
                 listen: transport
@@ -118,14 +116,17 @@ impl County {
                 connections_out: 48,
                 // Both nodes, what they are filled with and the other side share one process.
                 memory_bytes_max: 16 * 1024 * 1024 * 1024,
-                topics: Topics::new("kreisnetz/1/compare/heads", "kreisnetz/1/compare/proofs"),
+                topic: gossip::topic(&network.id()),
             },
-            engine: Config::new(network.id(), Some(publisher), drawn),
+            engine: Config::new(network.id(), Some(delegation), drawn),
             admission: Arc::new(shelf.membership().admission.clone()),
             owners: NodeOwners::default(),
             knowledge: Knowledge::new(
                 network.id(),
-                derived.publishers.values().map(|known| known.log.clone()),
+                derived
+                    .publishers
+                    .values()
+                    .map(|known| known.identity.clone()),
                 derived
                     .publishers
                     .values()
@@ -200,7 +201,7 @@ impl County {
             .shelf
             .derived()
             .head(&self.publisher)
-            .map(|head| head.position());
+            .map(|head| head.rank());
         self.runtime.block_on(async {
             let signed = self
                 .storage

@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
-use kreisnetz_catalog::{NetworkFile, VerifiedUpdate};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_catalog::{LeafTree, NetworkFile, VerifiedUpdate};
 use kreisnetz_identity::{NetworkId, PublisherId, Timestamp};
 use kreisnetz_node::home::Home;
-use kreisnetz_node::init::{InitRequest, init_with};
-use kreisnetz_node::keys::{NewKeyFolders, Nobody, SetShape};
+use kreisnetz_node::init::{InitRequest, RootKeys, Unattended, init_with};
 use kreisnetz_node::system::clock::Clock;
 use kreisnetz_node::system::entropy::Entropy;
 use kreisnetz_store::Store;
@@ -30,20 +30,19 @@ pub(crate) fn make(folder: &Path, county: &str) -> anyhow::Result<Home> {
         county: county.to_owned(),
         name: None,
         partner: None,
-        root_keys: SetShape::default(),
+        root_keys: RootKeys::default(),
         contact: "digital@kreis.example".to_owned(),
-        keys: NewKeyFolders::together(folder.join(format!("{county}-offline"))),
+        sheet: Some(folder.join(format!("{county}.sheet.txt"))),
+        language: Language::English,
         network: Some(network),
         proxy: "none".to_owned(),
-        from: Vec::new(),
-        boot_folder: None,
         dry_run: false,
     };
     init_with(
         &request,
         Clock::System,
         |whose| Ok(Entropy::of_seed(b"compare", whose)),
-        &mut Nobody,
+        &mut Unattended,
     )?;
     Ok(Home::new(root))
 }
@@ -69,11 +68,11 @@ pub(crate) fn network_text(founders: impl IntoIterator<Item = PublisherId>) -> S
     format!("{NETWORK}{founders}")
 }
 
-/// Makes the publishers of all catalogs but the first; the same ones for the same moment.
-pub(crate) fn publishers(sizes: &Sizes, now: Timestamp) -> anyhow::Result<Vec<Publisher>> {
+/// Makes the publishers of all catalogs but the first.
+pub(crate) fn publishers(sizes: &Sizes) -> anyhow::Result<Vec<Publisher>> {
     let network = network_id()?;
     (1..sizes.count())
-        .map(|catalog| Publisher::new(catalog, network, now))
+        .map(|catalog| Publisher::new(catalog, network))
         .collect()
 }
 
@@ -92,9 +91,9 @@ pub(crate) fn fill(
     let mut waiting: Vec<VerifiedUpdate> = Vec::new();
     for (publisher, (catalog, size)) in publishers.iter_mut().zip(sizes.iter().skip(1)) {
         for store in &mut stores {
-            store.put_events(&publisher.log)?;
+            store.put_identity(publisher.signer.identity())?;
         }
-        waiting.push(publisher.found(filling(catalog, size), now)?);
+        waiting.push(publisher.sign(&LeafTree::default(), filling(catalog, size), now)?);
         if waiting.len() == CATALOGS_AT_ONCE {
             put(&mut stores, &mut waiting)?;
         }
@@ -114,5 +113,5 @@ fn put(stores: &mut [Store], waiting: &mut Vec<VerifiedUpdate>) -> anyhow::Resul
 
 /// Reads whose home it is, while its node does not run.
 pub(crate) fn own(home: &Home) -> anyhow::Result<PublisherId> {
-    Ok(kreisnetz_node::home::own_log(home)?.publisher())
+    Ok(kreisnetz_node::home::own_identity(home)?.publisher())
 }

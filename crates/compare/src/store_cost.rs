@@ -4,6 +4,7 @@
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
+use kreisnetz_catalog::LeafTree;
 use kreisnetz_node::home::Home;
 use kreisnetz_node::system::clock::Clock;
 use kreisnetz_store::{Applied, Store};
@@ -11,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::catalogs::change;
 use crate::metering::thread_cpu;
-use crate::publisher::Publisher;
+use crate::publisher::{Publisher, delta};
 
 /// Means over the changes.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Serialize)]
@@ -31,11 +32,12 @@ pub(crate) fn measure(
     let mut store = Store::open(&home.store())?;
     let mut sum = StoreCost::default();
     for version in 1..=changes {
-        let id = publisher.log.publisher();
+        let id = publisher.signer.publisher();
         let held = store.reader().leaves(&id)?;
         let change =
             change(catalog, 17 * version % held.len(), version as u64).context("a change")?;
-        let delta = publisher.sign(&held, vec![change], Clock::System.now())?;
+        let signed = publisher.sign(&LeafTree::new(&held), vec![change], Clock::System.now())?;
+        let delta = delta(&signed);
         let before = thread_cpu();
         let held = store.reader().held(&id)?;
         let reader = store.reader().clone();

@@ -359,7 +359,8 @@ fn set_envelope(
     let first = previous
         .filter(|_| kind != Kind::Vouch)
         .and_then(Entry::issued);
-    let issued = first.unwrap_or(today);
+    // A clock that once ran ahead must not block later changes.
+    let issued = first.map_or(today, |first| first.min(today));
     root.insert("v", Tree::Uint(schema::VERSION));
     root.insert("kind", Tree::from(kind.name()));
     root.insert("slug", Tree::from(slug.as_str()));

@@ -59,6 +59,9 @@ impl ThisNode {
         if root == *entry.root() {
             return None;
         }
+        if entry.issued() > Some(today) {
+            root.insert("issued", Tree::from(today.to_string()));
+        }
         root.insert("modified", Tree::from(today.to_string()));
         Entry::parse(&Tree::Map(root).encode()).ok()
     }

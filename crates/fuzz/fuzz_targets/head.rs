@@ -1,14 +1,14 @@
-//! Heads, contradictions of two heads, and witnesses.
+//! Heads with their delegations, conflicts, and witnesses.
 #![no_main]
 
-use kreisnetz_catalog::{Equivocation, Witness, parse_head, verify_standing_head};
+use kreisnetz_catalog::{Conflict, Witness, parse_head, verify_head};
 use kreisnetz_fuzz::County;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let county = County::of(0);
     if let Ok(head) = parse_head(bytes) {
-        let _ = verify_standing_head(head, &county.log);
+        let _ = verify_head(head, county.identity());
     }
-    let _ = Equivocation::verify(bytes, &county.log);
-    let _ = Witness::verify(bytes, &county.log);
+    let _ = Conflict::verify(bytes, county.identity());
+    let _ = Witness::verify(bytes, county.identity());
 });

@@ -4,7 +4,7 @@ use std::sync::{Arc, LazyLock};
 
 use kreisnetz_catalog::Admission;
 use kreisnetz_protocol::{
-    Config, Engine, Input, Knowledge, Moment, Output, RequestId, StreamToken, Topic,
+    Config, Engine, Input, Knowledge, Moment, Output, RequestId, StreamToken,
 };
 
 use crate::county::{County, START, entry, network};
@@ -28,10 +28,15 @@ impl Default for Node {
             millis: 0,
             wall: START,
         };
-        let (id, publisher) = (own.log.network(), own.publisher());
-        let knowledge = Knowledge::new(id, [own.log, known.log].map(Arc::new), [], []);
+        let id = own.identity().network();
+        let knowledge = Knowledge::new(
+            id,
+            [own.identity(), known.identity()].map(Arc::clone),
+            [],
+            [],
+        );
         let engine = Engine::new(
-            Config::new(id, Some(publisher), 1),
+            Config::new(id, Some(own.signer.delegation().clone()), 1),
             Arc::clone(&ADMISSION),
             knowledge,
             Vec::new(),
@@ -51,11 +56,10 @@ impl Default for Node {
 }
 
 impl Node {
-    /// Receives a message on a topic.
-    pub fn gossip(&mut self, topic: Topic, bytes: &[u8]) {
+    /// Receives a gossip message.
+    pub fn gossip(&mut self, bytes: &[u8]) {
         self.take(Input::Gossip {
             peer: PEER,
-            topic,
             token: 1,
             bytes: bytes.to_vec(),
         });
@@ -84,8 +88,8 @@ impl Node {
         });
         match question % 3 {
             0 => self.take(Input::ReconcileNow { peer: PEER }),
-            1 => self.gossip(Topic::Heads, &HEADS[0]),
-            _ => self.gossip(Topic::Heads, &HEADS[1]),
+            1 => self.gossip(&HEADS[0]),
+            _ => self.gossip(&HEADS[1]),
         }
     }
 

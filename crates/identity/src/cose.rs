@@ -1,7 +1,7 @@
 //! The two forms of COSE (RFC 9052) that kreisnetz signs with.
 //!
 //! `COSE_Sign1` (§4.2) holds a head: one signature by the delegated key. `COSE_Sign` (§4.1) holds
-//! an identity event: several root keys sign. The algorithm is fixed by the version of the format,
+//! an inception or a delegation: several keys sign. The algorithm is fixed by the version of the format,
 //! compared as bytes, never negotiated; unprotected headers are empty, payloads attached, tags
 //! required.
 
@@ -48,7 +48,7 @@ pub enum CoseError {
     Payload(kreisnetz_canonical::DecodeError),
 }
 
-/// What a payload must say about itself to be signed as a `COSE_Sign1`.
+/// A type that can be signed.
 pub trait Payload: Serialize + DeserializeOwned {
     /// The `external_aad`, by which a signature for one type is none for another.
     const DOMAIN: &'static str;
@@ -114,96 +114,72 @@ fn open_sign1(bytes: &[u8], limit: usize) -> Result<(Vec<u8>, Signature), CoseEr
     Ok((payload.into_vec(), parse_signature(&signature)?))
 }
 
-/// One signature of a `COSE_Sign`, unproven.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Cosigner {
-    pub(crate) key: PublicKey,
-    pub(crate) signature: Signature,
+/// One unverified signature of a `COSE_Sign`.
+struct Cosigner {
+    key: PublicKey,
+    signature: Signature,
 }
 
-/// Signs payload bytes with several keys; the signatures stand in the order of the keys' bytes.
-pub(crate) fn sign(domain: &str, payload: &[u8], keys: &[&SecretKey]) -> Vec<u8> {
-    encode_sign(payload, &signatures(domain, payload, keys))
-}
-
-/// Adds the signatures of further keys to a `COSE_Sign`; those that stand there already stay as
-/// they are.
-pub(crate) fn cosign(
-    bytes: &[u8],
-    limit: usize,
-    domain: &str,
-    keys: &[&SecretKey],
-) -> Result<Vec<u8>, CoseError> {
-    let (payload, cosigners) = parse_sign(bytes, limit)?;
-    let mut all = signatures(domain, &payload, keys);
-    all.extend(
-        cosigners
-            .into_iter()
-            .map(|cosigner| (cosigner.key, cosigner.signature)),
-    );
-    Ok(encode_sign(&payload, &all))
-}
-
-fn signatures(domain: &str, payload: &[u8], keys: &[&SecretKey]) -> BTreeMap<PublicKey, Signature> {
-    let sign = |key: &&SecretKey| {
-        let public = key.public();
-        (
-            public,
-            key.sign(&sign_structure(
-                domain,
-                &cosigner_protected(&public),
-                payload,
-            )),
-        )
-    };
-    keys.iter().map(sign).collect()
-}
-
-fn encode_sign(payload: &[u8], signatures: &BTreeMap<PublicKey, Signature>) -> Vec<u8> {
-    let signatures: Vec<_> = signatures
+/// Signs a payload with several keys. The signatures are sorted by public key.
+#[must_use]
+pub fn sign<T: Payload>(payload: &T, keys: &[&SecretKey]) -> Vec<u8> {
+    let payload = kreisnetz_canonical::encode(payload);
+    let keys: BTreeMap<PublicKey, &SecretKey> =
+        keys.iter().map(|key| (key.public(), *key)).collect();
+    let signatures: Vec<_> = keys
         .iter()
-        .map(|(key, signature)| {
-            (
-                ByteBuf::from(cosigner_protected(key)),
-                Empty {},
-                ByteBuf::from(*signature.as_bytes()),
-            )
+        .map(|(public, key)| {
+            let protected = cosigner_protected(public);
+            let signature = key.sign(&sign_structure(T::DOMAIN, &protected, &payload));
+            let signature = ByteBuf::from(*signature.as_bytes());
+            (ByteBuf::from(protected), Empty {}, signature)
         })
         .collect();
     let body = (ByteBuf::new(), Empty {}, ByteBuf::from(payload), signatures);
     kreisnetz_canonical::encode(&Required::<_, SIGN_TAG>(body))
 }
 
-/// Reads a `COSE_Sign`: its payload bytes and who claims to have signed, each key once and in
-/// order.
-pub(crate) fn parse_sign(
-    bytes: &[u8],
-    limit: usize,
-) -> Result<(Vec<u8>, Vec<Cosigner>), CoseError> {
-    let Required((protected, Empty {}, payload, signatures)) =
+/// Parses the payload of a `COSE_Sign`, without looking at its signatures.
+pub(crate) fn parse_sign<T: Payload>(bytes: &[u8]) -> Result<Signed<T>, CoseError> {
+    let payload = sign_payload(bytes, T::BYTES_MAX)?;
+    let claims = kreisnetz_canonical::decode(&payload, T::BYTES_MAX).map_err(CoseError::Payload)?;
+    Ok(Signed::new(bytes, claims))
+}
+
+pub(crate) fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
+    let Required((protected, Empty {}, payload, _)) =
         kreisnetz_canonical::decode::<Sign>(bytes, limit).map_err(CoseError::Envelope)?;
-    if !protected.is_empty() {
-        return Err(CoseError::Header);
-    }
-    let cosigners: Vec<Cosigner> = signatures
-        .iter()
-        .map(|(protected, Empty {}, signature)| parse_cosigner(protected, signature))
-        .collect::<Result<_, _>>()?;
-    if cosigners.is_sorted_by(|a, b| a.key < b.key) {
-        Ok((payload.into_vec(), cosigners))
+    if protected.is_empty() {
+        Ok(payload.into_vec())
     } else {
-        Err(CoseError::Signature)
+        Err(CoseError::Header)
     }
 }
 
-impl Cosigner {
-    /// Checks this signature over the payload.
-    pub(crate) fn verify(&self, domain: &str, payload: &[u8]) -> Result<(), BadSignature> {
-        self.key.verify(
-            &sign_structure(domain, &cosigner_protected(&self.key), payload),
-            &self.signature,
-        )
+/// Verifies all signatures of a `COSE_Sign`. `is_authorised` gets the sorted keys first, so that
+/// superfluous signatures cost no verification.
+pub(crate) fn verify_sign<T: Payload>(
+    signed: &Signed<T>,
+    is_authorised: impl FnOnce(&[PublicKey]) -> bool,
+) -> Result<(), BadSignature> {
+    let Required((_, Empty {}, payload, signatures)) =
+        kreisnetz_canonical::decode::<Sign>(signed.bytes(), T::BYTES_MAX)
+            .map_err(|_| BadSignature)?;
+    let cosigners: Vec<Cosigner> = signatures
+        .iter()
+        .map(|(protected, Empty {}, signature)| parse_cosigner(protected, signature))
+        .collect::<Result<_, _>>()
+        .map_err(|_| BadSignature)?;
+    let keys: Vec<PublicKey> = cosigners.iter().map(|cosigner| cosigner.key).collect();
+    if !keys.is_sorted_by(|a, b| a < b) || !is_authorised(&keys) {
+        return Err(BadSignature);
     }
+    cosigners
+        .iter()
+        .try_for_each(|Cosigner { key, signature }| {
+            let message = sign_structure(T::DOMAIN, &cosigner_protected(key), &payload);
+            key.verify(&message, signature)
+        })
 }
 
 fn parse_cosigner(protected: &[u8], signature: &[u8]) -> Result<Cosigner, CoseError> {

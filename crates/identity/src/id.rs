@@ -7,7 +7,7 @@ use crate::Digest;
 use crate::bytes::byte_newtype;
 use crate::digest::compare;
 
-/// A publisher: the digest of its inception event, stable over all changes of keys.
+/// A publisher: the digest of its signed inception.
 #[derive(Clone, Copy, Eq, Hash, PartialEq)]
 pub struct PublisherId([u8; 32]);
 
@@ -28,7 +28,7 @@ impl PartialOrd for PublisherId {
 byte_newtype!(PublisherId, 32);
 
 impl From<Digest> for PublisherId {
-    /// Takes the digest of an inception event as the id of its publisher.
+    /// Takes the digest of a signed inception as the id of its publisher.
     fn from(digest: Digest) -> Self {
         Self(*digest.as_bytes())
     }
@@ -55,7 +55,7 @@ impl NetworkId {
     /// Returns the id of the network of this name and salt: SHA-256 over CBOR
     /// `["kreisnetz/network/1", name, salt]`.
     ///
-    /// It does not depend on the founders, so that the founders' own first events can carry it.
+    /// It does not depend on the founders, so that the founders' own inceptions can carry it.
     #[must_use]
     pub fn derive(name: &str, salt: &[u8; 16]) -> Self {
         let bytes =

@@ -6,7 +6,6 @@ use ed25519_dalek::{Signer, SigningKey, VerifyingKey};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use crate::bytes::byte_newtype;
-use crate::{CheckDigits, Digest, check_digits};
 
 /// COSE algorithm number of Ed25519 (RFC 9864 §2.2).
 pub(crate) const COSE_ED25519: i64 = -19;
@@ -64,15 +63,6 @@ impl PublicKey {
             .verify_strict(message, &signature)
             .map_err(|_| BadSignature)
     }
-
-    /// Returns the digest by which an inception commits to a key that is not shown yet.
-    #[must_use]
-    pub fn commitment(&self) -> KeyDigest {
-        KeyDigest(Digest::of(&kreisnetz_canonical::encode(&(
-            COSE_ED25519,
-            self,
-        ))))
-    }
 }
 
 impl fmt::Debug for PublicKey {
@@ -107,19 +97,6 @@ impl<'de> Deserialize<'de> for PublicKey {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let bytes: [u8; 32] = crate::bytes::deserialize(deserializer)?;
         Self::from_bytes(&bytes).map_err(de::Error::custom)
-    }
-}
-
-/// SHA-256 over CBOR `[alg, key]`: a promise of a later key, of whatever algorithm.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
-#[serde(transparent)]
-pub struct KeyDigest(Digest);
-
-impl KeyDigest {
-    /// Returns the digits by which two people compare a key.
-    #[must_use]
-    pub fn check_digits(&self) -> CheckDigits {
-        check_digits(self.0.as_bytes())
     }
 }
 

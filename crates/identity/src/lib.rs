@@ -1,14 +1,14 @@
-//! Identities of publishers: keys, signatures, and the log of events that says which key may sign.
+//! Identities of publishers: keys, signatures, and the two statements that authorise a signing key.
 //!
-//! A publisher is known by the digest of its first identity event ([`PublisherId`]), which stays
-//! the same when keys change. An [`IdentityLog`] is a small set of signed [`Event`]s; it says which
-//! keys are in force, who may sign heads, and which heads are void.
+//! The [`Inception`] names a publisher and its root keys, which never change. Its digest is the
+//! [`PublisherId`]. A [`Delegation`], signed by the root keys, names a signing key and an epoch. Neither
+//! expires: a key is revoked by publishing under a higher epoch.
 //!
 //! The crate is pure: it reads no clock, opens no file, and receives randomness from its callers.
-//! What was signed is a [`Signed`]; only a check of the signature turns it into a [`Verified`]. The
-//! crate depends on `kreisnetz-canonical` only.
+//! Parsing yields a [`Signed`]; only a signature check turns it into a [`Verified`]. The crate
+//! depends on `kreisnetz-canonical` only.
 //!
-//! Begin with `log.rs`, and with `log/event.rs` for the kinds of event.
+//! Begin with `inception.rs` and `delegation.rs`.
 //!
 //! ```
 //! use kreisnetz_identity::{Digest, SecretKey};
@@ -23,29 +23,27 @@
 mod ags;
 mod bytes;
 pub mod cose;
+mod delegation;
 mod digest;
 mod id;
+mod inception;
 mod key;
 mod key_file;
-mod log;
-mod passphrase;
+mod recovery_key;
 mod signed;
 mod time;
 
 pub use ags::{Ags, AgsError};
+pub use delegation::{
+    DELEGATION_BYTES_MAX, Delegation, DelegationError, FIRST_EPOCH, Signer, next_epoch,
+};
 pub use digest::Digest;
 pub use id::{CheckDigits, NetworkId, PublisherId, check_digits};
-pub use key::{BadSignature, KeyDigest, PublicKey, PublicKeyError, SecretKey, Signature};
-pub use key_file::{KEY_FILE_BYTES_MAX, KeyFile, KeyFileError, KeyRole, Protection, SealCost};
-pub use log::{
-    Basis, CLOCK_TOLERANCE_SECONDS, Claim, Class, Completion, Consent, DELEGATION_SECONDS_MAX,
-    Delegation, EVENT_BYTES_MAX, Event, EventError, EventRefused, Frozen, FrozenBy, GUARDIANS_MAX,
-    GuardianKey, Guardians, HeadPosition, HeadRef, IdentityLog, Inception, Intake, LOG_EVENTS_MAX,
-    Missing, NoGuardians, NotDelegated, PendingClaim, RESOLVES_MAX, REVOCATION_BYTES_MAX,
-    ROOT_KEYS_MAX, Recovery, Revocation, RevocationReason, RootSet, Rotation, SETTLED_SECONDS,
-    SUCCESSORS_MAX, Succession, SuccessionReason, Taken, Term, VerifyEventError, Veto,
-    cosign_event, guardians_needed, sign_event, signers_of,
+pub use inception::{
+    Class, INCEPTION_BYTES_MAX, Identity, IdentityError, Inception, ROOT_KEYS_MAX,
 };
-pub use passphrase::{PASSPHRASE_WORDS, Passphrase};
+pub use key::{BadSignature, PublicKey, PublicKeyError, SecretKey, Signature};
+pub use key_file::{KEY_FILE_BYTES_MAX, KeyFileError, KeyRole, decode_key_file, encode_key_file};
+pub use recovery_key::{RecoveryKey, RecoveryKeyError};
 pub use signed::{Signed, Verified};
 pub use time::Timestamp;

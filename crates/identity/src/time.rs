@@ -4,8 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// Seconds since 1970-01-01T00:00:00Z, without leap seconds.
 ///
-/// Nothing is ever ordered by it: a wrong clock must not wedge the network. It only says when
-/// something ends.
+/// Nothing is ordered or refused by it, so that a wrong clock cannot wedge the network.
 #[derive(
     Clone, Copy, Debug, Default, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize,
 )]

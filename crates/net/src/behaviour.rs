@@ -15,7 +15,7 @@ use super::agent::AGENT;
 use super::clock::Clock;
 use super::connection_limits::{ConnectionLimits, NewlyRefused};
 use super::dial_rules::DialRules;
-use super::gossip::{self, GossipError, Topics};
+use super::gossip::{self, GossipError, Topic};
 use super::limits::{CONNECTIONS_IN_MAX, CONNECTIONS_OUT_MAX, IDENTIFY_EVERY};
 use super::metered_gossip::MeteredGossip;
 use super::pings::Pings;
@@ -31,8 +31,8 @@ const PROTOCOL_FAMILY: &str = "/kreisnetz/1";
 pub struct BehaviourSettings<'a> {
     /// Our public transport key.
     pub key: PublicKey,
-    /// Topics of the network.
-    pub topics: &'a Topics,
+    /// Gossip topic of the network.
+    pub topic: &'a Topic,
     /// Addresses exempt from the cap per IP.
     pub rules: DialRules,
     /// Inbound connections at once; more than [`CONNECTIONS_IN_MAX`] counts as that.
@@ -113,7 +113,7 @@ impl Behaviour {
                     .with_interval(IDENTIFY_EVERY),
             ),
             ping: Pings::new(),
-            gossip: MeteredGossip::new(gossip::build(settings.topics)?, settings.rules, monotonic),
+            gossip: MeteredGossip::new(gossip::build(settings.topic)?, settings.rules, monotonic),
             streams: Streams::new(Dialect::Sync, traffic.clone()),
             files: Streams::new(Dialect::Files, traffic),
         })

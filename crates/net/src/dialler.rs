@@ -332,11 +332,6 @@ impl Dialler {
         self.choose_anchors(now);
     }
 
-    /// The machine slept, or was set back to an image: what failed before says nothing of now.
-    pub fn woke_up(&mut self) {
-        self.backoff.end_waits();
-    }
-
     /// Returns the anchors, with how long connections with them have held.
     pub fn anchors(&self) -> impl Iterator<Item = (PeerId, Duration)> + '_ {
         self.contacts
@@ -880,15 +875,6 @@ mod tests {
             .map(|dial| dial.peer)
             .collect();
         assert_eq!(others.len(), 2, "{others:?}");
-    }
-
-    #[test]
-    fn a_machine_that_slept_tries_everybody_again() {
-        let mut dialler = dialler(20);
-        dialler.connected(at(0), numbered(19), None);
-        in_vain(&mut dialler, 0..600);
-        dialler.woke_up();
-        assert!((0..19).all(|number| dialler.retry_at(&numbered(number)) <= at(600)));
     }
 
     #[test]

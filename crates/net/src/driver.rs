@@ -12,7 +12,6 @@ mod dial_back;
 mod events;
 mod files;
 mod greetings;
-mod jump;
 mod outputs;
 mod peers;
 mod silence;
@@ -30,11 +29,11 @@ use futures::stream::FuturesUnordered;
 use kreisnetz_catalog::Admission;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_protocol::{
-    Config, Engine, Input, Knowledge, Moment, NodeOwners, RequestId, StreamToken, Topic,
+    Config, Engine, Input, Knowledge, Moment, NodeOwners, RequestId, StreamToken,
 };
 use libp2p::swarm::{ConnectionId, SwarmEvent};
 use libp2p::{Multiaddr, PeerId, Swarm};
-use tokio::sync::{broadcast, mpsc};
+use tokio::sync::{broadcast, mpsc, watch};
 use tokio::task::{AbortHandle, JoinError, JoinSet};
 use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep_until, timeout};
 use tokio_util::sync::CancellationToken;
@@ -51,7 +50,6 @@ use super::limits::{LARGE_RESPONSES_TO_GUESTS_MAX, SERVED_FILE_STREAMS_MAX};
 use super::listening::Listeners;
 use super::memory::NetworkMemory;
 use super::peer_address::Contact;
-use super::pulse::Pulse;
 use super::slots::Slots;
 use super::storing::{FileSource, Source, StoreJob};
 use super::streams::{OpenId, SyncStream};
@@ -60,7 +58,6 @@ use arrivals::Arrivals;
 use connections::Connections;
 use dial_back::DialBacks;
 use greetings::Greetings;
-use jump::Jump;
 use peers::PeerTable;
 use silence::Silence;
 use verdicts::Verdicts;
@@ -75,10 +72,6 @@ const SCORES_EVERY: u64 = 60;
 
 /// The longest sleep, whatever the engine says: its deadline can be "never".
 const SLEEP_MAX: Duration = Duration::from_secs(3600);
-
-/// After a pause of so long at most only a copy of this home that signed meanwhile can be ahead of
-/// it.
-const RECENT: Duration = Duration::from_secs(60);
 
 /// Goodbyes may take this long at the end.
 const PARTING_MAX: Duration = Duration::from_millis(500);
@@ -101,8 +94,6 @@ pub struct DriverSettings {
     pub memory: NetworkMemory,
     /// Tells the wall time by which signed data is judged.
     pub wall: Clock,
-    /// Tells when this process stood still.
-    pub pulse: Pulse,
     /// Gives jitter; no secret.
     pub entropy: Box<dyn FnMut() -> u64 + Send>,
     /// Takes what is to be made durable.
@@ -135,7 +126,7 @@ pub struct Driver {
     engine: Engine<PeerId>,
     swarm: Swarm<Behaviour>,
     listeners: Listeners,
-    topics: super::gossip::Topics,
+    topic: super::gossip::Topic,
     rules: DialRules,
     dialler: Dialler,
     /// Dials under way; bounded by the limit of pending connections.
@@ -148,6 +139,7 @@ pub struct Driver {
     clocks: Clocks,
     commands: mpsc::Receiver<Command>,
     events: broadcast::Sender<NetworkEvent>,
+    is_caught_up: watch::Sender<bool>,
     store: mpsc::Sender<StoreJob>,
     /// Jobs that found the store's queue full; bounded by what the engine lets be under way.
     to_store: VecDeque<StoreJob>,
@@ -176,10 +168,6 @@ pub struct Driver {
     dial_backs: DialBacks,
     next_number: u64,
     ticks: u64,
-    jump: Jump,
-    pulse: Pulse,
-    /// Pauses after which the own line was doubted.
-    pauses: u64,
 }
 
 impl std::fmt::Debug for Driver {
@@ -228,7 +216,7 @@ impl Clocks {
 /// The one thing that happened.
 enum Step {
     Stop,
-    Stored(Input<PeerId>),
+    Stored(Box<Input<PeerId>>),
     StoreHasRoom,
     StoreStopped,
     Command(Command),
@@ -254,7 +242,6 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         wall: Clock::wall(),
     };
     let now = clocks.wall.now();
-    let jump = Jump::new(clocks.signed.now(), clocks.waiting.now());
     let (mut swarm, listeners) = build(&settings.network, settings.memory.standing(now))?;
     swarm
         .behaviour_mut()
@@ -273,16 +260,16 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
     dialler.restore_anchors(settings.memory.anchors());
     let (sender, commands) = mpsc::channel(COMMANDS_MAX);
     let (events, _) = broadcast::channel(EVENTS_MAX);
+    let is_caught_up = watch::Sender::new(false);
     let handle = NetworkHandle {
         commands: sender,
         events: events.downgrade(),
+        is_caught_up: is_caught_up.subscribe(),
     };
-    let engine = Config {
-        transport_key: Some(Arc::new(settings.network.transport_key)),
-        ..settings.engine
-    };
+    let own = settings.engine.own.as_ref();
+    let peers = PeerTable::new(own.map(|own| own.claims().publisher), &settings.owners);
     let mut engine = Engine::new(
-        engine,
+        settings.engine,
         settings.admission,
         settings.knowledge,
         settings.memory.patience(now),
@@ -298,11 +285,11 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         engine,
         swarm,
         listeners,
-        topics: settings.network.topics,
+        topic: settings.network.topic,
         rules,
         dialler,
         dials: BTreeMap::new(),
-        peers: PeerTable::default(),
+        peers,
         connections: Connections::default(),
         greetings: Greetings::default(),
         silence: Silence::default(),
@@ -310,6 +297,7 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         clocks,
         commands,
         events,
+        is_caught_up,
         store: settings.store,
         to_store: VecDeque::new(),
         storing: FuturesUnordered::new(),
@@ -331,9 +319,6 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         dial_backs: DialBacks::default(),
         next_number: 0,
         ticks: 0,
-        jump,
-        pauses: 0,
-        pulse: settings.pulse,
     };
     Ok((handle, driver))
 }
@@ -353,12 +338,9 @@ impl Driver {
                 self.perform(output);
             }
             match self.wait(&stop, &mut tick).await {
-                Step::Stop => return Ok(self.part().await),
+                Step::Stop => return Ok(Box::pin(self.part()).await),
                 Step::StoreStopped => return Err(DriverEnded::StoreStopped),
-                step => {
-                    self.notice_sleep();
-                    self.take(step);
-                }
+                step => self.take(step),
             }
         }
     }
@@ -391,7 +373,7 @@ impl Driver {
         tokio::select! {
             biased;
             () = stop.cancelled() => Step::Stop,
-            Some(stored) = self.storing.next() => Step::Stored(stored),
+            Some(stored) = self.storing.next() => Step::Stored(Box::new(stored)),
             room = self.store.reserve(), if !self.to_store.is_empty() => match room {
                 Ok(_) => Step::StoreHasRoom,
                 Err(_) => Step::StoreStopped,
@@ -407,7 +389,7 @@ impl Driver {
 
     fn take(&mut self, step: Step) {
         match step {
-            Step::Stored(stored) => self.feed(stored),
+            Step::Stored(stored) => self.feed(*stored),
             Step::StoreHasRoom => self.fill_store(),
             Step::Command(command) => self.command(command),
             Step::Deadline => self.feed(Input::DeadlineReached),
@@ -427,20 +409,11 @@ impl Driver {
 
     fn tick(&mut self) {
         self.ticks += 1;
-        if self
-            .jump
-            .has_jumped(self.clocks.signed.now(), self.clocks.waiting.now())
-        {
-            self.wake_up(false);
-        }
         if self.ticks.is_multiple_of(SCORES_EVERY) {
             self.swarm.behaviour_mut().refresh_scores();
         }
         for told in self.verdicts.take_overdue(self.clocks.waiting.now()) {
             self.tell_gossip(&told);
-        }
-        for head in self.verdicts.take_replacements(self.clocks.waiting.now()) {
-            self.announce(Topic::Heads, head);
         }
         for peer in self.greetings.take_overdue(self.clocks.waiting.now()) {
             self.feed(Input::Connected {
@@ -463,41 +436,6 @@ impl Driver {
         self.repeat_visits();
         self.end_visits();
         self.dial_whoever_is_due();
-    }
-
-    /// Notices that the process stood still, before anything is believed that was said to it
-    /// meanwhile.
-    fn notice_sleep(&mut self) {
-        if self.pulse.pauses() != self.pauses {
-            self.wake_up(self.pulse.last_pause() <= RECENT);
-        }
-    }
-
-    fn wake_up(&mut self, is_recent: bool) {
-        tracing::warn!(
-            event = "slept",
-            "this process may have stood still: peers are asked which own head is the newest"
-        );
-        if !is_recent {
-            // All peers have given these connections up by now. To notice that here takes as long as
-            // it took them.
-            let peers: Vec<PeerId> = self.connections.peers().collect();
-            for peer in peers {
-                let _ = self.swarm.disconnect_peer_id(peer);
-            }
-        }
-        self.doubt_own_line(is_recent);
-        self.dialler.woke_up();
-    }
-
-    /// Stops signing until members were asked which own head is the newest, under a number that no
-    /// copy of this process has.
-    fn doubt_own_line(&mut self, is_recent: bool) {
-        self.pauses = self.pulse.pauses();
-        // The guard first: nothing may be signed in between.
-        self.store(StoreJob::OwnLineDoubted);
-        let run = getrandom::u64().unwrap_or_else(|_| (self.entropy)());
-        self.feed(Input::OwnLineDoubted { run, is_recent });
     }
 
     fn dial_whoever_is_due(&mut self) {

@@ -6,8 +6,7 @@
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
-use kreisnetz_identity::Digest;
-use kreisnetz_protocol::Topic;
+use kreisnetz_identity::{Digest, NetworkId};
 use libp2p::gossipsub::{
     Behaviour, Config, ConfigBuilder, IdentTopic, MaxCountSubscriptionFilter, Message,
     MessageAuthenticity, MessageId, PeerScoreParams, PeerScoreThresholds, TopicHash,
@@ -62,47 +61,13 @@ pub type Gossip = Behaviour<
     MaxCountSubscriptionFilter<WhitelistSubscriptionFilter>,
 >;
 
-/// The topics of one network.
-#[derive(Clone, Debug)]
-pub struct Topics {
-    heads: IdentTopic,
-    proofs: IdentTopic,
-}
+/// A gossip topic.
+pub type Topic = IdentTopic;
 
-impl Topics {
-    /// Takes the name of the topic for heads, and of the one for proofs of equivocation and
-    /// revocations.
-    pub fn new(heads: impl Into<String>, proofs: impl Into<String>) -> Self {
-        Self {
-            heads: IdentTopic::new(heads),
-            proofs: IdentTopic::new(proofs),
-        }
-    }
-
-    /// Returns the topic for heads.
-    pub fn heads(&self) -> &IdentTopic {
-        &self.heads
-    }
-
-    /// Returns the topic for proofs.
-    pub fn proofs(&self) -> &IdentTopic {
-        &self.proofs
-    }
-
-    /// Returns which of the two a topic is.
-    pub fn topic(&self, hash: &TopicHash) -> Option<Topic> {
-        let topics = [
-            (self.heads.hash(), Topic::Heads),
-            (self.proofs.hash(), Topic::Proofs),
-        ];
-        topics
-            .into_iter()
-            .find_map(|(known, topic)| (known == *hash).then_some(topic))
-    }
-
-    fn hashes(&self) -> [TopicHash; 2] {
-        [self.heads.hash(), self.proofs.hash()]
-    }
+/// Returns the only topic of a network.
+pub fn topic(network: &NetworkId) -> Topic {
+    let prefix: String = network.to_string().chars().take(16).collect();
+    Topic::new(format!("kreisnetz/1/{prefix}/heads"))
 }
 
 /// gossipsub refused its settings: a fault of this file, found at the first start.
@@ -110,29 +75,27 @@ impl Topics {
 #[error("gossipsub refused its settings: {0}")]
 pub struct GossipError(String);
 
-/// Builds gossipsub for a network's topics and subscribes both.
+/// Builds gossipsub for a network's topic and subscribes to it.
 ///
 /// # Errors
 ///
 /// Never with the settings of this file; a test says so.
-pub fn build(topics: &Topics) -> Result<Gossip, GossipError> {
-    let config = config(topics).map_err(|error| GossipError(error.to_string()))?;
+pub fn build(topic: &Topic) -> Result<Gossip, GossipError> {
+    let config = config(topic).map_err(|error| GossipError(error.to_string()))?;
     let filter = MaxCountSubscriptionFilter {
-        filter: WhitelistSubscriptionFilter(HashSet::from(topics.hashes())),
-        max_subscribed_topics: 2,
-        max_subscriptions_per_request: 2,
+        filter: WhitelistSubscriptionFilter(HashSet::from([topic.hash()])),
+        max_subscribed_topics: 1,
+        max_subscriptions_per_request: 1,
     };
     let mut gossip =
         Behaviour::new_with_subscription_filter(MessageAuthenticity::Anonymous, config, filter)
             .map_err(|error| GossipError(error.to_owned()))?;
     gossip
-        .with_peer_score(score_params(topics), score_thresholds())
+        .with_peer_score(score_params(topic), score_thresholds())
         .map_err(GossipError)?;
-    for topic in [topics.heads(), topics.proofs()] {
-        gossip
-            .subscribe(topic)
-            .map_err(|error| GossipError(error.to_string()))?;
-    }
+    gossip
+        .subscribe(topic)
+        .map_err(|error| GossipError(error.to_string()))?;
     Ok(gossip)
 }
 
@@ -142,7 +105,7 @@ pub fn message_id(topic: &TopicHash, data: &[u8]) -> MessageId {
     MessageId::new(&Digest::of_parts(&[topic.as_str().as_bytes(), data]).as_bytes()[..ID_BYTES])
 }
 
-fn config(topics: &Topics) -> Result<Config, libp2p::gossipsub::ConfigBuilderError> {
+fn config(topic: &Topic) -> Result<Config, libp2p::gossipsub::ConfigBuilderError> {
     let mut builder = ConfigBuilder::default();
     builder
         .validation_mode(ValidationMode::Anonymous)
@@ -162,9 +125,7 @@ fn config(topics: &Topics) -> Result<Config, libp2p::gossipsub::ConfigBuilderErr
         .history_length(VERDICT_HEARTBEATS)
         .duplicate_cache_time(DUPLICATES_REMEMBERED)
         .flood_publish(true);
-    for topic in topics.hashes() {
-        builder.max_transmit_size_for_topic(MESSAGE_BYTES_MAX + FRAMING_BYTES_MAX, topic);
-    }
+    builder.max_transmit_size_for_topic(MESSAGE_BYTES_MAX + FRAMING_BYTES_MAX, topic.hash());
     builder.build()
 }
 
@@ -190,9 +151,9 @@ fn topic_score() -> TopicScoreParams {
     }
 }
 
-fn score_params(topics: &Topics) -> PeerScoreParams {
+fn score_params(topic: &Topic) -> PeerScoreParams {
     PeerScoreParams {
-        topics: HashMap::from(topics.hashes().map(|topic| (topic, topic_score()))),
+        topics: HashMap::from([(topic.hash(), topic_score())]),
         topic_score_cap: 25.0,
         // P5: our standing, as it is.
         app_specific_weight: 1.0,
@@ -225,26 +186,23 @@ fn score_thresholds() -> PeerScoreThresholds {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use std::collections::HashSet;
-
     use libp2p::gossipsub::TopicHash;
 
-    use super::{Topics, build, message_id};
+    use super::{Topic, build, message_id};
 
     #[test]
     fn gossipsub_takes_our_settings() {
-        let topics = Topics::new("kreisnetz/1/00/heads", "kreisnetz/1/00/proofs");
-        let gossip = build(&topics).unwrap();
-        let subscribed: HashSet<_> = gossip.topics().cloned().collect();
-        assert_eq!(subscribed, HashSet::from(topics.hashes()));
+        let topic = Topic::new("kreisnetz/1/00/heads");
+        let gossip = build(&topic).unwrap();
+        assert_eq!(Vec::from_iter(gossip.topics()), [&topic.hash()]);
     }
 
     #[test]
     fn a_message_id_depends_on_topic_and_data_alone() {
-        let (heads, proofs) = (TopicHash::from_raw("heads"), TopicHash::from_raw("proofs"));
-        assert_eq!(message_id(&heads, b"head"), message_id(&heads, b"head"));
-        assert_ne!(message_id(&heads, b"head"), message_id(&heads, b"Head"));
-        assert_ne!(message_id(&heads, b"head"), message_id(&proofs, b"head"));
-        assert_eq!(message_id(&heads, b"head").0.len(), 20);
+        let (ours, other) = (TopicHash::from_raw("ours"), TopicHash::from_raw("other"));
+        assert_eq!(message_id(&ours, b"head"), message_id(&ours, b"head"));
+        assert_ne!(message_id(&ours, b"head"), message_id(&ours, b"Head"));
+        assert_ne!(message_id(&ours, b"head"), message_id(&other, b"head"));
+        assert_eq!(message_id(&ours, b"head").0.len(), 20);
     }
 }

@@ -6,13 +6,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_catalog::{Admission, FrontierItem, Head, Position};
-use kreisnetz_identity::{IdentityLog, PublisherId, Timestamp, Verified};
+use kreisnetz_identity::{Identity, PublisherId, Signed, Timestamp, Verified};
 use kreisnetz_protocol::{
-    ClockDifference, DialledBack, NodeOwners, Offence, OwnLineWait, Reason, Request, Response,
-    SmallDelta,
+    ClockDifference, DialledBack, NodeOwners, Offence, Reason, Request, Response, SmallDelta,
 };
 use libp2p::{Multiaddr, PeerId};
-use tokio::sync::{broadcast, mpsc, oneshot};
+use tokio::sync::{broadcast, mpsc, oneshot, watch};
 use tokio::time::{Instant, sleep};
 
 use super::addresses::AddressSource;
@@ -44,6 +43,7 @@ pub struct NetworkStopped;
 pub struct NetworkHandle {
     pub(super) commands: mpsc::Sender<Command>,
     pub(super) events: broadcast::WeakSender<NetworkEvent>,
+    pub(super) is_caught_up: watch::Receiver<bool>,
 }
 
 /// What the rest of the node asks of the network task.
@@ -54,13 +54,13 @@ pub(super) enum Command {
         change: Option<SmallDelta>,
         done: oneshot::Sender<()>,
     },
-    IdentityExtended {
-        log: Arc<IdentityLog>,
+    Losers {
+        heads: Vec<Signed<Head>>,
         done: oneshot::Sender<()>,
     },
     Imported {
         heads: Vec<Verified<Head>>,
-        logs: Vec<Arc<IdentityLog>>,
+        identities: Vec<Arc<Identity>>,
         done: oneshot::Sender<()>,
     },
     Witnesses {
@@ -89,9 +89,6 @@ pub(super) enum Command {
         done: oneshot::Sender<()>,
     },
     GreetEverybody {
-        done: oneshot::Sender<()>,
-    },
-    OwnLineStated {
         done: oneshot::Sender<()>,
     },
     Intake {
@@ -164,18 +161,16 @@ pub struct NetworkStatus {
     pub lag: usize,
     /// Whether the first catalogs of many members are coming in.
     pub is_catching_up: bool,
-    /// What keeps the own head from being confirmed; nothing where it is.
-    pub own_line: Option<OwnLineWait>,
     /// How far this machine's wall clock is from those of other members; nothing while none is
     /// known.
     pub clock: Option<ClockDifference>,
     /// Addresses listened on.
     pub listening: Vec<Multiaddr>,
-    /// The last time frontiers were compared with anybody.
+    /// The last time frontiers were compared with another member's node.
     pub reconciled_at: Option<Timestamp>,
     /// What streams and gossip carried since the start.
     pub traffic: TrafficFigures,
-    /// Since when there are few peers.
+    /// Since when few nodes of other members are connected.
     pub company: Company,
     /// Why peers without a connection were not reached: at most eight, the last tries first.
     pub unreached: Vec<Unreached>,
@@ -183,7 +178,7 @@ pub struct NetworkStatus {
     pub proxy: Option<String>,
 }
 
-/// For how long there have been few peers.
+/// For how long few nodes of other members have been connected. Guests do not count.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Company {
     connected: usize,
@@ -203,6 +198,11 @@ impl Company {
             running,
             fell_to,
         }
+    }
+
+    /// Returns the number of connected nodes of other members.
+    pub const fn connected(&self) -> usize {
+        self.connected
     }
 
     /// Returns for how long there have been fewer peers than so many; since the start where there
@@ -289,13 +289,6 @@ pub enum NetworkEvent {
         /// Its number.
         seq: u64,
     },
-    /// A publisher contradicted itself; the proof is new here.
-    Equivocation {
-        /// Whose line of heads it is.
-        publisher: PublisherId,
-        /// The lowest disputed place.
-        place: Position,
-    },
     /// Frontiers were compared.
     Reconciled {
         /// With whom.
@@ -344,14 +337,29 @@ impl NetworkHandle {
         .await
     }
 
-    /// Tells that our own identity has grown.
+    /// Replaces the list of losing heads that are offered to their publishers' nodes.
     ///
     /// # Errors
     ///
     /// [`NetworkStopped`].
-    pub async fn identity_extended(&self, log: Arc<IdentityLog>) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::IdentityExtended { log, done })
-            .await
+    pub async fn set_losers(&self, heads: Vec<Signed<Head>>) -> Result<(), NetworkStopped> {
+        self.ask(|done| Command::Losers { heads, done }).await
+    }
+
+    /// Whether [`Self::caught_up`] would return at once.
+    pub fn is_caught_up(&self) -> bool {
+        *self.is_caught_up.borrow()
+    }
+
+    /// Waits until the first comparison with a peer is done and no newer own catalog is pending.
+    ///
+    /// # Errors
+    ///
+    /// [`NetworkStopped`].
+    pub async fn caught_up(&self) -> Result<(), NetworkStopped> {
+        let mut is_caught_up = self.is_caught_up.clone();
+        let waited = is_caught_up.wait_for(|is_caught_up| *is_caught_up).await;
+        waited.map(drop).map_err(|_| NetworkStopped)
     }
 
     /// Asks all connected peers for a head of theirs that had seen one of this publisher, and
@@ -373,10 +381,14 @@ impl NetworkHandle {
     pub async fn imported(
         &self,
         heads: Vec<Verified<Head>>,
-        logs: Vec<Arc<IdentityLog>>,
+        identities: Vec<Arc<Identity>>,
     ) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::Imported { heads, logs, done })
-            .await
+        self.ask(|done| Command::Imported {
+            heads,
+            identities,
+            done,
+        })
+        .await
     }
 
     /// Tells who the members are, and which peers are their nodes; all others are guests.
@@ -450,16 +462,6 @@ impl NetworkHandle {
     /// [`NetworkStopped`].
     pub async fn greet_everybody(&self) -> Result<(), NetworkStopped> {
         self.ask(|done| Command::GreetEverybody { done }).await
-    }
-
-    /// Passes on that a person states that nothing newer was signed for this node's publisher
-    /// anywhere.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
-    pub async fn state_own_line(&self) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::OwnLineStated { done }).await
     }
 
     /// Pulls no catalogs any more, or does so again: the store has no room for them.
@@ -536,7 +538,7 @@ impl NetworkHandle {
     }
 
     /// Asks a connected peer whether it reaches this node at the addresses of its published entry.
-    /// Returns nothing where the peer cannot say, as one of an earlier version.
+    /// Returns `None` if the peer gives no usable response.
     ///
     /// # Errors
     ///

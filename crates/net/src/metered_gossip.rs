@@ -324,7 +324,7 @@ mod tests {
 
     use super::MeteredGossip;
     use crate::clock::Clock;
-    use crate::gossip::{Topics, build};
+    use crate::gossip::{Topic, build};
     use crate::limits::{GossipRate, SHUT_OUT_AFTER};
     use crate::test_peers::{UELZEN, numbered, peer};
 
@@ -360,7 +360,7 @@ mod tests {
         let source = Arc::clone(&seconds);
         let clock = Clock::new(move || Duration::from_secs(source.load(Ordering::Relaxed)));
         let mut gossip = MeteredGossip::new(
-            build(&Topics::new("heads", "proofs")).unwrap(),
+            build(&Topic::new("heads")).unwrap(),
             crate::dial_rules::DialRules::default(),
             clock,
         );

@@ -4,8 +4,8 @@
 use std::sync::Arc;
 
 use futures::future::BoxFuture;
-use kreisnetz_catalog::{Delta, Equivocation, Head};
-use kreisnetz_identity::{IdentityLog, PublisherId, Verified};
+use kreisnetz_catalog::{Conflict, Delta, Head};
+use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::{Offence, Reading, StoreOutcome};
 use libp2p::PeerId;
 use tokio::sync::oneshot;
@@ -18,33 +18,29 @@ use super::streams::SyncStream;
 /// on the identity before it.
 #[derive(Debug)]
 pub enum StoreJob {
-    /// Keep an identity log that has grown.
+    /// Store a new identity.
     Identity {
-        /// The log.
-        log: Arc<IdentityLog>,
+        /// The verified inception.
+        identity: Arc<Identity>,
     },
     /// Room is needed: keep the identity no longer, unless more than that is held of the publisher.
     ForgetIdentity {
         /// Whose.
         publisher: PublisherId,
     },
-    /// Keep a proof of contradiction for ever.
-    Proof {
-        /// The proof.
-        proof: Box<Equivocation>,
+    /// Store a pair of conflicting heads.
+    Conflict {
+        /// The pair.
+        conflict: Box<Conflict>,
     },
-    /// Compare a head with those that are kept of its publisher.
+    /// Compare a head with the stored history of its publisher.
     Examine {
         /// The head.
         head: Box<Verified<Head>>,
-        /// Told the contradiction that it is part of, if any. Dropped unsaid, it counts as none.
-        reply: oneshot::Sender<Option<Box<Equivocation>>>,
+        /// Receives the result. Dropping it counts as no finding.
+        reply: oneshot::Sender<Examined>,
     },
-    /// This process may be an older copy of itself: nothing is signed until peers were asked.
-    OwnLineDoubted,
-    /// Peers know no newer own head: signing may go on.
-    OwnLineConfirmed,
-    /// Verify a pulled catalog against what is held and keep it, all or nothing.
+    /// Verify a pulled catalog and store it atomically. An own catalog is merged with the stored one.
     Catalog {
         /// What was pulled.
         delta: Box<Delta>,
@@ -52,6 +48,15 @@ pub enum StoreJob {
         /// [`StoreOutcome::Failed`].
         reply: oneshot::Sender<StoreOutcome>,
     },
+}
+
+/// Result of [`StoreJob::Examine`].
+#[derive(Debug, Default)]
+pub struct Examined {
+    /// The conflict between the head and a stored one.
+    pub conflict: Option<Box<Conflict>>,
+    /// Whether it is an own head that this node has neither signed nor merged.
+    pub is_unmerged: bool,
 }
 
 /// Serves peers from the store.

@@ -14,7 +14,7 @@ use libp2p::{Multiaddr, PeerId, Swarm};
 
 use super::behaviour::{Behaviour, BehaviourSettings};
 use super::dial_rules::{DialRules, Refusal};
-use super::gossip::{GossipError, Topics};
+use super::gossip::{GossipError, Topic};
 use super::https::WebServers;
 use super::limits::{
     ADDRESSES_PER_DIAL_MAX, EVENT_BUFFER, IDLE_CONNECTION, NEGOTIATING_STREAMS_MAX, NOTIFY_BUFFER,
@@ -50,8 +50,8 @@ pub struct NetworkSettings {
     pub connections_out: u32,
     /// Memory of the process in bytes above which no further connection is taken.
     pub memory_bytes_max: usize,
-    /// Topics of the network.
-    pub topics: Topics,
+    /// Gossip topic of the network.
+    pub topic: Topic,
 }
 
 /// The listener behind the county's web server.
@@ -117,7 +117,7 @@ pub fn build(
     let rules = dial_rules(settings);
     let behaviour = Behaviour::new(BehaviourSettings {
         key: key.public(),
-        topics: &settings.topics,
+        topic: &settings.topic,
         rules: rules.clone(),
         connections_in: settings.connections_in,
         connections_out: settings.connections_out,

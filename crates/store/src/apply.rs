@@ -5,18 +5,18 @@
 
 use std::ops::Bound;
 
-use kreisnetz_catalog::{Head, Position, VerifiedUpdate, parse_head, stands};
+use kreisnetz_catalog::{Head, Position, Ranked, VerifiedUpdate, is_fork, parse_head, verify_head};
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{Digest, IdentityLog, Verified};
+use kreisnetz_identity::{Signed, Verified};
 use redb::{ReadableTable, WriteTransaction};
 
 use crate::difference::Difference;
-use crate::rows::verified_head;
+use crate::rows::leaves_of;
 use crate::tables::{
-    ENTRY_PLACES, EVENTS, EVENTS_SEEN, HEAD_HISTORY, HEADS, HISTORY_HEADS_MAX, LEAVES, META,
+    CONFLICTS, ENTRY_PLACES, HEAD_HISTORY, HEADS, HISTORY_HEADS_MAX, IDENTITIES, LEAVES, META,
     META_OWN,
 };
-use crate::{Base, ReadError, StorageFault, changes, entries, identities, record};
+use crate::{Base, LOSERS_MAX, StorageFault, changes, entries, identities, losers, record};
 
 /// What became of an update.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -27,6 +27,8 @@ pub enum Applied {
         sequence: u64,
         /// Leaves that changed or went.
         changed: usize,
+        /// Whether the previous catalog lost a fork and is kept.
+        has_loser: bool,
     },
     /// The very same head was held already; nothing was written.
     Held,
@@ -35,25 +37,26 @@ pub enum Applied {
 /// Why an update was not taken; nothing of it was written.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Refusal {
-    /// A newer head of the publisher is held.
-    #[error("a newer head is held, of epoch {} and number {}", .held.epoch, .held.seq)]
+    /// A higher head of the publisher is held.
+    #[error("a higher head is held, of epoch {} and number {}", .held.epoch, .held.seq)]
     Superseded {
         /// Epoch and number of the head held.
         held: Position,
-    },
-    /// Another head is held for the very same place: together they prove an equivocation.
-    #[error("another head is held for the same place")]
-    Conflict {
-        /// Bytes of the head held.
-        held: Vec<u8>,
     },
     /// The bytes of an entry were held when the update was verified, and are not any more: pull
     /// again.
     #[error("the bytes of the entry {0} are not held any more")]
     EntryMissing(Slug),
     /// The identity that the head was verified with was never stored.
-    #[error("the identity event that the head names is not stored")]
+    #[error("the identity of the publisher is not stored")]
     IdentityMissing,
+}
+
+/// How to treat a catalog that is replaced by one that does not descend from it.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum OnFork {
+    KeepLoser,
+    Replace,
 }
 
 /// Writes the update, or says why not. What the update says has changed is believed only where it
@@ -62,15 +65,25 @@ pub(crate) fn apply(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,
     base: Base,
+    on_fork: OnFork,
 ) -> Result<Result<Applied, Refusal>, StorageFault> {
-    let held = match check_place(transaction, update.head())? {
-        Ok(Precedence::Newer { held }) => held,
-        Ok(Precedence::Held) => return Ok(Ok(Applied::Held)),
-        Err(refusal) => return Ok(Err(refusal)),
-    };
-    if !is_identity_stored(transaction, update.head())? {
+    let head = update.head();
+    let previous = stored_head(transaction, head)?;
+    match previous.as_ref().map(Ranked::rank) {
+        Some(held) if held == head.rank() => return Ok(Ok(Applied::Held)),
+        Some(held) if held > head.rank() => {
+            return Ok(Err(Refusal::Superseded {
+                held: held.position(),
+            }));
+        }
+        _ => {}
+    }
+    if !identities::contains(transaction, &head.publisher)? {
         return Ok(Err(Refusal::IdentityMissing));
     }
+    let held = previous
+        .as_ref()
+        .map_or(Base::NOTHING, |held| Base::on(held.bytes()));
     let difference = if held == Base::NOTHING {
         Difference::of_first(update)
     } else if base == held {
@@ -81,6 +94,15 @@ pub(crate) fn apply(
     if let Some(slug) = missing_entry(transaction, update, &difference)? {
         return Ok(Err(Refusal::EntryMissing(slug)));
     }
+    let is_new_epoch = previous
+        .as_ref()
+        .is_some_and(|held| held.claims().epoch < head.epoch);
+    let has_loser = match previous {
+        Some(previous) if on_fork == OnFork::KeepLoser && !is_new_epoch => {
+            keep_if_forked(transaction, previous, update)?
+        }
+        _ => false,
+    };
     if held == Base::NOTHING {
         append_leaves(transaction, update)?;
     } else {
@@ -92,91 +114,58 @@ pub(crate) fn apply(
         update.entries(),
         &difference.uses,
     )?;
-    write_head(transaction, update.head())?;
+    // Only now, because the update may name entries that only an old loser retained.
+    if has_loser {
+        losers::trim(transaction, &head.publisher, LOSERS_MAX)?;
+    } else if is_new_epoch {
+        transaction
+            .open_table(CONFLICTS)?
+            .remove(head.publisher.as_bytes())?;
+        losers::trim(transaction, &head.publisher, 0)?;
+    }
+    write_head(transaction, head)?;
     let sequence = changes::append(transaction, update.head(), &difference)?;
     Ok(Ok(Applied::Newer {
         sequence,
         changed: difference.put.len() + difference.gone.len(),
+        has_loser,
     }))
 }
 
-enum Precedence {
-    Newer { held: Base },
-    Held,
-}
-
-fn check_place(
+pub(crate) fn stored_head(
     transaction: &WriteTransaction,
-    head: &Verified<Head>,
-) -> Result<Result<Precedence, Refusal>, StorageFault> {
+    head: &Head,
+) -> Result<Option<Signed<Head>>, StorageFault> {
     let heads = transaction.open_table(HEADS)?;
-    let Some(held) = heads.get(head.publisher.as_bytes())? else {
-        return Ok(Ok(Precedence::Newer {
-            held: Base::NOTHING,
-        }));
-    };
-    let bytes = held.value();
-    let base = Base::on(bytes);
-    let held = parse_head(bytes).map_err(|_| StorageFault::damaged("a head"))?;
-    let place = held.claims().position();
-    let refusal = match head.position().cmp(&place) {
-        std::cmp::Ordering::Greater => return Ok(Ok(Precedence::Newer { held: base })),
-        // The same payload may carry another signature; what is signed decides.
-        std::cmp::Ordering::Equal if held.claims() == &**head => return Ok(Ok(Precedence::Held)),
-        std::cmp::Ordering::Less => Refusal::Superseded { held: place },
-        std::cmp::Ordering::Equal => Refusal::Conflict {
-            held: bytes.to_vec(),
-        },
-    };
-    // An older place follows only where an event of the identity voided the head that is held.
-    if is_voided(transaction, bytes, head)? {
-        Ok(Ok(Precedence::Newer { held: base }))
-    } else {
-        Ok(Err(refusal))
-    }
+    let stored = heads
+        .get(head.publisher.as_bytes())?
+        .map(|bytes| parse_head(bytes.value()));
+    stored
+        .transpose()
+        .map_err(|_| StorageFault::damaged("a head"))
 }
 
-fn is_voided(
+/// Keeps the stored catalog as a loser if the update does not descend from it. Returns whether it
+/// did.
+fn keep_if_forked(
     transaction: &WriteTransaction,
-    held: &[u8],
-    head: &Head,
+    stored: Signed<Head>,
+    update: &VerifiedUpdate,
 ) -> Result<bool, StorageFault> {
-    let Some(log) = identity_of(transaction, head)? else {
+    let head = update.head();
+    // Spares the usual update the cost of reading all leaves.
+    if head.prev == Some(stored.digest()) {
         return Ok(false);
-    };
-    let held = verified_head(held, &log).map_err(|_| StorageFault::damaged("a head"))?;
-    Ok(stands(&held, &log).is_err())
-}
-
-/// Returns the stored identity of the publisher of a head.
-pub(crate) fn identity_of(
-    transaction: &WriteTransaction,
-    head: &Head,
-) -> Result<Option<IdentityLog>, StorageFault> {
-    let (events, seen) = (
-        transaction.open_table(EVENTS)?,
-        transaction.open_table(EVENTS_SEEN)?,
-    );
-    match identities::read(&events, &seen, &head.publisher, head.network) {
-        Ok(log) => Ok(log),
-        Err(ReadError::Storage(fault)) => Err(fault),
-        Err(ReadError::Damaged(_)) => Err(StorageFault::damaged("an identity")),
     }
-}
-
-/// Says whether the identity event that a head names is stored.
-pub(crate) fn is_identity_stored(
-    transaction: &WriteTransaction,
-    head: &Head,
-) -> Result<bool, StorageFault> {
-    let events = transaction.open_table(EVENTS)?;
-    let publisher = head.publisher.as_bytes();
-    for event in events.range((publisher, 0)..=(publisher, u64::MAX))?.rev() {
-        if Digest::of(event?.1.value()) == head.identity_tip {
-            return Ok(true);
-        }
+    let stored = identities::read(&transaction.open_table(IDENTITIES)?, &head.publisher)?
+        .and_then(|identity| verify_head(stored, &identity).ok())
+        .ok_or_else(|| StorageFault::damaged("a head"))?;
+    let leaves = leaves_of(&transaction.open_table(LEAVES)?, &head.publisher)?;
+    let is_loser = is_fork((&stored, &leaves), (head, update.leaves()));
+    if is_loser {
+        losers::keep(transaction, &stored, &leaves)?;
     }
-    Ok(false)
+    Ok(is_loser)
 }
 
 /// Finds a live leaf that is new and whose bytes neither came along nor are held. Those of the

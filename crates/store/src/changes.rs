@@ -29,7 +29,7 @@ pub struct Changed {
     pub slug: Slug,
     /// Issue time of the head that brought the change.
     pub issued: Timestamp,
-    /// `rev` of the new leaf; `None` if the leaf was removed.
+    /// `rev` of the new leaf; `None` if the leaf was removed or its content is unchanged.
     pub rev: Option<u64>,
     /// Whether a live entry with this slug was stored before.
     pub replaces: bool,
@@ -57,9 +57,10 @@ pub(crate) fn append(
             Content::Withdrawn { reason } => Some(reason.as_str()),
             Content::Live { .. } => None,
         };
+        let is_renumbered = difference.renumbered.contains(leaf.slug());
         (
             leaf.slug().as_str(),
-            leaf.rev(),
+            if is_renumbered { 0 } else { leaf.rev() },
             difference.replaced.contains(leaf.slug()),
             reason,
         )

@@ -1,4 +1,4 @@
-//! Opens redb files with the settings that the store and the guard need: durable two-phase commits,
+//! Opens redb files with the settings that the store needs: durable two-phase commits,
 //! checksums and a small cache.
 
 use std::fs::OpenOptions;

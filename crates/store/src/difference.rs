@@ -19,6 +19,8 @@ pub(crate) struct Difference<'a> {
     pub(crate) gone: Vec<Slug>,
     /// Slugs whose live entry is replaced or removed.
     pub(crate) replaced: BTreeSet<Slug>,
+    /// Slugs of which only the `rev` changes, as at the start of an epoch.
+    pub(crate) renumbered: BTreeSet<Slug>,
     /// By how many leaves more, or fewer, a digest is named.
     pub(crate) uses: BTreeMap<Digest, i64>,
 }
@@ -32,6 +34,7 @@ impl<'a> Difference<'a> {
             put,
             gone: Vec::new(),
             replaced: BTreeSet::new(),
+            renumbered: BTreeSet::new(),
         }
     }
 
@@ -56,6 +59,7 @@ impl<'a> Difference<'a> {
         let put: Vec<&Leaf> = update.changed().iter().collect();
         let uses = uses(&put, &old);
         Ok(Self {
+            renumbered: renumbered(&put, &old),
             put,
             gone: update.removed().to_vec(),
             replaced: live_slugs(&old),
@@ -89,6 +93,7 @@ impl<'a> Difference<'a> {
         old.extend(before.into_values());
         let uses = uses(&put, &old);
         Ok(Self {
+            renumbered: renumbered(&put, &old),
             put,
             gone,
             replaced: live_slugs(&old),
@@ -100,6 +105,18 @@ impl<'a> Difference<'a> {
 fn live_slugs(leaves: &[Leaf]) -> BTreeSet<Slug> {
     let live = leaves.iter().filter(|leaf| leaf.entry().is_some());
     live.map(|leaf| leaf.slug().clone()).collect()
+}
+
+/// `new` is sorted by slug.
+fn renumbered(new: &[&Leaf], old: &[Leaf]) -> BTreeSet<Slug> {
+    let is_kept = |old: &&Leaf| {
+        let found = new.binary_search_by_key(&old.slug(), |leaf| leaf.slug());
+        found.is_ok_and(|index| new[index].content() == old.content())
+    };
+    old.iter()
+        .filter(is_kept)
+        .map(|leaf| leaf.slug().clone())
+        .collect()
 }
 
 fn uses(new: &[&Leaf], old: &[Leaf]) -> BTreeMap<Digest, i64> {

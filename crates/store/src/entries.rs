@@ -77,6 +77,29 @@ pub(crate) fn count<'a>(
     Ok(())
 }
 
+/// Adds a reference to the entry of each live leaf. `came` has the bytes that are not stored yet.
+pub(crate) fn retain(
+    transaction: &WriteTransaction,
+    leaves: &[Leaf],
+    came: &BTreeMap<Digest, Vec<u8>>,
+) -> Result<(), StorageFault> {
+    count(transaction, leaves, came, &references(leaves, 1))
+}
+
+/// Removes the references that [`retain`] added.
+pub(crate) fn release(transaction: &WriteTransaction, leaves: &[Leaf]) -> Result<(), StorageFault> {
+    count(transaction, [], &BTreeMap::new(), &references(leaves, -1))
+}
+
+/// Adds up `each` for the entry of every live leaf.
+pub(crate) fn references(leaves: &[Leaf], each: i64) -> BTreeMap<Digest, i64> {
+    let mut references = BTreeMap::new();
+    for (digest, _) in leaves.iter().filter_map(Leaf::entry) {
+        *references.entry(digest).or_default() += each;
+    }
+    references
+}
+
 struct NewEntry<'a> {
     digest: Digest,
     bytes: &'a [u8],

@@ -1,11 +1,12 @@
 //! Groups changes into one commit, so that they share the cost of writing to disk.
 
-use kreisnetz_catalog::{FrontierItem, VerifiedUpdate};
-use kreisnetz_identity::IdentityLog;
+use kreisnetz_catalog::VerifiedUpdate;
+use kreisnetz_identity::Identity;
 use redb::WriteTransaction;
 
+use crate::apply::OnFork;
 use crate::leaf_cache::LeafCache;
-use crate::{Applied, Base, Refusal, StorageFault, apply, events, own_frontiers};
+use crate::{Applied, Base, Refusal, StorageFault, apply, identities};
 
 /// A transaction of the one writer. Dropped without [`commit`](Self::commit), nothing of it was
 /// stored.
@@ -24,16 +25,15 @@ impl<'store> Group<'store> {
         }
     }
 
-    /// Takes the events of an identity that are new or were seen earlier than was known, and
-    /// returns how many.
+    /// Stores an identity, and returns whether it is new.
     ///
     /// # Errors
     ///
     /// A failing disk: drop the group.
-    pub fn put_events(&mut self, log: &IdentityLog) -> Result<u64, StorageFault> {
-        let appended = events::append(&self.transaction, log)?;
-        self.is_changed |= appended > 0;
-        Ok(appended)
+    pub fn put_identity(&mut self, identity: &Identity) -> Result<bool, StorageFault> {
+        let is_new = identities::insert(&self.transaction, identity)?;
+        self.is_changed |= is_new;
+        Ok(is_new)
     }
 
     /// Takes a verified catalog, with the state of the store on which it was verified; or says why
@@ -48,7 +48,25 @@ impl<'store> Group<'store> {
         update: &VerifiedUpdate,
         base: Base,
     ) -> Result<Result<Applied, Refusal>, StorageFault> {
-        let applied = apply::apply(&self.transaction, update, base)?;
+        self.apply(update, base, OnFork::KeepLoser)
+    }
+
+    /// Stores an own catalog into which the previous one has been merged.
+    pub(crate) fn put_merged(
+        &mut self,
+        update: &VerifiedUpdate,
+        base: Base,
+    ) -> Result<Result<Applied, Refusal>, StorageFault> {
+        self.apply(update, base, OnFork::Replace)
+    }
+
+    fn apply(
+        &mut self,
+        update: &VerifiedUpdate,
+        base: Base,
+        on_fork: OnFork,
+    ) -> Result<Result<Applied, Refusal>, StorageFault> {
+        let applied = apply::apply(&self.transaction, update, base, on_fork)?;
         if matches!(applied, Ok(Applied::Newer { .. })) {
             self.is_changed = true;
             self.leaf_cache.insert(update);
@@ -56,18 +74,10 @@ impl<'store> Group<'store> {
         Ok(applied)
     }
 
-    /// Takes one's own catalog as [`put`](Self::put) does, and the frontier that its head names.
-    pub(crate) fn put_own(
-        &mut self,
-        update: &VerifiedUpdate,
-        base: Base,
-        seen: &[FrontierItem],
-    ) -> Result<Result<Applied, Refusal>, StorageFault> {
-        let applied = self.put(update, base)?;
-        if matches!(applied, Ok(Applied::Newer { .. })) {
-            own_frontiers::keep(&self.transaction, update.head().position(), seen)?;
-        }
-        Ok(applied)
+    /// Returns the transaction for writing; [`commit`](Self::commit) will flush it.
+    pub(crate) const fn transaction(&mut self) -> &WriteTransaction {
+        self.is_changed = true;
+        &self.transaction
     }
 
     /// Makes all of it durable; where nothing changed, nothing is flushed.

@@ -22,18 +22,11 @@ pub(crate) fn make_table(transaction: &WriteTransaction) -> Result<(), StorageFa
     Ok(())
 }
 
-/// Returns how many entries are held only because they are kept: no catalog lists them any more.
-pub(crate) fn only_kept(transaction: &ReadTransaction) -> Result<u64, StorageFault> {
-    let (kept, places) = (
-        transaction.open_table(KEPT)?,
-        transaction.open_table(ENTRY_PLACES)?,
-    );
-    let mut only = 0;
-    for row in kept.iter()? {
-        let uses = places.get(row?.0.value())?.map(|place| place.value().1);
-        only += u64::from(uses == Some(1));
-    }
-    Ok(only)
+pub(crate) fn digests(transaction: &ReadTransaction) -> Result<Vec<Digest>, StorageFault> {
+    let kept = transaction.open_table(KEPT)?;
+    kept.iter()?
+        .map(|row| Ok(Digest::from_bytes(*row?.0.value())))
+        .collect()
 }
 
 /// Keeps exactly these, as far as they are held; says whether anything changed. Beyond [`KEPT_MAX`]

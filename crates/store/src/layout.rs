@@ -1,11 +1,11 @@
-//! Works on the file of a store without migrating it, whichever version wrote it.
+//! Reads the layout version of a store without migrating it, whichever version wrote it.
 
 use std::path::Path;
 
-use redb::{ReadableDatabase, ReadableTable};
+use redb::ReadableDatabase;
 
 use crate::open::needs_migration;
-use crate::tables::{EVENTS, FORMAT, META, META_FORMAT, META_OWN};
+use crate::tables::{FORMAT, META, META_FORMAT};
 use crate::{OpenError, StorageFault, database, record};
 
 /// Returns the layout of a store that nobody has open for writing. Repairs it first after a crash.
@@ -33,58 +33,4 @@ pub(crate) fn require_current(database: &impl ReadableDatabase) -> Result<(), Op
         });
     }
     Ok(())
-}
-
-/// The events of the county's own identity, as signed and in the order in which they were stored.
-#[derive(Debug, Default)]
-pub struct OwnEvents(Vec<Vec<u8>>);
-
-impl OwnEvents {
-    /// Reads them from a store, after checking all its pages.
-    ///
-    /// # Errors
-    ///
-    /// [`OpenError`], but never for the layout.
-    pub fn read(path: &Path) -> Result<Self, OpenError> {
-        Ok(Self::read_from(&database::open(path)?)?)
-    }
-
-    /// Checks all pages of an earlier copy of that store, and adds the events that it lacks.
-    ///
-    /// # Errors
-    ///
-    /// [`OpenError`], but never for the layout.
-    pub fn add_to(&self, path: &Path) -> Result<(), OpenError> {
-        Ok(self.append(&database::open(path)?)?)
-    }
-
-    fn read_from(database: &redb::Database) -> Result<Self, StorageFault> {
-        let transaction = database.begin_read()?;
-        let own = record::read_required(&transaction.open_table(META)?, META_OWN)?;
-        Self::of(&transaction.open_table(EVENTS)?, &own)
-    }
-
-    fn of(
-        events: &impl ReadableTable<(&'static [u8; 32], u64), &'static [u8]>,
-        own: &[u8; 32],
-    ) -> Result<Self, StorageFault> {
-        events
-            .range((own, 0)..=(own, u64::MAX))?
-            .map(|row| Ok(row?.1.value().to_vec()))
-            .collect::<Result<_, _>>()
-            .map(Self)
-    }
-
-    fn append(&self, database: &redb::Database) -> Result<(), StorageFault> {
-        let transaction = database::begin_write(database)?;
-        let own = record::read_required(&transaction.open_table(META)?, META_OWN)?;
-        let mut events = transaction.open_table(EVENTS)?;
-        let Self(held) = Self::of(&events, &own)?;
-        let new = self.0.iter().filter(|event| !held.contains(event));
-        for (place, event) in (held.len() as u64..).zip(new) {
-            events.insert((&own, place), event.as_slice())?;
-        }
-        drop(events);
-        Ok(transaction.commit()?)
-    }
 }

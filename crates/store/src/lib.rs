@@ -1,10 +1,10 @@
-//! The database of a node: signed catalogs and identities in redb, and the signer guard.
+//! The database of a node: identities and signed catalogs in redb.
 //!
 //! There is one [`Store`], which writes, and any number of [`Reader`]s. Only verified data can be
 //! written: [`Store::put`] takes a [`VerifiedUpdate`](kreisnetz_catalog::VerifiedUpdate) and
-//! [`Store::put_events`] an [`IdentityLog`](kreisnetz_identity::IdentityLog). Readers check again
-//! what they read. The [`Guard`] has a file of its own and ensures that no number of a head is
-//! signed twice; [`publish()`] uses both in the right order.
+//! [`Store::put_identity`] an [`Identity`](kreisnetz_identity::Identity). Readers verify again what
+//! they read. The node's own catalog changes through [`publish()`], [`repair()`] and [`recover`], each
+//! in one transaction.
 //!
 //! The crate blocks, and has no runtime, clock or randomness of its own. It depends on
 //! `kreisnetz-catalog` and the crates below it, and knows no messages of the protocol.
@@ -13,63 +13,62 @@
 //!
 //! ```
 //! use kreisnetz_identity::NetworkId;
-//! use kreisnetz_store::{Incarnation, Store};
+//! use kreisnetz_store::Store;
 //!
 //! let home = tempfile::tempdir()?;
 //! let path = home.path().join("store.redb");
 //! let network = NetworkId::derive("example", &[1; 16]);
-//! let store = Store::create(&path, network, Incarnation::from_bytes([7; 16]))?;
+//! let store = Store::create(&path, network)?;
 //! assert_eq!(store.reader().publishers()?, []);
 //! drop(store);
 //! assert_eq!(Store::open(&path)?.reader().network(), network);
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
+mod alarm;
 mod apply;
 mod base;
 mod changes;
-mod contradiction;
+mod conflicts;
 mod database;
 mod difference;
 mod entries;
-mod equivocations;
-mod events;
 mod fault;
+mod figures;
 mod group;
-mod guard;
 mod holds;
 mod identities;
-mod incarnation;
 mod kept;
 mod layout;
 mod leaf_cache;
+mod losers;
 mod migrations;
 mod open;
 mod own_frontiers;
 mod publish;
 mod reader;
 mod record;
+mod repair;
 mod rows;
 mod serving;
 mod store;
 mod tables;
 mod witnesses;
 
+pub use alarm::{ForeignHead, ForeignHeads};
 pub use apply::{Applied, Refusal};
 pub use base::{Base, HeldCatalog};
 pub use changes::{CHANGES_MAX, Changed, Changes};
-pub use equivocations::{
-    EQUIVOCATIONS_COUNTED_MAX, EQUIVOCATIONS_MAX, Incidents, Kept, PutEquivocationError,
-};
 pub use fault::{ReadError, StorageFault};
+pub use figures::Figures;
 pub use group::Group;
-pub use guard::{Boot, BootRecord, Guard, GuardError, GuardState, Next, Reservation, SignedHead};
-pub use incarnation::Incarnation;
 pub use kept::KEPT_MAX;
-pub use layout::{OwnEvents, layout_of};
+pub use layout::layout_of;
+pub use losers::{LOSER_SECONDS, LOSERS_MAX};
 pub use open::OpenError;
-pub use publish::{Publication, PublishError, Published, publish};
-pub use reader::{Figures, Reader};
+pub use publish::{Publication, PublishError, publish, recover};
+pub use reader::Reader;
+pub use repair::{Examined, Repair, examine, repair};
 pub use serving::Serving;
 pub use store::{PutError, Store};
 pub use tables::{FORMAT, HISTORY_HEADS_MAX, OWN_FRONTIERS_MAX, WITNESSES_MAX};

@@ -3,40 +3,20 @@
 //! Each migration is a function `migration_00n_what_it_does` that reads the old tables, writes new
 //! ones under a higher number and deletes the old ones. To add one, append it to [`STEPS`] and
 //! increase [`FORMAT`] by one. Migrations are never changed or removed.
-//!
-//! Going back reads the tables `meta_1` and `identity_events_1` in every layout (see `layout`), so
-//! these keep their form.
-
-mod places_of_entries;
 
 use redb::WriteTransaction;
 
-use crate::tables::{EQUIVOCATIONS, EQUIVOCATIONS_MORE, EVENTS_SEEN, FORMAT, META, META_FORMAT};
-use crate::{OpenError, StorageFault, kept, own_frontiers, record, witnesses};
-use places_of_entries::migration_001_places_of_entries;
+use crate::tables::{FORMAT, META, META_FORMAT};
+use crate::{OpenError, StorageFault, record};
 
 /// One step: leads from the layout of its place in the list, counted from 1, to the next.
 type Migration = fn(&WriteTransaction) -> Result<(), StorageFault>;
 
-/// All steps there are.
-const STEPS: &[Migration] = &[
-    migration_001_places_of_entries,
-    migration_002_adds_equivocations,
-    migration_003_keep_own_frontiers_and_witnesses,
-    migration_004_keep_adopted_entries,
-    migration_005_mark_when_events_were_seen,
-];
+const STEPS: &[Migration] = &[];
 const _: () = assert!(
     STEPS.len() as u64 + 1 == FORMAT,
     "each step leads to the next layout"
 );
-
-/// Makes the tables of proofs; before them no contradiction was kept.
-fn migration_002_adds_equivocations(transaction: &WriteTransaction) -> Result<(), StorageFault> {
-    transaction.open_table(EQUIVOCATIONS)?;
-    transaction.open_table(EQUIVOCATIONS_MORE)?;
-    Ok(())
-}
 
 /// Brings the tables to the present layout; the caller commits.
 pub(crate) fn migrate(transaction: &WriteTransaction, found: u64) -> Result<(), OpenError> {
@@ -60,27 +40,6 @@ fn migrate_by(
     }
     let mut meta = transaction.open_table(META).map_err(StorageFault::from)?;
     Ok(record::write(&mut meta, META_FORMAT, &known.to_be_bytes())?)
-}
-
-/// Only makes the tables: the frontiers of heads signed before are not known any more.
-fn migration_003_keep_own_frontiers_and_witnesses(
-    transaction: &WriteTransaction,
-) -> Result<(), StorageFault> {
-    own_frontiers::make_tables(transaction)?;
-    witnesses::make_table(transaction)
-}
-
-/// Only makes the table: whoever opens the store says which entries are to be kept.
-fn migration_004_keep_adopted_entries(transaction: &WriteTransaction) -> Result<(), StorageFault> {
-    kept::make_table(transaction)
-}
-
-/// Only makes the table: when the stored events came is not known any more.
-fn migration_005_mark_when_events_were_seen(
-    transaction: &WriteTransaction,
-) -> Result<(), StorageFault> {
-    transaction.open_table(EVENTS_SEEN)?;
-    Ok(())
 }
 
 #[cfg(test)]

@@ -1,8 +1,8 @@
-//! Errors of opening the store or the guard.
+//! Errors of opening the store.
 
 use crate::{FORMAT, StorageFault};
 
-/// Why a store or guard is not opened or made.
+/// Error opening or creating a store.
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
     /// There is no file.

@@ -12,11 +12,11 @@ use kreisnetz_identity::{PublisherId, Verified};
 use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata, WriteTransaction};
 
 use crate::tables::{
-    HEAD_HISTORY, Id, OWN_FRONTIER_BASE, OWN_FRONTIER_CHANGES, OWN_FRONTIERS, OWN_FRONTIERS_MAX,
+    Id, OWN_FRONTIER_BASE, OWN_FRONTIER_CHANGES, OWN_FRONTIERS, OWN_FRONTIERS_MAX,
 };
 use crate::{ReadError, Reader, StorageFault, rows};
 
-/// Bytes of one item at most: three digests of 34 and two numbers of 9.
+/// Maximum size of one item: up to three digests of 34 and two numbers of 9.
 const ITEM_BYTES_MAX: usize = 128;
 /// Sorts before and after every publisher.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
@@ -38,9 +38,10 @@ pub(crate) fn make_tables(transaction: &WriteTransaction) -> Result<(), StorageF
 /// Keeps the frontier of a new own head, and forgets that of the oldest where there are too many.
 pub(crate) fn keep(
     transaction: &WriteTransaction,
-    position: Position,
+    head: &Verified<Head>,
     items: &[FrontierItem],
 ) -> Result<(), StorageFault> {
+    let position = head.position();
     let mut heads = transaction.open_table(OWN_FRONTIERS)?;
     let after: Frontier = items
         .iter()
@@ -59,7 +60,7 @@ pub(crate) fn keep(
     } else {
         write_changes(transaction, position, &after)?;
     }
-    heads.insert((position.epoch, position.seq), items.len() as u64)?;
+    heads.insert((position.epoch, position.seq), head.bytes())?;
     while heads.len()? > OWN_FRONTIERS_MAX {
         heads.pop_first()?;
         let Some(oldest) = heads.first()?.map(|(place, _)| place.value()) else {
@@ -144,21 +145,18 @@ fn frontier_at(
 }
 
 impl Reader {
-    /// Returns what the own head of this number saw of others, sorted by publisher; none where it
+    /// Returns what the own head at this position saw of others, sorted by publisher; none where it
     /// is not kept (any more).
     ///
     /// # Errors
     ///
     /// [`ReadError::Damaged`] where it is not the frontier that the head names.
-    pub fn own_frontier(&self, seq: u64) -> Result<Option<Vec<FrontierItem>>, ReadError> {
-        let transaction = self.begin()?;
-        for row in transaction.open_table(OWN_FRONTIERS)?.iter()? {
-            let (epoch, number) = row?.0.value();
-            if number == seq {
-                return Ok(Some(self.kept(&transaction, (epoch, seq))?.1));
-            }
+    pub fn own_frontier(&self, head: Position) -> Result<Option<Vec<FrontierItem>>, ReadError> {
+        let (transaction, key) = (self.begin()?, (head.epoch, head.seq));
+        if transaction.open_table(OWN_FRONTIERS)?.get(key)?.is_none() {
+            return Ok(None);
         }
-        Ok(None)
+        Ok(Some(self.kept(&transaction, key)?.1))
     }
 
     /// Returns the newest own word about a publisher: that of the newest own head among those that
@@ -173,7 +171,7 @@ impl Reader {
         // Of equal ones the last is taken.
         let newest = sights
             .iter()
-            .max_by_key(|(_, item)| item.position)
+            .max_by_key(|(_, item)| item.rank)
             .map(|(place, _)| *place);
         self.word(&transaction, newest, publisher)
     }
@@ -190,7 +188,7 @@ impl Reader {
         head: Position,
     ) -> Result<Option<VerifiedWitness>, ReadError> {
         let transaction = self.begin()?;
-        let saw = |item: &FrontierItem| item.position.epoch == head.epoch && item.position >= head;
+        let saw = |item: &FrontierItem| item.rank.epoch == head.epoch && item.rank.seq >= head.seq;
         let first = sights(&transaction, publisher)?
             .into_iter()
             .find(|(_, item)| saw(item))
@@ -217,12 +215,10 @@ impl Reader {
     ) -> Result<(Verified<Head>, Vec<FrontierItem>), ReadError> {
         let damaged = || ReadError::Damaged("what an own head saw".to_owned());
         let own = self.own_of(transaction)?.ok_or_else(damaged)?;
-        let log = self.identity(&own)?.ok_or_else(damaged)?;
-        let history = transaction.open_table(HEAD_HISTORY)?;
-        let bytes = history
-            .get((own.as_bytes(), epoch, seq))?
-            .ok_or_else(damaged)?;
-        let head = rows::verified_head(bytes.value(), &log)?;
+        let identity = self.identity(&own)?.ok_or_else(damaged)?;
+        let heads = transaction.open_table(OWN_FRONTIERS)?;
+        let bytes = heads.get((epoch, seq))?.ok_or_else(damaged)?;
+        let head = rows::verified_head(bytes.value(), &identity)?;
         let (base, changes) = (
             transaction.open_table(OWN_FRONTIER_BASE)?,
             transaction.open_table(OWN_FRONTIER_CHANGES)?,

@@ -1,91 +1,46 @@
-//! Publishes a new head: reserves its number, signs it and stores it, in the only order that
-//! survives a crash.
-
-use std::collections::BTreeMap;
+//! Signs and stores a head of the own catalog. A head leaves this module only once it is durable,
+//! so a crash cannot lead to two heads with one number.
 
 use kreisnetz_catalog::{
-    Author, BadCatalog, Change, Delta, FrontierItem, Head, HeadClaims, HeadError, HeadRefused,
-    LEAVES_MAX, LeafTree, Revision, RevisionError, Since, TOMBSTONE_SECONDS, VerifiedUpdate,
-    is_open, parse_head, seen_root, verify_standing_head,
+    Change, FrontierItem, Head, Leaf, LeafTree, Revision, RevisionError, TOMBSTONE_SECONDS,
+    VerifiedUpdate, seen_root,
 };
-use kreisnetz_identity::{
-    Digest, FrozenBy, IdentityLog, NotDelegated, SecretKey, Timestamp, Verified,
-};
+use kreisnetz_identity::{Signer, Timestamp};
 
-use crate::guard::{Next, SignedHead};
+use crate::tables::{META, META_OWN, OWN_HEADS};
 use crate::{
-    Applied, Base, Guard, GuardError, PutError, ReadError, Reader, Refusal, StorageFault, Store,
+    Base, Group, HeldCatalog, ReadError, Reader, Refusal, StorageFault, Store, alarm,
+    own_frontiers, record,
 };
 
-/// What is to be published, by whom, and when.
+/// The content of a new head.
 #[derive(Debug)]
-pub struct Publication<'a> {
-    /// One's own identity.
-    pub identity: &'a IdentityLog,
-    /// The key that the identity delegates to.
-    pub key: &'a SecretKey,
-    /// What changes; nothing, where the head is only renewed.
+pub struct Publication {
+    /// May be empty, for a sign of life.
     pub changes: Vec<Change>,
-    /// Now.
+    /// The current time.
     pub issued: Timestamp,
-    /// When the head is stale; at most 30 days later.
-    pub expires: Timestamp,
-    /// The frontier of all others: the head names its root, and the store keeps it.
+    /// The frontier of all other publishers. The head names its root, and the store keeps it.
     pub seen: Vec<FrontierItem>,
 }
 
-/// A head that is signed, stored and completed: it may be acknowledged and announced.
-#[derive(Debug)]
-pub struct Published {
-    /// The signed and stored head.
-    pub head: Verified<Head>,
-    /// What changed in the store.
-    pub applied: Applied,
-    /// What changed in the catalog.
-    pub update: VerifiedUpdate,
-}
-
-/// Why nothing was published. After [`PublishError::Storage`] store and guard are to be opened
-/// again, which finds out whether the head was stored; after all others nothing has changed but
-/// perhaps a burned number.
+/// Error changing the own catalog. Nothing was stored, except that after
+/// [`Storage`](Self::Storage) only reopening the store tells.
 #[derive(Debug, thiserror::Error)]
 pub enum PublishError {
-    /// The guard does not let it through.
-    #[error(transparent)]
-    Guard(GuardError),
-    /// Two heads of this publisher contradict each other, and no later epoch resolves them: only
-    /// root keys lead on.
-    #[error("two heads of this publisher contradict each other")]
-    Contradicted,
-    /// The changes cannot be made.
+    /// The stored catalog was signed under another delegation.
+    #[error("the catalog is signed with another key, in epoch {epoch}")]
+    Moved {
+        /// Epoch of the stored catalog.
+        epoch: u64,
+    },
+    /// The changes are invalid or exceed a limit.
     #[error(transparent)]
     Revision(#[from] RevisionError),
-    /// The identity delegates to no key now.
-    #[error(transparent)]
-    NotDelegated(#[from] NotDelegated),
-    /// The identity delegates to another key than the one at hand.
-    #[error("the identity delegates to another signing key")]
-    OtherKey,
-    /// Events of the identity contradict each other, and nothing has decided yet: only root keys
-    /// lead on.
-    #[error("events of the identity contradict each other: {0:?}")]
-    IdentityFrozen(FrozenBy),
-    /// Others stand in the place of this identity: it says nothing more.
-    #[error("others have taken the place of this identity")]
-    Succeeded,
-    /// An entry is not what its leaf says: not well-formed, or of another slug or kind.
-    #[error(transparent)]
-    Catalog(#[from] BadCatalog),
-    /// The head breaks a bound of its format.
-    #[error(transparent)]
-    Head(#[from] HeadError),
-    /// The signature does not verify.
-    #[error(transparent)]
-    Signature(#[from] HeadRefused),
-    /// The store does not take it.
+    /// The store refuses the catalog.
     #[error(transparent)]
     Refused(#[from] Refusal),
-    /// What is stored cannot be read.
+    /// Stored data cannot be read.
     #[error(transparent)]
     Read(#[from] ReadError),
     /// The disk fails.
@@ -93,180 +48,141 @@ pub enum PublishError {
     Storage(#[from] StorageFault),
 }
 
-/// Publishes changes to one's own catalog.
-///
-/// The order is that of the signer guard: reserve the number, sign, store, complete; each step is
-/// durable before the next begins, and the head leaves this function only after the last.
-/// Tombstones older than 180 days fall under the purge floor on the way.
+/// Publishes changes to the own catalog, and purges tombstones that are older than 180 days.
 ///
 /// # Errors
 ///
 /// [`PublishError`].
 pub fn publish(
     store: &mut Store,
-    guard: &mut Guard,
-    publication: Publication<'_>,
-) -> Result<Published, PublishError> {
-    check_identity(store.reader(), publication.identity)?;
-    check_key(&publication)?;
-    store.put_events(publication.identity)?;
-    let own = publication.identity.publisher();
-    check_line(store.reader(), publication.identity)?;
-    let next = guard.next_position(publication.identity.epoch())?;
-    let held = store.reader().held(&own)?;
-    let floor = purge_floor(store.reader(), publication.identity, publication.issued)?;
+    signer: &Signer,
+    publication: Publication,
+) -> Result<VerifiedUpdate, PublishError> {
     let Publication {
-        identity,
-        key,
         changes,
         issued,
-        expires,
-        mut seen,
+        seen,
     } = publication;
-    seen.sort_by_key(|item| item.publisher);
-    let revision = Revision::on(held.tree(), changes, next.position.seq, floor)?;
-    let head = next_head(next, &revision, identity, issued, expires, seen_root(&seen));
-    let signed = guard.reserve(head)?.sign(key);
-    let update = match verify(store.reader(), &signed, identity, revision, held.tree()) {
-        Ok(update) => update,
-        Err(error) => {
-            guard.discard(signed);
-            return Err(error);
-        }
-    };
-    let applied = put(store, guard, signed, (&update, held.base()), &seen)?;
-    Ok(Published {
-        head: update.head().clone(),
-        applied,
-        update,
-    })
-}
-
-/// A contested identity takes no newer head, and one that is succeeded none for good; nobody would
-/// take what is signed.
-fn check_identity(store: &Reader, identity: &IdentityLog) -> Result<(), PublishError> {
-    if let Some(frozen) = identity.frozen() {
-        return Err(PublishError::IdentityFrozen(frozen.by));
-    }
-    let Some(succession) = identity.succession() else {
-        return Ok(());
-    };
-    let mut successors = BTreeMap::new();
-    for successor in &succession.successors {
-        successors.extend(store.identity(successor)?.map(|log| (*successor, log)));
-    }
-    if identity.is_succeeded(|successor| successors.get(successor)) {
-        Err(PublishError::Succeeded)
-    } else {
-        Ok(())
-    }
-}
-
-fn check_key(publication: &Publication<'_>) -> Result<(), PublishError> {
-    let identity = publication.identity;
-    let signer = identity.signer(&identity.tip(), identity.epoch(), publication.issued)?;
-    if *signer == publication.key.public() {
-        Ok(())
-    } else {
-        Err(PublishError::OtherKey)
-    }
-}
-
-/// Fails if the store holds a proof that this publisher contradicted itself: nothing is signed then,
-/// also after a restart.
-fn check_line(store: &Reader, identity: &IdentityLog) -> Result<(), PublishError> {
-    let proofs = store.equivocations(&identity.publisher())?;
-    if !proofs.iter().any(|proof| is_open(proof, identity)) {
-        Ok(())
-    } else {
-        Err(PublishError::Contradicted)
-    }
-}
-
-fn next_head(
-    next: Next,
-    revision: &Revision,
-    identity: &IdentityLog,
-    issued: Timestamp,
-    expires: Timestamp,
-    seen_root: Digest,
-) -> Head {
-    let Next { position, prev } = next;
-    Head::new(HeadClaims {
-        position,
-        prev,
-        revision: revision.summary(),
-        issued,
-        expires,
-        seen_root,
-        identity: Author::from(identity),
-    })
-}
-
-/// Checks one's own catalog as any other node will, before it is stored.
-fn verify(
-    store: &Reader,
-    signed: &SignedHead,
-    identity: &IdentityLog,
-    revision: Revision,
-    held: &LeafTree,
-) -> Result<VerifiedUpdate, PublishError> {
-    let head = verify_standing_head(parse_head(signed.bytes())?, identity)?;
-    let (mut leaves, entries) = revision.into_delta_parts();
-    leaves.sort_by(|a, b| a.slug().cmp(b.slug()));
-    debug_assert!(
-        leaves.len() <= LEAVES_MAX,
-        "a revision has a bound of its own"
+    let reader = store.reader();
+    let (prev, held) = (
+        reader.head_of(signer.identity())?,
+        reader.held(&signer.publisher())?,
     );
-    // Whatever is held is older than the reserved number, whether or not the numbers between were
-    // burned.
-    let since = Since::Held(signed.position().seq - 1);
-    Ok(Delta {
-        head,
-        since,
-        leaves,
-        entries,
-    }
-    .verify_on(held, |digest| store.entry(digest).ok().flatten())?)
-}
-
-fn put(
-    store: &mut Store,
-    guard: &mut Guard,
-    signed: SignedHead,
-    update: (&VerifiedUpdate, Base),
-    seen: &[FrontierItem],
-) -> Result<Applied, PublishError> {
-    match store.put_own(update.0, update.1, seen) {
-        Ok(applied) => {
-            guard.complete(signed)?;
-            Ok(applied)
+    let floor = match &prev {
+        Some(prev) if prev.is_under(signer.delegation()) => {
+            purge_floor(reader, prev, held.tree(), issued)?
         }
-        Err(PutError::Refused(refusal)) => {
-            guard.discard(signed);
-            Err(refusal.into())
-        }
-        // Nobody knows yet whether it is on the disk: the number stays open until both files are
-        // opened again.
-        Err(PutError::Storage(fault)) => Err(fault.into()),
-    }
-}
-
-/// Returns the number of the newest own head that is old enough for its tombstones to go.
-fn purge_floor(store: &Reader, own: &IdentityLog, now: Timestamp) -> Result<u64, PublishError> {
-    let Some(held) = store.head_of(own)? else {
-        return Ok(0);
+        Some(prev) => return Err(PublishError::Moved { epoch: prev.epoch }),
+        None => 0,
     };
-    let aged =
-        store.last_issued_before(&held.publisher, held.purge_floor, now, TOMBSTONE_SECONDS)?;
-    Ok(aged.unwrap_or(held.purge_floor).min(held.seq))
+    let revision = Revision::after(prev.as_ref(), held.tree(), changes, floor)?;
+    let own = OwnUpdate::sign(reader, signer, revision, &held, issued, seen)?;
+    let mut group = store.group()?;
+    own.put(&mut group, signer)?;
+    alarm::published(group.transaction(), own.update.changed())?;
+    group.commit()?;
+    Ok(own.update)
 }
 
-impl From<GuardError> for PublishError {
-    fn from(error: GuardError) -> Self {
-        match error {
-            GuardError::Storage(fault) => Self::Storage(fault),
-            error => Self::Guard(error),
+/// Publishes exactly these leaves as the first head of the signer's epoch, and ends the alarm.
+/// `entries` are the bytes that are not stored yet.
+///
+/// # Errors
+///
+/// [`PublishError`]; [`Refusal::Superseded`] unless the epoch is higher than the stored one.
+pub fn recover(
+    store: &mut Store,
+    signer: &Signer,
+    leaves: &[Leaf],
+    entries: Vec<Vec<u8>>,
+    issued: Timestamp,
+) -> Result<VerifiedUpdate, PublishError> {
+    let reader = store.reader();
+    if let Some(head) = reader
+        .head_of(signer.identity())?
+        .filter(|head| head.epoch >= signer.epoch())
+    {
+        return Err(Refusal::Superseded {
+            held: head.position(),
         }
+        .into());
     }
+    let (revision, held) = (
+        Revision::first_of_epoch(leaves, entries)?,
+        reader.held(&signer.publisher())?,
+    );
+    let own = OwnUpdate::sign(reader, signer, revision, &held, issued, Vec::new())?;
+    let mut group = store.group()?;
+    own.put(&mut group, signer)?;
+    alarm::end(group.transaction(), None)?;
+    group.commit()?;
+    Ok(own.update)
+}
+
+/// A head that this machine has signed and not stored yet.
+pub(crate) struct OwnUpdate {
+    pub(crate) update: VerifiedUpdate,
+    base: Base,
+    seen: Vec<FrontierItem>,
+}
+
+impl OwnUpdate {
+    pub(crate) fn sign(
+        reader: &Reader,
+        signer: &Signer,
+        revision: Revision,
+        held: &HeldCatalog,
+        issued: Timestamp,
+        mut seen: Vec<FrontierItem>,
+    ) -> Result<Self, RevisionError> {
+        seen.sort_by_key(|item| item.publisher);
+        let entry = |digest: &_| reader.entry(digest).ok().flatten();
+        let update = revision.sign(signer, issued, seen_root(&seen), held.tree(), entry)?;
+        Ok(Self {
+            update,
+            base: held.base(),
+            seen,
+        })
+    }
+
+    pub(crate) fn put(&self, group: &mut Group<'_>, signer: &Signer) -> Result<(), PublishError> {
+        group.put_identity(signer.identity())?;
+        mark_own(group, signer)?;
+        group.put_merged(&self.update, self.base)??;
+        Ok(self.record(group)?)
+    }
+
+    fn record(&self, group: &mut Group<'_>) -> Result<(), StorageFault> {
+        let (head, transaction) = (self.update.head(), group.transaction());
+        transaction
+            .open_table(OWN_HEADS)?
+            .insert(head.digest().as_bytes(), true)?;
+        own_frontiers::keep(transaction, head, &self.seen)
+    }
+}
+
+fn mark_own(group: &mut Group<'_>, signer: &Signer) -> Result<(), StorageFault> {
+    let mut meta = group.transaction().open_table(META)?;
+    record::write(&mut meta, META_OWN, signer.publisher().as_bytes())
+}
+
+/// Returns the `rev` of the newest tombstone that is old enough to be purged. The floor rises no
+/// further than that, because a merge drops entries that one side lacks below its floor.
+fn purge_floor(
+    reader: &Reader,
+    prev: &Head,
+    held: &LeafTree,
+    now: Timestamp,
+) -> Result<u64, ReadError> {
+    let aged = match held.oldest_tombstone() {
+        Some(rev) => reader.last_issued_before(prev, rev, now, TOMBSTONE_SECONDS)?,
+        None => None,
+    };
+    let purged = aged.and_then(|aged| {
+        held.iter()
+            .filter(|leaf| leaf.is_purged(aged))
+            .map(Leaf::rev)
+            .max()
+    });
+    Ok(purged.unwrap_or(0).max(prev.purge_floor))
 }

@@ -4,21 +4,21 @@ use std::fmt;
 use std::path::Path;
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Equivocation, Head, Leaf, LeafTree, Since, parse_head};
+use kreisnetz_catalog::{Head, Leaf, LeafTree, Since, parse_head};
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{Digest, IdentityLog, NetworkId, PublisherId, Timestamp, Verified};
-use redb::{ReadTransaction, ReadableDatabase, ReadableTable, ReadableTableMetadata};
+use kreisnetz_identity::{Digest, Identity, NetworkId, PublisherId, Timestamp, Verified};
+use redb::{ReadTransaction, ReadableDatabase, ReadableTable};
 
 use crate::layout::require_current;
 use crate::leaf_cache::LeafCache;
 use crate::rows::{decode_leaf, leaf_range, read_entry, verified_head};
 use crate::tables::{
-    ENTRIES, ENTRY_PLACES, EVENTS, EVENTS_SEEN, HEAD_HISTORY, HEADS, LEAVES, META,
-    META_INCARNATION, META_NETWORK, META_OWN, META_SEQUENCE, PEER_MEMORY,
+    ENTRIES, ENTRY_PLACES, HEAD_HISTORY, HEADS, IDENTITIES, LEAVES, META, META_NETWORK, META_OWN,
+    META_SEQUENCE, PEER_MEMORY,
 };
 use crate::{
-    Base, Changes, HeldCatalog, Incarnation, Incidents, OpenError, ReadError, Serving,
-    StorageFault, changes, database, entries, equivocations, identities, kept, record,
+    Base, Changes, HeldCatalog, OpenError, ReadError, Serving, StorageFault, changes, database,
+    entries, identities, record,
 };
 
 /// The ground state, open for reading. Each method sees one state of it; several calls may see
@@ -26,24 +26,8 @@ use crate::{
 #[derive(Clone)]
 pub struct Reader {
     database: Arc<dyn ReadableDatabase + Send + Sync>,
-    incarnation: Incarnation,
     network: NetworkId,
     pub(crate) leaf_cache: LeafCache,
-}
-
-/// How much the store holds.
-#[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
-pub struct Figures {
-    /// Publishers whose head is held.
-    pub catalogs: u64,
-    /// Leaves of all catalogs, tombstones too.
-    pub leaves: u64,
-    /// Different entries that catalogs list; versions that are kept besides do not count.
-    pub entries: u64,
-    /// Sum of the lengths that the heads state.
-    pub entry_bytes: u64,
-    /// Number of the last change.
-    pub sequence: u64,
 }
 
 impl Reader {
@@ -62,25 +46,13 @@ impl Reader {
     pub(crate) fn of(
         database: Arc<dyn ReadableDatabase + Send + Sync>,
     ) -> Result<Self, StorageFault> {
-        let (incarnation, network) = {
-            let meta = database.begin_read()?.open_table(META)?;
-            (
-                record::read_required(&meta, META_INCARNATION)?,
-                record::read_required(&meta, META_NETWORK)?,
-            )
-        };
+        let network =
+            record::read_required(&database.begin_read()?.open_table(META)?, META_NETWORK)?;
         Ok(Self {
             database,
-            incarnation: Incarnation::from_bytes(incarnation),
             network: NetworkId::from_bytes(network),
             leaf_cache: LeafCache::default(),
         })
-    }
-
-    /// Returns the mark that the guard of this store has too.
-    #[must_use]
-    pub const fn incarnation(&self) -> Incarnation {
-        self.incarnation
     }
 
     /// Returns the network whose data this is.
@@ -112,31 +84,22 @@ impl Reader {
     ///
     /// [`ReadError`].
     pub fn publishers(&self) -> Result<Vec<PublisherId>, ReadError> {
-        let events = self.begin()?.open_table(EVENTS)?;
-        let mut publishers = Vec::new();
-        for row in events.iter()? {
-            let (key, _) = row?;
-            if let (publisher, 0) = key.value() {
-                publishers.push(PublisherId::from_bytes(*publisher));
-            }
-        }
-        Ok(publishers)
+        let identities = self.begin()?.open_table(IDENTITIES)?;
+        let rows = identities.iter()?;
+        rows.map(|row| Ok(PublisherId::from_bytes(*row?.0.value())))
+            .collect()
     }
 
-    /// Returns a publisher's identity, every event verified again; what leans on a guardian whose
-    /// identity is not stored is left out.
+    /// Returns a publisher's identity, verified again.
     ///
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn identity(&self, publisher: &PublisherId) -> Result<Option<IdentityLog>, ReadError> {
-        let transaction = self.begin()?;
-        identities::read(
-            &transaction.open_table(EVENTS)?,
-            &transaction.open_table(EVENTS_SEEN)?,
+    pub fn identity(&self, publisher: &PublisherId) -> Result<Option<Identity>, ReadError> {
+        Ok(identities::read(
+            &self.begin()?.open_table(IDENTITIES)?,
             publisher,
-            self.network,
-        )
+        )?)
     }
 
     /// Returns a publisher's newest head, verified again through its identity.
@@ -146,7 +109,7 @@ impl Reader {
     /// [`ReadError`].
     pub fn head(&self, publisher: &PublisherId) -> Result<Option<Verified<Head>>, ReadError> {
         match self.identity(publisher)? {
-            Some(log) => self.head_of(&log),
+            Some(identity) => self.head_of(&identity),
             None => Ok(None),
         }
     }
@@ -156,10 +119,10 @@ impl Reader {
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn head_of(&self, log: &IdentityLog) -> Result<Option<Verified<Head>>, ReadError> {
+    pub fn head_of(&self, identity: &Identity) -> Result<Option<Verified<Head>>, ReadError> {
         let heads = self.begin()?.open_table(HEADS)?;
-        match heads.get(log.publisher().as_bytes())? {
-            Some(bytes) => verified_head(bytes.value(), log).map(Some),
+        match heads.get(identity.publisher().as_bytes())? {
+            Some(bytes) => verified_head(bytes.value(), identity).map(Some),
             None => Ok(None),
         }
     }
@@ -198,85 +161,41 @@ impl Reader {
         Ok(heads)
     }
 
-    /// Returns the proofs against a publisher by their ids, each verified again.
+    /// Returns at most `limit` heads of an identity, the newest first, each verified again.
     ///
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn equivocations(&self, publisher: &PublisherId) -> Result<Vec<Equivocation>, ReadError> {
-        Ok(self
-            .incidents(publisher)?
-            .proofs
-            .into_iter()
-            .map(|(proof, _)| proof)
-            .collect())
-    }
-
-    /// Returns the proofs against a publisher with the time since which they are known, and how
-    /// many more there were.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
-    pub fn incidents(&self, publisher: &PublisherId) -> Result<Incidents, ReadError> {
-        if !equivocations::accused(&self.begin()?)?.contains(publisher) {
-            return Ok(Incidents::default());
-        }
-        match self.identity(publisher)? {
-            Some(log) => self.incidents_of(&log),
-            None => Ok(Incidents::default()),
-        }
-    }
-
-    /// Returns what [`incidents`](Self::incidents) does, of an identity that the caller has read
-    /// already.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
-    pub fn incidents_of(&self, log: &IdentityLog) -> Result<Incidents, ReadError> {
-        equivocations::read(&self.begin()?, log)
-    }
-
-    /// Returns the proofs against all publishers, by publisher and id, each verified again: for the
-    /// start of a node.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
-    pub fn all_equivocations(&self) -> Result<Vec<Equivocation>, ReadError> {
-        let accused = equivocations::accused(&self.begin()?)?;
-        let proofs = accused
+    pub fn history_of(
+        &self,
+        identity: &Identity,
+        limit: usize,
+    ) -> Result<Vec<Verified<Head>>, ReadError> {
+        let heads = self.history(&identity.publisher(), limit)?;
+        heads
             .iter()
-            .map(|publisher| self.equivocations(publisher))
-            .collect::<Result<Vec<_>, _>>()?;
-        Ok(proofs.into_iter().flatten().collect())
+            .map(|bytes| verified_head(bytes, identity))
+            .collect()
     }
 
-    /// Returns the number of the newest head after `seq` in the unbroken run of those that are at
-    /// least `age` seconds old.
+    /// Walks the history of `newest`'s epoch from the number `from`, and returns the last number
+    /// before the first head that is younger than `age` seconds.
     pub(crate) fn last_issued_before(
         &self,
-        publisher: &PublisherId,
-        seq: u64,
+        newest: &Head,
+        from: u64,
         now: Timestamp,
         age: u64,
     ) -> Result<Option<u64>, ReadError> {
         let history = self.begin()?.open_table(HEAD_HISTORY)?;
+        let key = |seq| (newest.publisher.as_bytes(), newest.epoch, seq);
         let mut last = None;
-        for row in history
-            .range((publisher.as_bytes(), 0, 0)..=(publisher.as_bytes(), u64::MAX, u64::MAX))?
-        {
-            let (key, bytes) = row?;
-            let (_, _, number) = key.value();
-            if number <= seq {
-                continue;
-            }
-            let head = parse_head(bytes.value()).map_err(|_| StorageFault::damaged("a head"))?;
+        for row in history.range(key(from)..=key(newest.seq))? {
+            let head = parse_head(row?.1.value()).map_err(|_| StorageFault::damaged("a head"))?;
             if head.claims().issued.plus(age) > now {
                 break;
             }
-            last = Some(number);
+            last = Some(head.claims().seq);
         }
         Ok(last)
     }
@@ -388,25 +307,29 @@ impl Reader {
         since: Since,
     ) -> Result<Option<Serving>, ReadError> {
         match self.identity(publisher)? {
-            Some(log) => self.delta_of(&log, since),
+            Some(identity) => self.delta_of(&identity, since),
             None => Ok(None),
         }
     }
 
     /// Returns what [`delta`](Self::delta) does, of an identity that the caller has read already:
-    /// to verify its events costs more than to find a small catalog.
+    /// verifying it costs more than to find a small catalog.
     ///
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn delta_of(&self, log: &IdentityLog, since: Since) -> Result<Option<Serving>, ReadError> {
-        let publisher = &log.publisher();
+    pub fn delta_of(
+        &self,
+        identity: &Identity,
+        since: Since,
+    ) -> Result<Option<Serving>, ReadError> {
+        let publisher = &identity.publisher();
         let transaction = self.begin()?;
         let heads = transaction.open_table(HEADS)?;
         let Some(bytes) = heads.get(publisher.as_bytes())? else {
             return Ok(None);
         };
-        let head = verified_head(bytes.value(), log)?;
+        let head = verified_head(bytes.value(), identity)?;
         let leaves = match self.leaf_cache.get(Base::on(head.bytes())) {
             Some(held) => held
                 .tree()
@@ -461,49 +384,9 @@ impl Reader {
             .map(|bytes| bytes.value().to_vec()))
     }
 
-    /// Returns how much is held.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
-    pub fn figures(&self) -> Result<Figures, ReadError> {
-        let transaction = self.begin()?;
-        let heads = transaction.open_table(HEADS)?;
-        let mut entry_bytes = 0;
-        for row in heads.iter()? {
-            entry_bytes += parse_head(row?.1.value())
-                .map_err(|_| StorageFault::damaged("a head"))?
-                .claims()
-                .bytes;
-        }
-        Ok(Figures {
-            catalogs: heads.len()?,
-            leaves: transaction.open_table(LEAVES)?.len()?,
-            entries: count_entries(&transaction)?,
-            entry_bytes,
-            sequence: record::read_number(&transaction.open_table(META)?, META_SEQUENCE)?,
-        })
-    }
-
-    /// Returns [`Figures::entries`] without reading every head.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`] if the store cannot be read.
-    pub fn entry_count(&self) -> Result<u64, ReadError> {
-        count_entries(&self.begin()?)
-    }
-
     pub(crate) fn begin(&self) -> Result<ReadTransaction, StorageFault> {
         Ok(self.database.begin_read()?)
     }
-}
-
-fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
-    Ok(transaction
-        .open_table(ENTRIES)?
-        .len()?
-        .saturating_sub(kept::only_kept(transaction)?))
 }
 
 impl fmt::Debug for Reader {

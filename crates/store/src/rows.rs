@@ -2,8 +2,8 @@
 
 use std::ops::RangeInclusive;
 
-use kreisnetz_catalog::{Head, Leaf, parse_head, verify_signature};
-use kreisnetz_identity::{Digest, IdentityLog, PublisherId, Verified};
+use kreisnetz_catalog::{Head, Leaf, parse_head, verify_head};
+use kreisnetz_identity::{Digest, Identity, PublisherId, Verified};
 use redb::ReadableTable;
 
 use crate::tables::Id;
@@ -25,14 +25,22 @@ pub(crate) fn decode_leaf(bytes: &[u8]) -> Result<Leaf, StorageFault> {
     kreisnetz_canonical::decode(bytes, LEAF_BYTES_MAX).map_err(|_| StorageFault::damaged("a leaf"))
 }
 
-/// Returns a stored head, verified again: who signed it. Whether it counts still is for its
-/// identity to say.
-pub(crate) fn verified_head(bytes: &[u8], log: &IdentityLog) -> Result<Verified<Head>, ReadError> {
+/// Returns all leaves of a publisher, sorted by slug.
+pub(crate) fn leaves_of(
+    table: &impl ReadableTable<(Id, &'static str), &'static [u8]>,
+    publisher: &PublisherId,
+) -> Result<Vec<Leaf>, StorageFault> {
+    let rows = table.range(leaf_range(publisher))?;
+    rows.map(|row| decode_leaf(row?.1.value())).collect()
+}
+
+/// Verifies a stored head again.
+pub(crate) fn verified_head(
+    bytes: &[u8],
+    identity: &Identity,
+) -> Result<Verified<Head>, ReadError> {
     let head = parse_head(bytes).map_err(|error| ReadError::Damaged(format!("a head: {error}")))?;
-    if head.claims().publisher != log.publisher() {
-        return Err(ReadError::Damaged("a head of another publisher".to_owned()));
-    }
-    verify_signature(head, log).map_err(|error| ReadError::Damaged(format!("a head: {error}")))
+    verify_head(head, identity).map_err(|error| ReadError::Damaged(format!("a head: {error}")))
 }
 
 /// Returns the bytes of an entry, checked against the digest.

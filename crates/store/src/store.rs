@@ -4,20 +4,19 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Equivocation, FrontierItem, VerifiedUpdate, VerifiedWitness};
-use kreisnetz_identity::{Digest, IdentityLog, NetworkId, PublisherId, Timestamp};
+use kreisnetz_catalog::{Conflict, Leaf, VerifiedUpdate, VerifiedWitness};
+use kreisnetz_identity::{Digest, Identity, NetworkId, PublisherId, Timestamp};
 use redb::{Database, StorageBackend};
 
 use crate::open::needs_migration;
 use crate::tables::{
-    CHANGES, ENTRIES, ENTRY_PLACES, EQUIVOCATIONS, EQUIVOCATIONS_MORE, EVENTS, EVENTS_SEEN, FORMAT,
-    HEAD_HISTORY, HEADS, LEAVES, META, META_FORMAT, META_INCARNATION, META_NETWORK, META_OWN,
-    META_SEQUENCE, PEER_MEMORY,
+    CHANGES, CONFLICTS, ENTRIES, ENTRY_PLACES, FORMAT, HEAD_HISTORY, HEADS, IDENTITIES, LEAVES,
+    LOSERS, LOST, META, META_FORMAT, META_NETWORK, META_OWN, META_SEQUENCE, OWN_HEADS, PEER_MEMORY,
+    TRUSTED,
 };
 use crate::{
-    Applied, Base, Group, Incarnation, Kept, OpenError, PutEquivocationError, Reader, Refusal,
-    StorageFault, WitnessKept, apply, database, equivocations, events, kept, layout, migrations,
-    own_frontiers, record, witnesses,
+    Applied, Base, Group, OpenError, Reader, Refusal, StorageFault, WitnessKept, alarm, conflicts,
+    database, identities, kept, layout, losers, migrations, own_frontiers, record, witnesses,
 };
 
 /// The ground state, open for writing. There is one in a process, and one process for a file.
@@ -48,13 +47,9 @@ impl Store {
     /// # Errors
     ///
     /// [`OpenError::Exists`], or a failing disk.
-    pub fn create(
-        path: &Path,
-        network: NetworkId,
-        incarnation: Incarnation,
-    ) -> Result<Self, OpenError> {
+    pub fn create(path: &Path, network: NetworkId) -> Result<Self, OpenError> {
         Self::begin(database::create(path, |database| {
-            Ok(initialise(database, network, incarnation)?)
+            Ok(initialise(database, network)?)
         })?)
     }
 
@@ -63,13 +58,9 @@ impl Store {
     /// # Errors
     ///
     /// A failing storage.
-    pub fn create_in(
-        backend: impl StorageBackend,
-        network: NetworkId,
-        incarnation: Incarnation,
-    ) -> Result<Self, OpenError> {
+    pub fn create_in(backend: impl StorageBackend, network: NetworkId) -> Result<Self, OpenError> {
         let database = database::open_backend(backend)?;
-        initialise(&database, network, incarnation)?;
+        initialise(&database, network)?;
         Self::begin(database)
     }
 
@@ -118,7 +109,7 @@ impl Store {
     /// Stores a verified catalog in one transaction: head, leaves, entries, history and change log,
     /// all or nothing.
     ///
-    /// The publisher's identity has to be stored before, see [`put_events`](Self::put_events).
+    /// The publisher's identity has to be stored before, see [`put_identity`](Self::put_identity).
     ///
     /// # Errors
     ///
@@ -141,25 +132,11 @@ impl Store {
         Ok(applied)
     }
 
-    /// Stores one's own catalog as [`put`](Self::put) does, and in the same transaction the
-    /// frontier that its head names.
-    pub(crate) fn put_own(
-        &mut self,
-        update: &VerifiedUpdate,
-        base: Base,
-        seen: &[FrontierItem],
-    ) -> Result<Applied, PutError> {
-        let mut group = self.group()?;
-        let applied = group.put_own(update, base, seen)??;
-        group.commit()?;
-        Ok(applied)
-    }
-
     /// Keeps the word of another county about a publisher; one a county, the newest head witnessed,
     /// and that as early as it was.
     ///
     /// The identity of the county that speaks has to be stored before, see
-    /// [`put_events`](Self::put_events).
+    /// [`put_identity`](Self::put_identity).
     ///
     /// # Errors
     ///
@@ -220,20 +197,19 @@ impl Store {
         ))
     }
 
-    /// Stores the events of an identity that are new or were seen earlier than was known, and
-    /// returns how many. What the log lacks of the stored events stays.
+    /// Stores an identity, and returns whether it is new.
     ///
     /// # Errors
     ///
     /// A failing disk: nothing was written.
-    pub fn put_events(&mut self, log: &IdentityLog) -> Result<u64, StorageFault> {
+    pub fn put_identity(&mut self, identity: &Identity) -> Result<bool, StorageFault> {
         let mut group = self.group()?;
-        let new = group.put_events(log)?;
+        let is_new = group.put_identity(identity)?;
         group.commit()?;
-        Ok(new)
+        Ok(is_new)
     }
 
-    /// Removes the events of an identity, unless a catalog of the publisher is held. Says whether
+    /// Removes an identity, unless a catalog of the publisher is stored. Returns whether
     /// it did.
     ///
     /// # Errors
@@ -241,38 +217,67 @@ impl Store {
     /// A failing disk: nothing was written.
     pub fn forget_identity(&mut self, publisher: &PublisherId) -> Result<bool, StorageFault> {
         let transaction = database::begin_write(&self.database)?;
-        let is_removed = events::remove(&transaction, publisher)?;
+        let is_removed = identities::remove(&transaction, publisher)?;
         if is_removed {
             transaction.commit().map_err(StorageFault::from)?;
         }
         Ok(is_removed)
     }
 
-    /// Keeps a proof that a publisher contradicted itself, for ever; `seen` says when this node
-    /// learnt of it. Of each publisher the first 4 proofs by [rank](Equivocation::rank) are kept,
-    /// others counted.
+    /// Keeps a conflict if it is of the epoch of the stored catalog and
+    /// [replaces](Conflict::replaces) the one kept before. Returns whether it did.
     ///
     /// # Errors
     ///
-    /// [`PutEquivocationError`]; nothing was written.
-    pub fn put_equivocation(
-        &mut self,
-        proof: &Equivocation,
-        seen: Timestamp,
-    ) -> Result<Kept, PutEquivocationError> {
+    /// A failing disk: nothing was written.
+    pub fn put_conflict(&mut self, conflict: &Conflict) -> Result<bool, StorageFault> {
         let transaction = database::begin_write(&self.database)?;
-        for head in proof.heads() {
-            if !apply::is_identity_stored(&transaction, head)? {
-                return Err(PutEquivocationError::IdentityMissing);
-            }
+        let is_kept = conflicts::keep(&transaction, conflict)?;
+        if is_kept {
+            transaction.commit()?;
         }
-        let log = apply::identity_of(&transaction, &proof.heads()[0])?
-            .ok_or(PutEquivocationError::IdentityMissing)?;
-        let (kept, is_changed) = equivocations::keep(&transaction, proof, seen, &log)?;
-        if is_changed {
-            transaction.commit().map_err(StorageFault::from)?;
+        Ok(is_kept)
+    }
+
+    /// Deletes losing catalogs [`LOSER_SECONDS`](crate::LOSER_SECONDS) after the first call that found
+    /// them. Returns whether any were deleted.
+    ///
+    /// # Errors
+    ///
+    /// A failing disk: nothing was written.
+    pub fn expire_losers(&mut self, now: Timestamp) -> Result<bool, StorageFault> {
+        let transaction = database::begin_write(&self.database)?;
+        let (started, removed) = losers::expire(&transaction, now)?;
+        if started + removed > 0 {
+            transaction.commit()?;
         }
-        Ok(kept)
+        Ok(removed > 0)
+    }
+
+    /// Ends the alarm and releases the trusted catalog. Returns `false` and changes nothing unless
+    /// there are exactly `count` foreign heads, so that nobody acknowledges one unseen.
+    ///
+    /// # Errors
+    ///
+    /// A failing disk: nothing was written.
+    pub fn acknowledge(&mut self, count: u64) -> Result<bool, StorageFault> {
+        let transaction = database::begin_write(&self.database)?;
+        let is_ended = alarm::end(&transaction, Some(count))?;
+        if is_ended {
+            transaction.commit()?;
+        }
+        Ok(is_ended)
+    }
+
+    /// Releases [lost entries](Reader::lost_entries) that have been saved as drafts.
+    ///
+    /// # Errors
+    ///
+    /// A failing disk: nothing was written.
+    pub fn forget_lost(&mut self, saved: &[Leaf]) -> Result<(), StorageFault> {
+        let transaction = database::begin_write(&self.database)?;
+        alarm::forget_lost(&transaction, saved)?;
+        Ok(transaction.commit()?)
     }
 
     /// Says whose heads are all kept: one's own. Said once, when the home gets its identity.
@@ -314,29 +319,26 @@ impl Store {
 }
 
 /// Makes all tables, so that readers find them, and the facts that never change.
-fn initialise(
-    database: &Database,
-    network: NetworkId,
-    incarnation: Incarnation,
-) -> Result<(), StorageFault> {
+fn initialise(database: &Database, network: NetworkId) -> Result<(), StorageFault> {
     let transaction = database::begin_write(database)?;
     transaction.open_table(HEADS)?;
     transaction.open_table(HEAD_HISTORY)?;
     transaction.open_table(LEAVES)?;
     transaction.open_table(ENTRIES)?;
     transaction.open_table(ENTRY_PLACES)?;
-    transaction.open_table(EVENTS)?;
-    transaction.open_table(EVENTS_SEEN)?;
+    transaction.open_table(IDENTITIES)?;
     transaction.open_table(PEER_MEMORY)?;
     transaction.open_table(CHANGES)?;
-    transaction.open_table(EQUIVOCATIONS)?;
-    transaction.open_table(EQUIVOCATIONS_MORE)?;
+    transaction.open_table(CONFLICTS)?;
+    transaction.open_table(LOSERS)?;
+    transaction.open_table(OWN_HEADS)?;
+    transaction.open_table(TRUSTED)?;
+    transaction.open_table(LOST)?;
     own_frontiers::make_tables(&transaction)?;
     witnesses::make_table(&transaction)?;
     kept::make_table(&transaction)?;
     let mut meta = transaction.open_table(META)?;
     record::write(&mut meta, META_FORMAT, &FORMAT.to_be_bytes())?;
-    record::write(&mut meta, META_INCARNATION, incarnation.as_bytes())?;
     record::write(&mut meta, META_NETWORK, network.as_bytes())?;
     record::write(&mut meta, META_SEQUENCE, &0_u64.to_be_bytes())?;
     drop(meta);

@@ -1,11 +1,8 @@
 //! The tables of `store.redb` and their formats.
 //!
 //! A changed layout is a new table with a higher number and a migration (see the module
-//! `migrations`); the old name stays listed below as retired and is never used again. Numbers in
-//! values are big-endian. A publisher is the 32 bytes of its id, a digest 32 bytes of SHA-256.
-//!
-//! Retired names: `entries_1` (digest → bytes), `entry_uses_1` (digest → uses) and `changes_1`
-//! (sequence → one leaf), all of layout 1.
+//! `migrations`). Numbers in values are big-endian. A publisher is the 32 bytes of its id, a digest
+//! 32 bytes of SHA-256.
 
 use redb::TableDefinition;
 
@@ -16,7 +13,7 @@ pub(crate) type Id = &'static [u8; 32];
 pub(crate) const HEADS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("heads_1");
 
 /// (publisher, epoch, seq) → bytes of a head, as signed. The last 64 of each publisher, and all of
-/// one's own: a second head at a known place is a proof of equivocation, which needs the first.
+/// the own ones: they date the entries, and reveal conflicts.
 pub(crate) const HEAD_HISTORY: TableDefinition<'_, (Id, u64, u64), &[u8]> =
     TableDefinition::new("head_history_1");
 
@@ -24,46 +21,48 @@ pub(crate) const HEAD_HISTORY: TableDefinition<'_, (Id, u64, u64), &[u8]> =
 /// newest head.
 pub(crate) const LEAVES: TableDefinition<'_, (Id, &str), &[u8]> = TableDefinition::new("leaves_1");
 
-/// digest → (place, number of live leaves and of rows in [`KEPT`] that name it, at least 1). Says
-/// where an entry's bytes are and when they can go.
+/// digest → (place, reference count). Live leaves in [`LEAVES`], [`LOSERS`], [`TRUSTED`] and
+/// [`LOST`] count, and so do rows in [`KEPT`].
 pub(crate) const ENTRY_PLACES: TableDefinition<'_, Id, (u64, u64)> =
     TableDefinition::new("entry_places_1");
 
 /// place → bytes of an entry. Once, whoever lists it; gone with its last use. Keyed by a growing
 /// number and not by the digest: new bytes come to lie behind each other, where in the random order
 /// of digests each would have a page of old ones written anew.
-pub(crate) const ENTRIES: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("entries_2");
+pub(crate) const ENTRIES: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("entries_1");
 
 /// digest → nothing. Entries of others that own adoptions and judgements name, in the version that
 /// they speak of: each is a use in [`ENTRY_PLACES`], so that its bytes stay when its publisher
-/// replaces or withdraws it. Since layout 5.
+/// replaces or withdraws it.
 pub(crate) const KEPT: TableDefinition<'_, Id, ()> = TableDefinition::new("kept_entries_1");
 
-/// (publisher, place) → bytes of an identity event, as signed. The inception has place 0, the
-/// others follow in their order of arrival, each after the one that it follows. Never removed.
-pub(crate) const EVENTS: TableDefinition<'_, (Id, u64), &[u8]> =
-    TableDefinition::new("identity_events_1");
-
-/// (publisher, place) → seconds since 1970 at which the event was first seen here: what was seen 14
-/// days ago, nothing later displaces. An event of before layout 6 has none. Since layout 6.
-pub(crate) const EVENTS_SEEN: TableDefinition<'_, (Id, u64), u64> =
-    TableDefinition::new("identity_events_seen_1");
+/// publisher → bytes of its inception, as signed.
+pub(crate) const IDENTITIES: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("identities_1");
 
 /// name → opaque bytes that the node keeps about its peers: back-off, anchors, standing. Losing
 /// them costs time, never truth.
 pub(crate) const PEER_MEMORY: TableDefinition<'_, &str, &[u8]> =
     TableDefinition::new("peer_memory_1");
 
-/// (publisher, id of the proof) → (seconds since 1970 at which it was first kept here, bytes of the
-/// proof). The 4 smallest ids of each publisher, so that all nodes keep the same; never removed but
-/// for a smaller one.
-pub(crate) const EQUIVOCATIONS: TableDefinition<'_, (Id, Id), (u64, &[u8])> =
-    TableDefinition::new("equivocations_1");
+/// publisher → encoded conflict, of the epoch of its head in [`HEADS`].
+pub(crate) const CONFLICTS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("conflicts_1");
 
-/// publisher → number of proofs beyond those that are kept. Says that there was more; nothing
-/// depends on it.
-pub(crate) const EQUIVOCATIONS_MORE: TableDefinition<'_, Id, u64> =
-    TableDefinition::new("equivocations_more_1");
+/// (publisher, digest of a head) → a catalog that lost a fork.
+pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), LoserRow<'_>> =
+    TableDefinition::new("losers_1");
+
+/// (Unix time since when it is kept, or `None` until the next expiry run; bytes of the head; encoded
+/// leaves).
+pub(crate) type LoserRow<'a> = (Option<u64>, &'a [u8], Vec<&'a [u8]>);
+
+/// digest of a head under the own delegation → whether this machine has signed or merged it.
+pub(crate) const OWN_HEADS: TableDefinition<'_, Id, bool> = TableDefinition::new("own_heads_1");
+
+/// slug → encoded leaf. During an alarm, the own catalog without the changes of foreign heads.
+pub(crate) const TRUSTED: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("trusted_1");
+
+/// digest of an entry → encoded leaf. Own entries that lost a merge and are not saved as drafts yet.
+pub(crate) const LOST: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("lost_1");
 
 /// name → bytes: see the constants `META_…`.
 pub(crate) const META: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("meta_1");
@@ -71,17 +70,14 @@ pub(crate) const META: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("
 /// sequence of the row's last change → (publisher, issue time of the head, changes). Holds at least
 /// the last [`CHANGES_MAX`](crate::CHANGES_MAX) changes, so that an index that lags can catch up.
 pub(crate) const CHANGES: TableDefinition<'_, u64, (Id, u64, Vec<LoggedChange<'_>>)> =
-    TableDefinition::new("changes_2");
+    TableDefinition::new("changes_1");
 
 /// (slug, `rev` of the new leaf or 0 if there is none, whether it replaces a live entry, reason of
 /// a withdrawal).
 pub(crate) type LoggedChange<'a> = (&'a str, u64, bool, Option<&'a str>);
 
-// What one's own heads saw, and what others' heads saw of a publisher: since layout 2.
-
-/// (epoch, seq) of an own head → number of items in the frontier that its `seen_root` names. The
-/// last [`OWN_FRONTIERS_MAX`].
-pub(crate) const OWN_FRONTIERS: TableDefinition<'_, (u64, u64), u64> =
+/// (epoch, seq) → bytes of a head that this machine signed. The last [`OWN_FRONTIERS_MAX`].
+pub(crate) const OWN_FRONTIERS: TableDefinition<'_, (u64, u64), &[u8]> =
     TableDefinition::new("own_frontiers_1");
 
 /// publisher → canonical bytes of its item in the frontier of the oldest head in [`OWN_FRONTIERS`].
@@ -107,8 +103,8 @@ pub(crate) const HOLDS: TableDefinition<'_, Id, (u8, &str)> =
 
 /// `u64`: version of the layout, [`FORMAT`].
 pub(crate) const META_FORMAT: &str = "format";
-/// 16 bytes drawn when the store was made; the guard has the same.
-pub(crate) const META_INCARNATION: &str = "incarnation";
+/// CBOR: the unacknowledged foreign heads; absent if there are none.
+pub(crate) const META_ALARM: &str = "alarm";
 /// 32 bytes: the network whose data this is.
 pub(crate) const META_NETWORK: &str = "network";
 /// 32 bytes: the publisher whose heads are all kept; absent until there is one.
@@ -117,7 +113,7 @@ pub(crate) const META_OWN: &str = "own";
 pub(crate) const META_SEQUENCE: &str = "sequence";
 
 /// Version of the layout that is read and written here.
-pub const FORMAT: u64 = 6;
+pub const FORMAT: u64 = 1;
 
 /// Heads kept of each publisher other than oneself.
 pub const HISTORY_HEADS_MAX: usize = 64;

@@ -1,11 +1,13 @@
 //! Stores the statements of other counties about which heads of a publisher they had seen.
 
+use std::cmp::Reverse;
+
 use kreisnetz_catalog::{VerifiedWitness, Witness};
 use kreisnetz_identity::PublisherId;
 use redb::{ReadableTable, Table, WriteTransaction};
 
 use crate::tables::{Id, WITNESSES, WITNESSES_MAX};
-use crate::{ReadError, Reader, StorageFault, apply};
+use crate::{ReadError, Reader, StorageFault, identities};
 
 /// Sorts before and after every witness.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
@@ -34,7 +36,7 @@ pub(crate) fn keep(
     transaction: &WriteTransaction,
     witness: &VerifiedWitness,
 ) -> Result<WitnessKept, StorageFault> {
-    if !apply::is_identity_stored(transaction, witness.head())? {
+    if !identities::contains(transaction, &witness.witness())? {
         return Ok(WitnessKept::IdentityMissing);
     }
     let mut table = transaction.open_table(WITNESSES)?;
@@ -57,10 +59,11 @@ pub(crate) fn keep(
     Ok(WitnessKept::New)
 }
 
-/// A newer head counts before all; of the same head, the word that was given first.
+/// A statement under a newer key of the witness comes first, since its older keys may be stolen.
+/// Then a higher head counts, and of the same head the earlier statement.
 fn is_better(new: &VerifiedWitness, held: &Witness) -> bool {
-    let (place, before) = (new.item().position, held.item().position);
-    place > before || (new.item().head == held.item().head && new.issued() < held.issued())
+    (new.head().epoch, new.item().rank, Reverse(new.issued()))
+        > (held.epoch(), held.item().rank, Reverse(held.issued()))
 }
 
 /// Makes room for one more: the witness of the oldest head goes, if it is older than the new one's.
@@ -72,13 +75,13 @@ fn make_room(
     let mut kept = Vec::new();
     for bytes in rows(table, &subject)? {
         let held = parsed(&bytes)?;
-        kept.push((held.item().position, held.witness()));
+        kept.push((held.item().rank, held.witness()));
     }
     if kept.len() < WITNESSES_MAX {
         return Ok(true);
     }
     match kept.iter().min() {
-        Some((position, oldest)) if *position < witness.item().position => {
+        Some((position, oldest)) if *position < witness.item().rank => {
             table.remove((subject.as_bytes(), oldest.as_bytes()))?;
             Ok(true)
         }

@@ -27,7 +27,8 @@ impl Assets {
             version,
             files,
             entry,
-        } = asset;
+            ..
+        } = asset.clone();
         let (version, entry) = (
             version.map(Into::into),
             entry.map(|digest| digest.to_string()),
@@ -56,6 +57,7 @@ impl Assets {
             let fetched = self
                 .fetch(&files, &chosen, Reason::Wanted, progress)
                 .await?;
+            self.sightings.note_fetch(&asset).await?;
             (
                 fetched.manifest,
                 fetched.fetched,
@@ -124,7 +126,7 @@ impl Assets {
         path: String,
     ) -> Result<(File, u64), Failure> {
         let reference = asset.reference.clone();
-        let manifest = self.kept_manifest(asset).await?;
+        let manifest = self.kept_manifest(asset.clone()).await?;
         let missing =
             || Failure::new(ErrorCode::NotFound).with("ref", format!("{reference}#{path}"));
         let file = manifest
@@ -133,10 +135,12 @@ impl Assets {
             .find(|file| file.path().as_str() == path)
             .ok_or_else(missing)?;
         let (assets, file) = (self.clone(), file.clone());
-        let open = move || Ok((assets.read_checked(&manifest, &file)?, file.size()));
-        tokio::task::spawn_blocking(open)
+        let open = move || Ok::<_, Failure>((assets.read_checked(&manifest, &file)?, file.size()));
+        let opened = tokio::task::spawn_blocking(open)
             .await
-            .map_err(Failure::internal)?
+            .map_err(Failure::internal)??;
+        self.sightings.note_fetch(&asset).await?;
+        Ok(opened)
     }
 
     /// Opens a file after checking its digests, and rejects the manifest if it lies. Blocks.

@@ -104,7 +104,7 @@ impl Assets {
         let mut copies = self.copies.lock();
         let before = std::mem::take(&mut *copies);
         let mut lacking: BTreeMap<PublisherId, Vec<AssetFiles>> = BTreeMap::new();
-        for (_, asset) in assets {
+        for asset in assets {
             let manifest = asset.promised.digest;
             for steward in among(&asset, &members) {
                 if before

@@ -4,29 +4,35 @@
 //! the county is one of its stewards. This is checked after changes, at most every few seconds, and
 //! less often if a check takes long. Entries that break the rules, and those of publishers that are
 //! not admitted or are blocked, give no reason to fetch or serve a file.
+//!
+//! While own heads that this machine did not sign are unacknowledged, no own file is deleted: the
+//! catalog that `recover` restores and the entries that lost a merge need them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::FetchProgress;
-use kreisnetz_api::failure::ErrorCode;
-use kreisnetz_blobs::Reason;
-use kreisnetz_catalog::Pledge;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_blobs::{Kept, Reason};
+use kreisnetz_catalog::{Pledge, Rank, Ranked};
 use kreisnetz_entries::entry::{Conformance, Entry};
 use kreisnetz_entries::schema::Known as Context;
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::NetworkEvent;
 use libp2p::PeerId;
+use tokio::runtime::Handle;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::{broadcast, watch};
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
 use super::fetch::{Chosen, collect};
+use super::sightings::{Sighting, note, unconfirmed};
 use super::withheld::Withheld;
 use super::{AssetFiles, Assets};
-use crate::derived::MembershipView;
+use crate::derived::{Derived, MembershipView};
+use crate::home::store::read_failure;
 use crate::storage::throttle;
 
 /// Between two looks at least.
@@ -41,8 +47,8 @@ const TURN: Duration = Duration::from_secs(120);
 /// Kind of the entries that have files.
 const ASSET: &str = "asset";
 
-/// The valid assets with files of each member, each with its `rev`, as of one of its heads.
-type Known = BTreeMap<PublisherId, (Digest, Vec<(u64, AssetFiles)>)>;
+/// The valid assets with files of each member, as of one of its heads.
+type Known = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 
 /// Of which assets this node is a steward, as long as the members and what they pledge stay the
 /// same.
@@ -64,6 +70,7 @@ struct Memory {
 /// Works until it is told to stop.
 pub(super) async fn keep_house(assets: Assets, is_steward: bool, stop: CancellationToken) {
     let mut changes = assets.store_view.changes();
+    let mut fork_changes = assets.store_view.fork_changes();
     let mut memory = Memory::default();
     for looks in 0_u64.. {
         let Ok(mut events) = assets.net.events() else {
@@ -71,6 +78,8 @@ pub(super) async fn keep_house(assets: Assets, is_steward: bool, stop: Cancellat
         };
         let mut memberships = assets.store_view.memberships();
         let membership = memberships.borrow_and_update().clone();
+        let mut catalogs = assets.store_view.changes();
+        let before = catalogs.borrow_and_update().clone();
         let (looking, began) = (assets.clone(), Instant::now());
         let looked = tokio::task::spawn_blocking(move || {
             let missing =
@@ -88,6 +97,7 @@ pub(super) async fn keep_house(assets: Assets, is_steward: bool, stop: Cancellat
                 tokio::select! {
                     () = arrival(&mut events, &publishers) => {}
                     Ok(()) = changes.changed() => {}
+                    Ok(()) = fork_changes.changed() => {}
                     () = assets.rejected.notified() => {}
                     () = sleep(LOOK_AGAIN) => {}
                 }
@@ -102,12 +112,26 @@ pub(super) async fn keep_house(assets: Assets, is_steward: bool, stop: Cancellat
                 .keys()
                 .any(|id| now.is_searched(id) != membership.is_searched(id))
         };
+        // So does a recovery. The pause keeps a member with ever new epochs from starving fetches.
+        let recovery = async {
+            sleep(rest).await;
+            let changed = catalogs.wait_for(|now| has_new_epoch(&before, now));
+            changed.await.is_ok()
+        };
         tokio::select! {
             () = stop.cancelled() => return,
+            true = recovery => {}
             is_closed = async { memberships.wait_for(has_moved).await.is_err() } => if is_closed { return },
             () = round => {}
         }
     }
+}
+
+fn has_new_epoch(before: &Derived, now: &Derived) -> bool {
+    before.publishers.keys().any(|id| {
+        let heads = before.head(id).zip(now.head(id));
+        heads.is_some_and(|(before, now)| now.epoch > before.epoch)
+    })
 }
 
 /// Waits until one of these peers has connected. A publisher that nobody can dial comes to its
@@ -146,7 +170,16 @@ impl Assets {
         } = memory;
         // Read before the catalogs, so that it has no manifest of an entry that they lack.
         let kept = self.store.kept();
+        let epochs_before = known
+            .iter()
+            .map(|(id, (rank, _))| (*id, rank.epoch))
+            .collect();
         self.learn(known);
+        // Read after the catalogs: a foreign head and its alarm are stored together.
+        let trusted = self.trusted().unwrap_or_else(|failure| {
+            tracing::warn!(%failure, "the trusted catalog could not be read");
+            Some(BTreeSet::new())
+        });
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let own = membership.own;
         let members = if is_steward {
@@ -162,35 +195,53 @@ impl Assets {
         }
         let mut wanted: BTreeMap<Digest, BTreeSet<Reason>> = BTreeMap::new();
         let mut missing = Vec::new();
-        for (rev, asset) in known.values().flat_map(|(_, assets)| assets) {
-            let reasons = wanted.entry(asset.promised.digest).or_default();
-            if asset.subject.0 == own {
-                reasons.insert(Reason::Own);
-                // Published from here, and gone since: the home came out of a backup.
-                missing.push((asset.clone(), Reason::Own));
-            } else if is_steward && stewardship.is_one(asset, own) {
-                reasons.insert(Reason::Stewarded);
-                // Copies of a frozen catalog are kept, but nothing is added to them.
-                if derived
-                    .publisher(&asset.subject.0)
-                    .is_some_and(|known| !known.is_cut_off(*rev))
-                {
-                    missing.push((asset.clone(), Reason::Stewarded));
-                }
-            }
+        for asset in known.values().flat_map(|(_, assets)| assets) {
+            let digest = asset.promised.digest;
+            let reason = if asset.subject.0 != own {
+                (is_steward && stewardship.is_one(asset, own)).then_some(Reason::Stewarded)
+            } else if trusted
+                .as_ref()
+                .is_none_or(|trusted| trusted.contains(&digest))
+            {
+                Some(Reason::Own)
+            } else {
+                // Possibly a thief's, so the quota applies.
+                Some(Reason::Stewarded)
+            };
+            wanted.entry(digest).or_default().extend(reason);
+            missing.extend(reason.map(|reason| (asset.clone(), reason)));
         }
-        let mut offered: BTreeSet<Digest> = wanted.keys().copied().collect();
-        for asset in self.adopted() {
+        let live: BTreeSet<Digest> = wanted.keys().copied().collect();
+        let mut offered = live.clone();
+        let adopted = self.adopted();
+        for asset in &adopted {
             let digest = asset.promised.digest;
             wanted.entry(digest).or_default().insert(Reason::Adopted);
             if membership.is_searched(&asset.subject.0) {
                 offered.insert(digest);
             }
         }
-        // Own files are stored before their entry is signed.
-        let withheld = kept
-            .iter()
-            .filter(|(digest, kept)| kept.publisher != own && !offered.contains(digest));
+        if let Some(trusted) = &trusted {
+            let held = kept.iter().filter(|(digest, kept)| {
+                kept.reasons.contains(&Reason::Own) || trusted.contains(digest)
+            });
+            for (digest, _) in held {
+                wanted.entry(*digest).or_default().insert(Reason::Own);
+            }
+        }
+        let doubted = self
+            .record_sightings(known, &epochs_before, &kept, &adopted)
+            .and_then(|()| unconfirmed(&self.store_view.reader, &derived))
+            .map(|found| BTreeSet::from_iter(found.iter().map(|seen| seen.manifest)))
+            .unwrap_or_else(|failure| {
+                tracing::warn!(%failure, "only the files of current entries are served");
+                kept.keys().copied().collect()
+            });
+        let withheld = kept.iter().filter(|(digest, kept)| {
+            // Own files are stored before their entry is signed.
+            let is_offered = kept.publisher == own || offered.contains(digest);
+            !is_offered || (doubted.contains(digest) && !live.contains(digest))
+        });
         let withheld = Withheld::new(&self.store, withheld.map(|(digest, _)| *digest).collect());
         self.withheld.send_replace(Some(Arc::new(withheld)));
         let invalid = kept.iter().filter(|(_, kept)| kept.valid == Some(false));
@@ -209,12 +260,64 @@ impl Assets {
         missing
     }
 
+    /// Returns the manifests of the trusted own catalog, or `None` if there is no alarm.
+    fn trusted(&self) -> Result<Option<BTreeSet<Digest>>, Failure> {
+        let reader = &self.store_view.reader;
+        let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? else {
+            return Ok(None);
+        };
+        let assets = leaves.iter().filter(|leaf| leaf.kind() == ASSET);
+        let manifests = assets.filter_map(|leaf| {
+            let entry = Entry::parse(&reader.entry(&leaf.entry()?.0).ok()??).ok()?;
+            Some(entry.asset()?.manifest()?.digest())
+        });
+        Ok(Some(manifests.collect()))
+    }
+
+    /// Records the epoch of each manifest that is in use here. A steward's copies need no record:
+    /// they are served only while they are live. Blocks.
+    fn record_sightings(
+        &self,
+        known: &Known,
+        epochs_before: &BTreeMap<PublisherId, u64>,
+        kept: &BTreeMap<Digest, Kept>,
+        adopted: &[AssetFiles],
+    ) -> Result<(), Failure> {
+        let derived = self.store_view.derived();
+        let is_used = |kept: &Kept| kept.reasons.iter().any(|why| *why != Reason::Stewarded);
+        let used: BTreeSet<Digest> = kept
+            .iter()
+            .filter_map(|(digest, kept)| is_used(kept).then_some(*digest))
+            .chain(adopted.iter().map(|asset| asset.promised.digest))
+            .collect();
+        Handle::current().block_on(self.sightings.update(|table| {
+            table.retain(|_, seen| seen.is_fetched || used.contains(&seen.manifest));
+            for asset in adopted {
+                // Adopted since the last look, so possibly before a recovery that came since.
+                let publisher = &asset.subject.0;
+                let epoch = epochs_before.get(publisher).copied();
+                if let Some(epoch) = epoch.or_else(|| Some(derived.head(publisher)?.epoch)) {
+                    let seen = Sighting::of(asset, epoch);
+                    table.entry(seen.key()).or_insert(seen);
+                }
+            }
+            for (rank, assets) in known.values() {
+                for asset in assets {
+                    let digest = asset.promised.digest;
+                    if used.contains(&digest) || table.contains_key(&(asset.subject.0, digest)) {
+                        note(table, Sighting::of(asset, rank.epoch));
+                    }
+                }
+            }
+        }))
+    }
+
     /// Reads the assets of the publishers whose head is new.
     fn learn(&self, known: &mut Known) {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         known.retain(|id, _| derived.publishers.contains_key(id) && membership.is_searched(id));
         for (id, publisher) in &derived.publishers {
-            let Some(head) = publisher.head.as_ref().map(|head| head.digest()) else {
+            let Some(head) = publisher.head.as_ref().map(Ranked::rank) else {
                 continue;
             };
             if !membership.is_searched(id) || known.get(id).is_some_and(|(held, _)| *held == head) {
@@ -229,9 +332,8 @@ impl Assets {
         }
     }
 
-    /// Returns a publisher's assets with files, each with its `rev`. Invalid entries of others are
-    /// left out.
-    pub(super) fn assets_of(&self, publisher: &PublisherId) -> Option<Vec<(u64, AssetFiles)>> {
+    /// Returns a publisher's assets with files. Invalid entries of others are left out.
+    pub(super) fn assets_of(&self, publisher: &PublisherId) -> Option<Vec<AssetFiles>> {
         let reader = &self.store_view.reader;
         let writer = self.store_view.derived().publisher(publisher)?.writer();
         let is_own = *publisher == self.store_view.membership().own;
@@ -245,7 +347,7 @@ impl Assets {
                 let is_valid = is_own
                     || entry.conformance_given(Context::default().with_author(&writer))
                         == Conformance::Conforming;
-                is_valid.then_some((leaf.rev(), files))
+                is_valid.then_some(files)
             });
         Some(assets.collect())
     }

@@ -1,5 +1,5 @@
-//! Files that are on disk but must not be served to peers, for example those that the county
-//! adopted from a publisher it has since blocked.
+//! Files that are on disk but must not be served to peers, for example unconfirmed ones, and those
+//! that the county adopted from a publisher it has since blocked.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -7,7 +7,7 @@ use std::ops::RangeInclusive;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AdoptData, AdoptRequest, Answer, Problem, choice};
-use kreisnetz_catalog::{Content, Position};
+use kreisnetz_catalog::{Content, Leaf, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
@@ -22,6 +22,7 @@ use super::changes::{ChangeSet, published};
 use super::plan::Plan;
 use super::publish::require_shown;
 use super::{Announce, Authoring, PlanSources, View};
+use crate::assets::unconfirmed;
 use crate::derived::{KnownPublisher, RECALL, Subject};
 use crate::home::store::read_failure;
 use crate::query::naming_failure;
@@ -51,6 +52,7 @@ struct Declared {
     licence: Option<String>,
     needs: Option<String>,
     recalled: bool,
+    files_unconfirmed: bool,
 }
 
 impl<N: Announce> Authoring<N> {
@@ -131,12 +133,14 @@ impl<N: Announce> Authoring<N> {
             needs: declared.needs.map(Into::into),
             reference: declared.reference.clone(),
         };
-        let answer = self.sources.answer(data);
-        if declared.recalled {
-            answer.warn("recalled", Some(declared.reference))
-        } else {
-            answer
+        let mut answer = self.sources.answer(data);
+        if declared.files_unconfirmed {
+            answer = answer.warn("files_unconfirmed", Some(declared.reference.clone()));
         }
+        if declared.recalled {
+            answer = answer.warn("recalled", Some(declared.reference));
+        }
+        answer
     }
 }
 
@@ -209,7 +213,12 @@ fn plan(
     if before.as_ref() != Some(&entry) {
         change_set.put(&own.slug(), &entry, before.as_ref(), None);
     }
+    let manifest = adopted.files.as_ref().map(|files| files.digest());
+    let files_unconfirmed = unconfirmed(&sources.store_view.reader, &view.derived)?
+        .iter()
+        .any(|seen| seen.publisher == provider && Some(seen.manifest) == manifest);
     let declared = Declared {
+        files_unconfirmed,
         adoption_ref: format!("{}/{slug}", own.slug()),
         offered: adopted.offered.filter(|offered| {
             adopted
@@ -224,7 +233,7 @@ fn plan(
         // Nothing is needed any more at the end.
         file_bytes: adopted
             .files
-            .filter(|_| entry.state() != Some("ended"))
+            .filter(|_| entry.state() != Some("ended") && !files_unconfirmed)
             .map_or(0, |files| files.bytes()),
         undo: match &before {
             None => Some(format!("kreisnetz withdraw {slug} --reason mistake")),
@@ -290,7 +299,7 @@ fn adopted(
     wish: &Wish,
     name: &str,
 ) -> Result<Adopted, Failure> {
-    let publisher = known.log.publisher();
+    let publisher = known.identity.publisher();
     let missing = || Failure::new(ErrorCode::NotFound).with("ref", name);
     let held = before.and_then(Entry::adoption);
     let held = held.map(|adoption| {
@@ -303,7 +312,11 @@ fn adopted(
         .store_view
         .reader
         .leaf(&publisher, reference.slug())
-        .map_err(read_failure)?
+        .map_err(read_failure)?;
+    // An adoption can still be ended after a recovery has dropped the entry without a tombstone.
+    let dropped = || Leaf::withdrawn(reference.slug().clone(), String::new(), 0, String::new());
+    let leaf = leaf
+        .or_else(|| held.is_some().then(dropped))
         .ok_or_else(missing)?;
     let words = |entry: Option<&Entry>| {
         let title = entry
@@ -323,7 +336,7 @@ fn adopted(
             // only by who says so, in the version that others who use it have signed.
             let others = || {
                 (recalled && wish.despite_recall)
-                    .then(|| last_adopted(view, &(publisher, reference.slug().clone())))
+                    .then(|| last_adopted(view, &(publisher, reference.slug().clone()), leaf.rev()))
                     .flatten()
             };
             if let Some((about, version)) = held.or_else(|| others().map(|about| (about, None))) {
@@ -383,9 +396,6 @@ fn adopted(
             .with("version", version)
     })?;
     let takes_present = pinned.is_some() || wish.update;
-    if (takes_present || held.is_none()) && known.is_cut_off(leaf.rev()) {
-        return Err(Failure::new(ErrorCode::Frozen).with("publisher", known.name()));
-    }
     let (about, version) = match held.filter(|_| !takes_present) {
         Some((about, Some(version))) => (about, Some(version)),
         Some((about, None)) => {
@@ -463,14 +473,18 @@ fn entry_of(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, Fa
 }
 
 /// Returns the newest version of an entry that an adopter of the network signed for.
-fn last_adopted(view: &View, subject: &Subject) -> Option<EntryRef> {
+fn last_adopted(view: &View, subject: &Subject, recall_rev: u64) -> Option<EntryRef> {
+    let recall = Position {
+        epoch: view.derived.head(&subject.0)?.epoch,
+        seq: recall_rev,
+    };
     let counted = view
         .derived
         .ledger
         .of(subject)
         .into_iter()
         .filter(|adoption| view.membership.is_searched(&adoption.adopter));
-    let newest = counted.max_by_key(|adoption| (adoption.about_seq, adoption.about_digest))?;
+    let newest = counted.max_by_key(|adoption| adoption.version_order(recall))?;
     Some(EntryRef::new(
         subject.0,
         subject.1.clone(),

@@ -180,6 +180,9 @@ pub(super) fn compose(
     root.insert("body", Tree::Map(body));
     let unchanged = before.is_some_and(|before| *before.root() == root);
     if !unchanged {
+        if before.and_then(Entry::issued) > Some(today) {
+            root.insert("issued", Tree::from(today.to_string()));
+        }
         root.insert("modified", Tree::from(today.to_string()));
     }
     Ok(root)
@@ -242,6 +245,12 @@ fn set_stage(
     }
     for later in STAGE.values().filter(|later| place(later) > place(stage)) {
         dates.remove(later);
+    }
+    // A clock that once ran ahead must not block later changes.
+    for reached in STAGE.values() {
+        if dates.text(reached) > Some(today.to_string().as_str()) {
+            dates.insert(reached, Tree::from(today.to_string()));
+        }
     }
     if before != Some(stage) || dates.get(stage).is_none() {
         dates.insert(stage, Tree::from(today.to_string()));

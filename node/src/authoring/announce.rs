@@ -2,7 +2,6 @@
 
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::{Digest, PublisherId, Verified};
-use kreisnetz_protocol::{ClockDifference, OwnLineWait};
 
 use crate::storage::Signed;
 
@@ -24,15 +23,8 @@ pub trait Announce: Clone + Send + Sync + 'static {
     /// their list.
     fn files_held_by(&self, manifest: &Digest) -> u64;
 
-    /// Returns how far the own clock is from those of other members; nothing where none is known.
-    fn clock_difference(&self) -> impl Future<Output = Option<ClockDifference>> + Send;
-
-    /// Returns what keeps the own head from being confirmed; nothing where it is.
-    fn own_line_wait(&self) -> impl Future<Output = Option<OwnLineWait>> + Send;
-
-    /// Passes on that a person states that nothing newer was signed anywhere. Nothing comes of it
-    /// while a member says otherwise.
-    fn state_own_line(&self) -> impl Future<Output = ()> + Send;
+    /// Whether any peer is connected.
+    fn is_connected(&self) -> impl Future<Output = bool> + Send;
 }
 
 /// An implementation without a network, for a node on its own and for tests.
@@ -56,13 +48,7 @@ impl Announce for NoNetwork {
         0
     }
 
-    async fn clock_difference(&self) -> Option<ClockDifference> {
-        None
+    async fn is_connected(&self) -> bool {
+        false
     }
-
-    async fn own_line_wait(&self) -> Option<OwnLineWait> {
-        None
-    }
-
-    async fn state_own_line(&self) {}
 }

@@ -18,8 +18,6 @@ pub(super) struct ChangeSet {
     pub(super) listed: Vec<kreisnetz_api::Change>,
     pub(super) problems: Vec<Problem>,
     pub(super) manifests: Vec<(EntrySlug, Manifest)>,
-    /// Whether it takes back what only a voided head says, where there is one.
-    pub(super) is_settled: bool,
 }
 
 /// Returns the own entry that is published under a slug now.

@@ -92,6 +92,13 @@ impl DraftContext {
             .is_ok_and(|leaf| leaf.is_some_and(|leaf| leaf.entry().is_none()))
     }
 
+    /// Whether an own entry was withdrawn for a reason that is never purged.
+    pub(crate) fn is_recalled(&self, slug: &Slug) -> bool {
+        self.reader
+            .leaf(&self.view.own(), slug)
+            .is_ok_and(|leaf| leaf.is_some_and(|leaf| leaf.is_permanent()))
+    }
+
     fn resolve(&self, name: &str) -> Result<(PublisherId, u64), RefError> {
         match self.view.membership.resolve(&self.view.derived, name) {
             Ok((id, known)) => Ok((id, known.head.as_ref().map_or(0, |head| head.seq))),

@@ -11,6 +11,7 @@ pub mod mirror;
 mod new_draft;
 mod offline_context;
 mod propose;
+pub mod published;
 mod review;
 #[cfg(test)]
 mod tests;

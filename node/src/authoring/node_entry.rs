@@ -86,7 +86,7 @@ fn first(sources: &PlanSources, view: &View) -> Result<Option<Entry>, Failure> {
         .publisher(&view.own())
         .cloned()
         .ok_or(Failure::new(ErrorCode::NotInitialised))?;
-    let (Some(holder), Some(node)) = (Holder::of(&own.log), sources.this_node()) else {
+    let (Some(holder), Some(node)) = (Holder::of(&own.identity), sources.this_node()) else {
         return Ok(None);
     };
     let context = DraftContext::new(

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{DraftText, Problem};
-use kreisnetz_catalog::{Change, Leaf, Position, Revision};
+use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Rank, Revision, RevisionError};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::draft::{Draft, order};
 use kreisnetz_entries::kind::Kind;
@@ -12,14 +12,14 @@ use kreisnetz_store::Reader;
 
 use super::changes::{ChangeSet, published};
 use super::skipped_drafts::SkippedDrafts;
-use super::{DraftContext, PlanSources, View, after_revocation, confirmation};
+use super::{DraftContext, PlanSources, View, confirmation};
 use crate::authoring::problems;
 use crate::home::store::read_failure;
 
 /// The checked changes of one command, ready to be signed.
 pub(super) struct Plan {
     pub(super) view: View,
-    pub(super) based_on: Option<Position>,
+    pub(super) based_on: Option<Rank>,
     pub(super) next: Position,
     pub(super) changes: Vec<Change>,
     pub(super) listed: Vec<kreisnetz_api::Change>,
@@ -67,18 +67,6 @@ impl Plan {
             &sources.store_view.reader,
             &view,
         )?;
-        // Only where all drafts are published: one that is left out may stand for an entry that a
-        // thief changed.
-        if slugs.is_empty() {
-            let drafted = drafts.iter().map(|draft| draft.slug.as_str()).collect();
-            after_revocation::take_back(
-                &view,
-                &sources.store_view.reader,
-                &name,
-                &drafted,
-                &mut change_set,
-            )?;
-        }
         change_set
             .listed
             .sort_by(|a, b| a.reference.cmp(&b.reference));
@@ -97,30 +85,25 @@ impl Plan {
         next: Position,
         change_set: ChangeSet,
     ) -> Result<Self, Failure> {
-        after_revocation::require_settled(&view, &change_set)?;
         let held: Vec<Leaf> = sources
             .store_view
             .reader
             .leaves(&view.own())
             .map_err(read_failure)?;
-        let floor = view
-            .derived
-            .head(&view.own())
-            .map_or(0, |head| head.purge_floor);
+        let head = view.derived.head(&view.own());
+        let floor = head.map_or(0, |head| head.purge_floor);
         // Too many or too long entries are found here; whoever signs checks again.
-        let revision =
-            Revision::of(&held, change_set.changes.clone(), next.seq, floor).map_err(|error| {
-                let failure = Failure::new(ErrorCode::TooLarge);
-                match error {
-                    kreisnetz_catalog::RevisionError::NotThere(slug) => {
-                        Failure::new(ErrorCode::NotFound).with("ref", slug)
-                    }
-                    error => failure.detail("catalog").with("why", error),
-                }
-            })?;
-        let summary = revision.summary();
+        let changes = change_set.changes.clone();
+        let revision = Revision::after(head, &LeafTree::new(&held), changes, floor);
+        let revision = revision.map_err(|error| match error {
+            RevisionError::NotThere(slug) => Failure::new(ErrorCode::NotFound).with("ref", slug),
+            RevisionError::SeqExhausted => Failure::new(ErrorCode::SeqExhausted),
+            error => Failure::new(ErrorCode::TooLarge)
+                .detail("catalog")
+                .with("why", error),
+        })?;
         Ok(Self {
-            based_on: view.position(),
+            based_on: view.rank(),
             shown: confirmation::digest(view.own(), &held, &change_set.changes),
             view,
             next,
@@ -128,8 +111,8 @@ impl Plan {
             listed: change_set.listed,
             problems: change_set.problems,
             manifests: change_set.manifests,
-            root: summary.root.to_string(),
-            count: summary.count,
+            root: revision.root().to_string(),
+            count: revision.count() as u64,
         })
     }
 }
@@ -223,6 +206,7 @@ fn resolve(
                 );
                 context.made(resolved.entry().clone());
                 if resolved.is_changed() {
+                    change_set.problems.extend(skipped.warning(draft));
                     let before = published(reader, view, resolved.entry().slug())?;
                     change_set.put(
                         county,

@@ -4,24 +4,22 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, Change, Operation, PublishData, PublishRequest, Publisher};
+use kreisnetz_api::{Answer, Change, Expected, Operation, PublishData, PublishRequest, Publisher};
 use kreisnetz_catalog::{Head, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::Verified;
-use kreisnetz_store::GuardState;
 
 use super::plan::Plan;
-use super::{Announce, Authoring, PLANS_MAX, PlanSources, after_revocation, blocking};
-use crate::own_head;
+use super::{Announce, Authoring, PLANS_MAX, PlanSources, blocking};
 use crate::storage::{PublishOrder, Signed};
-use crate::system::clock::moment_of;
 
 /// Time between two looks at who holds a head.
 const LOOK_EVERY: Duration = Duration::from_millis(100);
-/// How long a publication waits, soon after a start, until peers have confirmed which own head is
-/// the newest; less than the command waits.
-const CONFIRMED_WITHIN: Duration = Duration::from_secs(20);
+/// How long a publication waits for its first holder if none is required. Allows three comparisons.
+const FIRST_HOLDER_WITHIN: Duration = Duration::from_millis(2_500);
+/// Age from which others show a catalog as stale. `publish` then signs even if nothing changed.
+const STALE_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// How long a publication waits for others at most.
 const WAIT_MAX: Duration = Duration::from_secs(60);
 /// Changes for which the commands that take them back are spelled out, at most.
@@ -34,12 +32,9 @@ impl<N: Announce> Authoring<N> {
     ///
     /// `timeout` where too few others hold the head that was signed; `draft_invalid` with every
     /// fault, `expectation_failed`, `not_found` for a draft that is named and not there,
-    /// `too_large`, those of the signer guard and the key, `clock_wrong`, `disk_full`.
+    /// `too_large`, `moved`, `seq_exhausted`, `disk_full`.
     pub async fn publish(&self, request: PublishRequest) -> Result<Answer<PublishData>, Failure> {
         let (expect, dry_run, wait) = (request.expect, request.dry_run, request.wait);
-        if let Some(last) = request.last_head.filter(|_| !dry_run) {
-            self.state_last_head(last).await?;
-        }
         let request = Arc::new(request);
         let make = move |sources: &PlanSources, next: Position| {
             let plan = Plan::of_drafts(sources, &request.drafts, &request.slugs, next)?;
@@ -47,44 +42,21 @@ impl<N: Announce> Authoring<N> {
             Ok(plan)
         };
         let (plan, signed) = self.carry_out(expect, dry_run, make).await?;
-        let mut answer = self.report(plan, signed, dry_run, wait).await?;
-        // What `publish` withdraws after a revocation has no draft to restore it from.
-        if answer
-            .data
-            .changes
-            .iter()
-            .any(|change| change.op == Operation::Withdraw)
-        {
-            answer.data.undo = None;
-        }
-        Ok(answer)
+        self.report(plan, signed, dry_run, wait).await
     }
 
     /// Plans and signs; plans again where the catalog moved on in between, unless a number was
     /// expected.
     pub(super) async fn carry_out(
         &self,
-        expect: Option<u64>,
+        expect: Option<Expected>,
         dry_run: bool,
         make: impl Fn(&PlanSources, Position) -> Result<Plan, Failure> + Clone + Send + 'static,
     ) -> Result<(Plan, Option<Signed>), Failure> {
         let mut attempt = 0;
-        if !dry_run {
-            self.storage.confirmed_within(CONFIRMED_WITHIN).await;
-        }
-        self.require_clock().await?;
         loop {
             attempt += 1;
-            let next = match self.storage.next_position().await {
-                // A plan is for the catalog that is here, whatever others hold.
-                Err(failure) if failure.slug() == ErrorCode::OwnHeadUnconfirmed && dry_run => {
-                    self.presumed_position()
-                }
-                Err(failure) if failure.slug() == ErrorCode::OwnHeadUnconfirmed => {
-                    return Err(self.unconfirmed(failure).await);
-                }
-                next => next?,
-            };
+            let next = self.storage.next_position().await?;
             let (sources, make) = (self.sources.clone(), make.clone());
             let plan = blocking(move || {
                 sources.view().expect(expect)?;
@@ -95,9 +67,8 @@ impl<N: Announce> Authoring<N> {
                 return Ok((plan, None));
             }
             self.take_files_over(&plan).await?;
-            if plan.changes.is_empty()
-                && !after_revocation::needs_successor(&plan.view, self.sources.clock.now())
-            {
+            let now = self.sources.clock.now();
+            if plan.changes.is_empty() && !plan.view.is_renewal_due(now, STALE_SECONDS) {
                 return Ok((plan, None));
             }
             let order = PublishOrder {
@@ -113,50 +84,6 @@ impl<N: Announce> Authoring<N> {
                 Err(failure) => return Err(failure),
             }
         }
-    }
-
-    /// Takes a person's word that the own head of this number is the newest that was ever signed.
-    /// Whoever is wrong makes this county contradict itself, so it counts only where nothing speaks
-    /// against it.
-    async fn state_last_head(&self, last: u64) -> Result<(), Failure> {
-        if self.storage.guard_state() != GuardState::Quarantine {
-            return Ok(());
-        }
-        self.sources.view().expect(Some(last))?;
-        if let Some(newer) = self.storage.set_back_from().await? {
-            return Err(Failure::new(ErrorCode::OwnHeadUnconfirmed)
-                .detail("set_back")
-                .hint("set_back")
-                .with("newer", newer.seq));
-        }
-        tracing::warn!(
-            event = "own_head_stated",
-            last,
-            "a person states that nothing newer was signed for this county"
-        );
-        self.network.state_own_line().await;
-        Ok(())
-    }
-
-    fn presumed_position(&self) -> Position {
-        self.sources
-            .view()
-            .position()
-            .map_or(Position { epoch: 1, seq: 1 }, |held| Position {
-                seq: held.seq + 1,
-                ..held
-            })
-    }
-
-    async fn unconfirmed(&self, failure: Failure) -> Failure {
-        let last = self
-            .sources
-            .view()
-            .position()
-            .map_or(0, |position| position.seq);
-        self.network.own_line_wait().await.map_or(failure, |wait| {
-            own_head::unconfirmed(&wait, last, self.sources.clock.now())
-        })
     }
 
     /// Copies the files that the plan lists into the store: whoever hears of them can ask for them.
@@ -187,9 +114,12 @@ impl<N: Announce> Authoring<N> {
     ) -> Result<Answer<PublishData>, Failure> {
         let before = plan.view.derived.head(&plan.view.own()).cloned();
         let head = signed.as_ref().map(|signed| &signed.head);
-        let held_by = match head {
-            Some(head) => self.wait_for(head, wait.unwrap_or_default()).await,
-            None => Vec::new(),
+        let held_by = match (head, wait) {
+            (Some(head), Some(0)) if self.network.is_connected().await => {
+                self.wait_for(head, 1, FIRST_HOLDER_WITHIN).await
+            }
+            (Some(head), Some(enough @ 1..)) => self.wait_for(head, enough, WAIT_MAX).await,
+            _ => Vec::new(),
         };
         let mut changes = plan.listed;
         for change in changes.iter_mut().filter(|_| head.is_some()) {
@@ -198,7 +128,7 @@ impl<N: Announce> Authoring<N> {
             change.files_held_by =
                 manifest.map(|(_, manifest)| self.network.files_held_by(&manifest.digest()));
         }
-        let seq_before = plan.based_on.map_or(0, |position| position.seq);
+        let seq_before = plan.based_on.map_or(0, |rank| rank.seq);
         let is_plan = dry_run && !plan.changes.is_empty();
         let newest = head.or(before.as_ref());
         let data = PublishData {
@@ -216,11 +146,6 @@ impl<N: Announce> Authoring<N> {
             },
             root: head.map_or(plan.root, |head| head.root.to_string()),
             count: head.map_or(plan.count, |head| head.count),
-            expires: if is_plan {
-                None
-            } else {
-                newest.map(|head| moment_of(head.expires))
-            },
             undo: undo(&changes),
             changes,
             shown: plan.shown,
@@ -239,10 +164,17 @@ impl<N: Announce> Authoring<N> {
         Ok(self.sources.answer(data))
     }
 
-    /// Waits until enough others hold the head, for a minute at most.
-    async fn wait_for(&self, head: &Verified<Head>, enough: u64) -> Vec<Publisher> {
-        let deadline = tokio::time::Instant::now() + WAIT_MAX;
+    /// Waits until `enough` other publishers hold the head, or `limit` has passed.
+    async fn wait_for(
+        &self,
+        head: &Verified<Head>,
+        enough: u64,
+        limit: Duration,
+    ) -> Vec<Publisher> {
+        let deadline = tokio::time::Instant::now() + limit;
         loop {
+            // First, so that peers have stored the head when they are asked.
+            tokio::time::sleep(LOOK_EVERY).await;
             let (view, holders) = (self.sources.view(), self.network.held_by(head));
             let known: Vec<_> = holders
                 .iter()
@@ -255,7 +187,6 @@ impl<N: Announce> Authoring<N> {
                     .map(|known| view.membership.publisher(known))
                     .collect();
             }
-            tokio::time::sleep(LOOK_EVERY).await;
         }
     }
 }
@@ -287,7 +218,10 @@ fn undo(changes: &[Change]) -> Option<String> {
         let slug = change.reference.rsplit('/').next().unwrap_or_default();
         commands.push(match change.op {
             Operation::Add => format!("kreisnetz withdraw {slug} --reason mistake"),
-            Operation::Withdraw if has_draft(&change.kind) => format!("kreisnetz publish {slug}"),
+            // Without bytes it was withdrawn before, and only the reason changes.
+            Operation::Withdraw if change.bytes > 0 && has_draft(&change.kind) => {
+                format!("kreisnetz publish {slug}")
+            }
             Operation::Withdraw | Operation::Change => return None,
         });
     }

@@ -1,8 +1,8 @@
 //! Decides which drafts `publish` skips, so that publishing everything does not undo a later
 //! `withdraw` or `adopt`.
 //!
-//! Those commands change the published entry and not its draft. A draft that is named on the
-//! command line is always published.
+//! Those commands, a merge and `recover` change the published entry and not its draft. A draft that
+//! is named on the command line is always published, with a warning if it undoes such a change.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,8 +11,9 @@ use kreisnetz_entries::draft::{self, Context, Draft, Resolved};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_identity::FIRST_EPOCH;
 
-use super::{DraftContext, View, after_revocation};
+use super::{DraftContext, View};
 use crate::authoring::problems;
 
 /// What is said of a draft whose entry was withdrawn.
@@ -21,6 +22,10 @@ pub const WITHDRAWN: &str = "draft_withdrawn";
 pub const OVERTAKEN: &str = "draft_overtaken";
 /// What is said of a draft that was changed on top of an older version of its entry.
 pub const BEHIND: &str = "draft_behind";
+/// Warning for a named draft that replaces a version which was published from elsewhere.
+pub const REPLACES: &str = "draft_replaces";
+/// Warning for a named draft whose entry was withdrawn for `recall`, `legal` or `personal-data`.
+pub const RECALLED: &str = "draft_recalled";
 
 /// Decides for each draft of one run whether it is skipped.
 pub(super) struct SkippedDrafts<'a> {
@@ -29,11 +34,9 @@ pub(super) struct SkippedDrafts<'a> {
     untouched: BTreeSet<&'a str>,
     /// Digests of the entries that drafts became when they were last published, by slug.
     became: BTreeMap<&'a str, &'a str>,
-    /// Whether all drafts are published and the newest own head counts: a thief's withdrawal is no
-    /// county's.
+    /// Whether all drafts are published, and none is named.
     is_possible: bool,
-    /// Whether tombstones have fallen under the purge floor: what is not listed may have been
-    /// withdrawn long ago.
+    /// Whether an entry may have gone without a tombstone, by a purge or by `recover`.
     has_forgotten: bool,
 }
 
@@ -56,12 +59,12 @@ impl<'a> SkippedDrafts<'a> {
         let has_forgotten = view
             .derived
             .head(&view.own())
-            .is_some_and(|head| head.purge_floor > 0);
+            .is_some_and(|head| head.purge_floor > 0 || head.epoch > FIRST_EPOCH);
         Self {
             context,
             untouched,
             became,
-            is_possible: are_all && !after_revocation::is_voided(view),
+            is_possible: are_all,
             has_forgotten,
         }
     }
@@ -120,6 +123,18 @@ impl<'a> SkippedDrafts<'a> {
 }
 
 impl SkippedDrafts<'_> {
+    /// Returns the warning for a draft that is published although it undoes another change.
+    pub(super) fn warning(&self, draft: &Draft) -> Option<Problem> {
+        let slug = match self.context.previous(draft.slug()) {
+            Some(before) => self.is_behind(draft, &before).then_some(REPLACES),
+            None => self.context.is_recalled(draft.slug()).then_some(RECALLED),
+        }?;
+        Some(Problem {
+            level: ProblemLevel::Warning,
+            ..note(draft, slug)
+        })
+    }
+
     /// Says whether the entry was published since from elsewhere. The program itself keeps the
     /// entry `node` true.
     fn is_behind(&self, draft: &Draft, published: &Entry) -> bool {

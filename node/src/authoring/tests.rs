@@ -4,6 +4,7 @@
 
 mod cancelled;
 mod forked;
+mod lost_drafts;
 mod vouching;
 
 use std::fs;
@@ -18,10 +19,9 @@ use kreisnetz_search::Query;
 use tempfile::TempDir;
 
 use super::*;
-use crate::home::Home;
-use crate::init::{InitRequest, init_with};
+use crate::home::{Home, own_identity};
+use crate::init::test_home;
 use crate::storage;
-use crate::system::entropy::Entropy;
 
 /// Polls of the index, 10 ms apart, before a test fails.
 const POLLS_MAX: usize = 40_000;
@@ -83,28 +83,9 @@ fn network_founded_by<const N: usize>(founders: usize, counties: [&str; N]) -> [
     let folders = counties.map(|county| {
         let folder = TempDir::new().unwrap();
         fs::write(folder.path().join("given.toml"), NAME).unwrap();
-        let request = InitRequest {
-            home: folder.path().join("home"),
-            county: county.to_owned(),
-            name: None,
-            partner: None,
-            root_keys: crate::keys::SetShape::default(),
-            contact: format!("digital@{county}.example"),
-            keys: crate::keys::NewKeyFolders::together(folder.path().join("stick")),
-            network: Some(folder.path().join("given.toml")),
-            proxy: "none".to_owned(),
-            from: Vec::new(),
-            boot_folder: None,
-            dry_run: false,
-        };
-        let done = init_with(
-            &request,
-            clock(),
-            |whose| Ok(Entropy::of_seed(b"7", whose)),
-            &mut crate::keys::Nobody,
-        )
-        .unwrap();
-        (folder, done.data.publisher.id)
+        let given = folder.path().join("given.toml");
+        let home = test_home(folder.path(), county, Some(&given));
+        (folder, own_identity(&home).unwrap().publisher())
     });
     let mut text = NAME.to_owned();
     for (_, id) in folders.iter().take(founders) {
@@ -128,9 +109,7 @@ fn open_with(
 ) -> Place {
     let home = Home::new(folder.path().join("home"));
     let network = NetworkFile::parse(&fs::read_to_string(home.network()).unwrap()).unwrap();
-    let (mut storage, store_view) = opened(&home, &network, clock()).unwrap();
-    // There is no network whose nodes could be asked.
-    storage.confirm();
+    let (storage, store_view) = opened(&home, &network, clock()).unwrap();
     let (handle, thread) = storage.start().unwrap();
     let drafts = home.drafts();
     let authoring = Authoring::new(drafts, store_view.clone(), handle, clock(), NoNetwork);
@@ -243,11 +222,16 @@ impl Place {
     /// Hands the whole catalog over to another county, as a pull does.
     async fn hand_to(&self, other: &Self) -> StoreOutcome {
         let view = self.authoring.sources.view();
-        let log = view.derived.publisher(&view.own()).unwrap().log.clone();
+        let identity = view
+            .derived
+            .publisher(&view.own())
+            .unwrap()
+            .identity
+            .clone();
         other
             .authoring
             .storage
-            .put_identity(log)
+            .put_identity(identity)
             .await
             .unwrap()
             .unwrap();
@@ -333,7 +317,7 @@ async fn the_drafts_of_init_are_published_as_they_are() {
             (Operation::Add, "uelzen/node")
         ]
     );
-    assert!(answer.head.is_some() && answer.expires.is_some());
+    assert!(answer.head.is_some());
     assert_eq!(
         answer.undo.as_deref(),
         Some(
@@ -379,7 +363,7 @@ async fn nothing_new_signs_no_head_and_a_change_signs_one() {
     let done = uelzen
         .authoring
         .publish(PublishRequest {
-            expect: Some(1),
+            expect: Some(Expected::Seq(1)),
             ..uelzen.request()
         })
         .await
@@ -392,7 +376,7 @@ async fn nothing_new_signs_no_head_and_a_change_signs_one() {
     let moved = uelzen
         .authoring
         .publish(PublishRequest {
-            expect: Some(1),
+            expect: Some(Expected::Seq(1)),
             ..uelzen.request()
         })
         .await
@@ -947,17 +931,8 @@ async fn a_restarted_node_goes_on_with_its_number_and_its_index() {
     fs::remove_dir_all(folder.path().join("home/index")).unwrap();
     let uelzen = open(folder);
     assert_eq!((uelzen.seq(), uelzen.found("Bürgerbus").len()), (1, 1));
-    let renewed = uelzen.authoring.renew(0).await.unwrap().unwrap();
-    assert_eq!(renewed.head.seq, 2);
-    assert!(
-        uelzen
-            .authoring
-            .renew(7 * 24 * 60 * 60)
-            .await
-            .unwrap()
-            .is_none(),
-        "a fresh head is not renewed"
-    );
+    let rank = uelzen.authoring.sources.view().rank().unwrap();
+    assert_eq!(uelzen.authoring.renew(rank).await.unwrap().head.seq, 2);
     uelzen.stop().await;
 }
 
@@ -1027,11 +1002,16 @@ async fn a_catalog_that_is_not_the_one_of_its_head_is_not_stored() {
     let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     let view = uelzen.authoring.sources.view();
-    let log = view.derived.publisher(&view.own()).unwrap().log.clone();
+    let identity = view
+        .derived
+        .publisher(&view.own())
+        .unwrap()
+        .identity
+        .clone();
     coesfeld
         .authoring
         .storage
-        .put_identity(log)
+        .put_identity(identity)
         .await
         .unwrap()
         .unwrap();

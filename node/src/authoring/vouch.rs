@@ -10,7 +10,7 @@ use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Answer, Operation, VouchData, VouchGiven, VouchRequest, choice};
 use kreisnetz_catalog::Position;
-use kreisnetz_catalog::admission::{Counting, Identity, Register, VOUCHES_A_YEAR};
+use kreisnetz_catalog::admission::{Counting, Profile, Register, VOUCHES_A_YEAR};
 use kreisnetz_entries::entry::{Conformance, Entry};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{Known, VERSION};
@@ -230,7 +230,7 @@ fn unknown(county: &str, failure: Failure) -> Failure {
 }
 
 fn permit(view: &View, own: &KnownPublisher, known: &KnownPublisher) -> Result<(), Failure> {
-    let id = known.log.publisher();
+    let id = known.identity.publisher();
     let refused = |detail: &str| {
         Failure::new(ErrorCode::Usage)
             .detail(detail)
@@ -239,10 +239,11 @@ fn permit(view: &View, own: &KnownPublisher, known: &KnownPublisher) -> Result<(
     if id == view.own() {
         return Err(Failure::new(ErrorCode::Usage).detail("vouch_self"));
     }
-    if own.log.class() == Class::Partner {
+    if own.identity.class() == Class::Partner {
         return Err(Failure::new(ErrorCode::Usage).detail("vouch_partner"));
     }
-    if own.log.class() == Class::Municipality && known.log.class() != Class::Municipality {
+    if own.identity.class() == Class::Municipality && known.identity.class() != Class::Municipality
+    {
         // It would count for nothing.
         return Err(refused("vouch_class"));
     }
@@ -255,8 +256,8 @@ fn permit(view: &View, own: &KnownPublisher, known: &KnownPublisher) -> Result<(
 /// `vouch-<key>`, for a partner `vouch-<name>`; with the beginning of the id where another identity
 /// has that.
 fn slug_for(sources: &PlanSources, view: &View, known: &KnownPublisher) -> Result<Slug, Failure> {
-    let id = known.log.publisher();
-    let name = known.log.ags().map_or_else(
+    let id = known.identity.publisher();
+    let name = known.identity.ags().map_or_else(
         || known.slug().chars().take(SLUG_NAME_MAX).collect(),
         |ags| ags.to_string(),
     );
@@ -290,19 +291,22 @@ fn compose(
     let expires = today
         .checked_add(Span::new().months(wish.months))
         .map_err(Failure::internal)?;
-    let level = match known.log.class() {
+    let level = match known.identity.class() {
         Class::County => "county",
         Class::Municipality => "municipality",
         Class::Partner => "partner",
     };
     let title = known
         .county()
-        .filter(|_| known.log.class() == Class::County)
-        .map_or_else(|| known.log.name().to_owned(), |county| county.full_name());
+        .filter(|_| known.identity.class() == Class::County)
+        .map_or_else(
+            || known.identity.name().to_owned(),
+            |county| county.full_name(),
+        );
     let mut body: TreeMap = [
         (
             "publisher",
-            Tree::Bytes(known.log.publisher().as_bytes().to_vec()),
+            Tree::Bytes(known.identity.publisher().as_bytes().to_vec()),
         ),
         ("class", Tree::from(level)),
         (
@@ -318,7 +322,7 @@ fn compose(
     ]
     .into_iter()
     .collect();
-    if let Some(ags) = known.log.ags() {
+    if let Some(ags) = known.identity.ags() {
         body.insert("ags", Tree::from(ags.as_str()));
     }
     let root: TreeMap = [
@@ -347,7 +351,7 @@ fn check(entry: &Entry, own: &KnownPublisher, known: &KnownPublisher) -> Result<
             if faults.iter().any(|fault| fault.path().to_string() == "ags") =>
         {
             let ags = known
-                .log
+                .identity
                 .ags()
                 .map(|ags| ags.to_string())
                 .unwrap_or_default();
@@ -383,7 +387,7 @@ fn afford(
     entry: &Entry,
     today: Date,
 ) -> Result<Register, Failure> {
-    let id = own.log.publisher();
+    let id = own.identity.publisher();
     let vouch =
         Vouch::of(&own.writer(), entry).map_err(|error| Failure::internal(error.to_string()))?;
     let counted = |register: &Register| -> BTreeSet<PublisherId> {
@@ -395,20 +399,17 @@ fn afford(
     };
     let given = || view.derived.vouches.of(&id);
     let mut register = Register::clone(&view.membership.register);
-    let named = given().filter_map(|(_, given)| view.derived.publisher(&given.vouch.publisher()));
+    let named = given().filter_map(|(_, given)| view.derived.publisher(&given.publisher()));
     for known in named.chain([known]) {
-        if register.identity(&known.log.publisher()).is_none() {
-            register.set_identity(known.log.publisher(), Identity::of(&known.log));
+        if register.identity(&known.identity.publisher()).is_none() {
+            register.set_identity(known.identity.publisher(), Profile::of(&known.identity));
         }
     }
-    register.set_vouches(
-        id,
-        given().map(|(_, given)| given.vouch).collect::<Vec<_>>(),
-    );
+    register.set_vouches(id, given().map(|(_, given)| *given).collect::<Vec<_>>());
     let (before, left) = (counted(&register), register.budget_left(&id, today));
     let others = given()
         .filter(|(of, _)| *of != slug)
-        .map(|(_, given)| given.vouch);
+        .map(|(_, given)| *given);
     register.set_vouches(id, others.chain([vouch]).collect::<Vec<_>>());
     let after = counted(&register);
     if after.contains(&vouch.publisher()) && before.is_subset(&after) {

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Answer, PublishData, WithdrawRequest, choice};
-use kreisnetz_catalog::{Content, Position};
+use kreisnetz_catalog::{Content, Leaf, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 
@@ -24,8 +24,8 @@ impl<N: Announce> Authoring<N> {
     ///
     /// # Errors
     ///
-    /// `not_found`, `withdrawn` where it was done before, `usage` for a reason that there is not,
-    /// and those of [`publish`](Self::publish).
+    /// `not_found`, `withdrawn` if it was done before and the reason is not a new permanent one,
+    /// `usage` for an unknown reason, and those of [`publish`](Self::publish).
     pub async fn withdraw(&self, request: WithdrawRequest) -> Result<Answer<PublishData>, Failure> {
         let wrong = || {
             Failure::new(ErrorCode::Usage)
@@ -57,7 +57,7 @@ impl<N: Announce> Authoring<N> {
         let (plan, signed) = self
             .carry_out(request.expect, request.dry_run, make)
             .await?;
-        let mut answer = self.report(plan, signed, request.dry_run, None).await?;
+        let mut answer = self.report(plan, signed, request.dry_run, Some(0)).await?;
         if request.source.is_some() {
             answer.data.undo = None;
         }
@@ -109,7 +109,16 @@ fn plan(sources: &PlanSources, slug: &Slug, reason: &str, next: Position) -> Res
             .with("ref", &reference)
             .with_suggestions(own)
     })?;
-    if let Content::Withdrawn { reason } = leaf.content() {
+    // Otherwise a thief could block a recall by withdrawing the entry first.
+    let wanted = Leaf::withdrawn(
+        slug.clone(),
+        leaf.kind().to_owned(),
+        next.seq,
+        reason.into(),
+    );
+    if let Content::Withdrawn { reason } = leaf.content()
+        && (!wanted.is_permanent() || wanted.content() == leaf.content())
+    {
         return Err(Failure::new(ErrorCode::Withdrawn)
             .detail("reason")
             .with("ref", &reference)

@@ -25,8 +25,8 @@ pub(super) struct Members {
     pub(super) outside: Vec<String>,
 }
 
-/// Lists the settings, the county's synonyms, the network file, the policy, and the drafts with
-/// their files, each under its path in the home. Links are not followed, and are
+/// Lists the settings, the county's synonyms, the network file, the policy, and the drafts and
+/// conflicts with their files, each under its path in the home. Links are not followed, and are
 /// reported as outside the home.
 ///
 /// # Errors
@@ -50,6 +50,7 @@ pub(super) fn of_home(loaded: &Loaded) -> Result<Members, Failure> {
         Some(name) => below(&home.join(&node.drafts), &name, &mut members)?,
         None => members.outside.push(node.drafts.display().to_string()),
     }
+    add(home.join("conflicts"), "conflicts".to_owned(), &mut members)?;
     Ok(members)
 }
 

@@ -12,9 +12,9 @@ use super::members::below_home;
 use super::restore::restore;
 use super::verify::WholeBackup;
 use crate::config::Loaded;
-use crate::home::{FOLDER_MODE, Home, Scratch, io_failure};
+use crate::derived::follow::derive;
+use crate::home::{FOLDER_MODE, Home, Scratch, io_failure, store};
 use crate::network::{founding, policy};
-use crate::storage;
 use crate::system::clock::{Clock, moment_of};
 
 /// Restores and opens a backup. The home of `loaded` is not changed, and nothing is left behind.
@@ -22,7 +22,7 @@ use crate::system::clock::{Clock, moment_of};
 /// # Errors
 ///
 /// What the restore, or the start after it, would fail with.
-pub(super) fn rehearse(loaded: &Loaded, backup: WholeBackup) -> Result<BackupData, Failure> {
+pub(super) fn rehearse(loaded: &Loaded, backup: &WholeBackup) -> Result<BackupData, Failure> {
     let folder = tempfile::Builder::new()
         .prefix("kreisnetz-restored-")
         .permissions(Permissions::from_mode(FOLDER_MODE))
@@ -31,7 +31,7 @@ pub(super) fn rehearse(loaded: &Loaded, backup: WholeBackup) -> Result<BackupDat
     let _scratch = Scratch::mark(folder.path());
     let (data, clock) = (backup.data.clone(), Clock::of_environment()?);
     restore(folder.path(), backup, false, false, moment_of(clock.now()))
-        .and_then(|_| open(loaded, folder.path(), clock))
+        .and_then(|_| open(loaded, folder.path()))
         .map_err(|failure| failure.with("rehearsal", &data.file).hint("rehearsal"))?;
     Ok(BackupData {
         rehearsed: true,
@@ -39,11 +39,13 @@ pub(super) fn rehearse(loaded: &Loaded, backup: WholeBackup) -> Result<BackupDat
     })
 }
 
-fn open(loaded: &Loaded, folder: &Path, clock: Clock) -> Result<(), Failure> {
+fn open(loaded: &Loaded, folder: &Path) -> Result<(), Failure> {
     let config = loaded.config_of(folder)?;
     // What lies outside the home is in no backup, and is looked for where a real restore finds it.
     let home_of = |path| Home::new(below_home(path).map_or(loaded.home(), |_| folder));
     let network = founding::configured(&home_of(&config.node.network_file), &config)?;
-    let policy = policy::read(&policy::path(&home_of(&config.node.policy_file), &config))?;
-    storage::open(&Home::new(folder), &network, policy, clock).map(drop)
+    policy::read(&policy::path(&home_of(&config.node.policy_file), &config))?;
+    let reader = store::open_reader(&Home::new(folder))?;
+    founding::require_network(&network, &store::own_identity_of(&reader)?)?;
+    derive(&reader).map(drop)
 }

@@ -2,11 +2,12 @@
 //!
 //! The catalog in a backup proves itself; settings, policy, network file and drafts do not. Without
 //! the signature, whoever stores backups for a county could change them and recompute the
-//! checksums. The identity in the backup says which key must have signed, so checking needs neither
+//! checksums. The head in the backup says which key must have signed, so checking needs neither
 //! a key nor a network.
 
+use kreisnetz_catalog::Head;
 use kreisnetz_identity::cose::{self, Payload};
-use kreisnetz_identity::{Digest, IdentityLog, SecretKey};
+use kreisnetz_identity::{Digest, SecretKey};
 use serde::{Deserialize, Serialize};
 
 use super::archive::Sums;
@@ -40,15 +41,13 @@ pub(super) fn sign(sums: &str, key: &SecretKey) -> Vec<u8> {
     )
 }
 
-/// Says whether the key that the identity delegates to signed these sums.
-pub(super) fn holds(sums: &Sums, identity: &IdentityLog) -> bool {
+/// Whether the key that signed the head also signed these sums.
+pub(super) fn holds(sums: &Sums, head: &Head) -> bool {
     let signed = sums
         .signature
         .as_deref()
         .and_then(|bytes| cose::parse_sign1::<BackupSums>(bytes).ok());
-    let verified = signed
-        .zip(identity.delegation())
-        .and_then(|(signed, delegation)| signed.verify(&delegation.signer).ok());
+    let verified = signed.and_then(|signed| signed.verify(&head.delegation.claims().signer).ok());
     verified.is_some_and(|signed| {
         signed.v == VERSION && signed.sums == Digest::of(sums.text.as_bytes())
     })

@@ -1,12 +1,14 @@
 //! Checks a backup: its checksums, the catalog in it, and the county's signature.
 
 use std::fs::File;
-use std::io::Read;
+use std::io::{Read, Seek};
 use std::path::Path;
 
 use kreisnetz_api::BackupData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::{Bundle, BundleReport};
+use kreisnetz_catalog::VerifiedUpdate;
+use kreisnetz_identity::Identity;
 
 use super::archive::{ArchiveError, Sums, text, walk};
 use super::{ABOUT, About, CATALOG, SCHEMA, SMALL_BYTES_MAX, signature};
@@ -14,7 +16,7 @@ use crate::home::{io_failure, open_file};
 
 /// The error that ends the check of a backup.
 #[derive(Debug)]
-pub(super) enum Broken {
+enum Broken {
     Archive(ArchiveError),
     Failed(Failure),
 }
@@ -33,7 +35,7 @@ impl From<Failure> for Broken {
 
 impl Broken {
     /// Says what is wrong with the file at `path`.
-    pub(super) fn into_failure(self, path: &Path) -> Failure {
+    fn into_failure(self, path: &Path) -> Failure {
         match self {
             Self::Failed(failure) => failure,
             Self::Archive(ArchiveError::Read(error)) => io_failure(path, &error),
@@ -53,13 +55,61 @@ impl Broken {
 
 /// A backup that passed all checks.
 #[derive(Debug)]
-pub(super) struct WholeBackup {
-    pub(super) data: BackupData,
-    pub(super) file: File,
-    pub(super) sums: Sums,
+pub(crate) struct WholeBackup {
+    pub(crate) data: BackupData,
+    pub(crate) identity: Identity,
+    file: File,
+    sums: Sums,
 }
 
 impl WholeBackup {
+    /// Passes each member to `take`, and fails if the file has changed since it was verified.
+    pub(super) fn walk(
+        &self,
+        mut take: impl FnMut(&str, &mut dyn Read) -> Result<(), Failure>,
+    ) -> Result<(), Failure> {
+        let path = Path::new(&self.data.file);
+        (&self.file)
+            .rewind()
+            .map_err(|error| io_failure(path, &error))?;
+        let walked = walk(&self.file, |name, _, member| {
+            take(name, member).map_err(Broken::from)
+        });
+        if walked.map_err(|broken| broken.into_failure(path))? != self.sums {
+            return Err(Failure::new(ErrorCode::HashMismatch).with("path", path.display()));
+        }
+        Ok(())
+    }
+
+    /// Returns the catalog, and the text of `network.toml` if the backup has one and is signed.
+    pub(crate) fn read(&self) -> Result<(VerifiedUpdate, Option<String>), Failure> {
+        let (mut update, mut network) = (None, None);
+        self.walk(|name, member| {
+            if name == CATALOG {
+                let reader = kreisnetz_bundle::Reader::open(member).ok();
+                update =
+                    reader.and_then(|mut reader| reader.find(&self.identity.publisher()).ok()?);
+            } else if name == "network.toml" && self.data.signed {
+                network = std::io::read_to_string(member.take(SMALL_BYTES_MAX)).ok();
+            }
+            Ok(())
+        })?;
+        let (_, update) = update.ok_or_else(|| invalid_catalog(&self.data.file))?;
+        Ok((update, network))
+    }
+
+    /// Returns the text of `config.toml` if the backup has one and is signed.
+    pub(crate) fn config(&self) -> Result<Option<String>, Failure> {
+        let mut config = None;
+        self.walk(|name, member| {
+            if name == "config.toml" && self.data.signed {
+                config = std::io::read_to_string(member.take(SMALL_BYTES_MAX)).ok();
+            }
+            Ok(())
+        })?;
+        Ok(config)
+    }
+
     /// Refuses a backup that the county's key did not sign.
     ///
     /// # Errors
@@ -77,14 +127,14 @@ impl WholeBackup {
 }
 
 /// Reads a backup to its end and checks every sum, and every signature of the catalog. Whether the
-/// county's key signed the sums is told and no failure here: a home whose key root keys have not
-/// delegated yet makes backups too.
+/// county's key signed the sums is only reported here: a home without its signing key
+/// makes backups too.
 ///
 /// # Errors
 ///
 /// `not_found`, `import_invalid` for another kind of file, `hash_mismatch` for one that was cut off
 /// or altered, `proof_invalid` where its catalog does not prove itself.
-pub(super) fn verify(path: &Path) -> Result<WholeBackup, Failure> {
+pub(crate) fn verify(path: &Path) -> Result<WholeBackup, Failure> {
     let file = open_file(path).map_err(|error| io_failure(path, &error))?;
     let bytes = file
         .metadata()
@@ -108,22 +158,17 @@ pub(super) fn verify(path: &Path) -> Result<WholeBackup, Failure> {
             .with("why", "parts are missing")
     };
     let (about, report) = about.zip(report).ok_or_else(lacks)?;
-    let refused = || {
-        Failure::new(ErrorCode::ProofInvalid)
-            .detail("backup")
-            .with("file", path.display())
-    };
     let own = report
         .catalogs
         .first()
         .filter(|_| report.holds() && report.catalogs.len() == 1)
-        .ok_or_else(refused)?;
+        .ok_or_else(|| invalid_catalog(path.display()))?;
     let data = BackupData {
         file: path.display().to_string(),
         bytes,
         publisher: own.identity.publisher().to_string(),
         check_digits: own.identity.publisher().check_digits().to_string(),
-        signed: signature::holds(&sums, &own.identity),
+        signed: signature::holds(&sums, &own.head),
         slug: about.slug,
         created: Some(about.created),
         epoch: own.head.epoch,
@@ -132,7 +177,18 @@ pub(super) fn verify(path: &Path) -> Result<WholeBackup, Failure> {
         members,
         ..BackupData::default()
     };
-    Ok(WholeBackup { data, file, sums })
+    Ok(WholeBackup {
+        data,
+        identity: own.identity.clone(),
+        file,
+        sums,
+    })
+}
+
+fn invalid_catalog(file: impl std::fmt::Display) -> Failure {
+    Failure::new(ErrorCode::ProofInvalid)
+        .detail("backup")
+        .with("file", file)
 }
 
 fn about_of(text: &str) -> Result<About, ArchiveError> {

@@ -88,17 +88,17 @@ pub(crate) fn write_bundle(
     let target_failed = |error| chunks::failure_of(error, "writing the bundle");
     let mut writer = Writer::begin(&mut target, reader.network()).map_err(target_failed)?;
     for publisher in publishers {
-        let log = reader.identity(publisher).map_err(read_failure)?;
+        let identity = reader.identity(publisher).map_err(read_failure)?;
         let catalog = reader
             .delta(publisher, Since::Nothing)
             .map_err(read_failure)?;
         // Nothing that is held is ever removed, and a plan names what is held.
-        let (Some(log), Some(catalog)) = (log, catalog) else {
+        let (Some(identity), Some(catalog)) = (identity, catalog) else {
             return Err(Failure::new(ErrorCode::StoreDamaged));
         };
         let (head, leaves) = (catalog.head().clone(), catalog.leaves().to_vec());
         writer
-            .catalog(&log, &head, &leaves, catalog)
+            .catalog(&identity, &head, &leaves, catalog)
             .map_err(write_failure)?;
     }
     writer.finish().map_err(target_failed)

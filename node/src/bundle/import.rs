@@ -5,14 +5,13 @@
 //! be repeated and continues where it stopped.
 
 use std::io::Read;
+use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ImportData, ImportEnd};
-use kreisnetz_bundle::{
-    Body, Ending, Judged, OpenError, Opening, Part, ReadError, Reader, Refusal, Refused, Standing,
-};
-use kreisnetz_catalog::{Head, Leaf};
-use kreisnetz_identity::{IdentityLog, Timestamp, Verified};
+use kreisnetz_bundle::{Body, Ending, OpenError, Opening, Part, ReadError, Reader, Refusal};
+use kreisnetz_catalog::{Head, Leaf, Ranked};
+use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_store::Reader as StoreReader;
 
 use crate::bundle::{chunks, summary};
@@ -28,14 +27,21 @@ const LOT_CATALOGS: usize = 64;
 /// Stores verified parts of a bundle and returns the outcome of each.
 pub(crate) type Deliver<'a> = dyn FnMut(Vec<Import>) -> Result<Vec<Imported>, Failure> + 'a;
 
+/// The details of a catalog that the response reports with its outcome.
+struct Pending {
+    identity: Arc<Identity>,
+    entries: u64,
+    /// The outcome that a dry run reports.
+    expected: Imported,
+}
+
 /// An import in progress.
 pub(crate) struct Importing<'a> {
     store: &'a StoreReader,
     derived: &'a Derived,
     membership: &'a MembershipView,
-    now: Timestamp,
     deliver: Option<&'a mut Deliver<'a>>,
-    lot: Vec<Import>,
+    lot: Vec<(Import, Pending)>,
     lot_bytes: u64,
     data: ImportData,
 }
@@ -45,7 +51,6 @@ impl<'a> Importing<'a> {
     pub(crate) fn new(
         store: &'a StoreReader,
         (derived, membership): (&'a Derived, &'a MembershipView),
-        now: Timestamp,
         deliver: Option<&'a mut Deliver<'a>>,
     ) -> Self {
         let data = ImportData {
@@ -56,7 +61,6 @@ impl<'a> Importing<'a> {
             store,
             derived,
             membership,
-            now,
             deliver,
             lot: Vec::new(),
             lot_bytes: 0,
@@ -93,7 +97,9 @@ impl<'a> Importing<'a> {
         loop {
             match reader.next_part().map_err(source_failure)? {
                 Part::Catalog(opening) => self.catalog(reader, &opening)?,
-                Part::Refused(refused) => self.refuse(&refused, None),
+                Part::Refused(refused) => {
+                    self.refuse(refused.publisher, None, refused.refusal.code())
+                }
                 Part::End(ending) => return Ok(ending),
             }
         }
@@ -104,170 +110,116 @@ impl<'a> Importing<'a> {
         reader: &mut Reader<R>,
         opening: &Opening,
     ) -> Result<(), Failure> {
-        let held = self.derived.publisher(&opening.publisher);
-        let (admission, own) = (&self.membership.admission, Some(self.membership.own));
-        let standing = Standing {
-            network: self.store.network(),
-            own,
-            admission,
-            now: self.now,
+        let publisher = Some(opening.publisher);
+        let (identity, head) = match opening.verify(self.store.network()) {
+            Ok((identity, head)) => (Arc::new(identity), head),
+            Err(refusal) => {
+                self.refuse(publisher, None, refusal.code());
+                return Ok(());
+            }
         };
-        let log = match standing.identity(opening, held.map(|known| known.log.as_ref())) {
-            Ok(log) => log,
-            Err(refusal) => return self.refused(opening, refusal, None),
-        };
-        match standing.judge(opening, &log, held.and_then(|known| known.head.as_ref())) {
-            Ok(Judged::Newer { head }) => self.body(reader, opening, log, head),
-            Ok(judged) => self.held(log, &judged),
-            Err(refusal) => self.refused(opening, refusal, Some(&log)),
+        let is_own = opening.publisher == self.membership.own;
+        let membership = self.membership.admission.membership(&opening.publisher);
+        if !is_own && !membership.is_member() {
+            self.refuse(publisher, Some(&identity), Refusal::Unadmitted.code());
+            return Ok(());
         }
+        let known = self.derived.publisher(&opening.publisher);
+        let held = known.and_then(|known| known.head.as_ref());
+        let mut expected = Imported::Stored(head.clone());
+        if let Some(held) = held.filter(|held| held.rank() >= head.rank()) {
+            let is_lower = held.rank() > head.rank();
+            // A lower own head of the current epoch may be a fork with changes to merge.
+            if !(is_own && is_lower && held.epoch == head.epoch) {
+                if is_lower {
+                    let old =
+                        summary::old(&identity, self.membership, head.position(), held.position());
+                    self.data.old.push(old);
+                }
+                self.data.catalogs.held += 1;
+                return Ok(());
+            }
+            expected = Imported::Held;
+        }
+        self.body(reader, identity, head, expected)
     }
 
     fn body<R: Read>(
         &mut self,
         reader: &mut Reader<R>,
-        opening: &Opening,
-        log: IdentityLog,
+        identity: Arc<Identity>,
         head: Verified<Head>,
+        expected: Imported,
     ) -> Result<(), Failure> {
-        let delta = match reader.body(head).map_err(source_failure)? {
-            Body::Whole(delta) => delta,
-            Body::Refused(refusal) => return self.refused(opening, refusal, Some(&log)),
+        let (publisher, bytes) = (head.publisher, head.bytes);
+        let held = self.store.leaves(&publisher).map_err(read_failure)?;
+        let verified = match reader.body(head).map_err(source_failure)? {
+            Body::Whole(delta) => {
+                let own = (publisher == self.membership.own).then(|| delta.clone());
+                let update = delta.verify(&held, |digest| self.store.entry(digest).ok().flatten());
+                update.map(|update| (update, own)).map_err(Refusal::Catalog)
+            }
+            Body::Refused(refusal) => Err(refusal),
         };
-        let held = self
-            .store
-            .leaves(&opening.publisher)
-            .map_err(read_failure)?;
-        match delta.verify(&held, |digest| self.store.entry(digest).ok().flatten()) {
-            Ok(update) => self.take(Import {
-                log,
-                update: Some(update),
-            }),
-            Err(bad) => self.refused(opening, Refusal::Catalog(bad), Some(&log)),
+        let (update, own) = match verified {
+            Ok(verified) => verified,
+            Err(refusal) => {
+                self.refuse(Some(publisher), Some(&identity), refusal.code());
+                return Ok(());
+            }
+        };
+        let pending = Pending {
+            identity: Arc::clone(&identity),
+            entries: update.leaves().iter().filter_map(Leaf::entry).count() as u64,
+            expected,
+        };
+        let part = own.map_or(Import::Catalog { identity, update }, Import::Own);
+        self.lot.push((part, pending));
+        self.lot_bytes += bytes;
+        if self.lot_bytes >= LOT_BYTES || self.lot.len() >= LOT_CATALOGS {
+            self.hand_on()?;
         }
-    }
-
-    /// An identity may have grown although its newest head is held.
-    fn held(&mut self, log: IdentityLog, judged: &Judged) -> Result<(), Failure> {
-        if let Judged::Old { offered, held } = judged {
-            self.data
-                .old
-                .push(summary::old(&log, self.membership, *offered, *held));
-        }
-        let known = self
-            .derived
-            .publisher(&log.publisher())
-            .map(|known| known.log.length());
-        if known < Some(log.length()) {
-            return self.take(Import { log, update: None });
-        }
-        self.data.catalogs.held += 1;
         Ok(())
     }
 
-    fn take(&mut self, part: Import) -> Result<(), Failure> {
-        self.lot_bytes += part.update.as_ref().map_or(0, |update| update.head().bytes);
-        self.lot.push(part);
-        if self.lot_bytes >= LOT_BYTES || self.lot.len() >= LOT_CATALOGS {
-            self.hand_on()
-        } else {
-            Ok(())
-        }
-    }
-
     fn hand_on(&mut self) -> Result<(), Failure> {
-        let lot = std::mem::take(&mut self.lot);
+        let (lot, pending): (Vec<_>, Vec<_>) = self.lot.drain(..).unzip();
         self.lot_bytes = 0;
         if lot.is_empty() {
             return Ok(());
         }
-        let about: Vec<_> = lot
-            .iter()
-            .map(|part| (part.log.clone(), live_entries(part)))
-            .collect();
         let outcomes = match &mut self.deliver {
             Some(deliver) => deliver(lot)?,
-            None => lot.iter().map(would_be).collect(),
+            None => pending.iter().map(|part| part.expected.clone()).collect(),
         };
-        for ((log, entries), outcome) in about.into_iter().zip(outcomes) {
-            self.note(&log, entries, &outcome);
+        for (part, outcome) in pending.into_iter().zip(outcomes) {
+            match outcome {
+                Imported::Stored(head) => {
+                    self.data.catalogs.stored += 1;
+                    self.data.entries += part.entries;
+                    let stored = summary::stored(&part.identity, self.membership, &head);
+                    self.data.stored.push(stored);
+                }
+                Imported::Held => self.data.catalogs.held += 1,
+                Imported::Refused(code) => {
+                    self.refuse(Some(part.identity.publisher()), Some(&part.identity), code);
+                }
+            }
         }
         Ok(())
     }
 
-    fn note(&mut self, log: &IdentityLog, entries: u64, outcome: &Imported) {
-        match outcome {
-            Imported::Stored(head) => {
-                self.data.catalogs.stored += 1;
-                self.data.entries += entries;
-                self.data
-                    .stored
-                    .push(summary::stored(log, self.membership, head));
-            }
-            Imported::Held => self.data.catalogs.held += 1,
-            Imported::Refused(code) => {
-                self.data.catalogs.refused += 1;
-                self.data.refused.push(summary::refused(
-                    Some(log.publisher()),
-                    Some(log),
-                    self.membership,
-                    code,
-                ));
-            }
-        }
-    }
-
-    fn refused(
-        &mut self,
-        opening: &Opening,
-        refusal: Refusal,
-        log: Option<&IdentityLog>,
-    ) -> Result<(), Failure> {
-        self.refuse(
-            &Refused {
-                publisher: Some(opening.publisher),
-                refusal,
-            },
-            log,
-        );
-        Ok(())
-    }
-
-    fn refuse(&mut self, refused: &Refused, log: Option<&IdentityLog>) {
-        let reason = refused.refusal.code();
-        let publisher = refused
-            .publisher
-            .map(|id| id.to_string())
-            .unwrap_or_default();
+    fn refuse(&mut self, id: Option<PublisherId>, identity: Option<&Identity>, reason: &str) {
         tracing::warn!(
             event = "import_refused",
-            publisher,
+            publisher = id.map(|id| id.to_string()).unwrap_or_default(),
             reason,
             "a catalog of a bundle was not taken"
         );
         self.data.catalogs.refused += 1;
-        self.data.refused.push(summary::refused(
-            refused.publisher,
-            log,
-            self.membership,
-            reason,
-        ));
+        let refused = summary::refused(id, identity, self.membership, reason);
+        self.data.refused.push(refused);
     }
-}
-
-fn live_entries(part: &Import) -> u64 {
-    part.update
-        .iter()
-        .flat_map(|update| update.leaves())
-        .filter_map(Leaf::entry)
-        .count() as u64
-}
-
-/// What would become of a part if nobody else were faster.
-fn would_be(part: &Import) -> Imported {
-    part.update.as_ref().map_or(Imported::Held, |update| {
-        Imported::Stored(update.head().clone())
-    })
 }
 
 fn open_failure(error: OpenError) -> Failure {

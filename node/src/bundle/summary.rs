@@ -5,46 +5,52 @@ use std::sync::Arc;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{ImportOld, ImportRefused, ImportStored, Publisher};
 use kreisnetz_catalog::{Head, Position};
-use kreisnetz_identity::{IdentityLog, PublisherId};
+use kreisnetz_identity::{Identity, PublisherId};
 
 use crate::derived::{KnownPublisher, MembershipView};
 
-pub(super) fn stored(log: &IdentityLog, membership: &MembershipView, head: &Head) -> ImportStored {
+pub(super) fn stored(
+    identity: &Identity,
+    membership: &MembershipView,
+    head: &Head,
+) -> ImportStored {
     ImportStored {
-        publisher: publisher(log, membership),
+        publisher: publisher(identity, membership),
         seq: head.seq,
     }
 }
 
 pub(super) fn old(
-    log: &IdentityLog,
+    identity: &Identity,
     membership: &MembershipView,
     offered: Position,
     held: Position,
 ) -> ImportOld {
     ImportOld {
-        publisher: publisher(log, membership),
+        publisher: publisher(identity, membership),
+        epoch: offered.epoch,
         seq: offered.seq,
+        held_epoch: held.epoch,
         held_seq: held.seq,
     }
 }
 
 pub(super) fn refused(
     id: Option<PublisherId>,
-    log: Option<&IdentityLog>,
+    identity: Option<&Identity>,
     membership: &MembershipView,
     reason: &str,
 ) -> ImportRefused {
     ImportRefused {
-        publisher: log.map(|log| publisher(log, membership)),
+        publisher: identity.map(|identity| publisher(identity, membership)),
         id: id.map(|id| id.to_string()),
         reason: reason.to_owned(),
         message: Language::English.say(&format!("refused-{reason}")),
     }
 }
 
-fn publisher(log: &IdentityLog, membership: &MembershipView) -> Publisher {
-    membership.publisher(&KnownPublisher::new(Arc::new(log.clone())))
+fn publisher(identity: &Identity, membership: &MembershipView) -> Publisher {
+    membership.publisher(&KnownPublisher::new(Arc::new(identity.clone())))
 }
 
 #[cfg(test)]

@@ -43,14 +43,11 @@ pub(super) fn parse_loose(key: &Key, text: &str) -> Value {
     match key.kind {
         Kind::Switch | Kind::Count(..) => parse_literal(text).unwrap_or_else(as_text),
         // One item need not stand in brackets.
-        Kind::Durations
-        | Kind::List
-        | Kind::Addresses
-        | Kind::ListenAddresses
-        | Kind::Peers
-        | Kind::Ranges => parse_literal(text)
-            .filter(Value::is_array)
-            .unwrap_or_else(|| Value::Array(vec![as_text()])),
+        Kind::List | Kind::Addresses | Kind::ListenAddresses | Kind::Peers | Kind::Ranges => {
+            parse_literal(text)
+                .filter(Value::is_array)
+                .unwrap_or_else(|| Value::Array(vec![as_text()]))
+        }
         _ => parse_literal(text)
             .filter(Value::is_str)
             .unwrap_or_else(as_text),
@@ -62,10 +59,6 @@ fn check_kind(kind: Kind, value: &Value) -> Result<(), Refusal> {
         Kind::Switch => given(value.is_bool(), "config_wrong_switch"),
         Kind::Count(least, limit) => count(value, least, limit),
         Kind::Duration(least, limit) => duration(value, least, limit),
-        Kind::Durations => given(
-            all(value, |text| text.parse::<Span>().is_ok()),
-            "config_wrong_durations",
-        ),
         Kind::Size => given(
             is(value, |text| text.parse::<Size>().is_ok()),
             "config_wrong_size",

@@ -87,9 +87,6 @@ fn property(key: &Key) -> Value {
             json!({ "type": "integer", "minimum": least, "maximum": limit })
         }
         Kind::Duration(..) => json!({ "type": "string", "pattern": span }),
-        Kind::Durations => {
-            json!({ "type": "array", "items": { "type": "string", "pattern": span } })
-        }
         Kind::Size => json!({ "type": "string", "pattern": size }),
         Kind::Share => json!({ "type": "string", "pattern": format!("{size}|^[0-9]{{1,3}}%$") }),
         Kind::Rate => json!({ "type": "string", "pattern": format!("{size}|^none$") }),

@@ -9,8 +9,6 @@ pub enum Kind {
     Count(u64, u64),
     /// A duration within bounds, both included.
     Duration(&'static str, &'static str),
-    /// A list of durations.
-    Durations,
     /// A size.
     Size,
     /// A share of the disk, or a size.
@@ -165,11 +163,6 @@ pub const KEYS: &[Key] = &[
         "health.backup_max_age",
         Kind::Duration("1s", "3650d"),
         r#""7d""#,
-    ),
-    live(
-        "health.key_warn",
-        Kind::Durations,
-        r#"["60d", "30d", "7d"]"#,
     ),
     live(
         "log.level",

@@ -99,7 +99,7 @@ pub fn language(sources: &Sources) -> Option<Language> {
         .ok()
 }
 
-fn layers(sources: &Sources) -> Result<Layers, Failure> {
+fn system_layers(sources: &Sources) -> Result<Layers, Failure> {
     let mut layers = Layers::default();
     if !sources.place.named {
         layers.read(&sources.system.join("config.toml"), Origin::System)?;
@@ -107,6 +107,11 @@ fn layers(sources: &Sources) -> Result<Layers, Failure> {
             layers.read(&path, Origin::System)?;
         }
     }
+    Ok(layers)
+}
+
+fn layers(sources: &Sources) -> Result<Layers, Failure> {
+    let mut layers = system_layers(sources)?;
     let home = Home::new(&sources.place.home);
     // The owner controls the file and may have made it a link to one that only root can read.
     if !home.is_used_by_root() {
@@ -163,6 +168,14 @@ impl Loaded {
         Ok(finish(layers(&sources)?, self.sources.clone())?.config)
     }
 
+    /// Returns the settings with `text` as the home's `config.toml`. Errors as [`load`].
+    pub(crate) fn with_home_config(&self, text: &str) -> Result<Self, Failure> {
+        let mut layers = system_layers(&self.sources)?;
+        layers.parse(&Home::new(self.home()).config(), text, Origin::Home);
+        layers.environment(&self.sources.variables);
+        finish(layers, self.sources.clone())
+    }
+
     /// Returns `network.toml` beside the machine's settings, if it exists and those apply.
     #[must_use]
     pub fn machine_network_file(&self) -> Option<PathBuf> {
@@ -209,26 +222,6 @@ impl Loaded {
         } else {
             Some(given().or_else(machine)?.join(GROUP_SOCKET))
         }
-    }
-
-    /// Returns a folder outside the home that a reboot empties, where the system gives one: systemd
-    /// the service, or the session its user.
-    #[must_use]
-    pub fn boot_folder(&self) -> Option<PathBuf> {
-        let variable = |name| {
-            self.sources
-                .variables
-                .get(name)
-                .and_then(|folders: &String| folders.split(':').next())
-        };
-        // `init` must leave its record where the service will look, not in root's session.
-        let is_machine =
-            self.home() == Path::new(MACHINE_HOME) && Path::new(MACHINE_RUNTIME).is_dir();
-        let folder = variable("RUNTIME_DIRECTORY")
-            .or(is_machine.then_some(MACHINE_RUNTIME))
-            .or_else(|| variable("XDG_RUNTIME_DIR"))
-            .map(PathBuf::from);
-        folder.filter(|folder| folder.is_absolute())
     }
 
     /// Returns the environment that was looked at.

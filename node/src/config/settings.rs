@@ -191,8 +191,6 @@ pub struct Health {
     pub disk_free_min: Share,
     /// Age of a backup after which the node is degraded.
     pub backup_max_age: Span,
-    /// How long before a key's end to warn.
-    pub key_warn: Vec<Span>,
 }
 
 /// The section `[log]`: what the log contains.

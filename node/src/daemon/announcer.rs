@@ -7,7 +7,6 @@ use std::time::{Duration, Instant};
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 use kreisnetz_net::handle::{NetworkEvent, NetworkHandle};
-use kreisnetz_protocol::{ClockDifference, OwnLineWait};
 use libp2p::PeerId;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::mpsc;
@@ -29,11 +28,6 @@ const ARRIVED_AFTER: Duration = Duration::from_secs(5);
 const ASKED_AGAIN_MAX: Duration = Duration::from_secs(80);
 /// Time between two comparisons with all peers while somebody waits.
 const COMPARE_EVERY: Duration = Duration::from_secs(1);
-
-/// Time that connected nodes are given to tell their clocks, soon after a start.
-const CLOCKS_WITHIN: Duration = Duration::from_secs(1);
-/// Time between two looks at whether they did.
-const CLOCKS_LOOK_EVERY: Duration = Duration::from_millis(50);
 
 /// Passes own heads to the network task.
 #[derive(Clone, Debug)]
@@ -108,7 +102,8 @@ impl Announce for Announcer {
     }
 
     fn holders(&self) -> usize {
-        self.holders.lock().map_or(0, |holders| holders.peers.len())
+        let holders = self.holders.lock();
+        holders.map_or(0, |holders| self.book.members(&holders.peers).len())
     }
 
     fn held_by(&self, _head: &Verified<Head>) -> Vec<PublisherId> {
@@ -129,24 +124,9 @@ impl Announce for Announcer {
         self.copies.count(manifest)
     }
 
-    async fn clock_difference(&self) -> Option<ClockDifference> {
-        let until = Instant::now() + CLOCKS_WITHIN;
-        loop {
-            let status = self.network.status().await.ok()?;
-            if status.clock.is_some() || status.connected == 0 || Instant::now() >= until {
-                return status.clock;
-            }
-            tokio::time::sleep(CLOCKS_LOOK_EVERY).await;
-        }
-    }
-
-    async fn own_line_wait(&self) -> Option<OwnLineWait> {
-        self.network.status().await.ok()?.own_line
-    }
-
-    async fn state_own_line(&self) {
-        // A network that has stopped is about to end the node.
-        let _ = self.network.state_own_line().await;
+    async fn is_connected(&self) -> bool {
+        let status = self.network.status().await;
+        status.is_ok_and(|status| status.connected > 0)
     }
 }
 

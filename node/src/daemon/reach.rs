@@ -25,6 +25,8 @@ const LOOK_EVERY: Duration = Duration::from_secs(5);
 /// Time between two heads that are signed for addresses alone: an address that comes and goes must
 /// not flood the network.
 const SIGN_EVERY: Duration = Duration::from_secs(10 * 60);
+/// During an alarm, the entry is checked again after this time.
+const RECHECK_EVERY: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// The configured addresses at which others can reach this node.
 #[derive(Clone, Debug)]
@@ -116,30 +118,54 @@ fn without_peer(address: &Multiaddr) -> Multiaddr {
         .collect()
 }
 
-/// Signs peer id and addresses anew when the published ones are wrong, at once and then at most
-/// every ten minutes. What keeps a person from publishing keeps this back, too; it is tried again.
+/// Decides when the published entry is compared with this node.
+#[derive(Debug, Default)]
+struct Schedule {
+    /// Last comparison; `None` after a start or a change of this node's addresses.
+    checked: Option<Instant>,
+    signed: Option<Instant>,
+}
+
+impl Schedule {
+    /// During an alarm the entry may name a running clone. If both corrected it whenever it
+    /// differed, they would never come to rest.
+    fn is_due(&self, now: Instant, has_alarm: bool) -> bool {
+        let has_passed = |at: Option<Instant>, span| at.is_none_or(|at| now - at >= span);
+        has_passed(self.signed, SIGN_EVERY)
+            && (!has_alarm || has_passed(self.checked, RECHECK_EVERY))
+    }
+}
+
+/// After the first comparison with a peer, corrects peer id and addresses in the published entry.
+/// A failure is retried.
 pub(super) async fn keep_published(
     node: Arc<Node>,
     net: NetworkHandle,
     (reach, known): (Reach, watch::Sender<ThisNode>),
     stop: CancellationToken,
 ) {
-    let mut signed: Option<Instant> = None;
+    let mut schedule = Schedule::default();
     let mut told: Option<ErrorCode> = None;
     loop {
         let look = async {
             tokio::time::sleep(LOOK_EVERY).await;
             let now = reach.this_node(&net.status().await.ok()?.listening);
-            known.send_if_modified(|known| {
+            let is_new = known.send_if_modified(|known| {
                 let is_new = *known != now;
                 *known = now;
                 is_new
             });
-            if signed.is_some_and(|at| at.elapsed() < SIGN_EVERY) {
-                Some(Ok(None))
-            } else {
-                Some(node.correct_entry().await)
+            if is_new {
+                schedule.checked = None;
             }
+            if !net.is_caught_up() || !schedule.is_due(Instant::now(), node.has_alarm().await) {
+                return Some(Ok(None));
+            }
+            let corrected = node.correct_entry().await;
+            if corrected.is_ok() {
+                schedule.checked = Some(Instant::now());
+            }
+            Some(corrected)
         };
         let done = tokio::select! {
             () = stop.cancelled() => return,
@@ -159,8 +185,10 @@ pub(super) async fn keep_published(
                     ?addresses,
                     "the entry `node` names where this node is reached now"
                 );
-                (signed, told) = (Some(Instant::now()), None);
+                (schedule.signed, told) = (Some(Instant::now()), None);
             }
+            // The storage thread has logged the move.
+            Some(Err(failure)) if failure.slug() == ErrorCode::Moved => {}
             Some(Err(failure)) => {
                 if told.replace(failure.slug()) != Some(failure.slug()) {
                     tracing::warn!(event = "node_entry_waits", %failure, "the entry `node` is out of date, and cannot be signed yet");
@@ -229,6 +257,20 @@ mod tests {
                 proof: Some(Signature::from_bytes([7; 64]))
             }
         );
+    }
+
+    #[test]
+    fn alarm_suspends_corrections() {
+        let start = Instant::now();
+        assert!(Schedule::default().is_due(start, true));
+        let schedule = Schedule {
+            checked: Some(start),
+            signed: Some(start),
+        };
+        assert!(!schedule.is_due(start + LOOK_EVERY, false));
+        assert!(schedule.is_due(start + SIGN_EVERY, false));
+        assert!(!schedule.is_due(start + SIGN_EVERY, true));
+        assert!(schedule.is_due(start + RECHECK_EVERY, true));
     }
 
     #[test]

@@ -1,63 +1,98 @@
-//! Renews the own head before it expires, and warns before the delegation of the signing key ends.
+//! Signs the weekly head, which shows others that the county is still there.
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use kreisnetz_api::StatusRequest;
+use kreisnetz_api::failure::ErrorCode;
+use kreisnetz_catalog::{Rank, Ranked};
+use kreisnetz_identity::Timestamp;
+use kreisnetz_net::handle::NetworkHandle;
 use tokio_util::sync::CancellationToken;
 
 use crate::daemon::service::Node;
-use crate::service::Reading;
 
-/// How often the age of the own head is looked at.
-const EVERY: Duration = Duration::from_secs(60);
+const CHECK_EVERY: Duration = Duration::from_secs(60);
 
-/// Says in the log that the delegation of the signing key ends, once at each of the spans that the
-/// settings name.
-async fn warn_of_key(node: &Node, told: &mut Option<u64>) {
-    let Ok(answer) = node.ask(StatusRequest::default()).await else {
-        return;
-    };
-    let Some(end) = answer.data.keys.delegation_expires else {
-        return;
-    };
-    let left = u64::try_from(end.unix() - answer.as_of.unix()).unwrap_or_default();
-    let due = node
-        .key_warnings()
-        .into_iter()
-        .filter(|span| left < *span)
-        .min();
-    if due.is_some() && due != *told {
-        tracing::warn!(event = "key_expiring", seconds_left = left, until = %end, "the delegation of the signing key ends; kreisnetz key delegate");
+/// Tracks the age of the own head.
+///
+/// Only the head found at the start is dated by its `issued`. Later ones are dated by this machine's
+/// clock, so that two copies of a node with different clocks do not renew each other's heads.
+#[derive(Debug, Default)]
+struct HeadAge(Option<(Rank, Timestamp)>);
+
+impl HeadAge {
+    /// Returns the age in seconds. A date in the future counts like one in the past, so that it
+    /// cannot suppress renewal.
+    fn of(&mut self, rank: Rank, issued: Timestamp, now: Timestamp) -> u64 {
+        let since = match self.0 {
+            None => issued,
+            Some((known, since)) if known == rank => since,
+            Some(_) => now,
+        };
+        self.0 = Some((rank, since));
+        now.as_seconds().abs_diff(since.as_seconds())
     }
-    *told = due;
 }
 
-/// Whoever has opened a new epoch mostly publishes next; else the node signs the catalog as it is
-/// after this time.
-const PUBLISHED_WITHIN: Duration = Duration::from_secs(20);
-
-/// Signs a new head whenever the newest is older than the settings allow, and soon after root keys
-/// have opened another epoch.
-pub(super) async fn renew(node: Arc<Node>, stop: CancellationToken) {
-    let (mut told, mut is_first) = (None, true);
-    warn_of_key(&node, &mut told).await;
-    tokio::select! {
-        () = stop.cancelled() => return,
-        () = node.confirmed_within(EVERY) => {}
-    }
-    loop {
-        tokio::select! {
-            () = stop.cancelled() => return,
-            () = tokio::time::sleep(if is_first { PUBLISHED_WITHIN } else { EVERY }) => {}
+/// After the first comparison with a peer, signs an unchanged catalog whenever its head is older than
+/// `replication.head_renew`.
+pub(super) async fn renew(node: Arc<Node>, net: NetworkHandle, stop: CancellationToken) {
+    let renewing = async {
+        if net.caught_up().await.is_err() {
+            return;
         }
-        match node.renew_if_due(std::mem::take(&mut is_first)).await {
-            Ok(Some(seq)) => tracing::info!(event = "head_renewed", seq, "the head was renewed"),
-            Ok(None) => {}
-            Err(failure) => {
-                tracing::warn!(event = "head_not_renewed", %failure, "the head could not be renewed")
+        let (mut age, mut logged) = (HeadAge::default(), None);
+        loop {
+            if let Some(head) = node.own_head()
+                && age.of(head.rank(), head.issued, node.now()) >= node.head_renew().as_secs()
+            {
+                match node.renew(head.rank()).await {
+                    Ok(seq) => {
+                        logged = None;
+                        tracing::info!(event = "head_renewed", seq, "the head was renewed");
+                    }
+                    // The storage thread has logged the move.
+                    Err(failure) if failure.slug() == ErrorCode::Moved => {}
+                    Err(failure) if logged.replace(failure.slug()) == Some(failure.slug()) => {}
+                    Err(failure) => {
+                        tracing::warn!(event = "head_not_renewed", %failure, "the head could not be renewed");
+                    }
+                }
             }
+            tokio::time::sleep(CHECK_EVERY).await;
         }
-        warn_of_key(&node, &mut told).await;
+    };
+    stop.run_until_cancelled(renewing).await;
+}
+
+#[cfg(test)]
+mod tests {
+    use kreisnetz_identity::Digest;
+
+    use super::*;
+
+    const NOW: Timestamp = Timestamp::from_seconds(1_800_000_000);
+    const WEEK: u64 = 7 * 24 * 60 * 60;
+
+    fn rank(seq: u64) -> Rank {
+        (1, seq, Digest::of(b"head")).into()
+    }
+
+    #[test]
+    fn old_or_future_head_is_due_at_start() {
+        for issued in [0, NOW.as_seconds() - WEEK, u64::MAX].map(Timestamp::from_seconds) {
+            assert!(HeadAge::default().of(rank(1), issued, NOW) >= WEEK);
+        }
+        assert_eq!(HeadAge::default().of(rank(1), NOW, NOW.plus(5)), 5);
+    }
+
+    #[test]
+    fn later_head_ages_by_the_local_clock() {
+        for issued in [0, u64::MAX].map(Timestamp::from_seconds) {
+            let mut age = HeadAge::default();
+            age.of(rank(1), NOW, NOW);
+            assert_eq!(age.of(rank(2), issued, NOW.plus(60)), 0);
+            assert_eq!(age.of(rank(2), issued, NOW.plus(60 + WEEK)), WEEK);
+        }
     }
 }

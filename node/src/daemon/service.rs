@@ -12,18 +12,18 @@ use std::time::{Duration, Instant};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::Part;
 use kreisnetz_api::{
-    AdoptData, AdoptRequest, Answer, CatalogueRequest, DialRequest, EventsData, EventsRequest,
-    ExportRequest, FetchData, FetchProgress, FetchRequest, ImportData, ImportEnd, ImportRequest,
-    InboxData, InboxRequest, Moment, OwnHead, PeerItem, PeersData, PeersRequest, PubliccodeRequest,
-    PublishData, PublishRequest, Publisher, ReachData, ReadRequest, Source, TrafficStatus,
-    TrustData, TrustRequest, VouchData, VouchRequest, WithdrawRequest,
+    AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, Answer, CatalogueRequest,
+    DialRequest, EventsData, EventsRequest, ExportRequest, FetchData, FetchProgress, FetchRequest,
+    ImportData, ImportEnd, ImportRequest, InboxData, InboxRequest, Moment, PeerItem, PeersData,
+    PeersRequest, PubliccodeRequest, PublishData, PublishRequest, Publisher, ReachData,
+    ReadRequest, Source, TrafficStatus, TrustData, TrustRequest, VouchData, VouchRequest,
+    WithdrawRequest,
 };
-use kreisnetz_catalog::{NetworkFile, Position};
+use kreisnetz_catalog::{Head, NetworkFile, Position, Rank};
 use kreisnetz_entries::ThisNode;
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_identity::{Digest, PublisherId, Timestamp, Verified};
 use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped};
 use kreisnetz_net::peer_address::Contact;
-use kreisnetz_store::GuardState;
 use libp2p::PeerId;
 use tokio::runtime::Handle;
 use tokio::sync::{Semaphore, watch};
@@ -147,10 +147,7 @@ impl Node {
         )
         .with_files(OwnFiles::new(Arc::clone(assets.store())))
         .with_node(this_node);
-        let (storage, files) = (
-            stored.handle.clone(),
-            OpenFiles::at([home.store(), home.guard()]),
-        );
+        let (storage, files) = (stored.handle.clone(), OpenFiles::at([home.store()]));
         let started = Instant::now();
         Self(Arc::new(NodeState {
             settings,
@@ -196,18 +193,6 @@ impl Node {
         }
     }
 
-    /// The spans before the end of the delegation at which people are told, in seconds.
-    pub(super) fn key_warnings(&self) -> Vec<u64> {
-        self.settings()
-            .loaded
-            .config
-            .health
-            .key_warn
-            .iter()
-            .map(|span| span.duration().as_secs())
-            .collect()
-    }
-
     fn web_settings(&self) -> kreisnetz_web::Settings {
         let config = &self.settings().loaded.config;
         let feedback = [&config.web.feedback, &config.node.contact]
@@ -224,31 +209,35 @@ impl Node {
         policy::path(&self.home, &self.settings().loaded.config)
     }
 
-    /// Waits until peers have confirmed the own head, and no longer than this.
-    pub(super) async fn confirmed_within(&self, patience: Duration) {
-        self.storage.confirmed_within(patience).await;
+    pub(super) fn now(&self) -> Timestamp {
+        self.clock.now()
     }
 
-    /// Signs a head without a change where the newest is of a former epoch, or older than the
-    /// settings allow unless only the epoch counts; returns its number.
-    pub(super) async fn renew_if_due(&self, is_epoch_alone: bool) -> Result<Option<u64>, Failure> {
-        self.storage.count_for_today().await?;
-        let age = if is_epoch_alone {
-            u64::MAX
-        } else {
-            self.settings()
-                .loaded
-                .config
-                .replication
-                .head_renew
-                .duration()
-                .as_secs()
-        };
-        Ok(self
-            .authoring
-            .renew(age)
-            .await?
-            .map(|signed| signed.head.seq))
+    pub(super) fn own_head(&self) -> Option<Verified<Head>> {
+        let own = self.store_view.membership().own;
+        self.store_view.derived().head(&own).cloned()
+    }
+
+    /// Returns the age at which the own head is renewed.
+    pub(super) fn head_renew(&self) -> Duration {
+        self.settings()
+            .loaded
+            .config
+            .replication
+            .head_renew
+            .duration()
+    }
+
+    /// Signs the unchanged catalog of the head `based_on` again, and returns the new number.
+    pub(super) async fn renew(&self, based_on: Rank) -> Result<u64, Failure> {
+        Ok(self.authoring.renew(based_on).await?.head.seq)
+    }
+
+    /// Whether foreign heads are unacknowledged. A store that cannot be read counts as an alarm.
+    pub(super) async fn has_alarm(&self) -> bool {
+        let reader = self.store_view.reader.clone();
+        let heads = tokio::task::spawn_blocking(move || reader.foreign_heads()).await;
+        !matches!(heads, Ok(Ok(heads)) if heads.count == 0)
     }
 
     /// Signs anew where this node is reached, if the published entry says otherwise; returns the
@@ -271,17 +260,6 @@ impl Node {
         tokio::task::spawn_blocking(move || read(&catalogs))
             .await
             .map_err(Failure::internal)?
-    }
-
-    /// Refuses pages to harvesters while peers may hold a newer own catalog, as after an old
-    /// backup: what the older one lacks they would take for deleted.
-    fn require_confirmed(&self) -> Result<(), Failure> {
-        match self.storage.guard_state() {
-            GuardState::Quarantine | GuardState::Orphan => {
-                Err(Failure::new(ErrorCode::OwnHeadUnconfirmed))
-            }
-            _ => Ok(()),
-        }
     }
 
     /// Asks the peers for heads of theirs that had seen one of this publisher, and keeps what they
@@ -332,6 +310,7 @@ impl NodeState {
         NetworkView {
             uptime_seconds: self.started.elapsed().as_secs(),
             connected: status.connected as u64,
+            connected_members: status.company.connected() as u64,
             known: status.known as u64,
             lonely_seconds: status
                 .company
@@ -341,12 +320,6 @@ impl NodeState {
             unreached: status.unreached.iter().map(peers::unreached).collect(),
             proxy: status.proxy.clone(),
             held_by: Some(self.authoring.holders() as u64),
-            own_head: match self.storage.guard_state() {
-                GuardState::Quarantine => OwnHead::Asking,
-                GuardState::Orphan => OwnHead::Conflict,
-                _ => OwnHead::Confirmed,
-            },
-            own_line: status.own_line,
             reconciled_at: status.reconciled_at,
             clock: status.clock,
             traffic: TrafficStatus {
@@ -358,7 +331,6 @@ impl NodeState {
             },
             failed,
             lost_files: self.lost_files(),
-            signing_key: self.home.read_signing_key().ok().map(|key| key.public()),
             space: self.room.space(),
             changed_settings: settings.loaded.reload().ok().map(|read| ChangedSettings {
                 to_reload: read.changed,
@@ -429,9 +401,6 @@ impl Reading for Node {
     }
 
     async fn catalogue(&self, request: CatalogueRequest) -> Result<Rdf, Failure> {
-        if request.after.is_some() {
-            self.require_confirmed()?;
-        }
         self.read(move |catalogs| catalogs.catalogue(&request))
             .await
     }
@@ -507,7 +476,6 @@ impl Service for Node {
     }
 
     async fn software(&self, page: PageRequest) -> Result<Page<SoftwareItem>, Failure> {
-        self.require_confirmed()?;
         self.read(move |catalogs| catalogs.software(&page)).await
     }
 
@@ -516,7 +484,6 @@ impl Service for Node {
     }
 
     async fn software_publishers(&self, page: PageRequest) -> Result<Page<PublisherItem>, Failure> {
-        self.require_confirmed()?;
         self.read(move |catalogs| catalogs.software_publishers(&page))
             .await
     }
@@ -537,6 +504,10 @@ impl Service for Node {
 
     async fn withdraw(&self, request: WithdrawRequest) -> Answered<PublishData> {
         self.authoring.withdraw(request).await
+    }
+
+    async fn acknowledge(&self, request: AcknowledgeRequest) -> Answered<AcknowledgeData> {
+        self.authoring.acknowledge(request).await
     }
 
     async fn adopt(&self, request: AdoptRequest) -> Answered<AdoptData> {
@@ -729,7 +700,6 @@ impl Service for Node {
             let importing = Importing::new(
                 &store_view.reader,
                 (&derived, &membership),
-                now,
                 (!request.check).then_some(&mut deliver),
             );
             let data = importing.run(bundle)?;
@@ -753,9 +723,12 @@ async fn deliver(
     net: &NetworkHandle,
     parts: Vec<Import>,
 ) -> Result<Vec<Imported>, Failure> {
-    let logs = parts
+    let identities = parts
         .iter()
-        .map(|part| Arc::new(part.log.clone()))
+        .filter_map(|part| match part {
+            Import::Catalog { identity, .. } => Some(Arc::clone(identity)),
+            Import::Own(_) => None,
+        })
         .collect();
     let outcomes = storage.import(parts).await?;
     let heads = outcomes
@@ -763,7 +736,7 @@ async fn deliver(
         .filter_map(Imported::head)
         .cloned()
         .collect();
-    net.imported(heads, logs).await.map_err(stopping)?;
+    net.imported(heads, identities).await.map_err(stopping)?;
     Ok(outcomes)
 }
 

@@ -8,14 +8,14 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::{Delta, Equivocation, Head, Position, Since, VerifiedWitness};
-use kreisnetz_identity::{IdentityLog, PublisherId, Verified};
+use kreisnetz_catalog::{Conflict, Delta, Head, Since, VerifiedWitness};
+use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_net::exchange::FrameSink;
 use kreisnetz_net::frames::FrameError;
-use kreisnetz_net::storing::{Source, StoreJob};
+use kreisnetz_net::storing::{Examined, Source, StoreJob};
 use kreisnetz_protocol::limits::{BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX};
 use kreisnetz_protocol::{Answer, DeltaFrames, Reading, SmallDelta, StoreOutcome};
-use kreisnetz_store::ReadError;
+use kreisnetz_store::{ReadError, Serving as StoredDelta};
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
@@ -37,21 +37,21 @@ const IDENTITIES_AGAIN_AFTER: Duration = Duration::from_secs(5);
 pub async fn keep(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
     let mut storing = JoinSet::new();
     // The network asks for an identity once: what the disk had no room for is kept here.
-    let mut left: BTreeMap<PublisherId, Arc<IdentityLog>> = BTreeMap::new();
+    let mut left: BTreeMap<PublisherId, Arc<Identity>> = BTreeMap::new();
     let mut again_at = Instant::now();
     loop {
         let job = tokio::select! {
             biased;
             Some(ended) = storing.join_next() => {
-                if let Some(log) = left_over(ended) {
+                if let Some(identity) = left_over(ended) {
                     again_at = Instant::now() + IDENTITIES_AGAIN_AFTER;
-                    left.insert(log.publisher(), log);
+                    left.insert(identity.publisher(), identity);
                 }
                 continue;
             }
             () = sleep_until(again_at), if !left.is_empty() => {
-                let Some((_, log)) = left.pop_first() else { continue };
-                StoreJob::Identity { log }
+                let Some((_, identity)) = left.pop_first() else { continue };
+                StoreJob::Identity { identity }
             }
             job = jobs.recv(), if storing.len() < CATALOGS_AT_ONCE => match job {
                 Some(job) => job,
@@ -62,7 +62,7 @@ pub async fn keep(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
         waiting.extend((0..jobs.len()).map_while(|_| jobs.try_recv().ok()));
         for job in &waiting {
             match job {
-                StoreJob::Identity { log } => left.remove(&log.publisher()),
+                StoreJob::Identity { identity } => left.remove(&identity.publisher()),
                 StoreJob::ForgetIdentity { publisher } => left.remove(publisher),
                 _ => None,
             };
@@ -81,7 +81,7 @@ pub async fn keep(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
 async fn hand_over(
     jobs: Vec<StoreJob>,
     storage: &StorageHandle,
-    storing: &mut JoinSet<Option<Arc<IdentityLog>>>,
+    storing: &mut JoinSet<Option<Arc<Identity>>>,
 ) -> Result<(), StorageStopped> {
     let mut writes = Writes::default();
     for job in jobs {
@@ -90,22 +90,23 @@ async fn hand_over(
             storage.send(std::mem::take(&mut writes)).await?;
         }
         match job {
-            StoreJob::Identity { log } => {
-                storing.spawn(keep_identity(Arc::clone(&log), writes.identity(log)));
+            StoreJob::Identity { identity } => {
+                storing.spawn(keep_identity(
+                    Arc::clone(&identity),
+                    writes.identity(identity),
+                ));
             }
             StoreJob::ForgetIdentity { publisher } => storage.forget_identity(publisher).await?,
             StoreJob::Catalog { delta, reply } if is_small => writes.catalog(delta, reply),
             StoreJob::Catalog { delta, reply } => {
                 storing.spawn(keep_catalog(storage.clone(), delta, reply));
             }
-            StoreJob::Proof { proof } => {
-                storing.spawn(keep_proof(storage.clone(), proof));
+            StoreJob::Conflict { conflict } => {
+                storing.spawn(keep_conflict(storage.clone(), conflict));
             }
             StoreJob::Examine { head, reply } => {
                 storing.spawn(examine(storage.clone(), head, reply));
             }
-            StoreJob::OwnLineDoubted => storage.doubt().await?,
-            StoreJob::OwnLineConfirmed => storage.confirm().await?,
         }
     }
     storage.send(writes).await
@@ -124,30 +125,30 @@ fn is_small_write(job: &StoreJob) -> bool {
 
 /// Returns the identity if the disk had no room for it.
 async fn keep_identity(
-    log: Arc<IdentityLog>,
+    identity: Arc<Identity>,
     answer: oneshot::Receiver<Result<bool, Failure>>,
-) -> Option<Arc<IdentityLog>> {
+) -> Option<Arc<Identity>> {
     let Ok(Err(failure)) = answer.await else {
         return None;
     };
-    tracing::warn!(event = "identity_refused", publisher = %log.publisher(), %failure, "an identity was not stored");
-    (failure.slug() == ErrorCode::DiskFull).then_some(log)
+    tracing::warn!(event = "identity_refused", publisher = %identity.publisher(), %failure, "an identity was not stored");
+    (failure.slug() == ErrorCode::DiskFull).then_some(identity)
 }
 
 async fn keep_catalog(
     storage: StorageHandle,
     delta: Box<Delta>,
     reply: oneshot::Sender<StoreOutcome>,
-) -> Option<Arc<IdentityLog>> {
+) -> Option<Arc<Identity>> {
     let outcome = storage.put(delta).await.unwrap_or(StoreOutcome::Failed);
     // The network may have given the pull up meanwhile; what is stored stays.
     let _ = reply.send(outcome);
     None
 }
 
-async fn keep_proof(storage: StorageHandle, proof: Box<Equivocation>) -> Option<Arc<IdentityLog>> {
-    if let Ok(Err(failure)) = storage.put_equivocation(*proof).await {
-        tracing::warn!(event = "proof_refused", %failure, "a proof of a contradiction was not stored");
+async fn keep_conflict(storage: StorageHandle, conflict: Box<Conflict>) -> Option<Arc<Identity>> {
+    if let Err(failure) = storage.put_conflict(conflict).await {
+        tracing::warn!(event = "conflict_not_stored", %failure, "a conflict was not stored");
     }
     None
 }
@@ -155,14 +156,21 @@ async fn keep_proof(storage: StorageHandle, proof: Box<Equivocation>) -> Option<
 async fn examine(
     storage: StorageHandle,
     head: Box<Verified<Head>>,
-    reply: oneshot::Sender<Option<Box<Equivocation>>>,
-) -> Option<Arc<IdentityLog>> {
-    let found = storage.examine(*head).await;
-    let _ = reply.send(found.ok().and_then(Result::ok).flatten().map(Box::new));
+    reply: oneshot::Sender<Examined>,
+) -> Option<Arc<Identity>> {
+    match storage.examine(head).await {
+        Ok(found) => drop(reply.send(Examined {
+            conflict: found.conflict.map(Box::new),
+            is_unmerged: found.is_unmerged,
+        })),
+        Err(failure) => {
+            tracing::warn!(event = "head_not_examined", %failure, "a head was not compared with the stored ones")
+        }
+    }
     None
 }
 
-fn left_over(ended: Result<Option<Arc<IdentityLog>>, JoinError>) -> Option<Arc<IdentityLog>> {
+fn left_over(ended: Result<Option<Arc<Identity>>, JoinError>) -> Option<Arc<Identity>> {
     ended.unwrap_or_else(|error| {
         tracing::error!(%error, "storing failed");
         None
@@ -183,14 +191,15 @@ impl Serving {
     }
 
     /// Returns an identity as it was verified when it came.
-    fn identity(&self, publisher: &PublisherId) -> Option<Arc<IdentityLog>> {
+    fn identity(&self, publisher: &PublisherId) -> Option<Arc<Identity>> {
         self.store_view
             .derived()
             .publisher(publisher)
-            .map(|known| Arc::clone(&known.log))
+            .map(|known| Arc::clone(&known.identity))
     }
 
     fn read(&self, reading: Reading, frames: &mpsc::Sender<Vec<u8>>) {
+        let reader = &self.store_view.reader;
         match reading {
             Reading::Batch(readings) => send_all(
                 frames,
@@ -198,9 +207,13 @@ impl Serving {
                     self.read_small(publisher, since)
                 }),
             ),
-            Reading::Delta { publisher, since } => self.read_delta(&publisher, since, frames),
-            Reading::Heads { publisher, from } => {
-                send_all(frames, self.read_heads(&publisher, from))
+            Reading::Delta { publisher, since } => {
+                let read = |identity: &Identity| reader.delta_of(identity, since);
+                self.send_catalog(&publisher, since, read, frames);
+            }
+            Reading::Loser { publisher, head } => {
+                let read = |identity: &Identity| reader.loser(identity, &head);
+                self.send_catalog(&publisher, Since::Nothing, read, frames);
             }
             Reading::Witness { publisher } => send_all(frames, self.read_witness(&publisher)),
         }
@@ -221,10 +234,10 @@ impl Serving {
         &self,
         publisher: &PublisherId,
     ) -> Result<Option<VerifiedWitness>, ReadError> {
-        let Some(log) = self.identity(publisher) else {
+        let Some(identity) = self.identity(publisher) else {
             return Ok(None);
         };
-        let Some(newest) = self.store_view.reader.head_of(&log)? else {
+        let Some(newest) = self.store_view.reader.head_of(&identity)? else {
             return Ok(None);
         };
         match self
@@ -237,20 +250,10 @@ impl Serving {
         }
     }
 
-    fn read_heads(&self, publisher: &PublisherId, from: Position) -> Vec<Vec<u8>> {
-        self.store_view.reader.heads_from(publisher, from).map_or_else(
-            |error| {
-                tracing::error!(event = "integrity_failed", %publisher, %error, "the kept heads could not be read for a peer");
-                Answer::absent()
-            },
-            Answer::heads,
-        )
-    }
-
     /// Reads a delta for a batch. One that cannot be read is asked for on its own, and reported then.
     fn read_small(&self, publisher: &PublisherId, since: Since) -> Option<SmallDelta> {
-        let log = self.identity(publisher)?;
-        let mut delta = self.store_view.reader.delta_of(&log, since).ok()??;
+        let identity = self.identity(publisher)?;
+        let mut delta = self.store_view.reader.delta_of(&identity, since).ok()??;
         let (head, leaves) = (delta.head().clone(), delta.leaves().to_vec());
         SmallDelta::collect(&head, since, &leaves, BATCH_CATALOG_BYTES_MAX, |_| {
             delta.next()?.ok()
@@ -258,11 +261,17 @@ impl Serving {
     }
 
     /// Reads a catalog frame by frame; stops when nobody takes them any more.
-    fn read_delta(&self, publisher: &PublisherId, since: Since, frames: &mpsc::Sender<Vec<u8>>) {
-        let Some(log) = self.identity(publisher) else {
+    fn send_catalog(
+        &self,
+        publisher: &PublisherId,
+        since: Since,
+        read: impl FnOnce(&Identity) -> Result<Option<StoredDelta>, ReadError>,
+        frames: &mpsc::Sender<Vec<u8>>,
+    ) {
+        let Some(identity) = self.identity(publisher) else {
             return send_all(frames, Answer::absent());
         };
-        let delta = match self.store_view.reader.delta_of(&log, since) {
+        let delta = match read(&identity) {
             Ok(Some(delta)) => delta,
             Ok(None) => return send_all(frames, Answer::absent()),
             Err(error) => {

@@ -7,11 +7,13 @@ use std::collections::BTreeMap;
 
 use jiff::ToSpan;
 use jiff::civil::Date;
+use kreisnetz_catalog::Position;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 
 use super::Effort;
+use crate::system::clock::day_of;
 
 /// Months after which an operation that nobody confirms counts as unconfirmed.
 const CONFIRMED_MONTHS: i32 = 12;
@@ -28,6 +30,9 @@ pub struct Adoption {
     pub slug: Slug,
     /// Number of the adopter's head at which it last changed.
     pub rev: u64,
+    /// The day of that change, as the entry states it. Orders entries with equal `rev`, as after a
+    /// recovery.
+    pub modified: Option<Date>,
     /// Number of the provider's head whose entry was adopted.
     pub about_seq: u64,
     /// Bytes of the entry that was adopted.
@@ -75,6 +80,7 @@ impl Adoption {
             adopter,
             slug: entry.slug().clone(),
             rev,
+            modified: entry.modified(),
             about_seq: about.seq(),
             about_digest: about.digest(),
             version: view.version().map(str::to_owned),
@@ -84,6 +90,18 @@ impl Adoption {
             effort: Effort::of_adoption(&view),
         };
         Some(((about.publisher(), about.slug().clone()), adoption))
+    }
+
+    /// Returns a key that sorts adoptions of an entry recalled at `recall` by the adopted version.
+    ///
+    /// A reference has no epoch, and numbers restart after a recovery. An epoch is the time of its
+    /// recovery, so an adoption that is older, or whose number is not below the recall's, names a
+    /// version of an earlier epoch.
+    #[must_use]
+    pub fn version_order(&self, recall: Position) -> (bool, u64, Digest) {
+        let began = day_of(Timestamp::from_seconds(recall.epoch));
+        let may_be_current = self.about_seq < recall.seq && self.modified >= Some(began);
+        (may_be_current, self.about_seq, self.about_digest)
     }
 
     /// Returns the class in which it counts on a day.
@@ -145,7 +163,9 @@ impl Ledger {
         let mut newest: BTreeMap<PublisherId, &Adoption> = BTreeMap::new();
         for adoption in self.by_subject.get(subject).into_iter().flatten() {
             let known = newest.entry(adoption.adopter).or_insert(adoption);
-            if adoption.rev > known.rev {
+            if (adoption.rev, adoption.modified, &known.slug)
+                > (known.rev, known.modified, &adoption.slug)
+            {
                 *known = adoption;
             }
         }
@@ -204,6 +224,7 @@ mod tests {
             adopter: COESFELD,
             slug: slug.parse().unwrap(),
             rev,
+            modified: None,
             version: None,
             about_seq: 1,
             about_digest: Digest::default(),
@@ -212,6 +233,30 @@ mod tests {
             confirmed_on: Some(date(2025, 11, 23)),
             effort: Effort::default(),
         }
+    }
+
+    #[test]
+    fn version_of_the_current_epoch_is_the_newest() {
+        // Recovered on 23 November 2026.
+        let recall = Position {
+            epoch: 1_795_438_800,
+            seq: 5,
+        };
+        let order = |about_seq, month| {
+            let modified = Some(date(2026, month, 1));
+            Adoption {
+                modified,
+                about_seq,
+                ..adoption("a", 1, "rollout")
+            }
+            .version_order(recall)
+        };
+        assert!(order(2, 12) > order(4, 10), "adopted before the recovery");
+        assert!(
+            order(2, 12) > order(40, 12),
+            "an old version, confirmed since"
+        );
+        assert!(order(3, 12) > order(2, 12));
     }
 
     #[test]
@@ -227,6 +272,17 @@ mod tests {
         assert_eq!(stages, ["ended"]);
         ledger.remove(&(COESFELD, "b".parse().unwrap()));
         assert_eq!(ledger.of(&kuubu())[0].stage, "rollout");
+    }
+
+    #[test]
+    fn equal_revs_are_ordered_by_the_stated_day() {
+        let mut ledger = Ledger::default();
+        for (slug, day) in [("a", 1), ("b", 3), ("c", 2)] {
+            let mut adoption = adoption(slug, 1, "rollout");
+            adoption.modified = Some(date(2026, 1, day));
+            ledger.put(kuubu(), adoption);
+        }
+        assert_eq!(ledger.of(&kuubu())[0].slug.as_str(), "b");
     }
 
     #[test]

@@ -7,6 +7,7 @@ use std::sync::{Arc, LazyLock};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::{Leaf, parse_head};
+use kreisnetz_entries::Vouch;
 use kreisnetz_entries::entry::{Conformance, Entry};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::Known;
@@ -14,38 +15,40 @@ use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_store::Reader;
 use memchr::memmem::Finder;
 
-use super::{
-    Adoption, Contradictions, Derived, Given, Judgement, KnownPublisher, Repository, Subject,
-};
+use super::known_publisher::ISSUED_MAX;
+use super::{Adoption, Derived, Judgement, KnownPublisher, Postdated, Repository, Subject};
 use crate::home::store::read_failure;
-
-/// Heads of one publisher whose times are kept.
-const ISSUED_MAX: usize = 64;
 
 /// Reads what is derived in memory from the whole store.
 pub(crate) fn derive(reader: &Reader) -> Result<Derived, Failure> {
     let mut derived = Derived::default();
     for publisher in reader.publishers().map_err(read_failure)? {
-        let Some(log) = reader.identity(&publisher).map_err(read_failure)? else {
+        let Some(identity) = reader.identity(&publisher).map_err(read_failure)? else {
             continue;
         };
-        let head = reader.head_of(&log).map_err(read_failure)?;
-        let mut issued = BTreeMap::new();
-        for bytes in reader
+        let head = reader.head_of(&identity).map_err(read_failure)?;
+        let conflict = reader.conflict(&identity).map_err(read_failure)?;
+        let history = reader
             .history(&publisher, ISSUED_MAX)
-            .map_err(read_failure)?
-        {
-            if let Ok(head) = parse_head(&bytes) {
-                issued.insert(head.claims().seq, head.claims().issued);
-            }
-        }
-        let contradictions = Arc::new(Contradictions::read(reader, &log, head.as_ref())?);
-        let known = KnownPublisher {
+            .map_err(read_failure)?;
+        let epoch = head.as_ref().map(|head| head.epoch);
+        // Oldest first, so that the higher of two heads with one number stays.
+        let issued = (history.iter().rev())
+            .filter_map(|bytes| parse_head(bytes).ok())
+            .filter(|head| Some(head.claims().epoch) == epoch)
+            .map(|head| (head.claims().seq, head.claims().issued));
+        let postdated = reader
+            .memory(&Postdated::key(&publisher))
+            .map_err(read_failure)?;
+        let mut known = KnownPublisher {
+            postdated: postdated.and_then(|bytes| serde_json::from_slice(&bytes).ok()),
             head,
-            issued: Arc::new(issued),
-            contradictions,
-            ..KnownPublisher::new(Arc::new(log))
+            issued: Arc::new(issued.collect()),
+            ..KnownPublisher::new(Arc::new(identity))
         };
+        if let Some(conflict) = conflict {
+            known.set_conflict(conflict);
+        }
         derived.publishers.insert(publisher, known);
     }
     let publishers: Vec<PublisherId> = derived.publishers.keys().copied().collect();
@@ -115,10 +118,10 @@ pub(crate) fn follow_ledger(
             .entry(subject.0)
             .and_modify(|known| known.rural_type = rural_type);
     }
-    let given = found
+    let vouch = found
         .as_ref()
-        .and_then(|(leaf, entry)| Given::of(&known, leaf.rev(), entry));
-    derived.vouches.set(subject, given);
+        .and_then(|(_, entry)| Vouch::of(&known.writer(), entry).ok());
+    derived.vouches.set(subject, vouch);
     let said = found
         .as_ref()
         .and_then(|(leaf, entry)| Adoption::of(subject.0, leaf.rev(), entry));

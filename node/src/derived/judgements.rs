@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::civil::Date;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef, EvaluationView};
 use kreisnetz_entries::kind::Kind;
@@ -42,6 +43,9 @@ pub struct Judgement {
     pub slug: Slug,
     /// Number of the author's head at which it last changed.
     pub rev: u64,
+    /// The day of that change, as the entry states it. Orders entries with equal `rev`, as after a
+    /// recovery.
+    pub modified: Option<Date>,
     /// Which of the four kinds.
     pub kind: Kind,
     /// Its state; feedback has none.
@@ -77,6 +81,7 @@ impl Judgement {
             author,
             slug: entry.slug().clone(),
             rev,
+            modified: entry.modified(),
             kind,
             state: entry.state().map(str::to_owned),
             audience: feedback.and_then(|view| view.audience()).map(str::to_owned),
@@ -165,7 +170,9 @@ impl Judgements {
             let known = newest
                 .entry((judgement.author, judgement.audience.as_deref()))
                 .or_insert(judgement);
-            if judgement.rev > known.rev {
+            if (judgement.rev, judgement.modified, &known.slug)
+                > (known.rev, known.modified, &judgement.slug)
+            {
                 *known = judgement;
             }
         }
@@ -209,6 +216,7 @@ mod tests {
             author: COESFELD,
             slug: slug.parse().unwrap(),
             rev,
+            modified: None,
             kind: Kind::Feedback,
             state: None,
             audience: Some(audience.to_owned()),

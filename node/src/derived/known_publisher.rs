@@ -6,14 +6,19 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
 use jiff::tz::TimeZone;
-use kreisnetz_catalog::{FrontierItem, Head, stands};
+use kreisnetz_catalog::{Conflict, FrontierItem, Head};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::entry::{Entry, Writer};
 use kreisnetz_entries::{confusable, text};
-use kreisnetz_identity::{Class, IdentityLog, Timestamp, Verified};
+use kreisnetz_identity::{Class, FIRST_EPOCH, Identity, Timestamp, Verified};
 
 use super::own_slug::own_slug;
-use super::{Contradictions, Received};
+use super::{Postdated, Received};
+
+/// Age of its newest head from which a publisher is silent.
+pub const SILENT_AFTER_SECONDS: u64 = 30 * 24 * 60 * 60;
+/// Maximum number of heads whose dates are kept for one publisher.
+pub(super) const ISSUED_MAX: usize = 64;
 
 /// Words before the name of a county that mean its administration.
 const OFFICES: [&str; 7] = [
@@ -29,18 +34,19 @@ const OFFICES: [&str; 7] = [
 /// A publisher as this node knows it.
 #[derive(Clone, Debug)]
 pub struct KnownPublisher {
-    /// The verified identity log.
-    pub log: Arc<IdentityLog>,
+    /// The verified inception.
+    pub identity: Arc<Identity>,
     /// Its newest head; none before its first.
     pub head: Option<Verified<Head>>,
-    /// When its heads were issued, by their numbers, as far back as they are kept.
+    /// Dates of the last heads of the current epoch, by `seq`.
     pub issued: Arc<BTreeMap<u64, Timestamp>>,
     /// When its heads came, since this node started.
     pub received: Arc<Received>,
+    pub(crate) postdated: Option<Postdated>,
     /// Made once, because that compares its name with those of all counties.
     pub(super) own_slug: Arc<OnceLock<String>>,
-    /// The proofs that it contradicted itself, and what follows.
-    pub contradictions: Arc<Contradictions>,
+    /// Two heads with one number, of the epoch of `head`.
+    pub conflict: Option<Arc<Conflict>>,
     /// The type of rural area that its own entry states: others look for what was made in counties
     /// like theirs.
     pub rural_type: Option<String>,
@@ -49,68 +55,90 @@ pub struct KnownPublisher {
 impl KnownPublisher {
     /// Returns a publisher of whom nothing but the identity is known.
     #[must_use]
-    pub fn new(log: Arc<IdentityLog>) -> Self {
+    pub fn new(identity: Arc<Identity>) -> Self {
         Self {
-            log,
+            identity,
             head: None,
             issued: Arc::default(),
             received: Arc::default(),
+            postdated: None,
             own_slug: Arc::default(),
-            contradictions: Arc::default(),
+            conflict: None,
             rural_type: None,
         }
     }
 
-    /// Says whether there is any proof that it contradicted itself, healed or not.
-    #[must_use]
-    pub fn is_contradicted(&self) -> bool {
-        !self.contradictions.incidents().proofs.is_empty()
+    /// Records a newly stored head. A new epoch discards the dates and the conflict of the old one.
+    pub fn set_head(&mut self, head: Verified<Head>, received_unix_ms: u64) {
+        if self.epoch() != Some(head.epoch) {
+            (self.issued, self.conflict) = (Arc::default(), None);
+        }
+        let issued = Arc::make_mut(&mut self.issued);
+        issued.insert(head.seq, head.issued);
+        if issued.len() > ISSUED_MAX {
+            issued.pop_first();
+        }
+        Arc::make_mut(&mut self.received).note(head.position(), received_unix_ms);
+        self.head = Some(head);
     }
 
-    /// Says whether its catalog is cut off at the last common head, its head does not count any
-    /// more, or its identity is contested.
-    #[must_use]
-    pub fn is_frozen(&self) -> bool {
-        self.contradictions.frozen().is_some() || self.log.frozen().is_some()
+    /// Records a conflict, if it is of the current epoch and replaces the known one.
+    pub fn set_conflict(&mut self, conflict: Conflict) {
+        let replaces = (self.conflict.as_ref()).is_none_or(|known| conflict.replaces(known));
+        if replaces && self.epoch() == Some(conflict.position().epoch) {
+            self.conflict = Some(Arc::new(conflict));
+        }
     }
 
-    /// Says whether an event of its identity voided the head that is held.
+    /// Returns the epoch of the newest head.
     #[must_use]
-    pub fn is_voided(&self) -> bool {
+    pub fn epoch(&self) -> Option<u64> {
+        self.head.as_ref().map(|head| head.epoch)
+    }
+
+    /// Returns when the newest head was signed; if it was postdated, when it was received.
+    #[must_use]
+    pub fn last_signed(&self) -> Option<Timestamp> {
         self.head
             .as_ref()
-            .is_some_and(|head| stands(head, &self.log).is_err())
+            .map(|head| self.corrected(head.seq, head.issued))
     }
 
-    /// Says whether an entry that last changed at this number is newer than the last common head:
-    /// not the publisher's word for sure.
-    #[must_use]
-    pub fn is_cut_off(&self, rev: u64) -> bool {
-        self.contradictions
-            .frozen()
-            .is_some_and(|point| !point.covers(rev))
+    /// Returns a date that the head `seq` claims, or the time of receipt if it was postdated.
+    pub(crate) fn corrected(&self, seq: u64, claimed: Timestamp) -> Timestamp {
+        let postdated = self.postdated.zip(self.epoch());
+        postdated.map_or(claimed, |(postdated, epoch)| {
+            postdated.correct(epoch, seq, claimed)
+        })
     }
 
-    /// Says whether all that is held of its catalog is its word: nothing of it is cut off.
+    /// Whether its newest head is older than [`SILENT_AFTER_SECONDS`].
     #[must_use]
-    pub fn is_whole(&self) -> bool {
-        self.contradictions.frozen().is_none()
+    pub fn is_silent(&self, now: Timestamp) -> bool {
+        self.last_signed()
+            .is_some_and(|signed| now.since(signed) > SILENT_AFTER_SECONDS)
     }
 
     /// Returns the county of the official list that it claims to be or to lie in.
     #[must_use]
     pub fn county(&self) -> Option<&'static County> {
-        self.log.ags().and_then(county::by_ags)
+        self.identity.ags().and_then(county::by_ags)
     }
 
     /// Returns what people type: the slug of the official list, else one made of its own name.
     #[must_use]
     pub fn slug(&self) -> String {
-        match (self.log.class(), self.county()) {
+        match (self.identity.class(), self.county()) {
             (Class::County, Some(county)) => county.slug().to_owned(),
             _ => self
                 .own_slug
-                .get_or_init(|| own_slug(self.log.name(), self.log.ags(), &self.log.publisher()))
+                .get_or_init(|| {
+                    own_slug(
+                        self.identity.name(),
+                        self.identity.ags(),
+                        &self.identity.publisher(),
+                    )
+                })
                 .clone(),
         }
     }
@@ -119,9 +147,9 @@ impl KnownPublisher {
     /// Latin script in it is spelled out.
     #[must_use]
     pub fn name(&self) -> Cow<'_, str> {
-        match (self.log.class(), self.county()) {
+        match (self.identity.class(), self.county()) {
             (Class::County, Some(county)) => county.name().into(),
-            _ => confusable::spelled_out(self.log.name()).into(),
+            _ => confusable::spelled_out(self.identity.name()).into(),
         }
     }
 
@@ -136,10 +164,14 @@ impl KnownPublisher {
             .map(|(_, county)| county);
         let official = self
             .county()
-            .filter(|_| self.log.class() == Class::County)
+            .filter(|_| self.identity.class() == Class::County)
             .map(County::full_name);
         let (slug, name) = (self.slug(), self.name());
-        let names = [Some(self.log.name()), Some(&*name), official.as_deref()];
+        let names = [
+            Some(self.identity.name()),
+            Some(&*name),
+            official.as_deref(),
+        ];
         wanted == slug
             || bare == Some(slug.as_str())
             || names
@@ -150,6 +182,8 @@ impl KnownPublisher {
 
     /// Returns when an entry last changed: when the head of its `rev` was issued, else the day that
     /// the entry itself states.
+    ///
+    /// A recovery gives every entry `rev` 1, changed or not, so there the stated day comes first.
     #[must_use]
     pub fn updated(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {
         let stated = || {
@@ -158,26 +192,30 @@ impl KnownPublisher {
                 .ok()
                 .map(Timestamp::from_seconds)
         };
-        let newest = || self.head.as_ref().map(|head| head.issued);
-        self.issued
-            .get(&rev)
-            .copied()
+        let signed = self.issued.get(&rev).copied();
+        let is_recovered = rev == 1 && self.epoch() > Some(FIRST_EPOCH);
+        signed
+            .filter(|_| !is_recovered)
             .or_else(stated)
-            .or_else(newest)
+            .or(signed)
+            .map(|claimed| self.corrected(rev, claimed))
+            .or_else(|| self.last_signed())
             .unwrap_or_default()
     }
 
     /// Returns who it is for the rules of entries.
     #[must_use]
     pub fn writer(&self) -> Writer {
-        Writer::new(self.log.publisher(), self.log.class(), self.log.ags())
+        Writer::new(
+            self.identity.publisher(),
+            self.identity.class(),
+            self.identity.ags(),
+        )
     }
 
     /// Returns the item of the frontier, once there is a head.
     #[must_use]
     pub fn frontier_item(&self) -> Option<FrontierItem> {
-        self.head
-            .as_ref()
-            .map(|head| FrontierItem::of(head, &self.log))
+        self.head.as_ref().map(FrontierItem::of)
     }
 }

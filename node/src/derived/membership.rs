@@ -44,7 +44,7 @@ impl MembershipView {
     /// Says whether the catalog of a publisher is searched here: those of members, and one's own.
     #[must_use]
     pub fn is_searched(&self, id: &PublisherId) -> bool {
-        *id == self.own || self.admission.membership(id).is_relayed()
+        *id == self.own || self.admission.membership(id).is_member()
     }
 
     /// Whether the local policy blocks a publisher.
@@ -66,27 +66,24 @@ impl MembershipView {
     /// Returns a publisher as documents show it.
     #[must_use]
     pub fn publisher(&self, known: &KnownPublisher) -> kreisnetz_api::Publisher {
-        let id = known.log.publisher();
-        let ags = known.log.ags();
+        let id = known.identity.publisher();
+        let ags = known.identity.ags();
         kreisnetz_api::Publisher {
             id: id.to_string(),
             ags: ags.map(|ags| ags.to_string()),
             slug: known.slug(),
             name: known.name().as_ref().into(),
             land: ags.map(|ags| ags.land().to_owned()),
-            kind: match known.log.class() {
+            kind: match known.identity.class() {
                 Class::County => kreisnetz_api::PublisherKind::County,
                 Class::Municipality => kreisnetz_api::PublisherKind::Municipality,
                 Class::Partner => kreisnetz_api::PublisherKind::Partner,
             },
             admission: match self.admission.membership(&id) {
                 _ if id == self.own => kreisnetz_api::Admission::Own,
-                _ if known.is_frozen() => kreisnetz_api::Admission::Frozen,
                 Membership::Founding => kreisnetz_api::Admission::Founding,
                 Membership::Allowed | Membership::Admitted => kreisnetz_api::Admission::Admitted,
-                Membership::Pending | Membership::Lapsed | Membership::Succeeded => {
-                    kreisnetz_api::Admission::Pending
-                }
+                Membership::Pending | Membership::Lapsed => kreisnetz_api::Admission::Pending,
                 Membership::Conflict => kreisnetz_api::Admission::Conflict,
                 Membership::Blocked => kreisnetz_api::Admission::Blocked,
             },

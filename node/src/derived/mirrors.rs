@@ -9,14 +9,14 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_store::Reader;
 
 use super::follow::conforming;
-use super::{Derived, MembershipView, Repository, Subject};
+use super::{Derived, MembershipView, Repository, SILENT_AFTER_SECONDS, Subject};
 use crate::system::clock::day_of;
 
 /// The default of the setting `search.stale_after`.
 pub(crate) const STALE_AFTER_SECONDS: u64 = 365 * 24 * 60 * 60;
 
 /// Returns the entry that takes the place of a mirrored one; of several, the one that was issued
-/// first. One that is faulty, cut off, or stale by the end of today takes nobody's place.
+/// first. An invalid one, or one that is stale by the end of today, supersedes nothing.
 pub(crate) fn superseded_by(
     mirror: &Entry,
     reader: &Reader,
@@ -33,11 +33,9 @@ pub(crate) fn superseded_by(
         if membership.is_searched(&subject.0)
             && let Some(known) = derived.publisher(&subject.0)
             && known
-                .head
-                .as_ref()
-                .is_some_and(|head| day_of(head.expires) > today)
+                .last_signed()
+                .is_some_and(|signed| day_of(signed.plus(SILENT_AFTER_SECONDS)) > today)
             && let Some((leaf, entry)) = conforming(known, &subject, reader)?
-            && !known.is_cut_off(leaf.rev())
             && let updated = known.updated(leaf.rev(), Some(&entry))
             && day_of(updated.plus(stale_after_seconds)) > today
         {

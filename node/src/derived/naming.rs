@@ -56,7 +56,8 @@ impl MembershipView {
         match county::find(name) {
             Ok(county) => {
                 let claims = |known: &KnownPublisher| {
-                    known.log.class() == Class::County && known.log.ags() == Some(county.ags())
+                    known.identity.class() == Class::County
+                        && known.identity.ags() == Some(county.ags())
                 };
                 let found = self.preferred(derived, |known| {
                     claims(known) || declares(derived, known, name)
@@ -107,13 +108,13 @@ impl MembershipView {
 
 /// Municipalities and partners are not in the official list of counties.
 fn is_called(known: &KnownPublisher, name: &str) -> bool {
-    let own = county::official_key(name).is_some_and(|ags| known.log.ags() == Some(ags));
-    own || known.log.class() != Class::County && known.slug() == text::slug_of(name)
+    let own = county::official_key(name).is_some_and(|ags| known.identity.ags() == Some(ags));
+    own || known.identity.class() != Class::County && known.slug() == text::slug_of(name)
 }
 
 /// A former key leads to the county that declares it.
 fn declares(derived: &Derived, known: &KnownPublisher, name: &str) -> bool {
-    let former = derived.predecessors.get(&known.log.publisher());
+    let former = derived.predecessors.get(&known.identity.publisher());
     county::official_key(name)
         .is_some_and(|ags| former.is_some_and(|former| former.contains(&ags.county())))
 }

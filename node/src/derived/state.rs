@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::civil::Date;
 use kreisnetz_catalog::{FrontierItem, Head};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_identity::{Ags, Class, PublisherId, Timestamp, Verified};
+use kreisnetz_identity::{Ags, Class, PublisherId, Verified};
 
 use super::{
     Adoption, AdoptionClass, Client, Judgement, Judgements, KnownPublisher, Ledger, MembershipView,
@@ -54,15 +54,6 @@ impl Derived {
             .filter_map(|(_, known)| known.frontier_item())
     }
 
-    /// Returns when another publisher than one's own last signed a head that is held.
-    #[must_use]
-    pub fn last_signed_by_others(&self, own: &PublisherId) -> Option<Timestamp> {
-        let others = self.publishers.iter().filter(|(id, _)| *id != own);
-        others
-            .filter_map(|(_, known)| Some(known.head.as_ref()?.issued))
-            .max()
-    }
-
     /// Returns the mirrors whose place an entry may take.
     pub(crate) fn mirrors_of(&self, original: &Subject) -> impl Iterator<Item = Subject> {
         let repository = self.originals.of(original).into_iter();
@@ -79,8 +70,7 @@ impl Derived {
     /// class; among equals the county itself speaks for its municipalities.
     ///
     /// Counted are members of the network and this node's own county, never the county whose entry
-    /// it is; a municipality counts for its county. Of a frozen catalog counts what it said up to
-    /// the last common head.
+    /// it is; a municipality counts for its county.
     #[must_use]
     pub fn counted(
         &self,
@@ -88,7 +78,7 @@ impl Derived {
         membership: &MembershipView,
         today: Date,
     ) -> Vec<(&KnownPublisher, &Adoption, AdoptionClass)> {
-        let area = |known: &KnownPublisher| known.log.ags().map(|ags| ags.county());
+        let area = |known: &KnownPublisher| known.identity.ags().map(|ags| ags.county());
         let provider = self.publisher(&subject.0).and_then(area);
         let mut best: BTreeMap<Ags, (&KnownPublisher, &Adoption, AdoptionClass)> = BTreeMap::new();
         for adoption in self.ledger.of(subject) {
@@ -98,15 +88,13 @@ impl Derived {
             let Some(known) = self.publisher(&adoption.adopter) else {
                 continue;
             };
-            if known.is_cut_off(adoption.rev) {
-                continue;
-            }
             let Some(county) = area(known).filter(|county| Some(*county) != provider) else {
                 continue;
             };
             let class = adoption.class(today);
             let held = best.entry(county).or_insert((known, adoption, class));
-            let worth = |known: &KnownPublisher, class| (class, known.log.class() != Class::County);
+            let worth =
+                |known: &KnownPublisher, class| (class, known.identity.class() != Class::County);
             if worth(known, class) < worth(held.0, held.2) {
                 *held = (known, adoption, class);
             }
@@ -114,9 +102,8 @@ impl Derived {
         best.into_values().collect()
     }
 
-    /// Returns what members of the network and this node's own county say of an entry; of a frozen
-    /// catalog what it said up to the last common head. What its author calls superseded is not
-    /// told. By author and slug.
+    /// Returns what members of the network and this node's own county say of an entry, by author
+    /// and slug. Superseded judgements are left out.
     #[must_use]
     pub fn judged(
         &self,
@@ -125,9 +112,7 @@ impl Derived {
     ) -> Vec<(&KnownPublisher, &Judgement)> {
         let counts = |judgement: &&Judgement| {
             let known = self.publisher(&judgement.author)?;
-            let is_told =
-                membership.is_searched(&judgement.author) && !known.is_cut_off(judgement.rev);
-            (is_told
+            (membership.is_searched(&judgement.author)
                 && judgement.kind != Kind::Service
                 && judgement.state.as_deref() != Some("superseded"))
             .then_some(known)
@@ -142,21 +127,17 @@ impl Derived {
     /// Says whether its own publisher runs a service on an asset.
     #[must_use]
     pub fn is_operated(&self, subject: &Subject) -> bool {
-        let counts = |judgement: &Judgement| {
-            self.publisher(&judgement.author)
-                .is_some_and(|known| !known.is_cut_off(judgement.rev))
-        };
         self.judgements
             .of(subject)
             .into_iter()
-            .any(|judgement| judgement.kind == Kind::Service && counts(judgement))
+            .any(|judgement| judgement.kind == Kind::Service)
     }
 
     /// Says whether an evaluation is independent: neither its author nor who commissioned it
     /// publishes any of the entries it is about, and the author is not of the same county either.
     #[must_use]
     pub fn is_independent(&self, judgement: &Judgement) -> bool {
-        let area = |id: &PublisherId| self.publisher(id)?.log.ags().map(|ags| ags.county());
+        let area = |id: &PublisherId| self.publisher(id)?.identity.ags().map(|ags| ags.county());
         let own = area(&judgement.author);
         let is_client = |publisher: &PublisherId| match &judgement.client {
             Some(Client::Publisher(client)) => client == publisher,

@@ -90,10 +90,7 @@ impl Suggester<'_> {
                         .and_then(|slug| self.reader.leaf(id, &slug).ok()?),
                 )
             };
-            for leaf in leaves
-                .iter()
-                .filter(|leaf| leaf.entry().is_some() && !known.is_cut_off(leaf.rev()))
-            {
+            for leaf in leaves.iter().filter(|leaf| leaf.entry().is_some()) {
                 let slug = leaf.slug().as_str();
                 found.push((
                     likeness(wanted, slug),

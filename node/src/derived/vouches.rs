@@ -3,23 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::{Slug as EntrySlug, Vouch};
 use kreisnetz_identity::PublisherId;
 
-use super::{KnownPublisher, Subject};
-
-/// A vouch with the number of the head that last changed its entry.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub struct Given {
-    /// Number of the author's head at which the entry last changed.
-    pub rev: u64,
-    /// The vouch itself.
-    pub vouch: Vouch,
-}
+use super::Subject;
 
 /// The vouches of one author, by the slugs of their entries.
-type OfAuthor = BTreeMap<EntrySlug, Given>;
+type OfAuthor = BTreeMap<EntrySlug, Vouch>;
 
 /// All live vouches; cheap to clone.
 #[derive(Clone, Debug, Default)]
@@ -27,20 +17,10 @@ pub struct Vouches {
     by_author: Arc<BTreeMap<PublisherId, Arc<OfAuthor>>>,
 }
 
-impl Given {
-    /// Reads what an entry of an author vouches for; nothing where it is no vouch that keeps the
-    /// rules.
-    #[must_use]
-    pub fn of(author: &KnownPublisher, rev: u64, entry: &Entry) -> Option<Self> {
-        let vouch = Vouch::of(&author.writer(), entry).ok()?;
-        Some(Self { rev, vouch })
-    }
-}
-
 impl Vouches {
     /// Takes what an entry says now, in place of what it said before; nothing takes it away.
-    pub fn set(&mut self, entry: &Subject, given: Option<Given>) {
-        if self.by_entry(entry) == given.as_ref() {
+    pub fn set(&mut self, entry: &Subject, vouch: Option<Vouch>) {
+        if self.by_entry(entry) == vouch.as_ref() {
             return;
         }
         let of_author = Arc::make_mut(
@@ -48,35 +28,23 @@ impl Vouches {
                 .entry(entry.0)
                 .or_default(),
         );
-        match given {
-            Some(given) => drop(of_author.insert(entry.1.clone(), given)),
+        match vouch {
+            Some(vouch) => drop(of_author.insert(entry.1.clone(), vouch)),
             None => drop(of_author.remove(&entry.1)),
         }
     }
 
     /// Returns what an entry says.
     #[must_use]
-    pub fn by_entry(&self, entry: &Subject) -> Option<&Given> {
+    pub fn by_entry(&self, entry: &Subject) -> Option<&Vouch> {
         self.by_author.get(&entry.0)?.get(&entry.1)
     }
 
     /// Returns the vouches of an author, by the slugs of their entries.
-    pub fn of(&self, author: &PublisherId) -> impl Iterator<Item = (&EntrySlug, &Given)> {
+    pub fn of(&self, author: &PublisherId) -> impl Iterator<Item = (&EntrySlug, &Vouch)> {
         self.by_author
             .get(author)
             .into_iter()
             .flat_map(|of_author| of_author.iter())
-    }
-
-    /// Returns the vouches of an author that count as its word: of a frozen one those up to the
-    /// last common head.
-    pub fn told_by<'a>(&'a self, author: &'a KnownPublisher) -> impl Iterator<Item = Vouch> + 'a {
-        let is_told = |given: &&Given| !author.is_cut_off(given.rev);
-        self.by_author
-            .get(&author.log.publisher())
-            .into_iter()
-            .flat_map(|of| of.values())
-            .filter(is_told)
-            .map(|given| given.vouch)
     }
 }

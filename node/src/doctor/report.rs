@@ -69,7 +69,6 @@ fn settings(loaded: &Loaded) -> (String, Vec<String>) {
                 Kind::Switch
                     | Kind::Count(..)
                     | Kind::Duration(..)
-                    | Kind::Durations
                     | Kind::Size
                     | Kind::Share
                     | Kind::Rate

@@ -31,8 +31,7 @@ static FILE: LazyLock<Option<PathBuf>> = LazyLock::new(|| {
 /// A write during which a test can kill the process.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Failpoint {
-    /// From the reservation of a head's number until the signer guard knows that the head is
-    /// stored.
+    /// The transaction that signs and stores an own head.
     Publication,
     /// A transaction that stores catalogs and identities of others.
     Replication,

@@ -1,21 +1,22 @@
 //! Reads the node's key files. A key file that other users can read is refused.
 
-use std::fs::File;
 use std::io::{ErrorKind, Read};
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_identity::{KEY_FILE_BYTES_MAX, KeyFile, KeyFileError, KeyRole, SecretKey};
+use kreisnetz_identity::{
+    KEY_FILE_BYTES_MAX, KeyFileError, KeyRole, SecretKey, decode_key_file, encode_key_file,
+};
 use libp2p::identity::Keypair;
 use zeroize::Zeroizing;
 
-use super::{io_failure, open_file};
+use super::{FOLDER_MODE, SECRET_MODE, create_folder, io_failure, open_file, replace};
 
 /// Bits of a mode that open a file to the group or to everybody.
-pub const OPEN_TO_OTHERS: u32 = 0o077;
+const OPEN_TO_OTHERS: u32 = 0o077;
 
-/// Reads the key of a role from a file in clear.
+/// Reads the key of a role from a file.
 ///
 /// # Errors
 ///
@@ -52,38 +53,29 @@ pub(super) fn read_key_unless(
             .with("path", path.display())
             .with("mode", format!("{mode:04o}")));
     }
-    let key = read_key_file(path, file)
-        .and_then(|file| file.open(role, None).map_err(|error| bad_key(path, &error)));
-    key.map_err(|failure| {
-        if role == KeyRole::Signing {
-            failure.hint("signing_key")
-        } else {
-            failure
-        }
+    // Allocated once: a growing string would leave copies of the secret behind.
+    let mut text = Zeroizing::new(String::with_capacity(KEY_FILE_BYTES_MAX + 1));
+    let key = match file
+        .take(KEY_FILE_BYTES_MAX as u64 + 1)
+        .read_to_string(&mut text)
+    {
+        Ok(_) => decode_key_file(role, &text),
+        Err(error) if error.kind() == ErrorKind::InvalidData => Err(KeyFileError::Format),
+        Err(error) => return Err(io_failure(path, &error)),
+    };
+    key.map_err(|error| {
+        Failure::new(ErrorCode::ConfigInvalid)
+            .hint("signing_key")
+            .with("reason", format!("{}: {error}", path.display()))
     })
 }
 
-/// Reads an open key file, whatever its role and protection.
-///
-/// # Errors
-///
-/// `config_invalid` where it is none.
-pub(crate) fn read_key_file(path: &Path, file: File) -> Result<KeyFile, Failure> {
-    let limit = KEY_FILE_BYTES_MAX as u64 + 1;
-    // As long as it can get: a string that grows leaves copies of the secret behind.
-    let mut text = Zeroizing::new(String::with_capacity(KEY_FILE_BYTES_MAX + 1));
-    file.take(limit)
-        .read_to_string(&mut text)
-        .map_err(|error| match error.kind() {
-            ErrorKind::InvalidData => bad_key(path, &KeyFileError::Format("not text".into())),
-            _ => io_failure(path, &error),
-        })?;
-    KeyFile::parse(&text).map_err(|error| bad_key(path, &error))
-}
-
-/// Says why a file is no such key.
-pub(crate) fn bad_key(path: &Path, error: &KeyFileError) -> Failure {
-    Failure::new(ErrorCode::ConfigInvalid).with("reason", format!("{}: {error}", path.display()))
+/// Creates or replaces a key file atomically.
+pub(crate) fn write_key(path: &Path, role: KeyRole, key: &SecretKey) -> Result<(), Failure> {
+    if let Some(folder) = path.parent() {
+        create_folder(folder, FOLDER_MODE)?;
+    }
+    replace(path, SECRET_MODE, encode_key_file(role, key).as_bytes())
 }
 
 /// Returns the PeerId of a transport key, in base58 as `12D3KooW…`.
@@ -104,13 +96,11 @@ mod tests {
     use std::fs;
 
     use super::*;
-    use crate::home::{SECRET_MODE, write_new};
 
     fn written(mode: u32) -> (tempfile::TempDir, std::path::PathBuf) {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("signing.key");
-        let text = KeyFile::clear(KeyRole::Signing, &SecretKey::from_seed(&[7; 32])).to_text();
-        write_new(&path, SECRET_MODE, text.as_bytes()).unwrap();
+        write_key(&path, KeyRole::Signing, &SecretKey::from_seed(&[7; 32])).unwrap();
         fs::set_permissions(&path, fs::Permissions::from_mode(mode)).unwrap();
         (folder, path)
     }

@@ -1,6 +1,7 @@
 //! Makes sure that one user owns all files of a home, so that the node never meets a file that it
 //! cannot read or replace.
 
+use std::ffi::OsString;
 use std::fs;
 use std::os::unix::fs::{MetadataExt, lchown};
 use std::os::unix::process::CommandExt;
@@ -161,14 +162,27 @@ impl Home {
     ///
     /// `internal` where the system refuses that.
     pub fn become_owner(&self, more: &[String]) -> Result<(), Failure> {
+        self.become_owner_with(
+            std::env::args_os()
+                .skip(1)
+                .chain(more.iter().map(Into::into)),
+        )
+    }
+
+    /// As [`Self::become_owner`], with other arguments.
+    ///
+    /// # Errors
+    ///
+    /// `internal` if the system refuses.
+    pub fn become_owner_with(
+        &self,
+        arguments: impl IntoIterator<Item = OsString>,
+    ) -> Result<(), Failure> {
         let Some(owner) = self.owner_for_root() else {
             return Ok(());
         };
         let mut program = Command::new(THIS_PROGRAM);
-        program
-            .args(std::env::args_os().skip(1))
-            .args(more)
-            .arg0("kreisnetz");
+        program.args(arguments).arg0("kreisnetz");
         // `chown USER` leaves root's group on the home; its rights must be dropped too.
         let group = match uzers::get_user_by_uid(owner.user) {
             Some(user) if owner.group == 0 => user.primary_group_id(),

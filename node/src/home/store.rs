@@ -1,9 +1,9 @@
-//! Opens the store and the signer guard, and turns their errors into failures of the API.
+//! Opens the store, and turns its errors into failures of the API.
 
 use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_identity::{IdentityLog, Timestamp, Verified};
+use kreisnetz_identity::Identity;
 use kreisnetz_store::{FORMAT, OpenError, ReadError, Reader, StorageFault, Store, layout_of};
 
 use crate::home::failpoint::Failpoint;
@@ -76,8 +76,8 @@ pub(crate) fn ask_store<T>(
 /// # Errors
 ///
 /// As [`open_reader`].
-pub fn own_log(home: &Home) -> Result<IdentityLog, Failure> {
-    ask_store(home, || own_log_of(&open_reader(home)?))
+pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
+    ask_store(home, || own_identity_of(&open_reader(home)?))
 }
 
 /// Reads one's own identity from the store.
@@ -85,7 +85,7 @@ pub fn own_log(home: &Home) -> Result<IdentityLog, Failure> {
 /// # Errors
 ///
 /// `not_initialised` where the store knows none, `store_damaged`.
-pub(crate) fn own_log_of(reader: &Reader) -> Result<IdentityLog, Failure> {
+pub(crate) fn own_identity_of(reader: &Reader) -> Result<Identity, Failure> {
     let own = reader
         .own()
         .map_err(read_failure)?
@@ -96,41 +96,16 @@ pub(crate) fn own_log_of(reader: &Reader) -> Result<IdentityLog, Failure> {
         .ok_or(Failure::new(ErrorCode::NotInitialised))
 }
 
-/// Reads one's own identity as it stands now. Events that a command put there are marked as seen,
-/// so that what is settled elsewhere is settled here too.
-///
-/// # Errors
-///
-/// As [`own_log_of`], and what the disk does.
-pub(crate) fn own_log_at(store: &mut Store, now: Timestamp) -> Result<IdentityLog, Failure> {
-    let mut log = own_log_of(store.reader())?;
-    let unmarked: Vec<_> = log
-        .events()
-        .map(Verified::digest)
-        .filter(|id| log.first_seen(id).is_none())
-        .collect();
-    unmarked.iter().for_each(|id| log.mark_seen(id, now));
-    if !unmarked.is_empty() {
-        put_own(store, &log)?;
-    }
-    log.advance(now);
-    Ok(log)
-}
-
-/// Puts a new identity into an empty store.
-pub(crate) fn begin_own(store: &mut Store, log: &IdentityLog) -> Result<(), Failure> {
-    put_own(store, log)?;
+/// Creates the store of a home with its own identity.
+pub(crate) fn create(home: &Home, identity: &Identity) -> Result<Store, Failure> {
+    let path = home.store();
+    let mut store =
+        Store::create(&path, identity.network()).map_err(|error| open_failure(&path, &error))?;
     store
-        .set_own(&log.publisher())
-        .map_err(|fault| fault_failure(&fault))
-}
-
-/// Makes one's own identity durable, which continues the stored one.
-pub(crate) fn put_own(store: &mut Store, log: &IdentityLog) -> Result<(), Failure> {
-    store
-        .put_events(log)
-        .map(drop)
-        .map_err(|fault| fault_failure(&fault))
+        .put_identity(identity)
+        .and_then(|_| store.set_own(&identity.publisher()))
+        .map_err(|fault| fault_failure(&fault))?;
+    Ok(store)
 }
 
 /// Says why a file of ground state does not open.

@@ -1,6 +1,4 @@
 //! The copy of the store that is made before a migration, so that the migration can be undone.
-//!
-//! The signer guard is never copied: it has to remember what the new version signs.
 
 use std::fs;
 use std::io::{self, ErrorKind};

@@ -13,7 +13,7 @@ use axum::middleware::{self, Next};
 use axum::response::Response;
 use axum::routing::get;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Check, Level, Moment, NodeState, Query, StatusData, StatusRequest};
+use kreisnetz_api::{Check, Level, NodeState, Query, StatusData, StatusRequest};
 use prometheus_client::encoding::text::encode;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
@@ -91,7 +91,7 @@ async fn figures<S: Service>(State(shared): Owned<S>, request: Request) -> Respo
         return refused;
     }
     match shared.service.ask(StatusRequest::default()).await {
-        Ok(answer) => match text(&answer.data, answer.as_of) {
+        Ok(answer) => match text(&answer.data) {
             Ok(text) => reply::with_type(StatusCode::OK, OPEN_METRICS, text.into_bytes()),
             Err(failure) => reply::failed(&failure),
         },
@@ -140,7 +140,7 @@ const fn serves(state: NodeState) -> bool {
 }
 
 /// Returns the figures of a status.
-fn text(data: &StatusData, now: Moment) -> Result<String, Failure> {
+fn text(data: &StatusData) -> Result<String, Failure> {
     let mut figures = Figures(Registry::with_prefix("kreisnetz"));
     let revision = data.revision.clone().unwrap_or_default();
     figures.0.register(
@@ -181,7 +181,6 @@ fn text(data: &StatusData, now: Moment) -> Result<String, Failure> {
         ("admitted", members.admitted),
         ("pending", members.pending),
         ("conflict", members.conflict),
-        ("frozen", members.frozen),
     ];
     let standings = standings.map(|(admission, count)| (admission.to_owned(), whole(count)));
     figures.many(
@@ -202,15 +201,15 @@ fn text(data: &StatusData, now: Moment) -> Result<String, Failure> {
         "Messages that nobody has read",
         data.inbox.unread.map(whole),
     );
-    // A rule says "less than 30 days" without knowing the clock.
-    let left = data
-        .keys
-        .delegation_expires
-        .map(|end| end.unix() - now.unix());
-    figures.maybe(
-        "delegation_expires_seconds",
-        "Time for which the signing key may still sign; negative once it has ended",
-        left,
+    figures.one(
+        "foreign_heads",
+        "Own heads that this machine did not sign and nobody has acknowledged",
+        whole(data.keys.foreign_heads.count),
+    );
+    figures.one(
+        "moved",
+        "Whether the county has moved to another machine",
+        i64::from(data.keys.moved),
     );
     figures.maybe(
         "backup_age_seconds",

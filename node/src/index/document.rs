@@ -92,11 +92,11 @@ pub(crate) fn document(
         );
     }
     Document {
-        publisher: *publisher.log.publisher().as_bytes(),
+        publisher: *publisher.identity.publisher().as_bytes(),
         slug: leaf.slug().to_string(),
         reference: format!("{}/{}", publisher.slug(), leaf.slug()),
         labels: labels::of(publisher, entry, programmes),
-        family: family::of(publisher.log.publisher(), entry),
+        family: family::of(publisher.identity.publisher(), entry),
         kind: leaf.kind().to_owned(),
         texts: texts(entry),
         facets,
@@ -136,7 +136,7 @@ fn facets(publisher: &KnownPublisher, entry: &Entry) -> BTreeMap<String, Vec<Str
     add(
         "land",
         publisher
-            .log
+            .identity
             .ags()
             .map(|ags| ags.land().to_owned())
             .into_iter()
@@ -276,7 +276,7 @@ fn population_class(people: u64) -> &'static str {
 
 /// Returns the level of a publisher, of the vocabulary `level`.
 fn level(publisher: &KnownPublisher) -> &'static str {
-    match publisher.log.class() {
+    match publisher.identity.class() {
         Class::Municipality => "municipality",
         Class::Partner => "partner",
         Class::County

@@ -356,10 +356,6 @@ impl Indexing {
         (self.is_dirty, self.uncommitted) = (true, self.uncommitted + 1);
         let held = |known| Ok::<_, Failure>((known, held(known, subject, round)?));
         let found = derived.publisher(publisher).map(held).transpose()?;
-        let found = found.filter(|(known, held)| {
-            held.as_ref()
-                .is_some_and(|(leaf, _)| !known.is_cut_off(leaf.rev()))
-        });
         let Some((known, Some((leaf, entry)))) = found else {
             self.writer.remove(publisher.as_bytes(), slug.as_str());
             return Ok(());

@@ -5,7 +5,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::confusable;
 use kreisnetz_entries::county::{self, County, CountyError};
 use kreisnetz_entries::text::{self, Form};
-use kreisnetz_identity::{Ags, Class, IdentityLog};
+use kreisnetz_identity::{Ags, Class, Identity};
 
 use crate::init::InitRequest;
 
@@ -88,23 +88,23 @@ impl Holder {
     }
 
     /// Returns whose an identity is; nothing for a county that is not on the official list.
-    pub(crate) fn of(log: &IdentityLog) -> Option<Self> {
-        match (log.class(), log.ags()) {
+    pub(crate) fn of(identity: &Identity) -> Option<Self> {
+        match (identity.class(), identity.ags()) {
             (Class::County, Some(ags)) => county::by_ags(ags).map(Self::County),
             (Class::Municipality, Some(ags)) => Some(Self::Municipality {
                 ags,
-                name: log.name().to_owned(),
+                name: identity.name().to_owned(),
             }),
             (Class::Partner, _) => Some(Self::Partner {
-                name: log.name().to_owned(),
+                name: identity.name().to_owned(),
             }),
             _ => None,
         }
     }
 
     /// Says whether an identity is this one's.
-    pub(super) fn holds(&self, log: &IdentityLog) -> bool {
-        Self::of(log).as_ref() == Some(self)
+    pub(super) fn holds(&self, identity: &Identity) -> bool {
+        Self::of(identity).as_ref() == Some(self)
     }
 
     pub(super) const fn class(&self) -> Class {

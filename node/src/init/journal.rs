@@ -1,7 +1,7 @@
 //! The journal of `init`, with which an interrupted run is undone.
 //!
-//! It lists the paths of all files before the first one is written. Without a signing key these
-//! files are useless, so the next run removes them and starts again. Files that are not listed are
+//! It lists the paths of all files before the first one is written. While it exists the home has no
+//! identity, so the next run removes these files and starts again. Files that are not listed are
 //! never touched.
 
 use std::ffi::OsStr;
@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::Failure;
 
 use crate::home::{
-    FOLDER_MODE, Home, SECRET_MODE, create_folder, io_failure, read_file, require_absent, write_new,
+    Home, SECRET_MODE, io_failure, read_file, require_absent, sync_folder_of, write_new,
 };
 
 /// Stands between two paths; no path has it.
@@ -21,21 +21,13 @@ const SEPARATOR: u8 = 0;
 /// Bytes of the list at most: some thirty paths of 4 KiB (`PATH_MAX`).
 const LIST_BYTES_MAX: u64 = 256 * 1024;
 
-pub(super) struct Journal;
+pub(crate) struct Journal;
 
 impl Journal {
     /// Notes the files that are about to be made; one that is there already is in the way.
-    pub(super) fn begin(
-        home: &Home,
-        folders: &[&Path],
-        mut files: Vec<PathBuf>,
-    ) -> Result<(), Failure> {
-        folders
-            .iter()
-            .try_for_each(|folder| create_folder(folder, FOLDER_MODE))?;
+    pub(super) fn begin(home: &Home, files: &[PathBuf]) -> Result<(), Failure> {
         let mut list = Vec::new();
-        files.extend([home.store(), home.guard(), home.signing_key()]);
-        for path in &files {
+        for path in files {
             require_absent(path)?;
             let path = std::path::absolute(path).map_err(|error| io_failure(path, &error))?;
             list.extend_from_slice(path.as_os_str().as_bytes());
@@ -62,9 +54,10 @@ impl Journal {
         remove(&trace)
     }
 
-    /// Says that all is done.
-    pub(super) fn end(home: &Home) -> Result<(), Failure> {
-        remove(&home.unfinished())
+    /// Commits the files.
+    pub(crate) fn end(home: &Home) -> Result<(), Failure> {
+        remove(&home.unfinished())?;
+        sync_folder_of(&home.unfinished())
     }
 }
 

@@ -10,7 +10,6 @@ use kreisnetz_identity::PublisherId;
 use kreisnetz_net::proxy::Proxy;
 
 use super::holder::Holder;
-use super::predecessors;
 use crate::derived::own_slug;
 use crate::home::{Home, io_failure, read_text};
 use crate::init::InitRequest;
@@ -28,8 +27,6 @@ pub(super) struct Plan {
     pub(super) network_text: String,
     /// The file lies in the home already and is not written again.
     pub(super) network_is_there: bool,
-    /// Those that the identity goes on from.
-    pub(super) predecessors: Vec<PublisherId>,
 }
 
 impl Plan {
@@ -60,13 +57,11 @@ impl Plan {
                     .with("found", network.id()));
             }
         }
-        let predecessors = predecessors::found(&request.from, &network)?;
         Ok(Self {
             holder,
             network,
             network_text,
             network_is_there,
-            predecessors,
         })
     }
 }

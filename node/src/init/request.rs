@@ -1,8 +1,10 @@
 //! The request of `init`, after all questions were answered.
 
 use std::path::PathBuf;
+use std::str::FromStr;
 
-use crate::keys::{NewKeyFolders, SetShape};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_identity::ROOT_KEYS_MAX;
 
 /// The request of `init`, after all questions were answered.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -15,21 +17,55 @@ pub struct InitRequest {
     pub name: Option<String>,
     /// Name of a partner, in place of a county.
     pub partner: Option<String>,
-    /// How many keys each of the two sets has, and how many of them must sign.
-    pub root_keys: SetShape,
+    /// Number of recovery keys, and how many of them a recovery needs.
+    pub root_keys: RootKeys,
     /// Mailbox of the responsible office.
     pub contact: String,
-    /// Where root and next keys go, and their passphrases.
-    pub keys: NewKeyFolders,
+    /// File for the recovery sheet; without one, the sheet is shown.
+    pub sheet: Option<PathBuf>,
+    /// Language of the sheet.
+    pub language: Language,
     /// The network file; the one that comes with the program if absent.
     pub network: Option<PathBuf>,
     /// The proxy: `env`, `none` or an address.
     pub proxy: String,
-    /// Those that this identity goes on from: a founding county by slug, AGS or name, an id, or the
-    /// file beside its root keys.
-    pub from: Vec<String>,
-    /// A folder that a reboot empties, where the machine notes which number it signed last.
-    pub boot_folder: Option<PathBuf>,
     /// Whether only a plan is made and nothing changes.
     pub dry_run: bool,
+}
+
+/// Threshold and number of root keys, written `2/3`. The threshold is a majority.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub struct RootKeys {
+    pub(super) threshold: usize,
+    pub(super) count: usize,
+}
+
+/// Error parsing [`RootKeys`].
+#[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
+#[error("expected a value such as 2/3: more than half of at most {ROOT_KEYS_MAX} keys")]
+pub struct RootKeysError;
+
+impl Default for RootKeys {
+    fn default() -> Self {
+        Self {
+            threshold: 1,
+            count: 1,
+        }
+    }
+}
+
+impl FromStr for RootKeys {
+    type Err = RootKeysError;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let (threshold, count) = text.split_once('/').ok_or(RootKeysError)?;
+        match (threshold.parse(), count.parse::<usize>()) {
+            (Ok(threshold), Ok(count))
+                if count <= ROOT_KEYS_MAX && (count / 2 + 1..=count).contains(&threshold) =>
+            {
+                Ok(Self { threshold, count })
+            }
+            _ => Err(RootKeysError),
+        }
+    }
 }

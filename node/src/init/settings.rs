@@ -23,7 +23,7 @@ pub(super) fn text(plan: &Plan, request: &InitRequest) -> String {
 }
 
 /// Returns the text for whoever it is, by AGS or slug, and the mailbox where there is one.
-pub(crate) fn of(county: &str, contact: &str) -> String {
+fn of(county: &str, contact: &str) -> String {
     let mut settings = DocumentMut::new();
     settings["node"] = table();
     settings["node"]["county"] = value(county);

@@ -5,10 +5,11 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
+use kreisnetz_api::i18n::Language;
 use tempfile::TempDir;
 
 use super::*;
-use crate::keys::{NewKeyFolders, Nobody};
+use crate::sheet::Sheet;
 
 const NETWORK: &str = "name = \"testnet\"\nsalt = \"00112233445566778899aabbccddeeff\"\n";
 
@@ -20,15 +21,23 @@ fn request(folder: &Path) -> InitRequest {
         county: "Uelzen".to_owned(),
         name: None,
         partner: None,
-        root_keys: crate::keys::SetShape::default(),
+        root_keys: RootKeys::default(),
         contact: "digital@uelzen.example".to_owned(),
-        keys: NewKeyFolders::together(folder.join("stick")),
+        sheet: Some(folder.join("sheet.txt")),
+        language: Language::English,
         network: Some(network),
         proxy: "none".to_owned(),
-        from: Vec::new(),
-        boot_folder: None,
         dry_run: false,
     }
+}
+
+/// Initialises `folder/home`, with its sheet in `folder/sheet.txt`.
+pub(crate) fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> Home {
+    let mut request = request(folder);
+    county.clone_into(&mut request.county);
+    request.network = network.map(Path::to_owned).or(request.network);
+    init(&request, clock(), &mut Unattended).unwrap();
+    Home::new(request.home)
 }
 
 fn clock() -> Clock {
@@ -40,7 +49,7 @@ fn seeded(request: &InitRequest) -> Result<Initialised, Failure> {
         request,
         clock(),
         |whose| Ok(Entropy::of_seed(b"42", whose)),
-        &mut Nobody,
+        &mut Unattended,
     )
 }
 
@@ -60,7 +69,7 @@ fn files(folder: &Path) -> Vec<(PathBuf, Vec<u8>)> {
 }
 
 #[test]
-fn a_new_identity_has_its_files_with_their_modes_and_every_secret_is_its_owner_s() {
+fn creates_the_files_with_their_modes() {
     let folder = TempDir::new().unwrap();
     let done = seeded(&request(folder.path())).unwrap();
     assert_eq!(
@@ -70,22 +79,15 @@ fn a_new_identity_has_its_files_with_their_modes_and_every_secret_is_its_owner_s
         ),
         ("uelzen", Some("03360"))
     );
-    assert!(done.data.peer_id.starts_with("12D3KooW") && !done.data.root_encrypted);
+    assert!(done.data.peer_id.starts_with("12D3KooW"));
     let home = Home::new(folder.path().join("home"));
     let secrets = [
         home.signing_key(),
         home.transport_key(),
-        home.guard(),
+        folder.path().join("sheet.txt"),
         home.store(),
     ];
-    let sets = ["root", "next"].map(|set| {
-        folder
-            .path()
-            .join("stick")
-            .join(set)
-            .join(format!("{set}-1.key"))
-    });
-    for path in secrets.iter().chain(&sets) {
+    for path in &secrets {
         let mode = fs::metadata(path).unwrap().permissions().mode() & 0o777;
         assert_eq!(mode, 0o600, "{}", path.display());
     }
@@ -93,7 +95,7 @@ fn a_new_identity_has_its_files_with_their_modes_and_every_secret_is_its_owner_s
         assert!(home.resolve(&listed.path).is_file(), "{}", listed.path);
     }
     assert_eq!(
-        store::own_log(&home).unwrap().publisher().to_string(),
+        store::own_identity(&home).unwrap().publisher().to_string(),
         done.data.publisher.id
     );
 }
@@ -260,32 +262,77 @@ fn what_cannot_be_used_is_refused_before_anything_is_written() {
     }
     fs::write(folder.path().join("given.toml"), "name = 1").unwrap();
     assert_eq!(seeded(&good).unwrap_err().slug(), ErrorCode::ConfigInvalid);
-    assert!(!good.home.exists() && !good.keys.next.exists());
+    assert!(!good.home.exists() && !good.sheet.unwrap().exists());
 }
 
 #[test]
-fn a_county_chooses_how_many_keys_its_sets_have_and_how_many_must_sign() {
+fn each_root_key_gets_a_sheet_and_stays_out_of_the_home() {
     let folder = TempDir::new().unwrap();
-    let five = InitRequest {
-        root_keys: "3/5".parse().unwrap(),
+    let request = InitRequest {
+        root_keys: "2/3".parse().unwrap(),
         ..request(folder.path())
     };
-    let made = seeded(&five).unwrap();
-    let log = store::own_log(&Home::new(&five.home)).unwrap();
-    assert_eq!((log.root_keys().len(), log.threshold()), (5, 3));
-    assert_eq!((log.next_keys().len(), log.next_threshold()), (5, 3));
+    seeded(&request).unwrap();
+    let home = Home::new(&request.home);
+    let identity = Arc::new(store::own_identity(&home).unwrap());
+    assert_eq!((identity.root_keys().len(), identity.threshold()), (3, 2));
     assert_eq!(
-        made.data
-            .files
-            .iter()
-            .filter(|file| matches!(file.role.as_str(), "root" | "next"))
-            .count(),
-        10
+        home.read_signer(Arc::clone(&identity)).unwrap().epoch(),
+        FIRST_EPOCH
     );
-    assert!(
-        log.delegation().is_some(),
-        "as many have signed the delegation as must"
-    );
+    let stored = files(home.root());
+    let mut roots = Vec::new();
+    for name in ["sheet-1.txt", "sheet-2.txt", "sheet-3.txt"] {
+        let text = fs::read_to_string(folder.path().join(name)).unwrap();
+        let key = Sheet::parse(name, &text).unwrap().key;
+        let root = key.root_key();
+        let secrets = [
+            key.to_text().as_bytes().to_vec(),
+            root.seed().to_vec(),
+            hex::encode(root.seed()).into(),
+        ];
+        for (path, bytes) in &stored {
+            let leaks = secrets
+                .iter()
+                .any(|secret| memchr::memmem::find(bytes, secret).is_some());
+            assert!(!leaks, "{}", path.display());
+        }
+        roots.push(root.public());
+    }
+    roots.sort_unstable();
+    assert_eq!(roots, identity.root_keys());
+}
+
+#[test]
+fn root_keys_need_a_majority() {
+    for valid in ["1/1", "2/2", "2/3", "3/5"] {
+        assert!(valid.parse::<RootKeys>().is_ok(), "{valid}");
+    }
+    for invalid in ["", "3", "0/0", "1/0", "1/2", "4/3", "4/6", "2/3/4"] {
+        assert!(invalid.parse::<RootKeys>().is_err(), "{invalid}");
+    }
+}
+
+#[test]
+fn refuses_a_sheet_in_the_home_or_nowhere() {
+    let folder = TempDir::new().unwrap();
+    let good = request(folder.path());
+    fs::create_dir(&good.home).unwrap();
+    std::os::unix::fs::symlink(&good.home, folder.path().join("link")).unwrap();
+    for (sheet, code) in [
+        (Some(good.home.join("sheet.txt")), ErrorCode::Usage),
+        (Some(folder.path().join("link/sheet.txt")), ErrorCode::Usage),
+        (None, ErrorCode::MissingInput),
+    ] {
+        let failure = seeded(&InitRequest {
+            sheet,
+            ..good.clone()
+        })
+        .unwrap_err();
+        assert_eq!(failure.slug(), code);
+        assert!(!Home::new(&good.home).is_initialised());
+    }
+    seeded(&good).unwrap();
 }
 
 #[test]
@@ -328,7 +375,9 @@ fn a_municipality_and_a_partner_name_themselves() {
         (None, "netzwerk-laendliche-raeume-e-v")
     );
     assert_eq!(
-        store::own_log(&Home::new(&partner.home)).unwrap().class(),
+        store::own_identity(&Home::new(&partner.home))
+            .unwrap()
+            .class(),
         kreisnetz_identity::Class::Partner
     );
 }
@@ -341,8 +390,8 @@ fn a_dry_run_names_the_files_and_writes_none() {
         ..request(folder.path())
     })
     .unwrap();
-    assert_eq!(plan.data.files.len(), 13);
-    assert!(!folder.path().join("home").exists() && !folder.path().join("stick").exists());
+    assert_eq!(plan.data.files.len(), 8);
+    assert!(!folder.path().join("home").exists() && !folder.path().join("sheet.txt").exists());
 }
 
 #[test]
@@ -351,7 +400,7 @@ fn an_interrupted_run_can_be_run_again() {
     let request = request(folder.path());
     seeded(&request).unwrap();
     let home = Home::new(&request.home);
-    // As after a crash before the last file: all is there but the signing key, and the trace.
+    // As after a crash just before the journal is removed.
     let mut list = Vec::new();
     for (path, _) in files(folder.path())
         .iter()
@@ -360,7 +409,6 @@ fn an_interrupted_run_can_be_run_again() {
         list.extend_from_slice(path.as_os_str().as_encoded_bytes());
         list.push(0);
     }
-    fs::remove_file(home.signing_key()).unwrap();
     fs::write(home.unfinished(), &list).unwrap();
     assert!(!home.is_initialised());
     let again = seeded(&request).unwrap();
@@ -372,19 +420,13 @@ fn an_interrupted_run_can_be_run_again() {
 }
 
 #[test]
-fn a_key_file_of_somebody_else_is_not_overwritten() {
+fn never_overwrites_a_sheet() {
     let folder = TempDir::new().unwrap();
     let request = request(folder.path());
-    let theirs = request.keys.next.join("root/root-1.key");
-    fs::create_dir_all(theirs.parent().unwrap()).unwrap();
+    let theirs = folder.path().join("sheet.txt");
     fs::write(&theirs, "precious").unwrap();
     assert_eq!(seeded(&request).unwrap_err().slug(), ErrorCode::Exists);
+    let sheet = Some(folder.path().join("other.txt"));
+    seeded(&InitRequest { sheet, ..request }).unwrap();
     assert_eq!(fs::read_to_string(&theirs).unwrap(), "precious");
-    assert!(!Home::new(&request.home).is_initialised());
-    // With another folder it goes on as if nothing had been.
-    seeded(&InitRequest {
-        keys: NewKeyFolders::together(folder.path().join("other")),
-        ..request
-    })
-    .unwrap();
 }

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use kreisnetz_catalog::{Leaf, Position};
+use kreisnetz_catalog::{Leaf, Rank, Ranked};
 use kreisnetz_entries::ThisNode;
 use kreisnetz_entries::entry::{Entry, OnePeer};
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_identity::{Digest, FIRST_EPOCH, PublisherId};
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStopped};
 use kreisnetz_net::peer_address::Contact;
@@ -16,7 +16,7 @@ use kreisnetz_store::ReadError;
 use libp2p::PeerId;
 use tokio_util::sync::CancellationToken;
 
-use crate::derived::{KnownPublisher, MembershipView, in_use};
+use crate::derived::{MembershipView, in_use};
 use crate::storage::{StoreView, throttle};
 
 /// Slug of the entry that names a publisher's nodes.
@@ -44,7 +44,7 @@ pub(crate) struct AddressBook {
 /// What one publisher says, as of a head.
 #[derive(Debug)]
 struct Page {
-    at: Position,
+    at: Rank,
     /// Digest of its entry `node`.
     entry: Option<Digest>,
     nodes: Vec<PledgingNode>,
@@ -92,16 +92,23 @@ impl AddressBook {
             .founders
             .iter()
             .filter(|(id, _)| membership.is_searched(id))
+            // After a recovery, the transport key in the network file may be a thief's.
+            .filter(|(id, _)| {
+                pages
+                    .get(id)
+                    .is_none_or(|page| page.at.epoch == FIRST_EPOCH)
+            })
             .map(|(id, peer)| (*peer, *id));
         founders.chain(named).collect()
     }
 
-    /// Returns the members whose nodes these peers are.
+    /// Returns the other members whose nodes these peers are, one for each peer.
     pub(crate) fn members(&self, peers: &BTreeSet<PeerId>) -> Vec<PublisherId> {
-        let owners = self.owners(&self.store_view.membership());
+        let membership = self.store_view.membership();
+        let owners = self.owners(&membership);
         peers
             .iter()
-            .filter_map(|peer| owners.of(peer).next().copied())
+            .filter_map(|peer| owners.of(peer).find(|id| **id != membership.own).copied())
             .collect()
     }
 
@@ -145,7 +152,9 @@ impl AddressBook {
             .iter()
             .filter(|(id, _)| membership.is_searched(id))
         {
-            let Some(at) = position(known) else { continue };
+            let Some(at) = known.head.as_ref().map(Ranked::rank) else {
+                continue;
+            };
             if pages.get(id).is_none_or(|page| page.at != at) {
                 match self.read(id, at, pages.get(id)) {
                     Ok(page) => drop(pages.insert(*id, page)),
@@ -180,12 +189,7 @@ impl AddressBook {
         view.nodes().filter_map(node).collect()
     }
 
-    fn read(
-        &self,
-        id: &PublisherId,
-        at: Position,
-        before: Option<&Page>,
-    ) -> Result<Page, ReadError> {
+    fn read(&self, id: &PublisherId, at: Rank, before: Option<&Page>) -> Result<Page, ReadError> {
         let reader = &self.store_view.reader;
         let leaf = NODE
             .parse()
@@ -211,10 +215,6 @@ impl Page {
     fn contacts(&self) -> impl Iterator<Item = &Contact> {
         self.nodes.iter().map(|node| &node.contact)
     }
-}
-
-fn position(known: &KnownPublisher) -> Option<Position> {
-    known.head.as_ref().map(|head| head.position())
 }
 
 /// Tells the network of every change: new addresses, who is a member's node, and whom to ask

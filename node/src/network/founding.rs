@@ -2,7 +2,7 @@
 //! founders (docs/protocol.md, "Networks and publishers").
 //!
 //! In between, each founder makes an identity for the new network and hands over the identity file
-//! from the folder of its root keys. Whoever combines these files has no special power: all
+//! from its home. Whoever combines these files has no special power: all
 //! founders compare the check digits of the result before they use it.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,7 +13,7 @@ use kreisnetz_api::{FounderNote, NetworkFileData, terminal};
 use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM};
 use kreisnetz_catalog::{Founder, NetworkFile, network_name_of};
 use kreisnetz_entries::county;
-use kreisnetz_identity::{Ags, Class, IdentityLog, NetworkId, PublisherId};
+use kreisnetz_identity::{Ags, Class, Identity, NetworkId, PublisherId};
 use kreisnetz_net::peer_address::Contact;
 use rand_core::Rng;
 use toml_edit::{Array, ArrayOfTables, DocumentMut, Item, Table, value};
@@ -104,6 +104,17 @@ pub fn configured(home: &Home, config: &Config) -> Result<NetworkFile, Failure> 
     })
 }
 
+/// Fails with `network_mismatch` unless the identity belongs to this network.
+pub(crate) fn require_network(network: &NetworkFile, identity: &Identity) -> Result<(), Failure> {
+    if network.id() == identity.network() {
+        return Ok(());
+    }
+    Err(Failure::new(ErrorCode::NetworkMismatch)
+        .with("expected", identity.network())
+        .with("found", network.id())
+        .with("name", network.name()))
+}
+
 /// Returns the network file with its founders, in the order of their official keys.
 ///
 /// An address is `COUNTY=MULTIADDRESS`, as its founder gave it.
@@ -115,7 +126,7 @@ pub fn configured(home: &Home, config: &Config) -> Result<NetworkFile, Failure> 
 /// nobody's.
 pub fn add_founders(
     begun: &NetworkFileText,
-    identities: &[IdentityLog],
+    identities: &[Identity],
     addresses: &[String],
 ) -> Result<NetworkFileText, Failure> {
     if !begun.file.founders().is_empty() {
@@ -126,13 +137,21 @@ pub fn add_founders(
     }
     check(begun.file.id(), identities)?;
     let addresses = addresses_of(identities, addresses)?;
-    let mut sorted: Vec<&IdentityLog> = identities.iter().collect();
-    sorted.sort_by_key(|log| (log.ags().is_none(), log.ags(), log.publisher()));
+    let mut sorted: Vec<&Identity> = identities.iter().collect();
+    sorted.sort_by_key(|identity| {
+        (
+            identity.ags().is_none(),
+            identity.ags(),
+            identity.publisher(),
+        )
+    });
     let mut founders = ArrayOfTables::new();
-    for log in sorted {
+    for identity in sorted {
         founders.push(table(
-            log,
-            addresses.get(&log.publisher()).map_or(&[], Vec::as_slice),
+            identity,
+            addresses
+                .get(&identity.publisher())
+                .map_or(&[], Vec::as_slice),
         ));
     }
     let mut document: DocumentMut = begun.text.parse().map_err(Failure::internal)?;
@@ -150,28 +169,30 @@ pub fn add_founders(
 }
 
 /// What must hold of founders: without a quorum among them nobody else could ever come in.
-fn check(network: NetworkId, identities: &[IdentityLog]) -> Result<(), Failure> {
-    let mut keys: BTreeMap<Ags, &IdentityLog> = BTreeMap::new();
+fn check(network: NetworkId, identities: &[Identity]) -> Result<(), Failure> {
+    let mut keys: BTreeMap<Ags, &Identity> = BTreeMap::new();
     let mut seen = BTreeSet::new();
-    for log in identities {
-        if log.network() != network {
+    for identity in identities {
+        if identity.network() != network {
             return Err(Failure::new(ErrorCode::NetworkMismatch)
                 .with("expected", network)
-                .with("found", log.network()));
+                .with("found", identity.network()));
         }
-        let twice = !seen.insert(log.publisher())
-            || log.ags().is_some_and(|ags| keys.insert(ags, log).is_some());
+        let twice = !seen.insert(identity.publisher())
+            || identity
+                .ags()
+                .is_some_and(|ags| keys.insert(ags, identity).is_some());
         if twice {
             return Err(Failure::new(ErrorCode::Usage)
                 .detail("founder_twice")
-                .with("name", name_of(log)));
+                .with("name", name_of(identity)));
         }
     }
     let counties = || {
         identities
             .iter()
-            .filter(|log| log.class() == Class::County)
-            .filter_map(IdentityLog::ags)
+            .filter(|identity| identity.class() == Class::County)
+            .filter_map(Identity::ags)
     };
     let laender: BTreeSet<String> = counties().map(|ags| ags.land().to_owned()).collect();
     if counties().count() < QUORUM || laender.len() < LAENDER_MIN {
@@ -187,7 +208,7 @@ fn check(network: NetworkId, identities: &[IdentityLog]) -> Result<(), Failure> 
 }
 
 fn addresses_of(
-    identities: &[IdentityLog],
+    identities: &[Identity],
     addresses: &[String],
 ) -> Result<BTreeMap<PublisherId, Vec<String>>, Failure> {
     let mut found: BTreeMap<PublisherId, Vec<String>> = BTreeMap::new();
@@ -204,33 +225,33 @@ fn addresses_of(
             .parse()
             .ok()
             .or_else(|| county::find(who).map(county::County::ags).ok());
-        let is_meant = |log: &&IdentityLog| {
-            (ags.is_some() && log.ags() == ags) || log.publisher().to_string() == who
+        let is_meant = |identity: &&Identity| {
+            (ags.is_some() && identity.ags() == ags) || identity.publisher().to_string() == who
         };
-        let log = identities.iter().find(is_meant).ok_or_else(|| {
+        let identity = identities.iter().find(is_meant).ok_or_else(|| {
             Failure::new(ErrorCode::Usage)
                 .detail("founder_unknown")
                 .hint("founder_address")
                 .with("value", who)
         })?;
         found
-            .entry(log.publisher())
+            .entry(identity.publisher())
             .or_default()
             .push(address.to_owned());
     }
     Ok(found)
 }
 
-fn table(log: &IdentityLog, addresses: &[String]) -> Table {
+fn table(identity: &Identity, addresses: &[String]) -> Table {
     let mut table = Table::new();
     // A name of its own making may hold anything but control characters; here it is a comment.
     table
         .decor_mut()
-        .set_prefix(format!("\n# {}\n", name_of(log)));
-    if let Some(ags) = log.ags() {
+        .set_prefix(format!("\n# {}\n", name_of(identity)));
+    if let Some(ags) = identity.ags() {
         table["ags"] = value(ags.as_str());
     }
-    table["publisher"] = value(log.publisher().to_string());
+    table["publisher"] = value(identity.publisher().to_string());
     if !addresses.is_empty() {
         table["addresses"] = value(Array::from_iter(addresses));
     }
@@ -238,12 +259,15 @@ fn table(log: &IdentityLog, addresses: &[String]) -> Table {
 }
 
 /// A county is called as the official list calls it, whatever it says of itself.
-fn name_of(log: &IdentityLog) -> String {
-    let listed = log
+fn name_of(identity: &Identity) -> String {
+    let listed = identity
         .ags()
-        .filter(|_| log.class() == Class::County)
+        .filter(|_| identity.class() == Class::County)
         .and_then(county::by_ags);
-    listed.map_or_else(|| terminal::line(log.name()), county::County::full_name)
+    listed.map_or_else(
+        || terminal::line(identity.name()),
+        county::County::full_name,
+    )
 }
 
 /// Says what a network file says, for people and programs.

@@ -16,7 +16,6 @@ use kreisnetz_identity::PublisherId;
 use super::{Answered, Context, QueryView, Question};
 use crate::derived::{Derived, KnownPublisher, MembershipView};
 use crate::network::policy;
-use crate::system::clock::day_of;
 
 impl QueryView {
     /// Lists the own vouches.
@@ -26,7 +25,7 @@ impl QueryView {
     /// `not_initialised`.
     pub fn vouches(&self) -> Result<Answer<VouchData>, Failure> {
         let (own, register) = (self.own()?, &self.membership.register);
-        let id = own.log.publisher();
+        let id = own.identity.publisher();
         Ok(self.answer(VouchData {
             dry_run: false,
             own: self.membership.publisher(own),
@@ -80,7 +79,10 @@ impl QueryView {
     /// `not_found`, `ambiguous`.
     pub fn trust(&self, county: &str, file: String) -> Result<Answer<TrustData>, Failure> {
         let known = self.named(county)?;
-        let (id, policy) = (known.log.publisher(), self.membership.register.policy());
+        let (id, policy) = (
+            known.identity.publisher(),
+            self.membership.register.policy(),
+        );
         let local = match (policy.blocks(&id), policy.allows(&id)) {
             (true, _) => LocalRule::Blocked,
             (false, true) => LocalRule::Allowed,
@@ -103,7 +105,7 @@ impl QueryView {
 
     /// Returns why a publisher belongs to the network, or what it lacks.
     pub(super) fn path(&self, known: &KnownPublisher) -> AdmissionPath {
-        let (admission, publisher) = (&self.membership.admission, known.log.publisher());
+        let (admission, publisher) = (&self.membership.admission, known.identity.publisher());
         let reason = admission.reason(&publisher);
         let rule = match admission.membership(&publisher) {
             Membership::Founding => AdmissionRule::Founding,
@@ -112,7 +114,6 @@ impl QueryView {
             Membership::Pending
             | Membership::Lapsed
             | Membership::Conflict
-            | Membership::Succeeded
             | Membership::Blocked => AdmissionRule::None,
         };
         let given = self.voucher_notes(reason.map_or(&[], Reason::vouchers));
@@ -175,7 +176,6 @@ impl QueryView {
             check_digits: id.check_digits().to_string(),
             standing,
             since: since(reason).map(Into::into),
-            first_seen: known.and_then(first_seen).map(Into::into),
             held_by,
             vouchers: self.voucher_notes(reason.vouchers()),
             lacks: lacks(reason),
@@ -185,7 +185,7 @@ impl QueryView {
 
     /// Returns the command that comes next at this node: none where others have to act.
     fn next(&self, known: &KnownPublisher, standing: PendingStanding) -> Option<String> {
-        let id = known.log.publisher();
+        let id = known.identity.publisher();
         if id == self.membership.own {
             return Some("kreisnetz help admission".to_owned());
         }
@@ -208,7 +208,7 @@ impl QueryView {
             }
             PendingStanding::Conflict => Some(format!("kreisnetz publisher show {id}")),
             PendingStanding::Blocked => Some(format!("kreisnetz trust {name} --forget")),
-            PendingStanding::Succeeded | PendingStanding::Unknown => None,
+            PendingStanding::Unknown => None,
         }
     }
 }
@@ -268,12 +268,12 @@ pub(crate) fn vouch_notes(
         .map(KnownPublisher::slug)
         .unwrap_or_default();
     let judged = register.vouches(&own, today);
-    let note = |(entry, given): (&kreisnetz_entries::Slug, &crate::derived::Given)| {
+    let note = |(entry, given): (&kreisnetz_entries::Slug, &kreisnetz_entries::Vouch)| {
         let counting = judged
             .iter()
-            .find(|(vouch, _)| vouch.digest() == given.vouch.digest())
+            .find(|(vouch, _)| vouch.digest() == given.digest())
             .map(|(_, counting)| *counting);
-        let publisher = given.vouch.publisher();
+        let publisher = given.publisher();
         VouchNote {
             reference: format!("{slug}/{entry}"),
             id: publisher.to_string(),
@@ -281,8 +281,8 @@ pub(crate) fn vouch_notes(
                 .publisher(&publisher)
                 .map(|known| membership.publisher(known)),
             check_digits: publisher.check_digits().to_string(),
-            issued: given.vouch.issued().into(),
-            expires: given.vouch.expires().into(),
+            issued: given.issued().into(),
+            expires: given.expires().into(),
             counts: counting.map_or(VouchCounts::Unknown, counts),
         }
     };
@@ -309,7 +309,6 @@ const fn standing(reason: &Reason) -> Option<PendingStanding> {
         Reason::Pending { .. } => Some(PendingStanding::Pending),
         Reason::Lapsed { .. } => Some(PendingStanding::Lapsed),
         Reason::Conflict { .. } => Some(PendingStanding::Conflict),
-        Reason::Succeeded => Some(PendingStanding::Succeeded),
         Reason::Blocked => Some(PendingStanding::Blocked),
     }
 }
@@ -320,11 +319,6 @@ const fn since(reason: &Reason) -> Option<Date> {
         Reason::Vouched { since, .. } | Reason::Lapsed { since, .. } => Some(*since),
         _ => None,
     }
-}
-
-fn first_seen(known: &KnownPublisher) -> Option<Date> {
-    let inception = known.log.events().next()?.digest();
-    known.log.first_seen(&inception).map(day_of)
 }
 
 fn lacks(reason: &Reason) -> Vec<LackNote> {

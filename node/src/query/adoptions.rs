@@ -6,12 +6,13 @@ use kreisnetz_api::{
     Admission, AdoptionCost, AdoptionItem, AdoptionsData, AdoptionsRequest, Answer, Day, Foreign,
     Publisher, PublisherKind, choice,
 };
-use kreisnetz_entries::entry::AdoptionView;
+use kreisnetz_entries::entry::{AdoptionView, Entry};
 use kreisnetz_entries::vocabulary::STAGE;
 
 use super::finding::Found;
 use super::{Answered, Context, QueryView, Question};
 use crate::derived::{Adoption, Effort, Subject};
+use crate::home::store::read_failure;
 
 /// What stands in for the state of an entry that its publisher recalled.
 const RECALLED: &str = "recalled";
@@ -34,7 +35,7 @@ impl QueryView {
             .as_deref()
             .map(|stage| choice::term("--stage", stage, &STAGE))
             .transpose()?;
-        let own = self.own()?.log.publisher();
+        let own = self.own()?.identity.publisher();
         let mut items = Vec::new();
         for (subject, adoption) in self.derived.ledger.by(own) {
             let item = self.adoption_item(subject, adoption)?;
@@ -58,7 +59,12 @@ impl QueryView {
         let confirm_by = adoption
             .confirmed_on
             .filter(|_| adoption.stage == "operation");
+        let files_unconfirmed = match self.adopted_entry(adoption)? {
+            Some(entry) => self.has_unconfirmed_files(subject.0, &entry)?,
+            None => false,
+        };
         Ok(AdoptionItem {
+            files_unconfirmed,
             reference: self.name_of(&subject.0, &subject.1),
             adoption_ref: self.name_of(&adoption.adopter, &adoption.slug),
             publisher: self.provider(subject),
@@ -92,6 +98,34 @@ impl QueryView {
                     .map(|_| WITHDRAWN.to_owned()),
             },
         })
+    }
+
+    pub(super) fn adopted_entry(&self, adoption: &Adoption) -> Result<Option<Entry>, Failure> {
+        let bytes = self.reader.entry(&adoption.about_digest);
+        Ok(bytes
+            .map_err(read_failure)?
+            .and_then(|bytes| Entry::parse(&bytes).ok()))
+    }
+
+    /// Returns the entries whose adopted version has unconfirmed files, unless their use has ended.
+    pub(super) fn unconfirmed_in_use(&self) -> Result<Vec<Subject>, Failure> {
+        let sightings = crate::assets::unconfirmed(&self.reader, &self.derived)?;
+        let mut subjects = Vec::new();
+        for (subject, adoption) in self.derived.ledger.by(self.membership.own) {
+            let mut of_publisher = sightings
+                .iter()
+                .filter(|seen| seen.publisher == subject.0)
+                .peekable();
+            if adoption.stage != "ended"
+                && of_publisher.peek().is_some()
+                && let Some(entry) = self.adopted_entry(adoption)?
+                && let Some(manifest) = entry.asset().and_then(|asset| asset.manifest())
+                && of_publisher.any(|seen| seen.manifest == manifest.digest())
+            {
+                subjects.push(subject.clone());
+            }
+        }
+        Ok(subjects)
     }
 
     /// A publisher whose identity is not held here is shown by its id.
@@ -135,11 +169,10 @@ impl Question for AdoptionsRequest {
     }
 }
 
-/// Says whether its publisher offers other bytes of a later head, or another version than the one
+/// Whether its publisher offers other bytes, or another version than the one
 /// in use.
 pub(super) fn is_newer(provided: &Found<'_>, adoption: &Adoption) -> bool {
-    let changed = provided.entry.digest() != adoption.about_digest
-        && provided.leaf.rev() > adoption.about_seq;
+    let changed = provided.entry.digest() != adoption.about_digest;
     changed
         || adoption.version.as_deref().is_some_and(|version| {
             provided

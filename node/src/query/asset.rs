@@ -3,10 +3,10 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::entry::{Conformance, Entry};
-use kreisnetz_identity::Digest;
+use kreisnetz_identity::{Digest, PublisherId};
 
 use super::QueryView;
-use crate::assets::NamedAsset;
+use crate::assets::{NamedAsset, unconfirmed};
 use crate::derived::KnownPublisher;
 use crate::home::store::read_failure;
 use crate::storage::versions_named;
@@ -17,13 +17,25 @@ impl QueryView {
     ///
     /// # Errors
     ///
-    /// `blocked`, `not_admitted`, `frozen` and `encoding_invalid` if the files are refused;
+    /// `blocked`, `not_admitted`, `files_unconfirmed` and `encoding_invalid` if the files are refused;
     /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `store_damaged`.
     pub(crate) fn asset(&self, text: &str, digest: Option<Digest>) -> Result<NamedAsset, Failure> {
         let (known, reference) = self.catalog_of(text)?;
         let name = format!("{}/{}", known.slug(), reference.slug());
         let entry = match digest {
-            None => self.find(text)?.entry,
+            None => match self.find(text) {
+                Err(failure) if failure.slug() == ErrorCode::NotFound => {
+                    let subject = (known.identity.publisher(), reference.slug());
+                    let mut doubted = unconfirmed(&self.reader, &self.derived)?.into_iter();
+                    let is_doubted = doubted.any(|seen| (seen.publisher, &seen.slug) == subject);
+                    return Err(if is_doubted {
+                        files_unconfirmed(&name)
+                    } else {
+                        failure
+                    });
+                }
+                found => found?.entry,
+            },
             Some(digest) => {
                 let entry = Entry::parse(&self.entry_bytes(&digest)?)
                     .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", &name))?;
@@ -34,7 +46,23 @@ impl QueryView {
             }
         };
         self.allow_files(known, &entry, &name)?;
-        Ok(NamedAsset::of(name, known.log.publisher(), &entry, digest))
+        let epoch = known.head.as_ref().map_or(0, |head| head.epoch);
+        let publisher = known.identity.publisher();
+        Ok(NamedAsset::of(name, publisher, &entry, digest, epoch))
+    }
+
+    /// Whether this version names files that its publisher has not named since it recovered.
+    pub(super) fn has_unconfirmed_files(
+        &self,
+        publisher: PublisherId,
+        entry: &Entry,
+    ) -> Result<bool, Failure> {
+        let Some(manifest) = entry.asset().and_then(|asset| asset.manifest()) else {
+            return Ok(false);
+        };
+        Ok(unconfirmed(&self.reader, &self.derived)?
+            .iter()
+            .any(|seen| (seen.publisher, seen.manifest) == (publisher, manifest.digest())))
     }
 
     pub(super) fn allow_files(
@@ -43,7 +71,7 @@ impl QueryView {
         entry: &Entry,
         name: &str,
     ) -> Result<(), Failure> {
-        let (id, own) = (known.log.publisher(), self.membership.own);
+        let (id, own) = (known.identity.publisher(), self.membership.own);
         let leaf = self.reader.leaf(&id, entry.slug()).map_err(read_failure)?;
         let is_current = |leaf: &Leaf| {
             leaf.entry()
@@ -57,10 +85,10 @@ impl QueryView {
         match current {
             // The store finds entries by digest alone, so this may be another publisher's.
             None if !is_pinned => Err(Failure::new(ErrorCode::NotFound).with("ref", name)),
+            None if self.has_unconfirmed_files(id, entry)? => Err(files_unconfirmed(name)),
             _ if id == own => Ok(()),
             _ if self.membership.is_blocked(&id) => refused(ErrorCode::Blocked),
             _ if !is_pinned && !self.membership.is_searched(&id) => refused(ErrorCode::NotAdmitted),
-            Some(leaf) if !is_pinned && known.is_cut_off(leaf.rev()) => refused(ErrorCode::Frozen),
             _ if self.conformance(known, entry) != Conformance::Conforming => {
                 Err(Failure::new(ErrorCode::EncodingInvalid)
                     .detail("entry_files")
@@ -69,4 +97,8 @@ impl QueryView {
             _ => Ok(()),
         }
     }
+}
+
+fn files_unconfirmed(name: &str) -> Failure {
+    Failure::new(ErrorCode::FilesUnconfirmed).with("ref", name)
 }

@@ -3,7 +3,6 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_identity::Digest;
-use serde_bytes::Bytes;
 
 use super::QueryView;
 use crate::home::store::read_failure;
@@ -15,10 +14,10 @@ pub enum SignedBytes {
     Head,
     /// CBOR array of the leaves, as hashed.
     Leaves,
-    /// CBOR array of the identity events, as signed.
-    Events,
-    /// CBOR array of the proofs that it contradicted itself.
-    Equivocations,
+    /// The inception, as signed.
+    Inception,
+    /// CBOR array of two heads with one number.
+    Conflict,
 }
 
 impl QueryView {
@@ -26,14 +25,14 @@ impl QueryView {
     ///
     /// # Errors
     ///
-    /// `not_found` for a publisher that is unknown or has no head yet, `ambiguous`, `not_admitted`,
+    /// `not_found` for a publisher that is unknown or has no such bytes, `ambiguous`, `not_admitted`,
     /// `store_damaged`.
     pub fn signed_bytes(&self, county: &str, which: SignedBytes) -> Result<Vec<u8>, Failure> {
         match which {
             SignedBytes::Head => self.head_bytes(county),
             SignedBytes::Leaves => self.leaves_cbor(county),
-            SignedBytes::Events => self.events_cbor(county),
-            SignedBytes::Equivocations => self.equivocations_cbor(county),
+            SignedBytes::Inception => Ok(self.publisher(county)?.identity.bytes().to_vec()),
+            SignedBytes::Conflict => self.conflict_bytes(county),
         }
     }
 
@@ -58,41 +57,14 @@ impl QueryView {
     ///
     /// As [`Self::signed_bytes`].
     pub fn leaves_cbor(&self, county: &str) -> Result<Vec<u8>, Failure> {
-        let id = self.publisher(county)?.log.publisher();
+        let id = self.publisher(county)?.identity.publisher();
         let leaves: Vec<Leaf> = self.reader.leaves(&id).map_err(read_failure)?;
         Ok(kreisnetz_canonical::encode(&leaves))
     }
 
-    /// Returns the CBOR array of a publisher's identity events as byte strings, each as signed,
-    /// oldest first.
-    ///
-    /// # Errors
-    ///
-    /// As [`Self::signed_bytes`].
-    pub fn events_cbor(&self, county: &str) -> Result<Vec<u8>, Failure> {
-        let known = self.publisher(county)?;
-        let events: Vec<&Bytes> = known
-            .log
-            .events()
-            .map(|event| Bytes::new(event.bytes()))
-            .collect();
-        Ok(kreisnetz_canonical::encode(&events))
-    }
-
-    /// Returns the CBOR array of the proofs that a publisher contradicted itself, as byte strings
-    /// by their ids; an empty one for most.
-    ///
-    /// # Errors
-    ///
-    /// As [`Self::signed_bytes`].
-    pub fn equivocations_cbor(&self, county: &str) -> Result<Vec<u8>, Failure> {
-        let incidents = self.publisher(county)?.contradictions.incidents();
-        let proofs: Vec<_> = incidents
-            .proofs
-            .iter()
-            .map(|(proof, _)| serde_bytes::ByteBuf::from(proof.encode()))
-            .collect();
-        Ok(kreisnetz_canonical::encode(&proofs))
+    fn conflict_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
+        let conflict = self.publisher(county)?.conflict.as_ref();
+        Ok(conflict.ok_or(Failure::new(ErrorCode::NotFound))?.encode())
     }
 
     /// Returns the bytes of an entry as they were hashed.

@@ -70,13 +70,12 @@ fn named<T: Copy + Default>(
 
 impl QueryView {
     /// Returns the catalogues that are searched here, or those asked for, as triples. Entries that
-    /// break a rule stay out, as they do in search; so does what is recalled or frozen. Of a
-    /// publisher that is asked for by name nothing may be frozen.
+    /// break a rule stay out, as they do in search; so does what is recalled.
     ///
     /// # Errors
     ///
     /// `usage` for a format, profile or kind that there is not, `not_found`, `ambiguous`,
-    /// `not_admitted`, `frozen`, `store_damaged`.
+    /// `not_admitted`, `store_damaged`.
     pub fn catalogue(&self, request: &CatalogueRequest) -> Result<Rdf, Failure> {
         let (format, profile) = (
             format(request.format.as_deref())?,
@@ -101,13 +100,7 @@ impl QueryView {
         for known in self.publishers_of(&request.publisher)? {
             match &request.slug {
                 Some(slug) => chosen.push(self.chosen_one(known, slug)?),
-                None => {
-                    // One county's contradiction does not keep back everybody's catalogs.
-                    if !request.publisher.is_empty() {
-                        self.require_whole(known)?;
-                    }
-                    chosen.extend(self.chosen(known, &kinds, programme.as_ref())?);
-                }
+                None => chosen.extend(self.chosen(known, &kinds, programme.as_ref())?),
             }
         }
         let names: Vec<String> = chosen
@@ -160,7 +153,7 @@ impl QueryView {
         } else {
             let named = names.iter().map(|name| {
                 self.publisher(name)
-                    .map(|known| (known.log.publisher(), known))
+                    .map(|known| (known.identity.publisher(), known))
             });
             named.collect::<Result<_, Failure>>()?
         };
@@ -179,7 +172,7 @@ impl QueryView {
         kinds: &[Kind],
         programme: Option<&Subject>,
     ) -> Result<Option<Chosen<'a>>, Failure> {
-        let id = known.log.publisher();
+        let id = known.identity.publisher();
         let mut chosen = self.chosen_none(known)?;
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
             // A leaf names the kind of its entry: what nobody asked for need not be read.
@@ -214,7 +207,6 @@ impl QueryView {
         let not_found = || Failure::new(ErrorCode::NotFound).with("ref", slug);
         let name: Slug = slug.parse().map_err(|_| not_found())?;
         let Some(Found { entry, .. }) = self.going_out(known, &name)? else {
-            self.require_whole(known)?;
             return Err(not_found());
         };
         let mut chosen = self.chosen_none(known)?;
@@ -267,21 +259,16 @@ impl QueryView {
         let Some(known) = self.derived.publisher(&to.publisher()) else {
             return Ok(None);
         };
-        let asset = self.going_out(known, to.slug())?.map(|found| found.entry);
-        // What is cut off for now is not gone: whoever names it would vanish from portals with it.
-        if asset.is_none() && known.is_whole() {
+        let Some(Found { entry, .. }) = self.going_out(known, to.slug())? else {
             return Ok(None);
-        }
+        };
         let node = self.chosen_none(known)?.node;
         Ok(Some(Document {
-            licence: asset
-                .as_ref()
-                .and_then(|asset| asset.asset()?.licence().map(str::to_owned)),
+            licence: entry
+                .asset()
+                .and_then(|asset| asset.licence().map(str::to_owned)),
             export_url: node.and_then(|node| node.node()?.export_url().map(str::to_owned)),
-            list: asset
-                .map(|asset| self.list(to.publisher(), &asset))
-                .transpose()?
-                .flatten(),
+            list: self.list(to.publisher(), &entry)?,
             to,
         }))
     }
@@ -290,9 +277,9 @@ impl QueryView {
 impl Chosen<'_> {
     fn catalogue<'c>(&'c self, name: &'c str) -> Catalogue<'c> {
         Catalogue {
-            id: self.known.log.publisher(),
-            class: self.known.log.class(),
-            ags: self.known.log.ags(),
+            id: self.known.identity.publisher(),
+            class: self.known.identity.class(),
+            ags: self.known.identity.ags(),
             name,
             export_url: self
                 .node

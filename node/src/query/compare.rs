@@ -96,7 +96,7 @@ impl QueryView {
     }
 
     fn county_cells(&self, found: &Found<'_>) -> Result<Cells, Failure> {
-        let id = found.known.log.publisher();
+        let id = found.known.identity.publisher();
         let view = found.entry.county();
         let mut counts = [0_u64; 2];
         let mut topics = std::collections::BTreeSet::new();
@@ -189,7 +189,7 @@ impl QueryView {
         let alike = |id| {
             like.iter()
                 .take(LIKE_MAX)
-                .any(|(known, _)| known.log.publisher() == id)
+                .any(|(known, _)| known.identity.publisher() == id)
         };
         let counted = self
             .derived
@@ -198,7 +198,7 @@ impl QueryView {
             matches!(class, AdoptionClass::Confirmed | AdoptionClass::Unconfirmed)
         });
         let like_mine = in_use
-            .filter(|(known, _, _)| alike(known.log.publisher()))
+            .filter(|(known, _, _)| alike(known.identity.publisher()))
             .count();
         let latest = counted
             .iter()

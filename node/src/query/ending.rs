@@ -28,7 +28,7 @@ impl QueryView {
             let vouch = counts
                 .iter()
                 .map(|(vouch, _)| vouch)
-                .find(|vouch| vouch.digest() == given.vouch.digest())?;
+                .find(|vouch| vouch.digest() == given.digest())?;
             let at = told_on(vouch.expires(), self.today())?;
             let known = self.derived.publisher(&vouch.publisher());
             let mut item = self.message(

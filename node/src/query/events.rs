@@ -68,7 +68,7 @@ impl QueryView {
         let publishers = request
             .publisher
             .iter()
-            .map(|name| Ok(self.publisher(name)?.log.publisher()))
+            .map(|name| Ok(self.publisher(name)?.identity.publisher()))
             .collect::<Result<_, Failure>>()?;
         let reference = request
             .reference
@@ -106,7 +106,7 @@ impl QueryView {
                 .as_ref()
                 .is_none_or(|reference| *reference == subject || about.contains(reference))
             && (!filter.mine || self.is_mine(&subject, &about));
-        if !is_wanted || !self.membership.is_searched(&change.publisher) || known.is_cut_off(rev) {
+        if !is_wanted || !self.membership.is_searched(&change.publisher) {
             return Ok(None);
         }
         let held = self
@@ -122,7 +122,10 @@ impl QueryView {
         };
         let signed_at = match entry {
             Some(_) => known.updated(rev, entry),
-            None => known.issued.get(&rev).copied().unwrap_or(change.issued),
+            None => known.corrected(
+                rev,
+                known.issued.get(&rev).copied().unwrap_or(change.issued),
+            ),
         };
         Ok(Some(EventItem {
             event,

@@ -23,7 +23,7 @@ impl QueryView {
         let mut chosen: Vec<(PublisherId, &KnownPublisher)> = Vec::new();
         for name in &request.publisher {
             let known = self.publisher(name)?;
-            chosen.push((known.log.publisher(), known));
+            chosen.push((known.identity.publisher(), known));
         }
         if request.publisher.is_empty() {
             chosen.extend(

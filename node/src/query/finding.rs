@@ -33,7 +33,7 @@ impl Found<'_> {
     }
 
     pub(super) fn subject(&self) -> Subject {
-        (self.known.log.publisher(), self.leaf.slug().clone())
+        (self.known.identity.publisher(), self.leaf.slug().clone())
     }
 }
 
@@ -44,7 +44,7 @@ impl QueryView {
     /// A publisher that is not searched here is found by its id alone.
     pub(super) fn publisher(&self, name: &str) -> Result<&KnownPublisher, Failure> {
         let known = self.named(name)?;
-        let id = known.log.publisher();
+        let id = known.identity.publisher();
         if self.membership.is_searched(&id) || name.parse() == Ok(id) {
             return Ok(known);
         }
@@ -108,7 +108,7 @@ impl QueryView {
     /// A slug without a county that only other catalogs have is refused: the county was forgotten.
     pub(super) fn subject(&self, text: &str) -> Result<Subject, Failure> {
         let (known, reference) = self.catalog_of(text)?;
-        let subject = (known.log.publisher(), reference.slug().clone());
+        let subject = (known.identity.publisher(), reference.slug().clone());
         if reference.publisher().is_none()
             && self
                 .reader
@@ -159,12 +159,12 @@ impl QueryView {
         let head = known.head.as_ref().ok_or_else(missing)?;
         let leaf = self
             .reader
-            .leaf(&known.log.publisher(), slug)
+            .leaf(&known.identity.publisher(), slug)
             .map_err(read_failure)?
             .ok_or_else(missing)?;
         let digest = match leaf.content() {
             Content::Withdrawn { reason } => {
-                let subject = (known.log.publisher(), slug.clone());
+                let subject = (known.identity.publisher(), slug.clone());
                 if let Some((leaf, entry)) =
                     recalled(&self.reader, &self.derived, self.membership.own, &subject)?
                 {
@@ -215,29 +215,16 @@ impl QueryView {
     }
 
     /// Returns an entry that may be given out to others: one that is live, keeps the rules and is
-    /// neither recalled nor cut off.
+    /// not recalled.
     pub(super) fn going_out<'a>(
         &'a self,
         known: &'a KnownPublisher,
         slug: &Slug,
     ) -> Result<Option<Found<'a>>, Failure> {
-        let found = self.live_of(&(known.log.publisher(), slug.clone()))?;
-        let is_out = |found: &Found<'_>| found.is_recalled() || known.is_cut_off(found.leaf.rev());
+        let found = self.live_of(&(known.identity.publisher(), slug.clone()))?;
         Ok(found.filter(|found| {
-            !is_out(found) && self.conformance(known, &found.entry) == Conformance::Conforming
+            !found.is_recalled() && self.conformance(known, &found.entry) == Conformance::Conforming
         }))
-    }
-
-    /// Refuses where part of a catalog is cut off: whoever reads others' lists takes for deleted
-    /// what is missing in them.
-    pub(super) fn require_whole(&self, known: &KnownPublisher) -> Result<(), Failure> {
-        if known.is_whole() {
-            return Ok(());
-        }
-        Err(Failure::new(ErrorCode::Frozen)
-            .detail("cut_off")
-            .hint("cut_off")
-            .with("publisher", known.slug()))
     }
 
     /// Returns `county/slug`; with the id where the publisher is not known.

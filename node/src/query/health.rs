@@ -2,19 +2,16 @@
 
 use kreisnetz_api::health::{CheckId, Checks, Part};
 use kreisnetz_api::i18n::{Args, Language, ago, args, day_of, size};
-use kreisnetz_api::{Check, OwnHead, Unreached};
-use kreisnetz_identity::{SETTLED_SECONDS, Timestamp};
+use kreisnetz_api::{Check, KeysStatus, Unreached};
+use kreisnetz_identity::Timestamp;
 
-use super::status::{Disk, own_head_of};
+use super::status::Disk;
 use super::stopped::last_written;
 use super::{ChangedSettings, NetworkView, QueryView, StatusContext, Thresholds};
 use crate::config::Share;
 use crate::derived::{KnownPublisher, Subject, recalled};
-use crate::home::signing_key::holds;
 use crate::home::{Home, Space};
 use crate::index::IndexState;
-use crate::keys::in_home;
-use crate::own_head;
 use crate::system::clock::{ClockComparison, moment_of};
 
 /// Why others are not reached, where that lies in the county's own network, as the names of
@@ -35,6 +32,8 @@ impl QueryView {
         own: &KnownPublisher,
         context: &StatusContext<'_>,
         disk: Disk,
+        keys: &KeysStatus,
+        home: &Home,
     ) -> Vec<Check> {
         let mut checks = Checks::new(context.language);
         match context.node {
@@ -44,43 +43,17 @@ impl QueryView {
             }
             None => checks.report(CheckId::Stopped, &Args::default()),
         }
-        let clock = self.clock(own, context.node);
-        check_clock(&mut checks, own, clock);
-        check_own_head(&mut checks, own, context.node, self.now);
-        if let Some(head) = own
-            .head
-            .as_ref()
-            .filter(|head| head.expires < clock.others())
-        {
-            checks.report(
-                CheckId::OwnHeadExpired,
-                &args!["until" => day_of(checks.language(), moment_of(head.expires))],
-            );
+        let clock = ClockComparison::new(self.now, context.node.and_then(|node| node.clock));
+        if clock.is_off() {
+            let [own, others] = clock.local_times();
+            checks.report(CheckId::ClockOff, &args!["own" => own, "others" => others]);
         }
-        // By the others' clocks: a wrong one of this machine is not the key's fault.
-        check_key(
-            &mut checks,
-            own,
-            clock.others(),
-            context.thresholds.key_warn_seconds,
-        );
-        let home = Home::new(context.store.parent().unwrap_or(context.store));
-        check_own_key(&mut checks, own, context.node, &home);
+        check_own_catalog(&mut checks, own, keys, self.now);
         self.check_standing(&mut checks, own);
         self.check_others(&mut checks, own);
         check_disk(&mut checks, disk, context.thresholds.disk_free_min);
-        check_root_keys(&mut checks, &home);
-        self.check_backup(&mut checks, own, context, &home);
+        self.check_backup(&mut checks, own, context, home);
         checks.finish(context.node.is_some())
-    }
-
-    fn clock(&self, own: &KnownPublisher, node: Option<&NetworkView>) -> ClockComparison {
-        let difference = node.and_then(|node| node.clock);
-        ClockComparison::new(
-            self.now,
-            difference,
-            self.derived.last_signed_by_others(&own.log.publisher()),
-        )
     }
 
     /// Checks whether all of the running node works, with the settings that its people want.
@@ -129,14 +102,14 @@ impl QueryView {
     }
 
     fn check_network(&self, checks: &mut Checks, node: &NetworkView, thresholds: &Thresholds) {
-        if node.connected < thresholds.peers_min
+        if node.connected_members < thresholds.peers_min
             && node.lonely_seconds >= thresholds.no_peers_after_seconds
         {
             let tries = tries(node, checks.language());
             checks.report(
                 CheckId::NoPeers,
                 &args![
-                    "connected" => node.connected,
+                    "connected" => node.connected_members,
                     "tried" => tries.len(),
                     "tries" => tries.join(", "),
                     "proxy" => node.proxy.as_deref().unwrap_or("none"),
@@ -193,7 +166,7 @@ impl QueryView {
         if !self
             .membership
             .admission
-            .membership(&own.log.publisher())
+            .membership(&own.identity.publisher())
             .is_member()
         {
             checks.report(CheckId::NotAdmitted, &Args::default());
@@ -204,20 +177,11 @@ impl QueryView {
                 &args!["days" => days.unsigned_abs() as usize],
             );
         }
-        // If it was not the county itself, one of its root keys can still stop the claim until
-        // then.
-        if let Some(pending) = own.log.pending_claims().into_iter().next() {
-            let from = day_of(
-                checks.language(),
-                moment_of(pending.claim.created.plus(SETTLED_SECONDS)),
-            );
-            checks.report(CheckId::RecoveryClaimed, &args!["from" => from]);
-        }
     }
 
     /// Checks what others did that concerns this county.
     fn check_others(&self, checks: &mut Checks, own: &KnownPublisher) {
-        let own = own.log.publisher();
+        let own = own.identity.publisher();
         let is_recalled = |subject: &&Subject| {
             matches!(
                 recalled(&self.reader, &self.derived, own, subject),
@@ -229,24 +193,20 @@ impl QueryView {
             .filter(is_recalled)
             .map(|subject| self.name_of(&subject.0, &subject.1))
             .collect();
-        let frozen = self.frozen().filter(|known| known.log.publisher() != own);
-        let frozen: Vec<String> = frozen.map(KnownPublisher::slug).collect();
-        for (id, names) in [(CheckId::Recalled, recalled), (CheckId::Frozen, frozen)] {
-            if let Some(first) = names.first() {
-                checks.report(id, &args!["first" => first, "names" => names.join(", ")]);
-            }
+        if let Some(first) = recalled.first() {
+            let args = args!["first" => first, "names" => recalled.join(", ")];
+            checks.report(CheckId::Recalled, &args);
+        }
+        let subjects = self.unconfirmed_in_use().unwrap_or_default();
+        let names: Vec<String> = subjects
+            .iter()
+            .map(|(publisher, slug)| self.name_of(publisher, slug))
+            .collect();
+        if let Some(first) = names.first() {
+            let args = args!["first" => first, "names" => names.join(", ")];
+            checks.report(CheckId::FilesUnconfirmed, &args);
         }
     }
-}
-
-fn check_clock(checks: &mut Checks, own: &KnownPublisher, clock: ClockComparison) {
-    let id = match (clock.is_wrong_for(&own.log), clock.is_off()) {
-        (true, _) => CheckId::ClockWrong,
-        (_, true) => CheckId::ClockOff,
-        _ => return,
-    };
-    let [own, others] = clock.local_times();
-    checks.report(id, &args!["own" => own, "others" => others]);
 }
 
 /// Says of the last tries why they failed.
@@ -272,101 +232,19 @@ fn cause(node: &NetworkView) -> &'static str {
     OWN_CAUSES.into_iter().find(has).unwrap_or("unknown")
 }
 
-fn check_own_head(
-    checks: &mut Checks,
-    own: &KnownPublisher,
-    node: Option<&NetworkView>,
-    now: Timestamp,
-) {
-    // What root keys voided is replaced by the next publication; it is no contradiction.
-    if own.is_voided() && own.log.frozen().is_none() {
-        return checks.report(CheckId::OwnHeadVoided, &Args::default());
+fn check_own_catalog(checks: &mut Checks, own: &KnownPublisher, keys: &KeysStatus, now: Timestamp) {
+    if keys.epoch.is_none() {
+        checks.report(CheckId::KeyMissing, &Args::default());
     }
-    match own_head_of(own, node) {
-        OwnHead::Conflict => checks.report(CheckId::OwnHeadConflict, &Args::default()),
-        OwnHead::Asking => match node.and_then(|node| node.own_line) {
-            Some(wait) if wait.is_doubled => {
-                checks.report(CheckId::SecondProcess, &Args::default())
-            }
-            Some(wait) => checks.report(
-                CheckId::OwnHeadUnconfirmed,
-                &own_head::message_args(&wait, now),
-            ),
-            None if node.is_some() => {
-                checks.report(CheckId::OwnHeadUnconfirmed, &args!["waits" => "store"])
-            }
-            None => {}
-        },
-        OwnHead::Confirmed => {}
+    if let count @ 1.. = keys.foreign_heads.count {
+        checks.report(CheckId::ForeignHead, &args!["count" => count]);
     }
-}
-
-fn check_key(checks: &mut Checks, own: &KnownPublisher, now: Timestamp, warn_seconds: u64) {
-    let Some(delegation) = own.log.delegation() else {
-        return checks.report(CheckId::KeyMissing, &Args::default());
-    };
-    if own
-        .log
-        .revocations()
-        .any(|revocation| revocation.key == delegation.signer)
-    {
-        return checks.report(CheckId::KeyRevoked, &Args::default());
-    }
-    let day = |moment| day_of(checks.language(), moment_of(moment));
-    let (from, until) = (
-        args!["from" => day(delegation.not_before)],
-        args!["until" => day(delegation.not_after)],
-    );
-    if now < delegation.not_before {
-        checks.report(CheckId::KeyNotBegun, &from);
-    } else if now > delegation.not_after {
-        checks.report(CheckId::KeyExpired, &until);
-    } else if delegation.not_after.since(now) < warn_seconds {
-        checks.report(CheckId::KeyExpiring, &until);
-    }
-}
-
-/// An older copy of a home brings its key along, though another one may be delegated since.
-fn check_own_key(
-    checks: &mut Checks,
-    own: &KnownPublisher,
-    node: Option<&NetworkView>,
-    home: &Home,
-) {
-    let (delegated, here) = (
-        own.log.delegation().map(|delegation| delegation.signer),
-        node.and_then(|node| node.signing_key),
-    );
-    if delegated
-        .zip(here)
-        .is_some_and(|(delegated, here)| delegated != here)
-    {
-        let key = home.signing_key();
-        let is_in_file = delegated.is_some_and(|delegated| holds(&key, delegated).unwrap_or(false));
-        let stale = if is_in_file && home.uses_credential() {
-            "credential"
-        } else {
-            "file"
-        };
-        checks.report(
-            CheckId::KeyOther,
-            &args!["stale" => stale, "where" => key.display().to_string()],
-        );
-    }
-}
-
-/// Whoever breaks into the node must not find what could replace its keys.
-fn check_root_keys(checks: &mut Checks, home: &Home) {
-    let folders = in_home(home);
-    if !folders.is_empty() {
-        let folders: Vec<String> = folders
-            .iter()
-            .map(|folder| folder.display().to_string())
-            .collect();
-        checks.report(
-            CheckId::RootKeysHere,
-            &args!["folders" => folders.join(", ")],
-        );
+    let Some(head) = &own.head else { return };
+    if keys.moved {
+        checks.report(CheckId::Moved, &args!["epoch" => head.epoch.to_string()]);
+    } else if own.is_silent(now) {
+        let day = day_of(checks.language(), moment_of(head.issued));
+        checks.report(CheckId::Silent, &args!["day" => day]);
     }
 }
 

@@ -55,8 +55,6 @@ pub struct Thresholds {
     pub lag_max_seconds: u64,
     /// What has to be free on the disk.
     pub disk_free_min: Share,
-    /// Seconds before the end of the signing key's delegation.
-    pub key_warn_seconds: u64,
     /// Seconds that the newest backup may be old.
     pub backup_max_age_seconds: u64,
 }
@@ -69,12 +67,6 @@ impl From<&Health> for Thresholds {
             lag_max_seconds: settings.lag_max.duration().as_secs(),
             disk_free_min: settings.disk_free_min,
             backup_max_age_seconds: settings.backup_max_age.duration().as_secs(),
-            key_warn_seconds: settings
-                .key_warn
-                .iter()
-                .map(|span| span.duration().as_secs())
-                .max()
-                .unwrap_or_default(),
         }
     }
 }

@@ -1,7 +1,8 @@
 //! Answers `inbox`: messages that concern this county, derived from the stored catalogs.
 //!
 //! Only which messages were read is stored, under [`READ_MEMORY`]. The id of a message is made of
-//! what happened, so a further change of the same entry is a new message.
+//! what happened, so a further change of the same entry is a new message. It never contains a
+//! `rev`, which a recovery resets.
 
 use std::collections::BTreeSet;
 
@@ -18,6 +19,7 @@ use kreisnetz_identity::Digest;
 use super::item::title;
 use super::matching::counterpart;
 use super::{Answered, Context, QueryView, Question};
+use crate::assets::{Sighting, unconfirmed};
 use crate::derived::{Adoption, KnownPublisher, RECALL, Subject};
 use crate::home::store::read_failure;
 use crate::system::clock::{midnight, moment_of};
@@ -97,6 +99,9 @@ impl QueryView {
                 self.of_adoption(subject, adoption, lang, &mut items)?;
             }
         }
+        for seen in unconfirmed(&self.reader, &self.derived)? {
+            items.extend(self.of_unconfirmed(seen, lang)?);
+        }
         self.of_own_entries(own, lang, &mut items)?;
         self.of_judgements(lang, &mut items)?;
         items.extend(self.vouches_ending());
@@ -119,6 +124,29 @@ impl QueryView {
             .unwrap_or_default())
     }
 
+    /// Returns the message about unconfirmed files, if somebody here fetched or adopted them.
+    fn of_unconfirmed(&self, seen: Sighting, lang: &str) -> Result<Option<InboxItem>, Failure> {
+        let Some(known) = self.derived.publisher(&seen.publisher) else {
+            return Ok(None);
+        };
+        let name = self.name_of(&seen.publisher, &seen.slug);
+        let (at, key) = (moment_of(known.updated(1, None)), seen.manifest.to_string());
+        let mut item = self.message(InboxKind::FilesUnconfirmed, &name, Some(known), at, &key);
+        item.version_before = seen.version.map(Foreign::from);
+        item.next = "kreisnetz help files_unconfirmed".to_owned();
+        let subject = (seen.publisher, seen.slug);
+        if let Some(adoption) = crate::derived::in_use(&self.derived, self.membership.own, &subject)
+            && let Some(entry) = self.adopted_entry(adoption)?
+            && let Some(manifest) = entry.asset().and_then(|asset| asset.manifest())
+            && manifest.digest() == seen.manifest
+        {
+            item.about = Some(self.name_of(&adoption.adopter, &adoption.slug));
+            item.title = Some(title(&entry, lang));
+            item.version_before = entry.content_version().map(Foreign::from);
+        }
+        Ok((seen.is_fetched || item.about.is_some()).then_some(item))
+    }
+
     /// New versions, withdrawals, and confirmations that are due.
     fn of_adoption(
         &self,
@@ -136,15 +164,11 @@ impl QueryView {
             .leaf(&subject.0, &subject.1)
             .map_err(read_failure)?;
         if let (Some(known), Some(leaf)) = (known, leaf) {
-            let at = moment_of(known.updated(leaf.rev(), None));
+            let held = self.live_of(subject)?.filter(|held| !held.is_recalled());
+            let at = moment_of(known.updated(leaf.rev(), held.as_ref().map(|held| &held.entry)));
             let from = |what, key: &str| {
-                self.message(
-                    what,
-                    &name,
-                    Some(known),
-                    at,
-                    &format!("{key} {}", leaf.rev()),
-                )
+                let key = format!("{key} {}", adoption.about_digest);
+                self.message(what, &name, Some(known), at, &key)
             };
             match leaf.content() {
                 Content::Withdrawn { reason } => {
@@ -163,9 +187,7 @@ impl QueryView {
                         ..item
                     });
                 }
-                Content::Live { digest, .. }
-                    if *digest != adoption.about_digest && leaf.rev() > adoption.about_seq =>
-                {
+                Content::Live { digest, .. } if *digest != adoption.about_digest => {
                     let mut item = from(InboxKind::NewVersion, &digest.to_string());
                     item.title = self.title_of(digest, lang)?;
                     item.version_after = self.version_of(digest)?;
@@ -210,7 +232,7 @@ impl QueryView {
         lang: &str,
         items: &mut Vec<InboxItem>,
     ) -> Result<(), Failure> {
-        let (id, mut support) = (own.log.publisher(), Vec::new());
+        let (id, mut support) = (own.identity.publisher(), Vec::new());
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
             let subject = (id, leaf.slug().clone());
             let name = self.name_of(&id, leaf.slug());
@@ -219,13 +241,16 @@ impl QueryView {
                     .counted(&subject, &self.membership, self.today())
             {
                 let adopted = self.name_of(&adoption.adopter, &adoption.slug);
-                let at = moment_of(known.updated(adoption.rev, None));
+                let Some(held) = self.live_of(&(adoption.adopter, adoption.slug.clone()))? else {
+                    continue;
+                };
+                let at = moment_of(known.updated(adoption.rev, Some(&held.entry)));
                 let mut item = self.message(
                     InboxKind::Adoption,
                     &adopted,
                     Some(known),
                     at,
-                    &format!("{} {}", adoption.stage, adoption.rev),
+                    &held.entry.digest().to_string(),
                 );
                 item.version_before = self.version_in_use(adoption)?;
                 item.title = leaf
@@ -295,8 +320,13 @@ impl QueryView {
                 };
                 let name = self.name_of(&judgement.author, &judgement.slug);
                 let at = moment_of(known.updated(judgement.rev, Some(&held.entry)));
-                let mut item =
-                    self.message(what, &name, Some(known), at, &judgement.rev.to_string());
+                let mut item = self.message(
+                    what,
+                    &name,
+                    Some(known),
+                    at,
+                    &held.entry.digest().to_string(),
+                );
                 item.title = Some(title(&held.entry, lang));
                 item.next = format!("kreisnetz show {name}");
                 items.push(InboxItem {

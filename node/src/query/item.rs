@@ -5,7 +5,6 @@ use kreisnetz_api::{AdoptionCounts, FileCounts, Foreign, Freshness};
 use kreisnetz_entries::entry::{Conformance, Entry};
 use kreisnetz_entries::schema::Known;
 use kreisnetz_identity::{Digest, Timestamp};
-use kreisnetz_protocol::limits::CLOCK_TOLERANCE_SECONDS;
 
 use super::QueryView;
 use super::finding::Found;
@@ -82,22 +81,12 @@ impl QueryView {
         if found.is_recalled() {
             return Freshness::Withdrawn;
         }
-        if found.known.is_cut_off(found.leaf.rev()) {
-            return Freshness::Frozen;
-        }
         let is_over = last_day(&found.entry).is_some_and(|last| last < self.today());
-        if is_over || updated < self.stale_before() || self.has_expired(found.known) {
+        if is_over || updated < self.stale_before() || found.known.is_silent(self.now) {
             Freshness::Stale
         } else {
             Freshness::Current
         }
-    }
-
-    pub(super) fn has_expired(&self, known: &KnownPublisher) -> bool {
-        known
-            .head
-            .as_ref()
-            .is_some_and(|head| head.is_expired(self.now, CLOCK_TOLERANCE_SECONDS))
     }
 
     /// Returns the moment before which a last change is too long ago.

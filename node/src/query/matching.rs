@@ -101,14 +101,20 @@ pub(super) fn fitting<'a, 'l>(
     found: &Found<'_>,
     others: &'a [Found<'l>],
 ) -> Vec<(Fit, &'a Found<'l>)> {
-    let land = |request: &Found<'_>| request.known.log.ags().map(|ags| ags.land().to_owned());
+    let land = |request: &Found<'_>| {
+        request
+            .known
+            .identity
+            .ags()
+            .map(|ags| ags.land().to_owned())
+    };
     let fit_of = |other: &'a Found<'l>| match found.entry.kind() {
         Some(Kind::SupportRequest) => fit(&other.entry, &found.entry, land(found).as_deref()),
         _ => fit(&found.entry, &other.entry, land(other).as_deref()),
     };
     let others = others
         .iter()
-        .filter(|other| other.known.log.publisher() != found.known.log.publisher());
+        .filter(|other| other.known.identity.publisher() != found.known.identity.publisher());
     let mut fits: Vec<_> = others
         .filter_map(|other| Some((fit_of(other)?, other)))
         .collect();

@@ -38,10 +38,15 @@ impl Question for OverviewRequest {
         let compared_at = node
             .as_ref()
             .and_then(|node| node.reconciled_at)
-            .or_else(|| view.derived.last_signed_by_others(&view.membership.own));
+            .or_else(|| {
+                let others = view
+                    .searched()
+                    .filter(|(id, _)| **id != view.membership.own);
+                let dates = others.filter_map(|(_, known)| Some(known.head.as_ref()?.issued));
+                dates.filter(|issued| *issued <= view.now).max()
+            });
         let is_young = compared_at.is_none()
             || node.is_some_and(|node| node.uptime_seconds < STARTING_SECONDS);
-        let key_ends = own.log.delegation().map(|delegation| delegation.not_after);
         let (mut news, _) = view.messages(self.lang.as_deref().unwrap_or("en"))?;
         news.retain(|item| {
             item.what.needs_decision() || view.as_of.unix() - item.at.unix() <= NEWS_SECONDS
@@ -54,9 +59,6 @@ impl Question for OverviewRequest {
             is_starting: is_young && catalogs + u64::from(own.head.is_none()) < expected_catalogs,
             entries: view.reader.entry_count().map_err(read_failure)?,
             compared_at: compared_at.map(moment_of),
-            key_ends: key_ends
-                .filter(|end| *end <= view.now.plus(context.home.thresholds.key_warn_seconds))
-                .map(moment_of),
             news,
         }))
     }

@@ -59,7 +59,7 @@ impl QueryView {
         let own = self.own()?;
         let county = own
             .county()
-            .filter(|county| Some(county.ags()) == own.log.ags())
+            .filter(|county| Some(county.ags()) == own.identity.ags())
             .map_or_else(|| own.name().into_owned(), |county| county.full_name());
         let mut answer = self.answer(PaperData {
             county: county.into(),
@@ -107,7 +107,6 @@ fn open_points(shown: &ShowData, entry: &Entry, today: Date) -> Vec<OpenPoint> {
         Freshness::Current => None,
         Freshness::Stale => Some(OpenPoint::Stale),
         Freshness::Withdrawn => Some(OpenPoint::Recalled),
-        Freshness::Frozen => Some(OpenPoint::Frozen),
     };
     let state = match entry.state() {
         Some("discontinued" | "suspended" | "archived" | "expired") => {

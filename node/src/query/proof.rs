@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Evidence, Leaf, Proof, Since};
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{IdentityLog, PublisherId};
+use kreisnetz_identity::PublisherId;
 
 use super::QueryView;
 use crate::home::store::read_failure;
@@ -42,10 +42,10 @@ impl QueryView {
         let witnesses = self
             .witnesses(serving.head())?
             .into_iter()
-            .map(|(witness, log)| (witness, IdentityLog::clone(log)));
+            .map(|(witness, identity)| (witness, identity.clone()));
         let proof = Proof::of(Evidence {
             head: serving.head(),
-            identity: &known.log,
+            identity: &known.identity,
             leaves: serving.leaves(),
             slug: &slug,
             entry: entry.as_deref(),

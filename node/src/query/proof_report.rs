@@ -1,7 +1,7 @@
 //! Describes proof files for people: what a valid one proves, and what is wrong with an invalid
 //! one.
 //!
-//! `kreisnetz-catalog` does the verification. No node or home is needed.
+//! `kreisnetz-catalog` does the verification. Nothing here needs a node or a home.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
@@ -13,7 +13,7 @@ use kreisnetz_catalog::{
 };
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::{county, text};
-use kreisnetz_identity::{Class, Timestamp};
+use kreisnetz_identity::Class;
 
 use crate::system::clock::moment_of;
 
@@ -41,13 +41,7 @@ pub fn parse_digits(text: &str) -> Result<String, Failure> {
 
 /// Checks one file; what does not hold is data, not a failure.
 #[must_use]
-pub fn verify(
-    file: &str,
-    bytes: &[u8],
-    digits: Option<&str>,
-    now: Timestamp,
-    lang: &str,
-) -> VerifiedFile {
+pub fn verify(file: &str, bytes: &[u8], digits: Option<&str>, lang: &str) -> VerifiedFile {
     let item = |state, fault, digits, shown| VerifiedFile {
         file: file.to_owned(),
         state,
@@ -67,7 +61,7 @@ pub fn verify(
         }
     };
     let compared = compared(&report, digits);
-    let shown = Some(summarize(&report, now, lang));
+    let shown = Some(summarize(&report, lang));
     if compared == DigitsState::Different {
         return item(FileState::Invalid, Some(other_digits()), compared, shown);
     }
@@ -96,7 +90,7 @@ fn compared(report: &ProofReport, digits: Option<&str>) -> DigitsState {
 
 /// Returns what a proof shows, to be told to people and programs.
 #[must_use]
-pub fn summarize(report: &ProofReport, now: Timestamp, lang: &str) -> Shown {
+pub fn summarize(report: &ProofReport, lang: &str) -> Shown {
     let publisher = publisher(&report.publisher);
     let (claim, leaf, bytes) = match &report.claim {
         ProvenClaim::Entry { leaf, bytes } => (Claim::Entry, Some(leaf), Some(bytes)),
@@ -126,14 +120,14 @@ pub fn summarize(report: &ProofReport, now: Timestamp, lang: &str) -> Shown {
         reason,
         publisher,
         network: report.network.to_string(),
-        signed: head(report, now),
+        signed: head(report),
         witnesses: report.witnesses.iter().map(witness).collect(),
         witnessed_since: report.witnessed_since().map(moment_of),
         contradicted_by: report.contradictions.iter().map(witness).collect(),
     }
 }
 
-fn head(report: &ProofReport, now: Timestamp) -> ShownHead {
+fn head(report: &ProofReport) -> ShownHead {
     let head = &report.head;
     ShownHead {
         epoch: head.epoch,
@@ -141,8 +135,7 @@ fn head(report: &ProofReport, now: Timestamp) -> ShownHead {
         head: head.digest().to_string(),
         root: head.root.to_string(),
         issued: moment_of(head.issued),
-        expires: moment_of(head.expires),
-        expired: head.is_expired(now, 0),
+        superseded: false,
     }
 }
 
@@ -152,6 +145,8 @@ fn witness(witness: &ProvenWitness) -> ShownWitness {
     ShownWitness {
         publisher,
         issued,
+        key_epoch: witness.epoch,
+        superseded: false,
         epoch: position.epoch,
         seq: position.seq,
     }
@@ -193,7 +188,6 @@ pub fn fault(error: &ProofError) -> ProofFault {
         ProofError::Identity(_) => (ErrorCode::ProofInvalid, "identity"),
         ProofError::Head(_) => (ErrorCode::ProofInvalid, "head"),
         ProofError::Refused(_) => (ErrorCode::SignatureInvalid, "signature"),
-        ProofError::Publisher => (ErrorCode::ProofInvalid, "publisher"),
         ProofError::Leaf => (ErrorCode::ProofInvalid, "leaf"),
         ProofError::Path => (ErrorCode::ProofInvalid, "path"),
         ProofError::Entry => (ErrorCode::HashMismatch, "entry"),
@@ -249,7 +243,7 @@ mod tests {
 
     #[test]
     fn junk_is_no_proof_and_says_which_part() {
-        let item = verify("x", b"junk", None, Timestamp::default(), "en");
+        let item = verify("x", b"junk", None, "en");
         assert_eq!(
             (item.state, item.fault.unwrap().part.as_str()),
             (FileState::Invalid, "form")

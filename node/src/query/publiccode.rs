@@ -47,7 +47,7 @@ impl QueryView {
             return Ok(None);
         };
         self.allow_files(found.known, &found.entry, &found.reference())?;
-        let Some(list) = self.list(found.known.log.publisher(), &found.entry)? else {
+        let Some(list) = self.list(found.known.identity.publisher(), &found.entry)? else {
             return Ok(None);
         };
         let file = list
@@ -76,8 +76,8 @@ impl QueryView {
         let name = full_name(found.known);
         let contractor = self.contractor(&found.entry)?;
         let context = Around {
-            id: found.known.log.publisher(),
-            ags: found.known.log.ags(),
+            id: found.known.identity.publisher(),
+            ags: found.known.identity.ags(),
             name: &name,
             contact: profile.as_ref().and_then(Entry::contact),
             used_by: &users,
@@ -114,7 +114,7 @@ impl QueryView {
     fn profile_of(&self, known: &KnownPublisher) -> Result<Option<Entry>, Failure> {
         let slug = PROFILE.parse().map_err(Failure::internal)?;
         Ok(self
-            .live_of(&(known.log.publisher(), slug))?
+            .live_of(&(known.identity.publisher(), slug))?
             .map(|found| found.entry))
     }
 
@@ -132,6 +132,6 @@ impl QueryView {
 fn full_name(known: &KnownPublisher) -> String {
     let listed = known
         .county()
-        .filter(|_| known.log.class() == kreisnetz_identity::Class::County);
+        .filter(|_| known.identity.class() == kreisnetz_identity::Class::County);
     listed.map_or_else(|| known.name().into_owned(), |county| county.full_name())
 }

@@ -1,21 +1,17 @@
-//! Answers `publisher`: one publisher's identity, membership, heads and contradictions.
+//! Answers `publisher`: one publisher's identity, membership and heads.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    Answer, ContraryHead, EquivocationNote, FrozenAt, FrozenCause, HeadLink, HeadNote,
-    IdentityNote, KeyNote, KeyPurpose, KeysInForce, Publisher, PublisherData, PublisherRequest,
-    SigningKey,
+    Answer, ConflictHead, ConflictNote, HeadLink, HeadNote, Publisher, PublisherData,
+    PublisherRequest,
 };
-use kreisnetz_catalog::{Equivocation, FreezePoint, Head, is_healed};
-use kreisnetz_identity::{
-    Digest, Event, IdentityLog, KeyDigest, PublicKey, PublisherId, Recovery, Timestamp, Verified,
-};
+use kreisnetz_catalog::{Conflict, Head};
+use kreisnetz_identity::{Digest, Verified};
 use kreisnetz_store::HISTORY_HEADS_MAX;
 
 use super::{Answered, Context, QueryView, Question};
 use crate::derived::KnownPublisher;
 use crate::home::store::read_failure;
-use crate::keys::claim_note;
 use crate::system::clock::moment_of;
 
 impl QueryView {
@@ -29,60 +25,21 @@ impl QueryView {
         request: &PublisherRequest,
     ) -> Result<Answer<PublisherData>, Failure> {
         let known = self.named(&request.county)?;
-        let (id, contradictions) = (known.log.publisher(), &known.contradictions);
-        let incidents = contradictions.incidents();
         Ok(self.answer(PublisherData {
             publisher: self.membership.publisher(known),
-            check_digits: id.check_digits().to_string(),
+            check_digits: known.identity.publisher().check_digits().to_string(),
             path: self.path(known),
-            events: known
-                .log
-                .events()
-                .map(|event| event_note(event, &known.log))
-                .collect(),
-            keys: keys_in_force(&known.log),
             heads: self.head_notes(known)?,
-            successors: self.successors(known),
-            claims: known.log.pending_claims().iter().map(claim_note).collect(),
-            guardians: self.shown_of(known.log.guardians()),
-            conflicts: self.rivals(known),
-            frozen: frozen_at(known),
-            equivocations: incidents
-                .proofs
-                .iter()
-                .map(|(proof, seen)| proof_note(proof, *seen, known))
-                .collect(),
-            equivocations_more: incidents.more,
+            rivals: self.rivals(known),
+            conflict: known.conflict.as_deref().map(conflict_note),
         }))
-    }
-
-    /// Returns who goes on from a publisher, where they do: one that nobody calls its predecessor
-    /// has not ended.
-    pub(super) fn successors(&self, known: &KnownPublisher) -> Vec<Publisher> {
-        let identity = |id: &PublisherId| self.derived.publisher(id).map(|known| &*known.log);
-        match known
-            .log
-            .succession()
-            .filter(|_| known.log.is_succeeded(identity))
-        {
-            Some(succession) => self.shown_of(&succession.successors),
-            None => Vec::new(),
-        }
-    }
-
-    fn shown_of(&self, ids: &[PublisherId]) -> Vec<Publisher> {
-        let known = ids.iter().filter_map(|id| self.derived.publisher(id));
-        let mut shown: Vec<Publisher> = known
-            .map(|known| self.membership.publisher(known))
-            .collect();
-        shown.sort_by(|a, b| a.slug.cmp(&b.slug));
-        shown
     }
 
     fn rivals(&self, known: &KnownPublisher) -> Vec<Publisher> {
         let same = |other: &&KnownPublisher| {
-            let claims_same = other.log.ags().is_some() && other.log.ags() == known.log.ags();
-            claims_same && other.log.publisher() != known.log.publisher()
+            let claims_same =
+                other.identity.ags().is_some() && other.identity.ags() == known.identity.ags();
+            claims_same && other.identity.publisher() != known.identity.publisher()
         };
         self.derived
             .publishers
@@ -96,7 +53,7 @@ impl QueryView {
         // One more than is shown says how the last one shown goes on.
         let heads = self
             .reader
-            .history_of(&known.log, HISTORY_HEADS_MAX + 1)
+            .history_of(&known.identity, HISTORY_HEADS_MAX + 1)
             .map_err(read_failure)?;
         let before = heads
             .iter()
@@ -132,28 +89,6 @@ impl Question for PublisherRequest {
     }
 }
 
-/// Says where a catalog is cut off, or that it goes no further.
-fn frozen_at(known: &KnownPublisher) -> Option<FrozenAt> {
-    let (cause, seq, head) = match (known.contradictions.frozen(), known.log.frozen()) {
-        (Some(FreezePoint::NOTHING), _) if known.is_voided() => (FrozenCause::Voided, 0, None),
-        (Some(point), _) => (FrozenCause::Heads, point.seq(), point.head()),
-        (None, Some(_)) => {
-            let newest = known.head.as_ref();
-            (
-                FrozenCause::Identity,
-                newest.map_or(0, |head| head.seq),
-                newest.map(|head| head.digest()),
-            )
-        }
-        (None, None) => return None,
-    };
-    Some(FrozenAt {
-        cause,
-        seq,
-        head: head.map(|digest| digest.to_string()),
-    })
-}
-
 fn head_note(head: &Verified<Head>, before: Option<Digest>, known: &KnownPublisher) -> HeadNote {
     HeadNote {
         epoch: head.epoch,
@@ -161,7 +96,6 @@ fn head_note(head: &Verified<Head>, before: Option<Digest>, known: &KnownPublish
         digest: head.digest().to_string(),
         prev: head.prev.map(|digest| digest.to_string()),
         issued: moment_of(head.issued),
-        expires: moment_of(head.expires),
         count: head.count,
         link: link(head.prev, before),
         received_unix_ms: known.received.unix_ms(head.position()),
@@ -180,102 +114,15 @@ fn link(prev: Option<Digest>, before: Option<Digest>) -> HeadLink {
     }
 }
 
-fn event_note(event: &Verified<Event>, log: &IdentityLog) -> IdentityNote {
-    let note = IdentityNote {
-        n: event.place(),
-        kind: event.kind().to_owned(),
-        digest: event.digest().to_string(),
-        created: moment_of(event.created()),
-        epoch: 1,
-        keys: Vec::new(),
-        not_before: None,
-        not_after: None,
-        resolves: Vec::new(),
-        in_force: log.is_in_force(&event.digest()),
-    };
-    match &**event {
-        Event::Inception(inception) => IdentityNote {
-            keys: root_keys(&inception.keys, &inception.next),
-            ..note
-        },
-        Event::Delegation(delegation) => IdentityNote {
-            epoch: delegation.epoch,
-            keys: keys(KeyPurpose::Signing, [delegation.signer.commitment()]).collect(),
-            not_before: Some(moment_of(delegation.not_before)),
-            not_after: Some(moment_of(delegation.not_after)),
-            resolves: delegation.resolves.iter().map(Digest::to_string).collect(),
-            ..note
-        },
-        Event::Rotation(rotation) => IdentityNote {
-            epoch: rotation.epoch,
-            keys: root_keys(&rotation.keys, &rotation.next),
-            resolves: rotation.resolves.iter().map(Digest::to_string).collect(),
-            ..note
-        },
-        Event::Revocation(revocation) => IdentityNote {
-            keys: keys(KeyPurpose::Signing, [revocation.key.commitment()]).collect(),
-            ..note
-        },
-        Event::Recovery(Recovery::Claim(claim)) => IdentityNote {
-            keys: root_keys(&claim.keys, &claim.next),
-            ..note
-        },
-        Event::Recovery(Recovery::Complete(completion)) => IdentityNote {
-            epoch: completion.epoch,
-            ..note
-        },
-        Event::Recovery(Recovery::Veto(_)) | Event::Succession(_) => note,
-    }
-}
-
-fn keys_in_force(log: &IdentityLog) -> KeysInForce {
-    let digits = |key: KeyDigest| key.check_digits().to_string();
-    KeysInForce {
-        root: log
-            .root_keys()
-            .iter()
-            .map(|key| digits(key.commitment()))
-            .collect(),
-        next: log.next_keys().iter().copied().map(digits).collect(),
-        signing: log.delegation().map(|delegation| SigningKey {
-            check_digits: digits(delegation.signer.commitment()),
-            epoch: delegation.epoch,
-            not_before: moment_of(delegation.not_before),
-            not_after: moment_of(delegation.not_after),
+fn conflict_note(conflict: &Conflict) -> ConflictNote {
+    let position = conflict.position();
+    ConflictNote {
+        epoch: position.epoch,
+        seq: position.seq,
+        heads: conflict.heads().each_ref().map(|head| ConflictHead {
+            digest: head.digest().to_string(),
+            issued: moment_of(head.issued),
         }),
-    }
-}
-
-fn root_keys(root: &[PublicKey], next: &[KeyDigest]) -> Vec<KeyNote> {
-    keys(KeyPurpose::Root, root.iter().map(PublicKey::commitment))
-        .chain(keys(KeyPurpose::Next, next.iter().copied()))
-        .collect()
-}
-
-fn keys(
-    purpose: KeyPurpose,
-    digests: impl IntoIterator<Item = KeyDigest>,
-) -> impl Iterator<Item = KeyNote> {
-    digests.into_iter().map(move |digest| KeyNote {
-        purpose,
-        check_digits: digest.check_digits().to_string(),
-    })
-}
-
-fn proof_note(proof: &Equivocation, seen: Timestamp, known: &KnownPublisher) -> EquivocationNote {
-    let head = |head: &Verified<Head>| ContraryHead {
-        epoch: head.epoch,
-        seq: head.seq,
-        digest: head.digest().to_string(),
-        prev: head.prev.map(|digest| digest.to_string()),
-        root: head.root.to_string(),
-        issued: moment_of(head.issued),
-    };
-    EquivocationNote {
-        id: proof.id().to_string(),
-        known_since: moment_of(seen),
-        healed: is_healed(proof, &known.log),
-        heads: proof.heads().iter().map(head).collect(),
     }
 }
 

@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Part;
-use kreisnetz_api::{File, OwnHead, PeerItem, TrafficStatus, Unreached};
+use kreisnetz_api::{File, PeerItem, TrafficStatus, Unreached};
 use kreisnetz_catalog::Position;
-use kreisnetz_identity::{PublicKey, PublisherId, Timestamp};
-use kreisnetz_protocol::{ClockDifference, OwnLineWait};
+use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_protocol::ClockDifference;
 
 use crate::assets::{AssetFiles, NamedAsset};
 use crate::home::Space;
@@ -37,20 +37,18 @@ pub struct NetworkView {
     pub uptime_seconds: u64,
     /// Number of connected nodes.
     pub connected: u64,
+    /// Those of `connected` that belong to other members.
+    pub connected_members: u64,
     /// Nodes in the address book.
     pub known: u64,
-    /// Seconds since there were last as many connections as the settings want; 0 while there are.
+    /// Seconds since there were last as many members' nodes as the settings want; 0 while there are.
     pub lonely_seconds: u64,
     /// Why others were not reached, the last tries first.
     pub unreached: Vec<Unreached>,
     /// Host and port of the proxy between this node and the others, where there is one.
     pub proxy: Option<String>,
-    /// Connected nodes that hold the newest own head, where they were asked.
+    /// Connected nodes of other members that hold the newest own head, where they were asked.
     pub held_by: Option<u64>,
-    /// Whether peers agree which own head is the newest.
-    pub own_head: OwnHead,
-    /// What that waits for; nothing where they agree.
-    pub own_line: Option<OwnLineWait>,
     /// Last time the frontier was compared with a peer.
     pub reconciled_at: Option<Timestamp>,
     /// How far the own clock is from those of other members.
@@ -61,8 +59,6 @@ pub struct NetworkView {
     pub failed: Vec<Part>,
     /// Files that the next start needs and will not find.
     pub lost_files: Vec<String>,
-    /// The key that this node signs with; nothing where its file is gone.
-    pub signing_key: Option<PublicKey>,
     /// How much room there is on the disk.
     pub space: Space,
     /// Settings that are not in force yet; nothing where the files hold something that is not

@@ -43,7 +43,7 @@ impl QueryView {
             stale_before: i64::try_from(self.stale_before().as_seconds()).ok(),
             stale_publishers: self
                 .searched()
-                .filter(|(_, known)| self.has_expired(known))
+                .filter(|(_, known)| known.is_silent(self.now))
                 .map(|(id, _)| *id.as_bytes())
                 .collect(),
             hide_stale: self.settings.hide_stale && !request.all,
@@ -113,9 +113,9 @@ impl QueryView {
         let population = self.population()?;
         for (rank, hit) in (request.offset + 1..).zip(&found.hits) {
             let Ok(slug) = hit.slug.parse() else { continue };
-            // The index may name what was withdrawn or frozen a moment ago.
+            // The index may still contain an entry that was just withdrawn.
             let held = self.live_of(&(PublisherId::from_bytes(hit.publisher), slug))?;
-            if let Some(entry) = held.filter(|held| !held.known.is_cut_off(held.leaf.rev())) {
+            if let Some(entry) = held {
                 let (stated, same_list) = (
                     self.stated(&entry.subject()),
                     self.published_elsewhere(&entry)?,

@@ -26,6 +26,9 @@ impl QueryView {
         let (mut answer, found) = (self.show_brief(request)?, self.find(&request.reference)?);
         answer.data.alternative = self.alternative(&found);
         answer.data.signed.witnesses = Some(self.witness_count(found.known, found.head)?);
+        if self.unconfirmed_in_use()?.contains(&found.subject()) {
+            answer = answer.warn("files_unconfirmed", Some(found.reference()));
+        }
         Ok(answer)
     }
 
@@ -99,14 +102,6 @@ impl QueryView {
             entry,
         };
         let mut answer = self.answer(data);
-        let successors = self.successors(found.known);
-        if !successors.is_empty() {
-            let names: Vec<_> = successors
-                .into_iter()
-                .map(|publisher| publisher.slug)
-                .collect();
-            answer = answer.warn("succeeded", Some(names.join(", ")));
-        }
         answer
             .warnings
             .extend(super::mirrors::warnings(&answer.data.entry));
@@ -201,7 +196,6 @@ fn signed(found: &Found<'_>) -> Signed {
         prev: head.prev.map(|digest| digest.to_string()),
         root: head.root.to_string(),
         issued: moment_of(head.issued),
-        expires: moment_of(head.expires),
         witnesses: None,
     }
 }

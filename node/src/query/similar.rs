@@ -18,7 +18,7 @@ impl QueryView {
         let Ok(slug) = Kind::County.name().parse() else {
             return Ok(None);
         };
-        let held = self.live_of(&(known.log.publisher(), slug))?;
+        let held = self.live_of(&(known.identity.publisher(), slug))?;
         let own = held
             .as_ref()
             .and_then(|held| Profile::of_entry(&held.entry.county()?));
@@ -35,7 +35,7 @@ impl QueryView {
         };
         let mut others = Vec::new();
         for (id, known) in self.searched() {
-            if *id == county.log.publisher() {
+            if *id == county.identity.publisher() {
                 continue;
             }
             if let Some(distance) = self.profile(known)?.and_then(|other| own.distance(&other)) {
@@ -45,7 +45,7 @@ impl QueryView {
         others.sort_by(|(a, near), (b, far)| {
             near.sum()
                 .total_cmp(&far.sum())
-                .then_with(|| a.log.ags().cmp(&b.log.ags()))
+                .then_with(|| a.identity.ags().cmp(&b.identity.ags()))
         });
         Ok(others)
     }
@@ -86,11 +86,8 @@ impl QueryView {
         let mut adopted: Vec<String> = self
             .derived
             .ledger
-            .by(known.log.publisher())
-            .filter(|(_, adoption)| {
-                adoption.class(self.today()) != AdoptionClass::Ended
-                    && !known.is_cut_off(adoption.rev)
-            })
+            .by(known.identity.publisher())
+            .filter(|(_, adoption)| adoption.class(self.today()) != AdoptionClass::Ended)
             .map(|(subject, _)| self.name_of(&subject.0, &subject.1))
             .collect();
         adopted.sort();
@@ -115,7 +112,7 @@ impl QueryView {
         let like = self.like(self.own()?)?;
         Ok(like
             .into_iter()
-            .map(|(known, distance)| (known.log.publisher(), distance.weight()))
+            .map(|(known, distance)| (known.identity.publisher(), distance.weight()))
             .collect())
     }
 

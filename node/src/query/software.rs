@@ -42,9 +42,8 @@ impl QueryView {
     ///
     /// # Errors
     ///
-    /// `frozen` where the own catalog is cut off, `store_damaged`.
+    /// `store_damaged`.
     pub fn software(&self, page: &PageRequest) -> Result<Page<SoftwareItem>, Failure> {
-        self.require_whole(self.own()?)?;
         let is_at = |one: &Software<'_>, url: &str| {
             same_place(&one.url, url)
                 || self.aliases(one).iter().any(|alias| same_place(alias, url))
@@ -62,12 +61,9 @@ impl QueryView {
     ///
     /// # Errors
     ///
-    /// `frozen` where it may be among what is cut off of the own catalog, `store_damaged`.
+    /// `store_damaged`.
     pub fn one_software(&self, id: &str) -> Result<Option<SoftwareItem>, Failure> {
         let found = self.all_software()?.into_iter().find(|one| one.id == id);
-        if found.is_none() {
-            self.require_whole(self.own()?)?;
-        }
         Ok(found.and_then(|one| self.software_item(&one)))
     }
 
@@ -83,7 +79,7 @@ impl QueryView {
     /// Its publiccode.yml is looked for, or written, for what is on the page alone; without one it
     /// is no item.
     fn software_item(&self, one: &Software<'_>) -> Option<SoftwareItem> {
-        let reference = self.name_of(&one.known.log.publisher(), one.entry.slug());
+        let reference = self.name_of(&one.known.identity.publisher(), one.entry.slug());
         let file = |native| {
             let bytes = self
                 .publiccode(&PubliccodeRequest {
@@ -139,7 +135,6 @@ impl QueryView {
     ///
     /// As [`Self::software`].
     pub fn software_publishers(&self, page: &PageRequest) -> Result<Page<PublisherItem>, Failure> {
-        self.require_whole(self.own()?)?;
         let mut items = self.all_software_publishers()?;
         items.retain(|item| page.covers(item.created_at));
         Ok(page.of_list(&items, |item| &item.id, |item| Some(item.clone())))
@@ -151,14 +146,8 @@ impl QueryView {
     ///
     /// As [`Self::one_software`].
     pub fn software_publisher(&self, id: &str) -> Result<Option<PublisherItem>, Failure> {
-        let found = self
-            .all_software_publishers()?
-            .into_iter()
-            .find(|item| item.id == id || item.alternative_id == id);
-        if found.is_none() {
-            self.require_whole(self.own()?)?;
-        }
-        Ok(found)
+        let mut publishers = self.all_software_publishers()?.into_iter();
+        Ok(publishers.find(|item| item.id == id || item.alternative_id == id))
     }
 
     fn all_software_publishers(&self) -> Result<Vec<PublisherItem>, Failure> {
@@ -173,26 +162,20 @@ impl QueryView {
                     updated_at: one.updated,
                 })
                 .collect();
-            if code_hosting.is_empty() {
+            let Some(created) = code_hosting.iter().map(|one| one.created_at).min() else {
                 continue;
-            }
-            let created = known
-                .log
-                .chain()
-                .next()
-                .map(|inception| inception.created())
-                .unwrap_or_default();
+            };
             items.push(PublisherItem {
                 id: publisher_id(id),
                 code_hosting,
                 description: known.name().into_owned(),
                 active: true,
                 alternative_id: known
-                    .log
+                    .identity
                     .ags()
                     .map_or_else(|| id.to_string(), |ags| ags.to_string()),
-                created_at: moment_of(created),
-                updated_at: moment_of(known.head.as_ref().map_or(created, |head| head.issued)),
+                created_at: created,
+                updated_at: known.last_signed().map_or(created, moment_of),
             });
         }
         items.sort_by(|a, b| a.id.cmp(&b.id));
@@ -200,7 +183,7 @@ impl QueryView {
     }
 
     fn software_of<'a>(&'a self, known: &'a KnownPublisher) -> Result<Vec<Software<'a>>, Failure> {
-        let publisher = known.log.publisher();
+        let publisher = known.identity.publisher();
         let mut all = Vec::new();
         for leaf in self.reader.leaves(&publisher).map_err(read_failure)? {
             // A leaf names the kind of its entry: most need not be read.

@@ -6,14 +6,18 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::state_of;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Answer, BackupStatus, CatalogStatus, Inbox, KeysStatus, Members, Network, OwnHead, PeerCounts,
-    Replica, StatusData, StatusRequest, StoreStatus,
+    Answer, BackupStatus, CatalogStatus, ForeignHead, ForeignHeads, Inbox, KeysStatus, Members,
+    Network, PeerCounts, Replica, StatusData, StatusRequest, StoreStatus,
 };
-use kreisnetz_catalog::{Membership, NetworkFile};
+use kreisnetz_catalog::{Content, Leaf, Membership, NetworkFile};
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::FIRST_EPOCH;
+use kreisnetz_store::Reader;
 
 use super::{Answered, Context, NetworkView, QueryView, Question, RunningNode, Thresholds};
 use crate::backup::newest;
-use crate::derived::KnownPublisher;
+use crate::derived::{KnownPublisher, RECALL};
+use crate::home::Home;
 use crate::home::proposals::ProposalFolder;
 use crate::home::store::read_failure;
 use crate::system::clock::moment_of;
@@ -46,7 +50,9 @@ impl QueryView {
     pub fn status(&self, context: &StatusContext<'_>) -> Result<Answer<StatusData>, Failure> {
         let known = self.own()?;
         let disk = Disk::of(context.store);
-        let checks = self.checks(known, context, disk);
+        let home = Home::new(context.store.parent().unwrap_or(context.store));
+        let keys = self.keys(known, &home)?;
+        let checks = self.checks(known, context, disk, &keys, &home);
         let node = context.node;
         let data = StatusData {
             state: state_of(&checks),
@@ -70,12 +76,7 @@ impl QueryView {
                 .slugs()
                 .ok()
                 .map(|slugs| slugs.len() as u64),
-            keys: KeysStatus {
-                delegation_expires: known
-                    .log
-                    .delegation()
-                    .map(|delegation| moment_of(delegation.not_after)),
-            },
+            keys,
             store: StoreStatus {
                 format: kreisnetz_store::FORMAT,
                 bytes: disk.store_bytes,
@@ -85,6 +86,17 @@ impl QueryView {
             checks,
         };
         Ok(self.answer(data))
+    }
+
+    fn keys(&self, own: &KnownPublisher, home: &Home) -> Result<KeysStatus, Failure> {
+        let delegation = home.read_delegation()?;
+        let signed = own.head.as_ref().zip(delegation.as_ref());
+        Ok(KeysStatus {
+            check_digits: self.membership.own.check_digits().to_string(),
+            epoch: delegation.as_ref().map(|signed| signed.claims().epoch),
+            moved: signed.is_some_and(|(head, delegation)| !head.is_under(delegation)),
+            foreign_heads: foreign_heads(&self.reader)?,
+        })
     }
 
     pub(super) fn last_backup(
@@ -105,16 +117,15 @@ impl QueryView {
     ) -> Result<CatalogStatus, Failure> {
         let leaves = self
             .reader
-            .leaves(&known.log.publisher())
+            .leaves(&known.identity.publisher())
             .map_err(read_failure)?;
         let head = known.head.as_ref();
         Ok(CatalogStatus {
-            epoch: head.map_or_else(|| known.log.epoch(), |head| head.epoch),
+            epoch: known.epoch().unwrap_or(FIRST_EPOCH),
             seq: head.map_or(0, |head| head.seq),
             entries: leaves.iter().filter(|leaf| leaf.entry().is_some()).count() as u64,
-            expires: head.map(|head| moment_of(head.expires)),
+            issued: head.map(|head| moment_of(head.issued)),
             held_by: node.and_then(|node| node.held_by),
-            own_head: own_head_of(known, node),
         })
     }
 
@@ -142,16 +153,7 @@ impl QueryView {
             admitted: admission.members().count() as u64,
             pending: count(&[Membership::Pending, Membership::Lapsed]),
             conflict: count(&[Membership::Conflict]),
-            frozen: self.frozen().count() as u64,
         }
-    }
-
-    /// Returns the publishers whose catalogs are cut off, one's own too.
-    pub(super) fn frozen(&self) -> impl Iterator<Item = &KnownPublisher> {
-        self.derived
-            .publishers
-            .values()
-            .filter(|known| known.is_frozen())
     }
 }
 
@@ -207,11 +209,49 @@ const fn peer_counts(node: &NetworkView) -> PeerCounts {
     }
 }
 
-/// A proof against one's own catalog is a conflict whatever peers say.
-pub(super) fn own_head_of(known: &KnownPublisher, node: Option<&NetworkView>) -> OwnHead {
-    if known.is_frozen() {
-        OwnHead::Conflict
-    } else {
-        node.map_or(OwnHead::Asking, |node| node.own_head)
+/// Returns the unacknowledged heads of the own catalog that this machine did not sign.
+///
+/// # Errors
+///
+/// `store_damaged`.
+pub fn foreign_heads(reader: &Reader) -> Result<ForeignHeads, Failure> {
+    let foreign = reader.foreign_heads().map_err(read_failure)?;
+    let names = |slugs: &[Slug]| slugs.iter().map(Slug::to_string).collect();
+    let own = reader.own().map_err(read_failure)?;
+    let mut listed = Vec::new();
+    for head in &foreign.listed {
+        let (mut withdrawn, mut recalled) = (Vec::new(), Vec::new());
+        for slug in &head.changed {
+            let leaf = own
+                .map_or(Ok(None), |own| reader.leaf(&own, slug))
+                .map_err(read_failure)?;
+            match leaf.as_ref().map(Leaf::content) {
+                Some(Content::Withdrawn { reason }) if reason == RECALL => {
+                    recalled.push(slug.to_string())
+                }
+                Some(Content::Withdrawn { .. }) => withdrawn.push(slug.to_string()),
+                _ => {}
+            }
+        }
+        listed.push(ForeignHead {
+            epoch: head.rank.epoch,
+            seq: head.rank.seq,
+            digest: head.rank.digest.to_string(),
+            issued: moment_of(head.issued),
+            seen: moment_of(head.seen),
+            merged: head.is_merged,
+            skipped: head.skipped,
+            changed: names(&head.changed),
+            changed_count: head.changed_count,
+            withdrawn,
+            recalled,
+            lost: names(&head.lost),
+            lost_count: head.lost_count,
+        });
     }
+    Ok(ForeignHeads {
+        count: foreign.count,
+        listed,
+        unsaved: reader.lost_entries().map_err(read_failure)?.len() as u64,
+    })
 }

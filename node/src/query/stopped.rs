@@ -13,7 +13,7 @@ use kreisnetz_search::{Index, Searcher};
 use kreisnetz_store::Reader;
 
 use crate::derived::derive;
-use crate::home::store::{open_reader, own_log_of, read_failure};
+use crate::home::store::{open_reader, own_identity_of, read_failure};
 use crate::home::{Home, HomeLock};
 use crate::index::{IndexView, index_in_memory, synonyms};
 use crate::query::{QuerySettings, QueryView};
@@ -43,7 +43,7 @@ pub fn open_stopped(
             .with("found", network.id());
         return Err(failure.with("name", network.name()));
     }
-    let own = own_log_of(&reader)?.publisher();
+    let own = own_identity_of(&reader)?.publisher();
     let derived = derive(&reader)?;
     let membership = membership_of(own, network, policy, (&derived, &reader), day_of(now))?;
     let (derived, membership) = (Arc::new(derived), Arc::new(membership));

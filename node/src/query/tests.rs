@@ -8,7 +8,6 @@ mod counting;
 mod deciding;
 mod demo;
 mod entries;
-mod frozen;
 mod judging;
 #[allow(unreachable_pub)]
 mod new_question;
@@ -18,6 +17,7 @@ mod programme;
 mod proofs;
 mod publiccode;
 mod reading;
+mod recovery;
 mod same;
 mod searching;
 mod standing;

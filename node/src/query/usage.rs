@@ -20,7 +20,7 @@ impl QueryView {
         // The list has counties only, and a municipality does not pay for all of its county.
         let listed = own
             .county()
-            .filter(|county| Some(county.ags()) == own.log.ags());
+            .filter(|county| Some(county.ags()) == own.identity.ags());
         Ok(stated.or(listed.map(|county| county.population())))
     }
 

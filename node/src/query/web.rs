@@ -17,10 +17,10 @@ impl Context<'_> {
         let view = self.catalogs;
         for reference in references {
             if let Ok((known, _)) = view.catalog_of(reference.as_ref())
-                && !view.membership.is_searched(&known.log.publisher())
+                && !view.membership.is_searched(&known.identity.publisher())
             {
                 return Err(Failure::new(ErrorCode::NotAdmitted)
-                    .with("publisher", known.log.publisher().to_string()));
+                    .with("publisher", known.identity.publisher().to_string()));
             }
         }
         Ok(())

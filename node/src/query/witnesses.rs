@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::{Head, Sight, VerifiedWitness, Witness};
-use kreisnetz_identity::{IdentityLog, Verified};
+use kreisnetz_identity::{Identity, Verified};
 
 use super::QueryView;
 use crate::derived::KnownPublisher;
@@ -12,20 +12,24 @@ use crate::home::store::read_failure;
 
 impl QueryView {
     /// Returns the words of members of the network about a head, each verified again; those about
-    /// earlier heads are left out.
+    /// earlier heads, and those signed with a key that was replaced since, are left out.
     pub(super) fn witnesses(
         &self,
         head: &Verified<Head>,
-    ) -> Result<Vec<(VerifiedWitness, &IdentityLog)>, Failure> {
+    ) -> Result<Vec<(VerifiedWitness, &Identity)>, Failure> {
         let collected = self
             .reader
             .witnesses(&head.publisher)
             .map_err(read_failure)?;
         let own = self.own_word(head)?.into_iter();
         let others = collected.iter().filter_map(|bytes| self.word(bytes));
+        let is_current = |witness: &VerifiedWitness| {
+            let newest = self.derived.head(&witness.witness());
+            newest.is_none_or(|newest| newest.epoch <= witness.head().epoch)
+        };
         Ok(own
             .chain(others)
-            .filter(|(witness, _)| witness.sight(head).is_some())
+            .filter(|(witness, _)| witness.sight(head).is_some() && is_current(witness))
             .collect())
     }
 
@@ -36,7 +40,7 @@ impl QueryView {
         known: &KnownPublisher,
         head: &Verified<Head>,
     ) -> Result<u64, Failure> {
-        let provider = known.log.ags().map(|ags| ags.county());
+        let provider = known.identity.ags().map(|ags| ags.county());
         let saw = |witness: &VerifiedWitness| {
             matches!(witness.sight(head), Some(Sight::This | Sight::Later))
         };
@@ -44,7 +48,7 @@ impl QueryView {
         let counties: BTreeSet<_> = witnesses
             .iter()
             .filter(|(witness, _)| saw(witness))
-            .filter_map(|(_, log)| log.ags().map(|ags| ags.county()))
+            .filter_map(|(_, identity)| identity.ags().map(|ags| ags.county()))
             .filter(|county| Some(*county) != provider)
             .collect();
         Ok(counties.len() as u64)
@@ -53,7 +57,7 @@ impl QueryView {
     fn own_word(
         &self,
         head: &Verified<Head>,
-    ) -> Result<Option<(VerifiedWitness, &IdentityLog)>, Failure> {
+    ) -> Result<Option<(VerifiedWitness, &Identity)>, Failure> {
         let word = self
             .reader
             .witness_since(&head.publisher, head.position())
@@ -61,20 +65,20 @@ impl QueryView {
         Ok(word.zip(
             self.derived
                 .publisher(&self.membership.own)
-                .map(|own| own.log.as_ref()),
+                .map(|own| own.identity.as_ref()),
         ))
     }
 
     /// Verifies a collected word; one that is no member's, or does not hold any more, counts for
     /// nothing.
-    fn word(&self, bytes: &[u8]) -> Option<(VerifiedWitness, &IdentityLog)> {
+    fn word(&self, bytes: &[u8]) -> Option<(VerifiedWitness, &Identity)> {
         let speaker = Witness::parse(bytes).ok()?.witness();
         if speaker == self.membership.own || !self.membership.is_searched(&speaker) {
             return None;
         }
-        let log = self.derived.publisher(&speaker)?.log.as_ref();
-        match Witness::verify(bytes, log) {
-            Ok(witness) => Some((witness, log)),
+        let identity = self.derived.publisher(&speaker)?.identity.as_ref();
+        match Witness::verify(bytes, identity) {
+            Ok(witness) => Some((witness, identity)),
             Err(error) => {
                 tracing::warn!(event = "witness_refused", %speaker, %error, "a kept witness does not verify");
                 None

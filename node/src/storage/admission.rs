@@ -7,8 +7,9 @@ use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::NetworkFile;
 use kreisnetz_catalog::admission::{
-    Admission, Holds, Identity, Membership, Outcome, Policy, Register,
+    Admission, Holds, Membership, Outcome, Policy, Profile, Register,
 };
+use kreisnetz_entries::Vouch;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_store::Reader;
 use tokio::sync::watch;
@@ -58,7 +59,7 @@ impl Admitting {
         self.due.subscribe()
     }
 
-    /// Takes over what these publishers' logs and catalogs say now.
+    /// Updates admission from the current identities and catalogs of these publishers.
     pub(crate) fn follow<'a>(
         &mut self,
         publishers: impl IntoIterator<Item = &'a PublisherId>,
@@ -69,7 +70,7 @@ impl Admitting {
             .into_iter()
             .filter_map(|id| derived.publisher(id))
         {
-            is_changed |= self.follow_identity(known, derived);
+            is_changed |= self.follow_identity(known);
             is_changed |= self.follow_vouches(known, derived);
         }
         if is_changed {
@@ -88,35 +89,21 @@ impl Admitting {
         self.due.send_modify(|changes| *changes += 1);
     }
 
-    fn follow_identity(&mut self, known: &KnownPublisher, derived: &Derived) -> bool {
-        let mut is_changed = self.set_identity(known, derived);
-        // A successor that names its predecessors puts a succession into force.
-        for former in known
-            .log
-            .predecessors()
-            .iter()
-            .filter_map(|id| derived.publisher(id))
-        {
-            is_changed |= self.set_identity(former, derived);
-        }
-        is_changed
-    }
-
-    fn set_identity(&mut self, known: &KnownPublisher, derived: &Derived) -> bool {
-        let (id, identity) = (known.log.publisher(), identity_of(known, derived));
-        let is_new = self.register.identity(&id) != Some(&identity);
+    fn follow_identity(&mut self, known: &KnownPublisher) -> bool {
+        let id = known.identity.publisher();
+        let is_new = self.register.identity(&id).is_none();
         if is_new {
-            Arc::make_mut(&mut self.register).set_identity(id, identity);
+            Arc::make_mut(&mut self.register).set_identity(id, Profile::of(&known.identity));
         }
         is_new
     }
 
     fn follow_vouches(&mut self, known: &KnownPublisher, derived: &Derived) -> bool {
-        let id = known.log.publisher();
+        let id = known.identity.publisher();
         let told: BTreeSet<_> = derived
             .vouches
-            .told_by(known)
-            .map(|vouch| vouch.digest())
+            .of(&id)
+            .map(|(_, vouch)| vouch.digest())
             .collect();
         let before: BTreeSet<_> = self
             .register
@@ -124,7 +111,7 @@ impl Admitting {
             .map(|vouch| vouch.digest())
             .collect();
         if told != before {
-            Arc::make_mut(&mut self.register).set_vouches(id, derived.vouches.told_by(known));
+            Arc::make_mut(&mut self.register).set_vouches(id, vouches_of(&id, derived));
         }
         told != before
     }
@@ -193,20 +180,12 @@ fn register_of(network: &NetworkFile, policy: Policy, derived: &Derived) -> Regi
     let mut register = Register::new(network);
     register.set_policy(policy);
     for (id, known) in &derived.publishers {
-        register.set_identity(*id, identity_of(known, derived));
-        register.set_vouches(*id, derived.vouches.told_by(known));
+        register.set_identity(*id, Profile::of(&known.identity));
+        register.set_vouches(*id, vouches_of(id, derived));
     }
     register
 }
 
-fn identity_of(known: &KnownPublisher, derived: &Derived) -> Identity {
-    let identity = Identity::of(&known.log);
-    let is_succeeded = known
-        .log
-        .is_succeeded(|id| derived.publisher(id).map(|known| &*known.log));
-    if is_succeeded {
-        identity.succeeded()
-    } else {
-        identity
-    }
+fn vouches_of(author: &PublisherId, derived: &Derived) -> impl Iterator<Item = Vouch> {
+    derived.vouches.of(author).map(|(_, vouch)| *vouch)
 }

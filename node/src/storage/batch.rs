@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_identity::{IdentityLog, PublisherId, Verified};
+use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::{Applied, Refusal, StorageFault, Store};
 use tokio::sync::oneshot;
@@ -21,7 +21,7 @@ const BYTES_PER_COMMIT: u64 = 32 * 1024 * 1024;
 
 /// Identities and catalogs that wait to be stored together, each publisher's catalog once.
 ///
-/// Identities are stored before all catalogs. That is safe because an identity only grows.
+/// Identities are stored before all catalogs.
 #[derive(Debug, Default)]
 pub(crate) struct Batch {
     identities: Vec<PutIdentity>,
@@ -33,7 +33,7 @@ pub(crate) struct Batch {
 /// A batch that is durable but not answered yet.
 #[derive(Debug)]
 pub(crate) struct Stored {
-    identities: Vec<(PutIdentity, u64)>,
+    identities: Vec<(PutIdentity, bool)>,
     puts: Vec<(Put, Result<Applied, Refusal>)>,
 }
 
@@ -89,12 +89,12 @@ impl Batch {
     fn write(
         &self,
         store: &mut Store,
-    ) -> Result<(Vec<u64>, Vec<Result<Applied, Refusal>>), StorageFault> {
+    ) -> Result<(Vec<bool>, Vec<Result<Applied, Refusal>>), StorageFault> {
         let mut group = store.group()?;
         let identities = self
             .identities
             .iter()
-            .map(|put| group.put_events(&put.log))
+            .map(|put| group.put_identity(&put.identity))
             .collect::<Result<_, _>>()?;
         let puts = self
             .puts
@@ -117,23 +117,38 @@ impl Batch {
 }
 
 impl Stored {
-    /// Returns the identities; one of which no event was new may have another in force by now.
-    pub(crate) fn identities(&self) -> impl Iterator<Item = Arc<IdentityLog>> {
-        self.identities.iter().map(|(put, _)| Arc::clone(&put.log))
+    pub(crate) fn identities(&self) -> impl Iterator<Item = Arc<Identity>> {
+        self.identities
+            .iter()
+            .map(|(put, _)| Arc::clone(&put.identity))
     }
 
-    /// Returns the catalogs that were not refused.
+    /// Whether a catalog replaced one that it does not descend from.
+    pub(crate) fn has_loser(&self) -> bool {
+        let mut outcomes = self.puts.iter().map(|(_, outcome)| outcome);
+        outcomes.any(|outcome| {
+            matches!(
+                outcome,
+                Ok(Applied::Newer {
+                    has_loser: true,
+                    ..
+                })
+            )
+        })
+    }
+
+    /// Returns the catalogs that are new.
     pub(crate) fn catalogs(&self) -> impl Iterator<Item = &Checked> {
         self.puts
             .iter()
-            .filter(|(_, outcome)| outcome.is_ok())
+            .filter(|(_, outcome)| matches!(outcome, Ok(Applied::Newer { .. })))
             .map(|(put, _)| &*put.checked)
     }
 
     /// Tells everybody what became of theirs.
     pub(crate) fn answer(self) {
-        for (put, new) in self.identities {
-            answer(put.reply, Ok(new > 0));
+        for (put, is_new) in self.identities {
+            answer(put.reply, Ok(is_new));
         }
         for (put, outcome) in self.puts {
             answer(put.reply, outcome_of(put.checked.update.head(), outcome));
@@ -153,7 +168,7 @@ fn outcome_of(
 ) -> StoreOutcome {
     match outcome {
         Ok(_) => StoreOutcome::Stored(head.clone()),
-        Err(Refusal::Superseded { .. } | Refusal::Conflict { .. }) => StoreOutcome::Superseded,
+        Err(Refusal::Superseded { .. }) => StoreOutcome::Superseded,
         Err(Refusal::EntryMissing(_)) => StoreOutcome::RootMismatch,
         Err(refusal @ Refusal::IdentityMissing) => {
             tracing::warn!(publisher = %head.publisher, %refusal, "a catalog came before its identity");

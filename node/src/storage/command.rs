@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_catalog::{Delta, Equivocation, Head, Position, VerifiedUpdate};
-use kreisnetz_identity::{IdentityLog, PublisherId, Verified};
+use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Position, VerifiedUpdate};
+use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::Kept;
+use kreisnetz_store::Examined;
 use tokio::sync::oneshot;
 
 use super::verify::Checked;
@@ -24,7 +24,7 @@ pub(crate) struct Put {
 /// An identity to be stored.
 #[derive(Debug)]
 pub(crate) struct PutIdentity {
-    pub(crate) log: Arc<IdentityLog>,
+    pub(crate) identity: Arc<Identity>,
     pub(crate) reply: oneshot::Sender<Result<bool, Failure>>,
 }
 
@@ -32,8 +32,9 @@ pub(crate) struct PutIdentity {
 #[derive(Debug)]
 pub(crate) enum Command {
     Put(Put),
-    /// A catalog that the storage thread verifies, since that is quicker than waking another thread.
-    PutSmall {
+    /// A catalog that the storage thread verifies: an own one, or one so small that waking another
+    /// thread would take longer.
+    PutUnverified {
         delta: Box<Delta>,
         reply: oneshot::Sender<StoreOutcome>,
     },
@@ -46,13 +47,13 @@ pub(crate) enum Command {
 /// A command that runs on its own, between two batches.
 #[derive(Debug)]
 pub(crate) enum Other {
-    PutEquivocation {
-        proof: Box<Equivocation>,
-        reply: oneshot::Sender<Result<Kept, Failure>>,
+    PutConflict {
+        conflict: Box<Conflict>,
+        reply: oneshot::Sender<Result<(), Failure>>,
     },
     Examine {
         head: Box<Verified<Head>>,
-        reply: oneshot::Sender<Result<Option<Equivocation>, Failure>>,
+        reply: oneshot::Sender<Result<Examined, Failure>>,
     },
     Publish {
         order: Box<PublishOrder>,
@@ -72,14 +73,13 @@ pub(crate) enum Other {
         publisher: PublisherId,
         reply: oneshot::Sender<()>,
     },
-    Doubt {
-        reply: oneshot::Sender<()>,
+    Acknowledge {
+        count: u64,
+        reply: oneshot::Sender<Result<bool, Failure>>,
     },
-    Confirm {
-        reply: oneshot::Sender<()>,
-    },
-    SetBackFrom {
-        reply: oneshot::Sender<Option<Position>>,
+    ForgetLost {
+        leaves: Vec<Leaf>,
+        reply: oneshot::Sender<Result<(), Failure>>,
     },
     NextPosition {
         reply: oneshot::Sender<Result<Position, Failure>>,
@@ -109,7 +109,10 @@ impl Other {
             let _ = reply.send(Err(failure.clone()));
         }
         match self {
-            Self::PutEquivocation { reply, .. } => answer(reply, failure),
+            Self::PutConflict { reply, .. } | Self::ForgetLost { reply, .. } => {
+                answer(reply, failure)
+            }
+            Self::Acknowledge { reply, .. } => answer(reply, failure),
             Self::Examine { reply, .. } => answer(reply, failure),
             Self::Publish { reply, .. } => answer(reply, failure),
             Self::Import { reply, .. } => answer(reply, failure),
@@ -121,21 +124,27 @@ impl Other {
             Self::Settle { .. }
             | Self::CountForToday { .. }
             | Self::ForgetIdentity { .. }
-            | Self::Doubt { .. }
-            | Self::Confirm { .. }
-            | Self::SetBackFrom { .. }
             | Self::Wake => {}
         }
     }
 }
 
-/// One publisher's identity and catalog from a bundle.
+/// One publisher's catalog from a bundle.
+#[allow(
+    clippy::large_enum_variant,
+    reason = "the usual variant is the large one"
+)]
 #[derive(Debug)]
-pub struct Import {
-    /// Its identity with the events of the file.
-    pub log: IdentityLog,
-    /// Its catalog, where it is newer than the one held.
-    pub update: Option<VerifiedUpdate>,
+pub enum Import {
+    /// The catalog of another publisher.
+    Catalog {
+        /// The publisher's identity.
+        identity: Arc<Identity>,
+        /// The verified catalog.
+        update: VerifiedUpdate,
+    },
+    /// A complete own catalog, to be verified and merged with the stored one.
+    Own(Box<Delta>),
 }
 
 /// The outcome for one publisher of a bundle.
@@ -145,11 +154,11 @@ pub struct Import {
 )]
 #[derive(Clone, Debug)]
 pub enum Imported {
-    /// It is stored.
+    /// The head that is stored now. For the own catalog this may be a merge head.
     Stored(Verified<Head>),
     /// As new or newer is held by now.
     Held,
-    /// It forks from what is held by now: the code of the refusal.
+    /// The code of the refusal.
     Refused(&'static str),
 }
 

@@ -5,11 +5,11 @@ use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_catalog::{Delta, Equivocation, Head, Position};
-use kreisnetz_identity::{IdentityLog, PublisherId, Verified};
+use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Position};
+use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::{GuardState, Kept, Reader};
-use tokio::sync::{Semaphore, mpsc, oneshot, watch};
+use kreisnetz_store::{Examined, Reader};
+use tokio::sync::{Semaphore, mpsc, oneshot};
 
 use super::command::{Command, Other, Put, PutIdentity};
 use super::verify::verify;
@@ -39,20 +39,20 @@ impl From<StorageStopped> for Failure {
 pub(crate) struct Writes(Vec<Command>);
 
 impl Writes {
-    /// Adds an identity; the answer says whether an event of it was new.
+    /// Adds an identity, and returns whether it was new.
     pub(crate) fn identity(
         &mut self,
-        log: Arc<IdentityLog>,
+        identity: Arc<Identity>,
     ) -> oneshot::Receiver<Result<bool, Failure>> {
         let (reply, answer) = oneshot::channel();
         self.0
-            .push(Command::PutIdentity(PutIdentity { log, reply }));
+            .push(Command::PutIdentity(PutIdentity { identity, reply }));
         answer
     }
 
     /// Adds a catalog that is not verified yet.
     pub(crate) fn catalog(&mut self, delta: Box<Delta>, reply: oneshot::Sender<StoreOutcome>) {
-        self.0.push(Command::PutSmall { delta, reply });
+        self.0.push(Command::PutUnverified { delta, reply });
     }
 }
 
@@ -62,32 +62,35 @@ pub struct StorageHandle {
     commands: mpsc::Sender<Command>,
     reader: Reader,
     verifying: Arc<Semaphore>,
-    guard: watch::Receiver<GuardState>,
+    own: PublisherId,
 }
 
 impl StorageHandle {
-    pub(crate) fn new(
-        reader: Reader,
-        guard: watch::Receiver<GuardState>,
-    ) -> (Self, mpsc::Receiver<Command>) {
+    pub(crate) fn new(reader: Reader, own: PublisherId) -> (Self, mpsc::Receiver<Command>) {
         let (commands, queue) = mpsc::channel(COMMANDS_MAX);
         (
             Self {
                 commands,
                 reader,
                 verifying: Arc::new(Semaphore::new(VERIFYING_MAX)),
-                guard,
+                own,
             },
             queue,
         )
     }
 
-    /// Verifies a pulled catalog against what is held and makes it durable.
+    /// Verifies a pulled catalog against the stored one and stores it durably. An own catalog is
+    /// merged with the stored one.
     ///
     /// # Errors
     ///
     /// [`StorageStopped`].
     pub async fn put(&self, delta: Box<Delta>) -> Result<StoreOutcome, StorageStopped> {
+        if delta.head.publisher == self.own {
+            return self
+                .ask_for(|reply| Command::PutUnverified { delta, reply })
+                .await;
+        }
         let verified = {
             let _place = self.verifying.acquire().await.map_err(|_| StorageStopped)?;
             let reader = self.reader.clone();
@@ -106,17 +109,16 @@ impl StorageHandle {
         }
     }
 
-    /// Makes an identity durable, before anything that rests on it. Says whether an event of it was
-    /// new.
+    /// Stores an identity durably, before any of its catalogs. Returns whether it was new.
     ///
     /// # Errors
     ///
-    /// [`StorageStopped`]; inside, `equivocation` where the stored log forks from it.
+    /// [`StorageStopped`]; inside, a full or failing disk.
     pub async fn put_identity(
         &self,
-        log: Arc<IdentityLog>,
+        identity: Arc<Identity>,
     ) -> Result<Result<bool, Failure>, StorageStopped> {
-        self.ask_for(|reply| Command::PutIdentity(PutIdentity { log, reply }))
+        self.ask_for(|reply| Command::PutIdentity(PutIdentity { identity, reply }))
             .await
     }
 
@@ -131,45 +133,53 @@ impl StorageHandle {
             .map_err(|_| StorageStopped)
     }
 
-    /// Makes a proof of equivocation durable, and freezes the catalog that it is about.
+    /// Stores a pair of conflicting heads, unless the stored pair takes precedence.
     ///
     /// # Errors
     ///
-    /// [`StorageStopped`]; inside, `not_found` where the identity of the accused is not stored.
-    pub async fn put_equivocation(
-        &self,
-        proof: Equivocation,
-    ) -> Result<Result<Kept, Failure>, StorageStopped> {
-        self.ask(|reply| Other::PutEquivocation {
-            proof: Box::new(proof),
-            reply,
-        })
-        .await
+    /// A full or failing disk, or a thread that has ended.
+    pub async fn put_conflict(&self, conflict: Box<Conflict>) -> Result<(), Failure> {
+        self.ask(|reply| Other::PutConflict { conflict, reply })
+            .await?
     }
 
-    /// Compares a head with the history that is kept of its publisher. A contradiction comes back
-    /// as its proof, which is durable then.
+    /// Compares a head with the stored history of its publisher. An own head that this machine did
+    /// not sign raises the alarm.
     ///
     /// # Errors
     ///
-    /// [`StorageStopped`]; inside, a failing disk.
-    pub async fn examine(
-        &self,
-        head: Verified<Head>,
-    ) -> Result<Result<Option<Equivocation>, Failure>, StorageStopped> {
-        self.ask(|reply| Other::Examine {
-            head: Box::new(head),
-            reply,
-        })
-        .await
+    /// A full or failing disk, or a thread that has ended.
+    pub async fn examine(&self, head: Box<Verified<Head>>) -> Result<Examined, Failure> {
+        self.ask(|reply| Other::Examine { head, reply }).await?
+    }
+
+    /// Ends the alarm. Returns `false`, and changes nothing, if `count` is not the current number of
+    /// foreign heads.
+    ///
+    /// # Errors
+    ///
+    /// A full or failing disk, or a thread that has ended.
+    pub async fn acknowledge(&self, count: u64) -> Result<bool, Failure> {
+        self.ask(|reply| Other::Acknowledge { count, reply })
+            .await?
+    }
+
+    /// Releases entries that lost a merge, once they are saved as drafts.
+    ///
+    /// # Errors
+    ///
+    /// A full or failing disk, or a thread that has ended.
+    pub async fn forget_lost(&self, leaves: Vec<Leaf>) -> Result<(), Failure> {
+        self.ask(|reply| Other::ForgetLost { leaves, reply })
+            .await?
     }
 
     /// Signs a new head of the own catalog and makes it durable. What comes back may be announced.
     ///
     /// # Errors
     ///
-    /// `expectation_failed` where the catalog is not at the expected number, those of the signer
-    /// guard and of the key, `too_large`, `disk_full`; nothing was published then, unless it says
+    /// `expectation_failed` where the catalog is not at the expected number, `moved`,
+    /// `seq_exhausted`, `too_large`, `disk_full`; nothing was published then, unless it says
     /// otherwise.
     pub async fn publish(&self, order: PublishOrder) -> Result<Signed, Failure> {
         self.ask(|reply| Other::Publish {
@@ -198,15 +208,6 @@ impl StorageHandle {
         self.ask(|reply| Other::Settle { reply }).await
     }
 
-    /// Lets nothing be signed until [`Self::confirm`]: this process may be an older copy of itself.
-    ///
-    /// # Errors
-    ///
-    /// [`StorageStopped`].
-    pub async fn doubt(&self) -> Result<(), StorageStopped> {
-        self.ask(|reply| Other::Doubt { reply }).await
-    }
-
     /// Keeps the identity of a stranger no longer, unless more than that is held of it or somebody
     /// speaks for it.
     ///
@@ -218,46 +219,12 @@ impl StorageHandle {
             .await
     }
 
-    /// Lets signing go on, since peers know no newer own head.
-    ///
-    /// # Errors
-    ///
-    /// [`StorageStopped`].
-    pub async fn confirm(&self) -> Result<(), StorageStopped> {
-        self.ask(|reply| Other::Confirm { reply }).await
-    }
-
-    /// Returns the number of an own head that this machine signed since it was booted and that this
-    /// home does not know.
-    ///
-    /// # Errors
-    ///
-    /// [`StorageStopped`].
-    pub async fn set_back_from(&self) -> Result<Option<Position>, StorageStopped> {
-        self.ask(|reply| Other::SetBackFrom { reply }).await
-    }
-
-    /// Waits until it is known whether one may sign, as long as peers are being asked, but no
-    /// longer than this.
-    pub async fn confirmed_within(&self, patience: Duration) {
-        let mut guard = self.guard.clone();
-        let confirmed = guard.wait_for(|state| *state != GuardState::Quarantine);
-        // Whatever comes of it: who signs is told the reason.
-        let _ = tokio::time::timeout(patience, confirmed).await;
-    }
-
-    /// Returns whether own heads may be signed.
-    #[must_use]
-    pub fn guard_state(&self) -> GuardState {
-        *self.guard.borrow()
-    }
-
     /// Returns the place that the next own head will have, so that references between new entries
     /// can name it.
     ///
     /// # Errors
     ///
-    /// `seq_reserved` where the signer guard lets nothing through.
+    /// `moved` or `seq_exhausted`.
     pub async fn next_position(&self) -> Result<Position, Failure> {
         self.ask(|reply| Other::NextPosition { reply }).await?
     }
@@ -303,8 +270,7 @@ impl StorageHandle {
             .await?
     }
 
-    /// Has adopters counted again if a new day has begun: an operation that nobody confirmed may
-    /// count as unconfirmed today.
+    /// Runs the daily work if a new day has begun: counts adopters and expires losing catalogs.
     ///
     /// # Errors
     ///
@@ -351,20 +317,17 @@ impl StorageHandle {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use kreisnetz_identity::NetworkId;
-    use kreisnetz_store::{Incarnation, Store};
+    use kreisnetz_store::Store;
 
     use super::*;
 
     #[tokio::test]
     async fn whoever_asks_a_thread_that_has_ended_is_told_so() {
         let folder = tempfile::tempdir().unwrap();
-        let (network, incarnation) = (
-            NetworkId::derive("ended", &[1; 16]),
-            Incarnation::from_bytes([1; 16]),
-        );
-        let store = Store::create(&folder.path().join("store.redb"), network, incarnation).unwrap();
+        let network = NetworkId::derive("ended", &[1; 16]);
+        let store = Store::create(&folder.path().join("store.redb"), network).unwrap();
         let (handle, queue) =
-            StorageHandle::new(store.reader().clone(), watch::channel(GuardState::Born).1);
+            StorageHandle::new(store.reader().clone(), PublisherId::from_bytes([1; 32]));
         drop(queue);
         handle.ended().await;
         assert!(
@@ -378,13 +341,10 @@ mod tests {
     #[tokio::test]
     async fn a_thread_that_hangs_is_found_out() {
         let folder = tempfile::tempdir().unwrap();
-        let (network, incarnation) = (
-            NetworkId::derive("hangs", &[1; 16]),
-            Incarnation::from_bytes([1; 16]),
-        );
-        let store = Store::create(&folder.path().join("store.redb"), network, incarnation).unwrap();
+        let network = NetworkId::derive("hangs", &[1; 16]);
+        let store = Store::create(&folder.path().join("store.redb"), network).unwrap();
         let (handle, mut queue) =
-            StorageHandle::new(store.reader().clone(), watch::channel(GuardState::Born).1);
+            StorageHandle::new(store.reader().clone(), PublisherId::from_bytes([1; 32]));
         assert!(!handle.answers_within(Duration::from_millis(10)).await);
         let works = std::thread::spawn(move || {
             while let Some(command) = queue.blocking_recv() {

@@ -1,4 +1,4 @@
-//! Opens store, signer guard, signing key and index, and checks that they fit together.
+//! Opens store, signing key and index, and checks that they fit together.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -8,8 +8,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::NetworkFile;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::pulse::Pulse;
-use kreisnetz_store::{Guard, Store};
+use kreisnetz_store::Store;
 use tokio::sync::watch;
 
 use super::open_files::OpenFiles;
@@ -26,7 +25,6 @@ use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
 use crate::index::indexing::{Indexing, IndexingError, Round, guarded};
 use crate::storage::admission::Admitting;
-use crate::storage::equivocations::concerned;
 use crate::storage::pinned_entries::kept;
 use crate::system::clock::Clock;
 
@@ -62,18 +60,15 @@ pub(crate) fn open_lagging(
 ) -> Result<(Storage, StoreView), Failure> {
     home.require_initialised()?;
     let mut store = store::open(home)?;
-    let log = store::own_log_at(&mut store, clock.now())?;
-    if log.network() != network.id() {
+    let identity = store::own_identity_of(store.reader())?;
+    if identity.network() != network.id() {
         let failure = Failure::new(ErrorCode::NetworkMismatch)
-            .with("expected", log.network())
+            .with("expected", identity.network())
             .with("found", network.id());
         return Err(failure.with("name", network.name()));
     }
-    let own = log.publisher();
-    crate::home::settle(home, &log)?;
-    let key = home.read_signing_key()?;
-    let guard = Guard::open(&home.guard(), store.reader(), &own);
-    let guard = guard.map_err(|error| store::open_failure(&home.guard(), &error))?;
+    let own = identity.publisher();
+    let signer = home.read_signer(Arc::new(identity))?;
     let derived = derive(store.reader())?;
     let (admitting, membership) =
         admit(&mut store, network, policy, &derived, (own, clock.today()))?;
@@ -100,7 +95,7 @@ pub(crate) fn open_lagging(
         }
     };
     let (view, index) = watch::channel(IndexView::new(indexing.as_ref(), backlog.clone()));
-    let (guard_state, _) = watch::channel(guard.state());
+    let (forks, forks_seen) = watch::channel(());
     let (derived, derived_seen) = watch::channel(Arc::new(derived));
     let (membership, standpoint_seen) = watch::channel(membership);
     let indexer = Indexer {
@@ -115,12 +110,10 @@ pub(crate) fn open_lagging(
         clock,
     };
     let (counted_on, due) = (clock.today(), admitting.due());
-    let storage = Storage {
+    let mut storage = Storage {
         store,
-        guard,
-        guard_state,
-        key,
-        log: Arc::new(log),
+        signer,
+        forks,
         indexer: Some(indexer),
         backlog,
         derived,
@@ -129,10 +122,10 @@ pub(crate) fn open_lagging(
         clock,
         counted_on,
         room: Room::of(home),
-        files: OpenFiles::at([home.store(), home.guard()]),
-        pulse: Pulse::unwatched(),
-        pauses: 0,
+        files: OpenFiles::at([home.store()]),
     };
+    storage.expire_losers()?;
+    storage.warn_at_start()?;
     let blobs = home.blobs().into();
     Ok((
         storage,
@@ -143,6 +136,7 @@ pub(crate) fn open_lagging(
             derived: derived_seen,
             membership: standpoint_seen,
             due,
+            forks: forks_seen,
         },
     ))
 }
@@ -203,16 +197,7 @@ fn open_index(folder: &Path, round: &Round<'_>, lag_max: u64) -> Result<Indexing
 fn backlog(round: &Round<'_>) -> Result<Backlog, Failure> {
     let backlog = Backlog::default();
     // The log of changes does not tell which mirrors lost their originals.
-    let mut touched: Vec<_> = round.derived.mirrors.subjects().collect();
-    for (publisher, _) in round
-        .derived
-        .publishers
-        .iter()
-        .filter(|(_, known)| known.is_frozen())
-    {
-        // The proof may have become durable a moment before the node was killed, and the index not.
-        touched.extend(concerned(*publisher, round.derived, round.reader)?);
-    }
+    let touched: Vec<_> = round.derived.mirrors.subjects().collect();
     backlog.stored(round.reader.sequence().map_err(read_failure)?, touched);
     Ok(backlog)
 }

@@ -69,9 +69,9 @@ fn named(changes: &[Change], own: PublisherId) -> impl Iterator<Item = Digest> {
 impl Storage {
     /// Keeps what an own entry is about to name: its publisher may replace it the moment after.
     pub(crate) fn keep_named(&mut self, changes: &[Change]) -> Result<(), Failure> {
-        let mut digests = kept(&self.derived.borrow(), self.log.publisher());
+        let mut digests = kept(&self.derived.borrow(), self.signer.publisher());
         let held = digests.len();
-        digests.extend(named(changes, self.log.publisher()));
+        digests.extend(named(changes, self.signer.publisher()));
         if digests.len() == held {
             return Ok(());
         }
@@ -83,7 +83,7 @@ impl Storage {
 
     /// Lets go what no own entry names any more.
     pub(crate) fn keep_named_only(&mut self) -> Result<(), Failure> {
-        let digests = kept(&self.derived.borrow(), self.log.publisher());
+        let digests = kept(&self.derived.borrow(), self.signer.publisher());
         self.store
             .keep_entries(&digests)
             .map(|_| ())

@@ -6,17 +6,16 @@ use std::ops::ControlFlow;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::{Leaf, VerifiedUpdate};
-use kreisnetz_identity::{IdentityLog, PublisherId, SecretKey};
-use kreisnetz_net::pulse::Pulse;
-use kreisnetz_store::{Guard, GuardState, Store};
+use kreisnetz_identity::{Identity, PublisherId, Signer};
+use kreisnetz_store::Store;
 use tokio::sync::{oneshot, watch};
 
 use super::admission::Admitting;
 use super::open_files::OpenFiles;
 use crate::derived::follow::{follow_ledger, follow_repository, is_derived_from};
-use crate::derived::{Derived, KnownPublisher, MembershipView, Subject};
+use crate::derived::{Derived, KnownPublisher, MembershipView, Postdated, Subject};
 use crate::home::disk_space::Room;
 use crate::home::store;
 use crate::index::backlog::Backlog;
@@ -27,16 +26,11 @@ use crate::system::clock::Clock;
 #[derive(Debug)]
 pub struct Storage {
     pub(crate) store: Store,
-    pub(crate) guard: Guard,
-    /// What store and guard write to.
+    /// The file that the store writes to.
     pub(crate) files: OpenFiles,
-    pub(crate) pulse: Pulse,
-    /// Pauses after which peers were asked.
-    pub(crate) pauses: u64,
-    /// The guard's state, for whoever waits for it.
-    pub(crate) guard_state: watch::Sender<GuardState>,
-    pub(crate) key: SecretKey,
-    pub(crate) log: Arc<IdentityLog>,
+    pub(crate) signer: Signer,
+    /// See [`StoreView::fork_changes`](super::StoreView::fork_changes).
+    pub(crate) forks: watch::Sender<()>,
     pub(crate) indexer: Option<Indexer>,
     pub(crate) backlog: Backlog,
     pub(crate) derived: watch::Sender<Arc<Derived>>,
@@ -55,44 +49,30 @@ impl Storage {
     /// Takes newly stored identities and catalogs over into what is derived, and tells the index.
     pub(crate) fn follow_all<'a>(
         &mut self,
-        identities: impl IntoIterator<Item = Arc<IdentityLog>>,
+        identities: impl IntoIterator<Item = Arc<Identity>>,
         stored: impl IntoIterator<Item = &'a VerifiedUpdate>,
     ) -> Result<(), Failure> {
         let mut derived = Derived::clone(&self.derived.borrow());
-        let (mut disputed, mut heard): (BTreeSet<PublisherId>, BTreeSet<PublisherId>) =
-            Default::default();
-        let mut judged_anew: BTreeSet<PublisherId> = BTreeSet::new();
-        for log in identities {
-            know(&mut derived, Arc::clone(&log));
-            // An event may void the head that is held, and a new epoch resolve what froze the
-            // catalog.
-            judged_anew.insert(log.publisher());
-            heard.insert(log.publisher());
+        let mut heard: BTreeSet<PublisherId> = BTreeSet::new();
+        for identity in identities {
+            heard.insert(identity.publisher());
+            let known = derived.publishers.entry(identity.publisher());
+            known.or_insert_with(|| KnownPublisher::new(identity));
         }
         let mut touched: Vec<Subject> = Vec::new();
         for update in stored {
-            let head = update.head().clone();
-            let publisher = head.publisher;
+            let publisher = update.head().publisher;
             if let Some(known) = derived.publishers.get_mut(&publisher) {
-                Arc::make_mut(&mut known.issued).insert(head.seq, head.issued);
-                Arc::make_mut(&mut known.received).note(head.position(), self.clock.unix_ms());
-                known.head = Some(head);
+                known.set_head(update.head().clone(), self.clock.unix_ms());
+                if let Some(postdated) = Postdated::of(update.head(), self.clock.now()) {
+                    known.postdated = Some(postdated);
+                    self.remember_postdated(&publisher, postdated)?;
+                }
             }
-            // A further head may tell more of what is common.
-            disputed.insert(publisher);
             heard.insert(publisher);
             touched.extend(self.follow(update, &mut derived)?);
         }
-        disputed.retain(|publisher| {
-            derived
-                .publisher(publisher)
-                .is_some_and(|known| known.is_contradicted() || known.is_frozen())
-        });
-        disputed.append(&mut judged_anew);
         self.derived.send_replace(Arc::new(derived));
-        for publisher in disputed {
-            self.refreeze(publisher)?;
-        }
         self.admitting.follow(&heard, &self.derived.borrow());
         self.backlog.stored(
             self.store
@@ -101,23 +81,31 @@ impl Storage {
                 .map_err(store::read_failure)?,
             touched,
         );
-        self.count_for_today();
+        self.count_for_today()
+    }
+
+    /// A full disk does not end the thread: the receipt then lasts until the next restart.
+    fn remember_postdated(
+        &mut self,
+        publisher: &PublisherId,
+        postdated: Postdated,
+    ) -> Result<(), Failure> {
+        let bytes = serde_json::to_vec(&postdated).map_err(Failure::internal)?;
+        if let Err(fault) = self.store.remember(&Postdated::key(publisher), &bytes) {
+            tracing::warn!(event = "receipt_not_stored", %publisher, %fault, "the time of receipt of a postdated head was not stored");
+        }
         Ok(())
     }
 
-    /// Lets the index count adopters again once a day.
-    pub(super) fn count_for_today(&mut self) {
+    /// Once a day, lets the index count adopters again and expires losing catalogs.
+    pub(super) fn count_for_today(&mut self) -> Result<(), Failure> {
         let today = self.clock.today();
         if today != self.counted_on {
             self.counted_on = today;
             self.backlog.recount();
+            self.expire_losers()?;
         }
-    }
-
-    pub(super) fn tell_guard(&self) {
-        let now = self.guard.state();
-        self.guard_state
-            .send_if_modified(|state| std::mem::replace(state, now) != now);
+        Ok(())
     }
 
     pub(crate) fn change(&self, change: impl FnOnce(&mut Derived)) {
@@ -169,14 +157,6 @@ impl Storage {
     }
 }
 
-/// Takes over an identity that is new or has grown.
-fn know(derived: &mut Derived, log: Arc<IdentityLog>) {
-    let known = derived.publishers.entry(log.publisher());
-    known
-        .and_modify(|known| known.log = log.clone())
-        .or_insert_with(|| KnownPublisher::new(log));
-}
-
 /// Answers; somebody who no longer waits is no reason to stop.
 pub(crate) fn answer<T>(reply: oneshot::Sender<T>, answer: T) -> Step {
     let _ = reply.send(answer);
@@ -189,7 +169,7 @@ pub(super) fn finished<T>(
     reply: oneshot::Sender<Result<T, Failure>>,
 ) -> Step {
     match done {
-        Err(failure) if failure.slug() != ErrorCode::NotFound => fail(reply, failure),
+        Err(failure) => fail(reply, failure),
         done => answer(reply, done),
     }
 }

@@ -20,6 +20,7 @@ pub struct StoreView {
     pub(crate) derived: watch::Receiver<Arc<Derived>>,
     pub(crate) membership: watch::Receiver<Arc<MembershipView>>,
     pub(crate) due: watch::Receiver<u64>,
+    pub(crate) forks: watch::Receiver<()>,
 }
 
 impl StoreView {
@@ -51,6 +52,13 @@ impl StoreView {
     #[must_use]
     pub fn admission_due(&self) -> watch::Receiver<u64> {
         self.due.clone()
+    }
+
+    /// Returns a receiver that is notified when the alarm, the lost entries or the losing catalogs
+    /// may have changed.
+    #[must_use]
+    pub fn fork_changes(&self) -> watch::Receiver<()> {
+        self.forks.clone()
     }
 
     /// Returns a receiver that is told of every change, for whoever waits for one.

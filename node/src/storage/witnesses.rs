@@ -1,7 +1,6 @@
 //! Verifies and stores statements of other counties about heads.
 
 use kreisnetz_catalog::{BadWitness, Witness};
-use kreisnetz_identity::PublisherId;
 use kreisnetz_store::{StorageFault, Store, WitnessKept};
 
 use crate::derived::{Derived, MembershipView};
@@ -11,10 +10,9 @@ use crate::derived::{Derived, MembershipView};
 pub enum WitnessTaken {
     /// It verifies, and was kept or not needed.
     Kept(WitnessKept),
-    /// It is no member's word, or about a publisher that is not held: ignored, nobody's fault.
+    /// Ignored without blame: not by a member, signed under a superseded key, or about a publisher
+    /// whose catalog is not stored.
     Irrelevant,
-    /// The identity of the county that speaks is not known so far: ask for it.
-    NeedsIdentity(PublisherId),
     /// It does not hold: the fault of the peer that brought it.
     Bad(BadWitness),
 }
@@ -40,11 +38,13 @@ pub(crate) fn keep_witness(
         return Ok(WitnessTaken::Irrelevant);
     }
     let Some(known) = derived.publisher(&speaker) else {
-        return Ok(WitnessTaken::NeedsIdentity(speaker));
+        return Ok(WitnessTaken::Irrelevant);
     };
-    match Witness::verify(bytes, &known.log) {
+    let epoch = known.head.as_ref().map_or(0, |head| head.epoch);
+    match Witness::verify(bytes, &known.identity) {
+        // Anybody who has a former signing key could backdate a statement.
+        Ok(witness) if witness.head().epoch < epoch => Ok(WitnessTaken::Irrelevant),
         Ok(witness) => store.keep_witness(&witness).map(WitnessTaken::Kept),
-        Err(error) if error.needs_identity() => Ok(WitnessTaken::NeedsIdentity(speaker)),
         Err(error) => {
             tracing::debug!(event = "witness_refused", %speaker, %subject, %error, "a witness does not hold");
             Ok(WitnessTaken::Bad(error))

@@ -3,6 +3,7 @@
 mod comparison;
 
 pub use comparison::ClockComparison;
+pub(crate) use comparison::MADE;
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 

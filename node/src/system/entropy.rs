@@ -76,12 +76,6 @@ impl Entropy {
         let seed = Digest::of_parts(&[DOMAIN, Digest::of(seed).as_bytes(), whose.as_bytes()]);
         Self::Throwaway(Throwaway { seed, counter: 0 })
     }
-
-    /// Says whether the keys made with it are good for a test network only.
-    #[must_use]
-    pub const fn is_throwaway(&self) -> bool {
-        matches!(self, Self::Throwaway(_))
-    }
 }
 
 impl Throwaway {

@@ -1,13 +1,13 @@
 //! Handles heads that arrive by gossip, and announces heads of this node.
 
-use kreisnetz_catalog::{Equivocation, Head};
+use kreisnetz_catalog::{Head, Ranked};
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 
 use super::Engine;
 use crate::judge::Refused;
-use crate::limits::{GATHER_MS, GOSSIP_MESSAGE_BYTES_MAX, HEADS_BURST, HEADS_REFILL_MS};
-use crate::quota::{Bucket, Taken};
-use crate::{Announcement, MessageError, Notice, Output, Reason, SmallDelta, Topic, Verdict};
+use crate::limits::{GATHER_MS, GOSSIP_MESSAGE_BYTES_MAX};
+use crate::quota::Taken;
+use crate::{Announcement, MessageError, Notice, Output, Reason, SmallDelta, Verdict};
 
 impl<P: Clone + Ord> Engine<P> {
     /// Judges an announcement. Gossip is a hint: nothing is believed because it was announced.
@@ -19,17 +19,11 @@ impl<P: Clone + Ord> Engine<P> {
             verdict
         } else if let Some(head) = self.relays.head(digest) {
             // The change that came first may still be given up, and gossip takes no message twice.
-            self.want(
-                head.publisher,
-                head.position(),
-                &peer,
-                self.now.millis,
-                true,
-            );
+            self.want(head.publisher, head.rank(), &peer, self.now.millis, true);
             Verdict::Accept
         } else {
             match Announcement::decode(bytes) {
-                Ok(Announcement::Head(head)) => match self.judge().announced(head) {
+                Ok(Announcement::Head(head)) => match self.judge().head(head) {
                     Ok(head) => self.announced(&peer, &head),
                     Err(refused) => self.not_taken(&peer, refused),
                 },
@@ -55,118 +49,85 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     pub(super) fn announced(&mut self, peer: &P, head: &Verified<Head>) -> Verdict {
-        let (publisher, position) = (head.publisher, head.position());
-        if let Some(newest) = self
-            .announced
-            .get(&publisher)
-            .filter(|newest| newest.position() >= position)
-        {
-            // The two are of one signer, whether or not a catalog of either is held by now.
-            if let Ok(proof) = Equivocation::of(newest.clone(), head.clone()) {
-                self.prove(peer, proof);
-                return Verdict::Ignore(Reason::Contradiction);
-            }
+        let (publisher, rank) = (head.publisher, head.rank());
+        self.observe(peer, head);
+        let awaited = self.awaited(&publisher).map(Ranked::rank);
+        if awaited >= Some(rank) {
             // A second source of what is being fetched.
-            self.want(publisher, position, peer, self.now.millis, true);
+            self.want(publisher, rank, peer, self.now.millis, true);
             return Verdict::Ignore(Reason::Old);
         }
+        let previous = awaited.max(self.held(&publisher));
+        if previous.is_some_and(|previous| previous.epoch < rank.epoch)
+            && self.fetches.storing_from(&publisher).is_none()
+        {
+            // The pull under way, and the delays of its sources, may be a thief's doing.
+            self.unwant(&publisher);
+        }
         self.announced.insert(publisher, head.clone());
-        match self.rate(publisher) {
+        match self.intake.take_head(head, self.now.millis) {
             Taken::Yes => {
                 self.out(Output::Notice(Notice::Heard {
                     publisher,
-                    place: position,
+                    place: head.position(),
                 }));
                 if self.catch_up.is_active() && self.knowledge.head(&publisher).is_none() {
                     // The identity came with a batch, and the catalog is still being stored. Relayed
                     // now, the head would make every neighbour ask for it in vain.
-                    self.want(publisher, position, peer, self.now.millis, false);
+                    self.want(publisher, rank, peer, self.now.millis, false);
                     return Verdict::Ignore(Reason::NeedIdentity);
                 }
-                self.want(publisher, position, peer, self.now.millis, true);
+                self.want(publisher, rank, peer, self.now.millis, true);
                 self.plan_fallback(publisher, peer, self.now.millis);
                 Verdict::Accept
             }
             Taken::Wait(millis) => {
-                self.want(publisher, position, peer, self.now.millis + millis, true);
+                self.want(publisher, rank, peer, self.now.millis + millis, true);
                 self.plan_fallback(publisher, peer, self.now.millis + millis);
                 Verdict::Ignore(Reason::Rate)
             }
         }
     }
 
-    fn rate(&mut self, publisher: PublisherId) -> Taken {
-        let now = self.now.millis;
-        self.rates
-            .entry(publisher)
-            .or_insert_with(|| Bucket::full(HEADS_BURST, HEADS_REFILL_MS, now))
-            .take(now)
-    }
-
     pub(super) fn not_taken(&mut self, peer: &P, refused: Refused) -> Verdict {
         let Refused {
             reason,
             claims,
-            signed,
+            lower,
         } = refused;
-        if let Some(signed) = signed {
-            self.contradicted(peer, reason, *signed);
+        if let Some(lower) = lower {
+            self.observe(peer, &lower);
         }
-        match reason {
-            Reason::NeedIdentity => {
-                if let Some(claims) = claims {
-                    let now = self.now.millis;
-                    let is_first = self.knowledge.head(&claims.publisher).is_none();
-                    let wait = if is_first && self.catch_up.is_gathering() {
-                        GATHER_MS
-                    } else {
-                        0
-                    };
-                    self.want(claims.publisher, claims.position(), peer, now + wait, false);
-                    if !is_first {
-                        // A batch brings identity logs with first catalogs only.
-                        self.fetches.pull_alone(&claims.publisher);
-                    }
-                    self.fetches.need_identity(&claims.publisher);
-                    self.plan_fallback(claims.publisher, peer, now + wait);
-                }
-                Verdict::Ignore(reason)
+        match (reason, claims) {
+            (Reason::NeedIdentity, Some((publisher, rank))) => {
+                let wait = if self.catch_up.is_gathering() {
+                    GATHER_MS
+                } else {
+                    0
+                };
+                self.want(publisher, rank, peer, self.now.millis + wait, false);
+                self.plan_fallback(publisher, peer, self.now.millis + wait);
             }
-            Reason::Unadmitted => {
-                if let Some(claims) = claims {
-                    self.knocked(peer, &claims);
-                }
-                Verdict::Ignore(reason)
-            }
-            Reason::UnknownVersion
-            | Reason::Future
-            | Reason::Expired
-            | Reason::Old
-            | Reason::Known
-            | Reason::Revoked
-            | Reason::Succeeded => Verdict::Ignore(reason),
-            Reason::Contradiction | Reason::OwnHead | Reason::Frozen => {
-                self.refused(peer, claims.map(|claims| claims.publisher), reason);
-                Verdict::Ignore(reason)
-            }
-            _ => Verdict::Reject(reason),
+            (Reason::Unadmitted, Some((publisher, _))) => self.knocked(peer, publisher),
+            (Reason::UnknownVersion | Reason::Old | Reason::Known, _) => {}
+            _ => return Verdict::Reject(reason),
         }
+        Verdict::Ignore(reason)
     }
 
     /// Announces a head of our own, which is stored.
     pub(super) fn published(&mut self, head: Verified<Head>, change: Option<SmallDelta>) {
-        self.own_line.signed();
         self.announce_own(&head, change);
         self.advance(head);
     }
 
-    /// Announces a head that came out of a file: nobody else may have it yet.
+    /// Announces a head that was stored without a pull: nobody else may have it yet.
     pub(super) fn imported(&mut self, head: Verified<Head>) {
-        let (publisher, position, seq) = (head.publisher, head.position(), head.seq);
+        let (publisher, rank, seq) = (head.publisher, head.rank(), head.seq);
         if !self.advance(head.clone()) {
             return;
         }
-        self.fetches.held(&publisher, position);
+        self.fetches.held(&publisher, rank);
         self.out(Output::Notice(Notice::Replicated { publisher, seq }));
         if self.is_member(&publisher) {
             self.announce(&head);
@@ -176,7 +137,6 @@ impl<P: Clone + Ord> Engine<P> {
     pub(super) fn announce(&mut self, head: &Verified<Head>) {
         self.head_verdicts.remember(head.digest(), Verdict::Accept);
         self.out(Output::Announce {
-            topic: Topic::Heads,
             bytes: head.bytes().to_vec(),
         });
     }
@@ -184,11 +144,11 @@ impl<P: Clone + Ord> Engine<P> {
     /// Takes a stored head into the frontier, and answers who waited for its catalog. Says whether
     /// it was newer.
     pub(super) fn advance(&mut self, head: Verified<Head>) -> bool {
-        let (publisher, position): (PublisherId, _) = (head.publisher, head.position());
+        let (publisher, rank): (PublisherId, _) = (head.publisher, head.rank());
         if self
             .announced
             .get(&publisher)
-            .is_some_and(|newest| newest.position() <= position)
+            .is_some_and(|newest| newest.rank() <= rank)
         {
             self.announced.remove(&publisher);
         }

@@ -1,7 +1,7 @@
 //! Handles the answers of peers to requests of this node.
 
 use kreisnetz_catalog::{Delta, FrontierItem, Head, Since};
-use kreisnetz_identity::{LOG_EVENTS_MAX, PublisherId, Verified};
+use kreisnetz_identity::{PublisherId, Verified};
 use rand_core::Rng;
 
 use super::{Engine, decode};
@@ -28,25 +28,13 @@ impl<P: Clone + Ord> Engine<P> {
                 Ok(response) => self.fetching(request, publisher, &peer, stage, response),
                 Err(reason) => self.fetch_spoilt(request, publisher, &peer, reason),
             }
-        } else if self
-            .inquiries
-            .get(request)
-            .is_some_and(|inquiry| inquiry.question == Question::Identity)
-        {
-            self.identity_told(request, frame);
-        } else if self
-            .unknown_identities
-            .subject(request, self.now.millis)
-            .is_some()
-        {
-            match decode(frame) {
-                Ok(response) => self.stranger_told(request, response),
-                Err(reason) => self.stranger_spoilt(request, reason),
-            }
+        } else if let Some((publisher, peer)) = self.unknown_identities.end(request) {
+            self.out(Output::Cancel { request });
+            self.stranger_received(publisher, &peer, frame);
         } else if let Some(batch) = self.fetches.batch_answered(request, self.now.millis) {
             self.batch_answered(request, &batch, frame);
-        } else if self.processes.peer(request).is_some() {
-            self.process_told(request, frame);
+        } else if let Some(active) = self.loser_pulls.end(request) {
+            self.loser_received(active, frame);
         } else if self.clocks.peer(request).is_some() {
             self.clock_told(request, frame);
         } else if let Some(inquiry) = self.inquiries.end(request) {
@@ -95,14 +83,15 @@ impl<P: Clone + Ord> Engine<P> {
             } else {
                 self.failure_noticed(&batch.peer, None, reason);
             }
-        } else if let Some((publisher, peer, _)) = self.unknown_identities.end(request) {
+        } else if let Some((publisher, peer)) = self.unknown_identities.end(request) {
             self.failure_noticed(&peer, Some(publisher), reason);
         } else if let Some(inquiry) = self.inquiries.end(request) {
             self.failure_noticed(&inquiry.peer, Some(inquiry.publisher), reason);
             self.inquiry_over(&inquiry);
+        } else if let Some(active) = self.loser_pulls.end(request) {
+            self.failure_noticed(&active.peer, Some(active.head.publisher), reason);
         } else {
             // Nobody is to blame for a dead connection that did not know it.
-            self.processes.end(request);
             self.clocks.end(request);
         }
     }
@@ -161,14 +150,13 @@ impl<P: Clone + Ord> Engine<P> {
         if hello.network != ours.network {
             return self.reconcile_spoilt(request, peer, Reason::WrongNetwork);
         }
-        self.sessions.greeted(peer, hello.features, self.now.millis);
-        self.hears_run(peer, hello);
+        self.sessions
+            .set_owes_greeting(peer, false, self.now.millis);
         self.reconciles
             .greeted(request, self.now.millis + IDLE_MS_MAX);
         if hello.fingerprint == ours.fingerprint {
             self.reconciles.end(request);
             self.out(Output::Cancel { request });
-            self.own_line.agrees(peer, self.now.millis);
             self.reconciled(peer, (0, 0), self.is_own_listed());
         }
     }
@@ -188,7 +176,6 @@ impl<P: Clone + Ord> Engine<P> {
             if differing.count() > 0 {
                 return self.reconciles.plan(&peer, ReconcileStep::after(differing));
             }
-            self.own_line.agrees(&peer, self.now.millis);
             return self.reconciled(&peer, (0, 0), self.is_own_listed());
         }
         let difference = Difference::between(
@@ -197,60 +184,13 @@ impl<P: Clone + Ord> Engine<P> {
             &items,
             buckets,
         );
-        let us = self.config.own;
-        let own = |publisher: &PublisherId| us == Some(*publisher);
-        if difference
-            .newer_there
-            .iter()
-            .any(|(publisher, _)| own(publisher))
-        {
-            // What a stranger holds is taken as well, but its word alone keeps nobody from signing.
-            if self.is_members_node(&peer) {
-                self.own_line.is_behind(&peer, self.now.millis);
-            }
-        } else if !difference
-            .contradictions
-            .iter()
-            .any(|(publisher, _)| own(publisher))
-        {
-            self.own_line.agrees(&peer, self.now.millis);
-        }
         for (publisher, target) in &difference.newer_there {
-            if self.told_own() == Some(*publisher) {
-                self.out(Output::Notice(Notice::Refused {
-                    peer: peer.clone(),
-                    publisher: Some(*publisher),
-                    reason: Reason::OwnHead,
-                }));
-                // If it is true, the heads prove it. They are asked for from our own on: where both
-                // lines part, two contradict each other.
-                let ours = self.knowledge.frontier.position(publisher);
-                self.inquire(
-                    &peer,
-                    *publisher,
-                    Question::Heads(ours.unwrap_or(*target).min(*target)),
-                );
-            }
             self.want(*publisher, *target, &peer, self.now.millis, false);
         }
-        for (publisher, place) in &difference.contradictions {
-            self.out(Output::Notice(Notice::Refused {
-                peer: peer.clone(),
-                publisher: Some(*publisher),
-                reason: Reason::Contradiction,
-            }));
-            self.inquire(&peer, *publisher, Question::Heads(*place));
+        for publisher in &difference.conflicts {
+            self.inquire(&peer, *publisher, Question::Conflict);
         }
-        for publisher in &difference.identities {
-            self.inquire(&peer, *publisher, Question::Proofs);
-            self.inquire(&peer, *publisher, Question::Identity);
-        }
-        let differs = difference
-            .newer_there
-            .iter()
-            .chain(&difference.contradictions)
-            .any(|(publisher, _)| own(publisher));
-        let holds_own = !differs && self.holds_own(&items, buckets);
+        let holds_own = self.holds_own(&items, buckets);
         self.reconciled(
             &peer,
             (difference.newer_there.len(), difference.newer_here),
@@ -261,14 +201,13 @@ impl<P: Clone + Ord> Engine<P> {
     /// Says whether the own head is one of those that are compared: nobody keeps that of a
     /// stranger.
     pub(super) fn is_own_listed(&self) -> bool {
-        self.config
-            .own
+        self.own()
             .is_some_and(|own| self.knowledge.frontier.position(&own).is_some())
     }
 
     /// Says whether a peer's list, of all buckets or of those that differ, has the newest own head.
     fn holds_own(&self, theirs: &[FrontierItem], of: Option<Buckets>) -> bool {
-        let Some(own) = self.config.own.filter(|_| self.is_own_listed()) else {
+        let Some(own) = self.own().filter(|_| self.is_own_listed()) else {
             return false;
         };
         if of.is_some_and(|buckets| !buckets.contains(bucket_of(&own))) {
@@ -277,12 +216,13 @@ impl<P: Clone + Ord> Engine<P> {
         let there = theirs
             .iter()
             .find(|item| item.publisher == own)
-            .map(|item| item.position);
-        there >= self.knowledge.frontier.position(&own)
+            .map(|item| item.rank);
+        there == self.knowledge.frontier.rank(&own)
     }
 
     fn reconciled(&mut self, peer: &P, (behind, ahead): (usize, usize), holds_own: bool) {
         self.backoff.forget(peer);
+        self.note_comparison();
         self.out(Output::Notice(Notice::Reconciled {
             peer: peer.clone(),
             behind,
@@ -322,29 +262,20 @@ impl<P: Clone + Ord> Engine<P> {
                 self.fetches
                     .put_off(&publisher, peer, self.now.millis + millis.min(BUSY_MS_MAX));
             }
-            (Stage::Identity, Response::Events(events)) => {
-                if !self
-                    .fetches
-                    .collect_events(&publisher, events, LOG_EVENTS_MAX)
-                {
-                    self.fetch_spoilt(request, publisher, peer, Reason::Malformed);
+            (Stage::Identity, Response::Inception(bytes)) => {
+                match self.inception_received(publisher, peer, &bytes) {
+                    Ok(()) => {
+                        self.fetches.identity_answered(request);
+                        self.out(Output::Cancel { request });
+                    }
+                    Err(reason) => self.fetch_spoilt(request, publisher, peer, reason),
                 }
             }
-            (Stage::Identity, Response::End) => self.identity_whole(request, publisher, peer),
             (Stage::Head, Response::Head { head, since }) => {
                 self.head_came(request, publisher, peer, &head, since)
             }
             (Stage::Body, frame) => self.body_came(request, publisher, peer, frame),
             _ => self.fetch_spoilt(request, publisher, peer, Reason::BrokenPromise),
-        }
-    }
-
-    fn identity_whole(&mut self, request: RequestId, publisher: PublisherId, peer: &P) {
-        let events = self.fetches.take_events(request);
-        let is_told = self.identity_came(publisher, peer, &events);
-        // Nothing to go on from: the next reconciliation may know more.
-        if !is_told || self.identity(&publisher).is_none() {
-            self.unwant(&publisher);
         }
     }
 
@@ -370,31 +301,34 @@ impl<P: Clone + Ord> Engine<P> {
         bytes: &[u8],
         since: u64,
     ) -> Result<(Verified<Head>, Since), Reason> {
-        let head = match self.judge().pulled(bytes) {
+        let head = match self.judge().head(bytes) {
             Ok(head) if head.publisher == publisher => head,
             Ok(_) => return Err(Reason::BrokenPromise),
             Err(refused) => {
-                if let Some(signed) = refused.signed {
-                    self.contradicted(peer, refused.reason, *signed);
+                if let Some(lower) = refused.lower {
+                    self.observe(peer, &lower);
                 }
                 return Err(refused.reason);
             }
         };
-        let held = self.knowledge.head(&publisher).cloned();
-        let since = match (since, held.as_ref().map(|held| held.seq)) {
-            (0, _) => Since::Nothing,
-            (since, Some(held)) if since == held => Since::Held(since),
-            _ => return Err(Reason::BrokenPromise),
-        };
-        if let Some(held) = held
-            && held.epoch == head.epoch
-            && head.prev != Some(held.digest())
-        {
-            // Heads between were missed, or this is another line: the peer's own heads from ours on
-            // will tell.
-            self.inquire(peer, publisher, Question::Heads(held.position()));
+        self.observe(peer, &head);
+        if self.awaits_later_epoch(&publisher, head.epoch) {
+            return Err(Reason::Old);
         }
-        Ok((head, since))
+        // The request was allowed for a claimed epoch; now the real one is known.
+        let open_from = self.intake.open_for(&head, self.now.millis);
+        if open_from > self.now.millis {
+            self.fetches.put_off(&publisher, peer, open_from);
+            return Err(Reason::Rate);
+        }
+        match self.held(&publisher) {
+            _ if since == 0 => Ok((head, Since::Nothing)),
+            Some(held) if (held.epoch, held.seq) == (head.epoch, since) => {
+                Ok((head, Since::Held(since)))
+            }
+            // The held catalog may have changed since the request.
+            _ => Err(Reason::Old),
+        }
     }
 
     fn head_not_taken(
@@ -404,24 +338,17 @@ impl<P: Clone + Ord> Engine<P> {
         peer: &P,
         reason: Reason,
     ) {
-        self.out(Output::Cancel { request });
         match reason {
-            Reason::NeedIdentity => {
-                self.fetches.failed(request, self.now.millis);
-                self.fetches.need_identity(&publisher);
-            }
-            Reason::Old
+            Reason::NeedIdentity
+            | Reason::Old
             | Reason::Known
             | Reason::Unadmitted
-            | Reason::OwnHead
-            | Reason::Frozen
-            | Reason::Contradiction => {
+            | Reason::Rate => {
+                self.out(Output::Cancel { request });
                 self.fetches.failed(request, self.now.millis);
-            }
-            // No other source has a better one; who sent it may not know yet what voided it.
-            Reason::Revoked | Reason::Succeeded => {
-                self.unwant(&publisher);
-                self.refused(peer, Some(publisher), reason);
+                if reason == Reason::NeedIdentity {
+                    self.fetches.need_identity(&publisher);
+                }
             }
             _ => self.fetch_spoilt(request, publisher, peer, reason),
         }
@@ -446,9 +373,9 @@ impl<P: Clone + Ord> Engine<P> {
     /// Hands a delta that came in one message to the store, if it could be pulled now. Says whether it
     /// did.
     pub(super) fn store_small(&mut self, peer: &P, delta: Box<Delta>) -> bool {
-        let (publisher, now) = (delta.head.publisher, self.now.millis);
+        let now = self.now.millis;
         let is_taken = self.pulls
-            && self.intake.open_from(&publisher, now) <= now
+            && self.intake.open_for(&delta.head, now) <= now
             && self.fetches.arrived(peer, &delta);
         if is_taken {
             self.out(Output::Store { delta });

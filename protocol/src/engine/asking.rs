@@ -1,11 +1,9 @@
-//! Sends small requests to peers, such as for proofs or witnesses, and passes on the answers.
+//! Sends small requests to peers, such as for conflicts or witnesses, and passes on the answers.
 
-use kreisnetz_catalog::Position;
 use kreisnetz_identity::PublisherId;
 
 use super::Engine;
 use crate::inquiries::{Inquiry, Question};
-use crate::judge::Refused;
 use crate::limits::WITNESSES_ASKED_MAX;
 use crate::{Notice, Output, Reason, Response};
 
@@ -49,10 +47,10 @@ impl<P: Clone + Ord> Engine<P> {
         } = inquiry;
         match (question, response) {
             (_, Response::Absent | Response::Busy(_)) => {}
-            (Question::Proofs, Response::Proofs(proofs)) => self.accused(peer, *publisher, proofs),
-            (Question::Heads(from), Response::Heads(heads)) => {
-                self.compare_heads(peer, *publisher, *from, heads)
+            (Question::Conflict, Response::Conflict(bytes)) => {
+                self.conflict_received(peer, *publisher, &bytes)
             }
+            (Question::Offer(head), Response::End) => self.offers.answered(*publisher, *head),
             (Question::Witness, Response::Witness(bytes)) => {
                 self.out(Output::Witnessed {
                     peer: peer.clone(),
@@ -72,45 +70,6 @@ impl<P: Clone + Ord> Engine<P> {
             self.out(Output::WitnessesGathered {
                 publisher: inquiry.publisher,
             });
-        }
-    }
-
-    /// Compares the heads that a peer keeps of a publisher with those that we do.
-    fn compare_heads(
-        &mut self,
-        peer: &P,
-        publisher: PublisherId,
-        from: Position,
-        heads: Vec<Vec<u8>>,
-    ) {
-        for bytes in heads {
-            match self.judge().kept(&bytes) {
-                Ok(head) if head.publisher == publisher && head.position() >= from => {
-                    if self.told_own() == Some(publisher)
-                        && self.knowledge.frontier.position(&publisher) < Some(head.position())
-                    {
-                        self.own_line
-                            .is_outdone(head.position(), peer, self.now.millis);
-                    }
-                    self.out(Output::Examine {
-                        peer: peer.clone(),
-                        head: Box::new(head),
-                    });
-                }
-                Ok(_) => return self.refused(peer, Some(publisher), Reason::BrokenPromise),
-                // Nobody is to blame for a head that a later event voided, and such a one
-                // contradicts nothing.
-                Err(Refused {
-                    reason: Reason::NeedIdentity | Reason::Revoked | Reason::Frozen,
-                    ..
-                }) => {}
-                Err(Refused {
-                    reason: Reason::OwnHead,
-                    signed: Some(head),
-                    ..
-                }) => self.contradicted(peer, Reason::OwnHead, *head),
-                Err(refused) => return self.refused(peer, Some(publisher), refused.reason),
-            }
         }
     }
 }

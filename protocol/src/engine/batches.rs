@@ -2,15 +2,15 @@
 //!
 //! A batch covers the common case only. Whatever it does not bring is pulled on its own.
 
-use kreisnetz_catalog::{Position, Since};
+use kreisnetz_catalog::{Rank, Since};
 use kreisnetz_identity::PublisherId;
 use rand_core::Rng;
 
 use super::{Engine, decode};
 use crate::fetch::{Batch, Start};
 use crate::limits::{
-    BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX, BATCH_LOG_BYTES_MAX, BUSY_MS_MAX,
-    CATCH_UP_AFTER, ENTRY_BYTES_PER_FRAME,
+    BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX, BUSY_MS_MAX, CATCH_UP_AFTER,
+    ENTRY_BYTES_PER_FRAME,
 };
 use crate::reconcile::ReconcileStep;
 use crate::session::{Allowance, RequestClass};
@@ -53,18 +53,10 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Asks for a catalog together with others that the same peer has. Says whether it did.
     pub(super) fn start_batch(&mut self, start: &Start<P>) -> bool {
-        if !self.sessions.takes_small_deltas(&start.peer) {
-            return false;
-        }
         let Some(publishers) = self.fetches.gather(start, self.now.millis) else {
             return false;
         };
-        let with_held = |publisher: &PublisherId| {
-            (
-                *publisher,
-                self.knowledge.head(publisher).map(|head| head.position()),
-            )
-        };
+        let with_held = |publisher: &PublisherId| (*publisher, self.held(publisher));
         let request = Request::Batch(publishers.iter().map(with_held).collect());
         let request = self.send(&start.peer, &request);
         self.fetches
@@ -105,10 +97,7 @@ impl<P: Clone + Ord> Engine<P> {
         };
         if let Err(reason) = taken {
             self.fetches.batch_failed(batch, now);
-            // A false log has been counted where it was read.
-            if reason != Reason::BadIdentity {
-                self.refused(&batch.peer, None, reason);
-            }
+            self.refused(&batch.peer, None, reason);
         }
     }
 
@@ -120,18 +109,13 @@ impl<P: Clone + Ord> Engine<P> {
         part: BatchPart,
     ) -> Result<(), Reason> {
         self.fetches.pull_alone(&publisher);
-        if !part.events.is_empty() {
-            if !self.identity_came(publisher, peer, &part.events) {
-                return Err(Reason::BadIdentity);
+        if let Some(inception) = part.inception {
+            match self.inception_received(publisher, peer, &inception) {
+                Err(Reason::UnknownVersion) => return Ok(()),
+                result => result?,
             }
-            self.fetches.has_identity(&publisher);
         }
-        // Gossip may have brought a change since the request.
-        let held = self.knowledge.head(&publisher).map_or(0, |head| head.seq);
-        let Some(delta) = part
-            .delta
-            .filter(|delta| [0, held].contains(&delta.since()))
-        else {
+        let Some(delta) = part.delta else {
             return Ok(());
         };
         match self.check_pulled(publisher, peer, delta.head(), delta.since()) {
@@ -149,7 +133,7 @@ impl<P: Clone + Ord> Engine<P> {
         &mut self,
         peer: &P,
         stream: StreamToken,
-        wanted: Vec<(PublisherId, Option<Position>)>,
+        wanted: Vec<(PublisherId, Option<Rank>)>,
     ) {
         let (mut readings, mut bytes) = (Vec::new(), 0);
         for (publisher, held) in wanted {
@@ -160,12 +144,9 @@ impl<P: Clone + Ord> Engine<P> {
                 leaves <= BATCH_CATALOG_LEAVES_MAX
                     && (*since != Since::Nothing || whole_bytes <= BATCH_CATALOG_BYTES_MAX as u64)
             });
-            let events = if held.is_none() {
-                self.short_log(&publisher)
-            } else {
-                Vec::new()
-            };
-            bytes += events.iter().map(|event| event.len() as u64).sum::<u64>();
+            let identity = self.identity(&publisher).filter(|_| held.is_none());
+            let inception = identity.map(|identity| identity.bytes().to_vec());
+            bytes += inception.as_ref().map_or(0, Vec::len) as u64;
             bytes += if since == Some(Since::Nothing) {
                 whole_bytes
             } else {
@@ -184,7 +165,7 @@ impl<P: Clone + Ord> Engine<P> {
             }
             readings.push(BatchReading {
                 publisher,
-                events,
+                inception,
                 since,
             });
         }
@@ -192,19 +173,5 @@ impl<P: Clone + Ord> Engine<P> {
             stream,
             reading: Reading::Batch(readings),
         });
-    }
-
-    /// Returns the events of an identity, or none if they are too long for a batch.
-    fn short_log(&self, publisher: &PublisherId) -> Vec<Vec<u8>> {
-        let events = || {
-            self.identity(publisher)
-                .into_iter()
-                .flat_map(|log| log.events())
-                .map(|event| event.bytes())
-        };
-        if events().map(<[u8]>::len).sum::<usize>() > BATCH_LOG_BYTES_MAX {
-            return Vec::new();
-        }
-        events().map(<[u8]>::to_vec).collect()
     }
 }

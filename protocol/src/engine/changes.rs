@@ -1,7 +1,7 @@
 //! Handles small changes that travel with their announcement.
 //!
-//! A change is relayed only after the store has verified it, and only if every peer understands such
-//! messages. In all other cases its head is announced alone, and peers pull the rest.
+//! A change is relayed only after the store has verified it.
+//! Otherwise its head is announced alone, and peers pull the rest.
 
 use kreisnetz_catalog::{Head, Since};
 use kreisnetz_identity::{PublisherId, Verified};
@@ -9,11 +9,11 @@ use rand_core::Rng;
 
 use super::Engine;
 use crate::limits::{
-    CHANGE_BYTES_MAX, DECLINED_ABOVE_BYTES, GOSSIP_MESSAGE_BYTES_MAX, GREETING_WAIT_MS, LATE_MS,
-    RELAY_AT_ONCE_PEERS, RELAY_AT_ONCE_PERCENT, RELAY_DELAY_MS_MAX,
+    CHANGE_BYTES_MAX, DECLINED_ABOVE_BYTES, GOSSIP_MESSAGE_BYTES_MAX, LATE_MS, RELAY_AT_ONCE_PEERS,
+    RELAY_AT_ONCE_PERCENT, RELAY_DELAY_MS_MAX,
 };
-use crate::relays::{Relay, Stage};
-use crate::{Announcement, Output, Reason, SmallDelta, StoreOutcome, Topic, Verdict};
+use crate::relays::Relay;
+use crate::{Announcement, Output, Reason, SmallDelta, StoreOutcome, Verdict};
 
 impl<P: Clone + Ord> Engine<P> {
     /// Judges a gossiped change of so many bytes. Returns `None` if the verdict comes later.
@@ -24,7 +24,7 @@ impl<P: Clone + Ord> Engine<P> {
         change: SmallDelta,
         bytes: usize,
     ) -> Option<Verdict> {
-        let head = match self.judge().announced(change.head()) {
+        let head = match self.judge().head(change.head()) {
             Ok(head) => head,
             Err(refused) => return Some(self.not_taken(peer, refused)),
         };
@@ -38,7 +38,7 @@ impl<P: Clone + Ord> Engine<P> {
         if let Some(earlier) = self.relays.remove(&head.publisher) {
             self.give_verdict(earlier);
         }
-        if !is_taken || self.sessions.has_older_peer(self.now.millis) {
+        if !is_taken {
             self.announce(&head);
             return Some(Verdict::Ignore(Reason::Known));
         }
@@ -47,7 +47,7 @@ impl<P: Clone + Ord> Engine<P> {
             token,
             peer: peer.clone(),
             head,
-            stage: Stage::Storing,
+            is_stored: false,
             delay,
             due: self.now.millis + LATE_MS,
         });
@@ -71,17 +71,13 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Announces an own head that is not in the frontier yet, with its change if peers can use that.
     pub(super) fn announce_own(&mut self, head: &Verified<Head>, change: Option<SmallDelta>) {
-        let is_useful = self.is_member(&head.publisher) && self.sessions.all_take_small_deltas();
         let message = change
-            .filter(|change| is_useful && self.follows_held(head, change))
+            .filter(|change| self.is_member(&head.publisher) && self.follows_held(head, change))
             .filter(|change| kreisnetz_canonical::encode(change).len() <= CHANGE_BYTES_MAX)
             .map(|change| Announcement::Change(change).encode())
             .filter(|bytes| bytes.len() <= GOSSIP_MESSAGE_BYTES_MAX);
         match message {
-            Some(bytes) => self.out(Output::Announce {
-                topic: Topic::Heads,
-                bytes,
-            }),
+            Some(bytes) => self.out(Output::Announce { bytes }),
             None => self.announce(head),
         }
     }
@@ -101,27 +97,21 @@ impl<P: Clone + Ord> Engine<P> {
         };
         relay.due = self.now.millis;
         if matches!(outcome, StoreOutcome::Stored(head) if head.digest() == relay.head.digest()) {
-            relay.stage = Stage::Stored;
+            relay.is_stored = true;
             relay.due += relay.delay;
         }
     }
 
     /// Passes on the changes that are due, or their heads.
     pub(super) fn relay_due(&mut self) {
-        for mut relay in self.relays.take_due(self.now.millis) {
-            if relay.stage == Stage::Stored && !self.sessions.all_take_small_deltas() {
-                (relay.stage, relay.due) =
-                    (Stage::AwaitingGreeting, self.now.millis + GREETING_WAIT_MS);
-                self.relays.insert(relay);
-            } else {
-                self.give_verdict(relay);
-            }
+        for relay in self.relays.take_due(self.now.millis) {
+            self.give_verdict(relay);
         }
     }
 
     fn give_verdict(&mut self, relay: Relay<P>) {
         let Relay { token, peer, .. } = relay;
-        let verdict = if relay.stage != Stage::Storing && self.sessions.all_take_small_deltas() {
+        let verdict = if relay.is_stored {
             Verdict::Accept
         } else {
             self.announce(&relay.head);

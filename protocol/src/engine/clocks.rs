@@ -9,7 +9,6 @@ impl<P: Clone + Ord> Engine<P> {
     /// Takes which peers are nodes of which publishers.
     pub(super) fn owners_changed(&mut self, owners: NodeOwners<P>) {
         self.owners = owners;
-        self.count_members();
         for peer in self.sessions.peers() {
             if !self.clocks.has_asked(peer) {
                 self.clocks.plan(peer);
@@ -19,7 +18,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Says whether a publisher is a member, and not the one of this node.
     pub(super) fn is_other_member(&self, publisher: &PublisherId) -> bool {
-        self.config.own != Some(*publisher) && self.is_member(publisher)
+        self.own() != Some(*publisher) && self.is_member(publisher)
     }
 
     /// Asks those that are due and are members' nodes: what a stranger's clock shows is nobody's
@@ -39,12 +38,7 @@ impl<P: Clone + Ord> Engine<P> {
     pub(super) fn clock_told(&mut self, request: RequestId, frame: &[u8]) {
         self.out(Output::Cancel { request });
         match decode(frame) {
-            Ok(Response::Clock(shows)) => {
-                if self.clocks.told(request, shows, self.now.millis) {
-                    self.slept();
-                }
-            }
-            // A node of an earlier version does not know the question.
+            Ok(Response::Clock(shows)) => self.clocks.told(request, shows, self.now.millis),
             Ok(Response::Absent | Response::Busy(_)) => drop(self.clocks.end(request)),
             spoilt => {
                 if let Some(peer) = self.clocks.end(request) {

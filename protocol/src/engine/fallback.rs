@@ -8,8 +8,18 @@ use rand_core::Rng;
 
 use super::Engine;
 use crate::Output;
-use crate::limits::{FALLBACK_PEERS, GUEST_PULL_MS, LATE_MS};
+use crate::limits::{
+    FALLBACK_PEERS, GUEST_PULL_MS, LATE_MS, RECOVERY_FALLBACK_MS, RECOVERY_FALLBACKS,
+};
 use crate::reconcile::ReconcileStep;
+
+/// When members are asked for a catalog that has not arrived by then.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Fallback {
+    due: u64,
+    /// How often they have been asked before.
+    round: u32,
+}
 
 impl<P: Clone + Ord> Engine<P> {
     /// Whether a peer is a guest while a member's node is connected. Never during catch-up, when the
@@ -28,46 +38,75 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Starts the deadline for a gossiped head, if a guest may be asked for its catalog.
+    /// Starts the deadline for a gossiped head, if a guest may be asked for its catalog. A recovery
+    /// always has one: the member that relays it may be the thief, and withhold the catalog.
     pub(super) fn plan_fallback(&mut self, publisher: PublisherId, peer: &P, not_before: u64) {
         let has_guest = self
             .fetches
             .sources_of(&publisher)
             .chain([peer])
             .any(|source| self.is_outranked(source));
-        if has_guest && self.fetches.target(&publisher).is_some() {
-            let start = not_before.max(self.intake.open_from(&publisher, self.now.millis));
+        if (has_guest || self.is_recovering(&publisher))
+            && let Some(target) = self.fetches.target(&publisher)
+        {
+            let start = not_before.max(self.intake.open_from(
+                &publisher,
+                target.epoch,
+                self.now.millis,
+            ));
             // Further announcements must not postpone it.
-            let due = self.fallbacks.entry(publisher).or_insert(u64::MAX);
-            *due = (start + GUEST_PULL_MS).min(*due);
+            let due = start + GUEST_PULL_MS;
+            let planned = self
+                .fallbacks
+                .entry(publisher)
+                .or_insert(Fallback { due, round: 0 });
+            planned.due = planned.due.min(due);
         }
     }
 
     /// Turns to members for the catalogs that a guest has not delivered in time.
     pub(super) fn run_fallbacks(&mut self) {
         let now = self.now.millis;
-        let due = self.fallbacks.extract_if(.., |_, due| *due <= now);
-        for (publisher, _) in due.collect::<Vec<_>>() {
+        let due = self
+            .fallbacks
+            .extract_if(.., |_, fallback| fallback.due <= now);
+        for (publisher, Fallback { round, .. }) in due.collect::<Vec<_>>() {
+            // A thief can relay a recovery before any member has its catalog.
+            if round < RECOVERY_FALLBACKS && self.is_recovering(&publisher) {
+                let (due, round) = (now + (RECOVERY_FALLBACK_MS << round), round + 1);
+                self.fallbacks.insert(publisher, Fallback { due, round });
+                self.compare_with_guests();
+            }
             let answering = self.fetches.answering(&publisher);
-            if self.fetches.target(&publisher).is_none()
+            if !self.pulls
+                || self.fetches.target(&publisher).is_none()
                 || answering.is_some_and(|peer| !self.is_outranked(peer))
             {
                 continue;
             }
             if self.fetches.storing_from(&publisher).is_some() {
                 // What the guest sent may still fail verification.
-                self.fallbacks.insert(publisher, now + GUEST_PULL_MS);
+                let due = now + GUEST_PULL_MS;
+                self.fallbacks.insert(publisher, Fallback { due, round });
             } else if self.announced.contains_key(&publisher) {
                 self.ask_members(publisher, None);
             } else {
                 self.compare_with_member(publisher);
-                self.fallbacks
-                    .insert(publisher, self.next_fallback_comparison);
+                let due = self.next_fallback_comparison;
+                self.fallbacks.insert(publisher, Fallback { due, round });
             }
         }
     }
 
-    /// Finds out whether a head exists that cannot be verified yet, for lack of its identity log.
+    /// A recovered node has a new peer id, so the only holder of its catalog may be a guest.
+    fn compare_with_guests(&mut self) {
+        let guests = self.sessions.peers().filter(|peer| self.is_outranked(peer));
+        for guest in Vec::from_iter(guests.cloned()) {
+            self.reconciles.plan(&guest, ReconcileStep::List);
+        }
+    }
+
+    /// Finds out whether a head exists that cannot be verified yet, for lack of its inception.
     /// Anybody can forge such a head, so all publishers share one comparison per [`LATE_MS`].
     fn compare_with_member(&mut self, publisher: PublisherId) {
         if self.now.millis >= self.next_fallback_comparison {
@@ -79,7 +118,8 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     pub(super) fn fallback_deadline(&self) -> u64 {
-        self.fallbacks.values().copied().min().unwrap_or(u64::MAX)
+        let due = self.fallbacks.values().map(|fallback| fallback.due);
+        due.min().unwrap_or(u64::MAX)
     }
 
     /// Asks the publisher's own node and random members for a catalog. Only for a verified head:

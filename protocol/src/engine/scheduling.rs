@@ -2,23 +2,46 @@
 
 use rand_core::Rng;
 
-use super::Engine;
+use super::{Engine, Startup};
 use crate::fetch::What;
 use crate::inquiries::Question;
-use crate::limits::{IDLE_MS_MAX, RECONCILE_PEERS};
+use crate::limits::{CAUGHT_UP_MS_MAX, IDLE_MS_MAX, RECONCILE_PEERS};
 use crate::reconcile::ReconcileStep;
-use crate::{Doubt, Failure, Output, Over, Request, RequestId};
+use crate::{Failure, Output, Request, RequestId};
 
 impl<P: Clone + Ord> Engine<P> {
     /// Sends what can be sent.
     pub(super) fn pump(&mut self) {
-        self.confirm_own_line();
+        self.finish_startup();
+        self.offer_losers();
         self.start_reconciles();
         self.start_clocks();
         self.start_inquiries();
         self.start_strangers();
         self.start_fetches();
-        self.start_processes();
+        self.start_loser_pull();
+    }
+
+    /// Notes that a comparison with a peer has ended.
+    pub(super) fn note_comparison(&mut self) {
+        if matches!(self.startup, Startup::Comparing) {
+            self.startup = Startup::Pulling(self.now.millis + CAUGHT_UP_MS_MAX);
+        }
+    }
+
+    fn finish_startup(&mut self) {
+        let Startup::Pulling(deadline) = self.startup else {
+            return;
+        };
+        let is_pulling = self
+            .own()
+            .is_some_and(|own| self.fetches.target(&own).is_some());
+        if !is_pulling || deadline <= self.now.millis {
+            self.startup = Startup::Done;
+            if self.own().is_some() {
+                self.out(Output::CaughtUp);
+            }
+        }
     }
 
     /// Gives up what is overdue, and begins a round of reconciliation when one is due.
@@ -29,7 +52,7 @@ impl<P: Clone + Ord> Engine<P> {
             self.fetches.overdue(now),
             self.inquiries.overdue(now),
             self.unknown_identities.overdue(now),
-            self.processes.overdue(now),
+            self.loser_pulls.overdue(now),
             self.clocks.overdue(now),
         ];
         for request in overdue.concat() {
@@ -45,17 +68,10 @@ impl<P: Clone + Ord> Engine<P> {
             .reconciles
             .is_round_due(now, self.config.reconcile_every_ms)
         {
-            self.let_recoveries_come_into_force();
             self.plan_round();
             self.unknown_identities.begin_round();
         }
         self.plan_catch_up();
-        self.notice_other_signer();
-        if self.own_line.is_to_be_doubled_again(now) | self.own_line.is_alone_again(now) {
-            self.out(Output::OwnLineDoubted {
-                doubt: Doubt::AskedAgain,
-            });
-        }
         self.knock();
     }
 
@@ -97,14 +113,14 @@ impl<P: Clone + Ord> Engine<P> {
             .reconciles
             .take_due(may, |peer| followed.has_node(peer));
         for (peer, step) in ready {
-            // Whatever was planned since, only a greeting tells both sides what the other understands.
+            // Whatever was planned since, only a greeting makes the peer compare in return.
             let step = if self.sessions.owes_greeting(&peer) {
                 ReconcileStep::Greet
             } else {
                 step
             };
             let (request, buckets) = match step {
-                ReconcileStep::Greet => (Request::Hello(self.hello_to(&peer)), None),
+                ReconcileStep::Greet => (Request::Hello(self.hello()), None),
                 ReconcileStep::List if self.is_long() => (Request::Fingerprints, None),
                 ReconcileStep::List | ReconcileStep::Whole => (Request::Frontier, None),
                 ReconcileStep::Lists(buckets) => (Request::Lists(buckets), Some(buckets)),
@@ -124,10 +140,12 @@ impl<P: Clone + Ord> Engine<P> {
         {
             let publisher = inquiry.publisher;
             let request = match inquiry.question {
-                Question::Proofs => Request::Proofs { publisher },
-                Question::Heads(from) => Request::Heads { publisher, from },
+                Question::Conflict => Request::Conflict { publisher },
                 Question::Witness => Request::Witness { publisher },
-                Question::Identity => Request::Identity { publisher },
+                Question::Offer(head) => match self.offers.head(publisher, head) {
+                    Some(head) => Request::Offer(head.to_vec()),
+                    None => continue,
+                },
             };
             self.next_request += 1;
             let id = RequestId(self.next_request);
@@ -135,7 +153,6 @@ impl<P: Clone + Ord> Engine<P> {
                 peer: inquiry.peer.clone(),
                 request: id,
                 bytes: request.encode(),
-                over: Over::Newest,
             });
             self.inquiries.asked(id, inquiry, self.now.millis);
         }
@@ -150,9 +167,7 @@ impl<P: Clone + Ord> Engine<P> {
             }
             let publisher = start.publisher;
             let since = match start.what {
-                What::Delta { whole: false } => {
-                    self.knowledge.head(&publisher).map(|head| head.position())
-                }
+                What::Delta { whole: false } => self.held(&publisher),
                 What::Delta { whole: true } | What::Identity => None,
             };
             let request = match start.what {
@@ -170,16 +185,11 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     pub(super) fn send(&mut self, peer: &P, request: &Request) -> RequestId {
-        self.send_over(peer, request, Over::Newest)
-    }
-
-    pub(super) fn send_over(&mut self, peer: &P, request: &Request, over: Over) -> RequestId {
         let id = self.next_request();
         self.out(Output::Request {
             peer: peer.clone(),
             request: id,
             bytes: request.encode(),
-            over,
         });
         id
     }

@@ -1,6 +1,6 @@
 //! Answers the requests of peers.
 
-use kreisnetz_catalog::{FrontierItem, Position, Since};
+use kreisnetz_catalog::{FrontierItem, Rank, Since};
 use kreisnetz_identity::PublisherId;
 
 use super::Engine;
@@ -22,9 +22,6 @@ impl<P: Clone + Ord> Engine<P> {
                 return self.respond(stream, Answer::absent());
             }
         };
-        if let Request::Hello(hello) = &request {
-            self.sessions.greeted(peer, hello.features, self.now.millis);
-        }
         match self.sessions.allow(peer, kind(&request), self.now.millis) {
             Allowance::Granted => self.answer(peer, stream, request),
             Allowance::Busy(millis) => {
@@ -59,24 +56,32 @@ impl<P: Clone + Ord> Engine<P> {
             Request::Batch(wanted) => self.batch_asked(peer, stream, wanted),
             Request::Identity { publisher } => {
                 let frames = match self.identity(&publisher) {
-                    Some(log) => Answer::identity(log.events().map(|event| event.bytes())),
+                    Some(identity) => Answer::identity(identity.bytes()),
                     None => Answer::absent(),
                 };
                 self.respond(stream, frames);
             }
-            Request::Proofs { publisher } => {
-                let proofs = self
-                    .knowledge
-                    .equivocations
-                    .of(&publisher)
-                    .map(|(_, proof)| proof.encode())
-                    .collect();
-                self.respond(stream, Answer::proofs(proofs));
+            Request::Conflict { publisher } => {
+                let conflict = self.conflict(&publisher);
+                let frame = conflict.map_or(Response::Absent, |conflict| {
+                    Response::Conflict(conflict.encode())
+                });
+                self.respond(stream, vec![frame.encode()]);
             }
-            Request::Heads { publisher, from } => self.out(Output::Serve {
-                stream,
-                reading: Reading::Heads { publisher, from },
-            }),
+            Request::Offer(head) => {
+                self.respond(stream, vec![Response::End.encode()]);
+                self.offered(peer, &head);
+            }
+            // A loser may contain entries that have been withdrawn since.
+            Request::Loser { publisher, head }
+                if self.owners.of(peer).any(|owner| *owner == publisher) =>
+            {
+                self.out(Output::Serve {
+                    stream,
+                    reading: Reading::Loser { publisher, head },
+                });
+            }
+            Request::Loser { .. } => self.respond(stream, Answer::absent()),
             Request::Witness { publisher } => self.out(Output::Serve {
                 stream,
                 reading: Reading::Witness { publisher },
@@ -86,9 +91,6 @@ impl<P: Clone + Ord> Engine<P> {
                 peer: peer.clone(),
                 stream,
             }),
-            Request::Processes { runs, signature } => {
-                self.told_of_processes(peer, stream, runs, signature)
-            }
         }
     }
 
@@ -100,8 +102,8 @@ impl<P: Clone + Ord> Engine<P> {
             self.refused(peer, None, Reason::WrongNetwork);
             return self.respond(stream, Answer::absent());
         }
-        self.hears_run(peer, hello);
-        let ours = self.hello_to(peer);
+        self.sessions
+            .set_owes_greeting(peer, false, self.now.millis);
         let is_equal = hello.fingerprint == ours.fingerprint;
         let rest = if is_equal {
             vec![Response::End.encode()]
@@ -118,7 +120,7 @@ impl<P: Clone + Ord> Engine<P> {
                 .collect(),
         );
         if is_equal {
-            self.own_line.agrees(peer, self.now.millis);
+            self.note_comparison();
         } else {
             self.reconciles.plan(peer, ReconcileStep::List);
         }
@@ -131,9 +133,9 @@ impl<P: Clone + Ord> Engine<P> {
         peer: &P,
         stream: StreamToken,
         publisher: PublisherId,
-        since: Option<Position>,
+        since: Option<Rank>,
     ) {
-        let held = self.knowledge.head(&publisher).map(|head| head.position());
+        let held = self.held(&publisher);
         let is_coming = self
             .fetches
             .target(&publisher)
@@ -156,12 +158,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    fn serve_delta(
-        &mut self,
-        stream: StreamToken,
-        publisher: PublisherId,
-        since: Option<Position>,
-    ) {
+    fn serve_delta(&mut self, stream: StreamToken, publisher: PublisherId, since: Option<Rank>) {
         let Some(since) = self.served_since(&publisher, since) else {
             return self.respond(stream, Answer::absent());
         };
@@ -175,12 +172,14 @@ impl<P: Clone + Ord> Engine<P> {
     pub(super) fn served_since(
         &self,
         publisher: &PublisherId,
-        theirs: Option<Position>,
+        theirs: Option<Rank>,
     ) -> Option<Since> {
-        let held = self.knowledge.head(publisher)?.position();
+        let held = self.held(publisher)?;
         match theirs {
             Some(theirs) if theirs >= held => None,
-            Some(theirs) if theirs.epoch == held.epoch => Some(Since::Held(theirs.seq)),
+            Some(theirs) if theirs.epoch == held.epoch && theirs.seq < held.seq => {
+                Some(Since::Held(theirs.seq))
+            }
             _ => Some(Since::Nothing),
         }
     }
@@ -209,11 +208,11 @@ const fn kind(request: &Request) -> RequestClass {
         Request::Frontier | Request::Fingerprints | Request::Lists(_) => RequestClass::Frontier,
         Request::Delta { .. } | Request::Batch(_) => RequestClass::Delta,
         Request::Identity { .. } => RequestClass::Identity,
-        Request::Heads { .. }
-        | Request::Proofs { .. }
+        Request::Offer(_)
+        | Request::Conflict { .. }
         | Request::Witness { .. }
         | Request::Clock
         | Request::DialBack
-        | Request::Processes { .. } => RequestClass::Inquiry,
+        | Request::Loser { .. } => RequestClass::Inquiry,
     }
 }

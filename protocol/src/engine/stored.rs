@@ -1,6 +1,6 @@
 //! Handles the store's result for a pulled catalog.
 
-use kreisnetz_catalog::Head;
+use kreisnetz_catalog::{Head, Ranked};
 use kreisnetz_identity::{PublisherId, Verified};
 
 use super::Engine;
@@ -11,15 +11,9 @@ impl<P: Clone + Ord> Engine<P> {
     pub(super) fn stored(&mut self, publisher: PublisherId, outcome: StoreOutcome) {
         self.schedule_relay(&publisher, &outcome);
         match outcome {
-            StoreOutcome::Stored(head) => self.durable(publisher, head),
+            StoreOutcome::Stored(head) => self.durable(publisher, head, false),
+            StoreOutcome::Repaired(head) => self.durable(publisher, head, true),
             StoreOutcome::Superseded => self.unwant(&publisher),
-            StoreOutcome::Contradicted(proof) => {
-                let carrier = self.fetches.storing_from(&publisher);
-                self.unwant(&publisher);
-                if let Some(peer) = carrier {
-                    self.prove(&peer, *proof);
-                }
-            }
             StoreOutcome::RootMismatch => self.spoilt(publisher, false),
             StoreOutcome::BadCatalog => self.spoilt(publisher, true),
             StoreOutcome::Failed => {
@@ -29,13 +23,20 @@ impl<P: Clone + Ord> Engine<P> {
         self.relay_due();
     }
 
-    fn durable(&mut self, publisher: PublisherId, head: Verified<Head>) {
-        // Only what was verified counts, or a peer could use up the publisher's day.
-        let bytes = self.fetches.storing_bytes(&publisher);
-        if self.intake.took(publisher, bytes, self.now.millis) {
+    /// Only verified catalogs count, or a peer could use up the publisher's quota.
+    pub(super) fn count_intake(&mut self, head: &Head, bytes: u64) {
+        let publisher = head.publisher;
+        if self
+            .intake
+            .took(publisher, head.epoch, bytes, self.now.millis)
+        {
             self.out(Output::Notice(Notice::MuchChanged { publisher }));
         }
-        let (announce, useless) = self.fetches.stored(&publisher, head.position());
+    }
+
+    fn durable(&mut self, publisher: PublisherId, head: Verified<Head>, is_signed_here: bool) {
+        self.count_intake(&head, self.fetches.storing_bytes(&publisher));
+        let (announce, useless) = self.fetches.stored(&publisher, head.rank());
         if let Some(request) = useless {
             self.out(Output::Cancel { request });
         }
@@ -45,14 +46,10 @@ impl<P: Clone + Ord> Engine<P> {
         }));
         let may_announce =
             self.knowledge.head(&publisher).is_some() || self.first_catalog_stored(publisher);
-        if announce && may_announce {
+        if is_signed_here || announce && may_announce {
             self.announce(&head);
         }
         self.advance(head);
-        if self.config.own == Some(publisher) {
-            self.own_line.went_on(self.now.millis);
-            self.greet_all();
-        }
     }
 
     /// A root that does not come out of a delta may be our own base; of a whole list it is the

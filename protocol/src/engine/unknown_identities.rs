@@ -1,16 +1,17 @@
-//! Asks for the identity logs of publishers that are not members yet, so that members can vouch for
+//! Asks for the inceptions of publishers that are not members yet, so that members can vouch for
 //! them, and announces this node where it is not a member itself.
 
-use kreisnetz_catalog::Head;
-use kreisnetz_identity::{LOG_EVENTS_MAX, PublisherId};
+use std::sync::Arc;
 
-use super::Engine;
+use kreisnetz_identity::{Digest, Identity, IdentityError, PublisherId};
+
+use super::{Engine, decode};
 use crate::backoff::doubled;
-use crate::limits::{KNOCK_MS_MAX, KNOCK_MS_MIN, STRANGER_EVENTS_MAX};
-use crate::{Output, Reason, Request, RequestId, Response};
+use crate::limits::{KNOCK_MS_MAX, KNOCK_MS_MIN};
+use crate::{Output, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Wants the logs of those that somebody speaks for and whose identity is not known.
+    /// Wants the inceptions of those that somebody speaks for and whose identity is not known.
     pub(super) fn want_identities(&mut self, publishers: Vec<PublisherId>) {
         let unknown: Vec<_> = publishers
             .iter()
@@ -27,7 +28,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Takes those strangers for newcomers that were known at the start.
     pub(super) fn know_newcomers(&mut self) {
-        let strangers: Vec<_> = self.knowledge.identities.publishers().copied().collect();
+        let strangers: Vec<_> = self.knowledge.identities.keys().copied().collect();
         for publisher in strangers {
             self.newcomer_arrived(publisher, 0);
         }
@@ -36,37 +37,46 @@ impl<P: Clone + Ord> Engine<P> {
     /// A stranger is known from now on. Another one may have to give way, but none of which more is
     /// held than its identity.
     pub(super) fn newcomer_arrived(&mut self, publisher: PublisherId, block: u64) {
-        let is_more = self.knowledge.strangers.head(&publisher).is_some()
-            || self.equivocations(&publisher).next().is_some();
-        if is_more || self.is_member(&publisher) || self.config.own == Some(publisher) {
+        let is_more = self.knowledge.strangers.head(&publisher).is_some();
+        if is_more || self.is_member(&publisher) || self.own() == Some(publisher) {
             return;
         }
         if let Some(gone) = self.newcomers.arrived(publisher, block) {
-            self.knowledge.identities.forget(&gone);
+            self.knowledge.forget_identity(&gone);
             self.out(Output::ForgetIdentity { publisher: gone });
         }
     }
 
-    /// Returns how many events of a publisher are taken.
-    pub(super) fn events_max(&self, publisher: &PublisherId) -> usize {
-        let is_reviewed = self.is_member(publisher)
-            || self.newcomers.is_spoken_for(publisher)
-            || self.config.own == Some(*publisher);
-        if is_reviewed {
-            LOG_EVENTS_MAX
-        } else {
-            STRANGER_EVENTS_MAX
+    /// Verifies and stores the inception that a peer has sent for a publisher.
+    pub(super) fn inception_received(
+        &mut self,
+        publisher: PublisherId,
+        peer: &P,
+        bytes: &[u8],
+    ) -> Result<(), Reason> {
+        if PublisherId::from(Digest::of(bytes)) != publisher {
+            return Err(Reason::BadIdentity);
         }
+        if self.identity(&publisher).is_none() {
+            let identity = match Identity::verify(bytes, self.config.network) {
+                Ok(identity) => Arc::new(identity),
+                Err(IdentityError::UnknownVersion(_)) => return Err(Reason::UnknownVersion),
+                Err(_) => return Err(Reason::BadIdentity),
+            };
+            self.knowledge.add_identity(Arc::clone(&identity));
+            self.out(Output::StoreIdentity { identity });
+            self.newcomer_arrived(publisher, self.sessions.block(peer));
+        }
+        self.fetches.has_identity(&publisher);
+        self.unknown_identities.known(&publisher);
+        Ok(())
     }
 
-    /// A peer announced a head of a publisher that is no member: its log may be wanted, its catalog
+    /// A peer announced a head of a publisher that is no member: its inception is wanted, its catalog
     /// is not.
-    pub(super) fn knocked(&mut self, peer: &P, head: &Head) {
-        let is_current = self
-            .identity(&head.publisher)
-            .is_some_and(|log| log.place_of(&head.identity_tip).is_some());
-        if !is_current && self.sessions.may_knock(peer, self.now.millis) {
-            self.unknown_identities.knock(head.publisher, peer);
+    pub(super) fn knocked(&mut self, peer: &P, publisher: PublisherId) {
+        if self.identity(&publisher).is_none() && self.sessions.may_knock(peer, self.now.millis) {
+            self.unknown_identities.knock(publisher, peer);
         }
     }
 
@@ -75,8 +85,7 @@ impl<P: Clone + Ord> Engine<P> {
     pub(super) fn knock(&mut self) {
         let now = self.now.millis;
         let Some(own) = self
-            .config
-            .own
+            .own()
             .filter(|own| self.next_knock <= now && !self.is_member(own))
         else {
             return;
@@ -95,7 +104,7 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     pub(super) fn knock_deadline(&self) -> u64 {
-        let is_stranger = self.config.own.is_some_and(|own| !self.is_member(&own));
+        let is_stranger = self.own().is_some_and(|own| !self.is_member(&own));
         if is_stranger {
             self.next_knock
         } else {
@@ -117,39 +126,16 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Takes a frame of a stranger's log.
-    pub(super) fn stranger_told(&mut self, request: RequestId, response: Response) {
-        match response {
-            Response::Events(events) => match self.unknown_identities.collect(request, events) {
-                None => self.stranger_spoilt(request, Reason::Malformed),
-                // More of it is not taken.
-                Some((publisher, count)) if count >= self.events_max(&publisher) => {
-                    self.out(Output::Cancel { request });
-                    self.stranger_whole(request);
-                }
-                Some(_) => {}
-            },
-            Response::End => self.stranger_whole(request),
-            // Whoever does not know it, or has no time, is not asked again in this round.
-            Response::Absent | Response::Busy(_) => drop(self.unknown_identities.end(request)),
-            _ => self.stranger_spoilt(request, Reason::BrokenPromise),
-        }
-    }
-
-    fn stranger_whole(&mut self, request: RequestId) {
-        let Some((publisher, peer, events)) = self.unknown_identities.end(request) else {
-            return;
-        };
-        self.identity_came(publisher, &peer, &events);
-        if self.identity(&publisher).is_some() {
-            self.unknown_identities.known(&publisher);
-        }
-    }
-
-    pub(super) fn stranger_spoilt(&mut self, request: RequestId, reason: Reason) {
-        if let Some((publisher, peer, _)) = self.unknown_identities.end(request) {
-            self.out(Output::Cancel { request });
-            self.refused(&peer, Some(publisher), reason);
+    /// Handles the response to a request for a stranger's inception.
+    pub(super) fn stranger_received(&mut self, publisher: PublisherId, peer: &P, frame: &[u8]) {
+        let result = decode(frame).and_then(|response| match response {
+            Response::Inception(bytes) => self.inception_received(publisher, peer, &bytes),
+            // The peer is not asked again in this round.
+            Response::Absent | Response::Busy(_) => Ok(()),
+            _ => Err(Reason::BrokenPromise),
+        });
+        if let Err(reason) = result {
+            self.refused(peer, Some(publisher), reason);
         }
     }
 }

@@ -3,17 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Admission, Equivocation, Head, NetworkFile, Position};
-use kreisnetz_identity::{NetworkId, PublisherId, Verified};
+use kreisnetz_catalog::{Admission, Head, NetworkFile};
+use kreisnetz_identity::{NetworkId, PublisherId, Timestamp, Verified};
 use kreisnetz_protocol::{
     Config, Engine, Input, Knowledge, Output, Reason, Request, RequestId, Response, StoreOutcome,
-    StreamToken, Topic, Verdict,
+    StreamToken, Verdict,
 };
 
 use crate::county::{County, identity, moment, network, put};
 
-const COESFELD: usize = 1;
-const LOERRACH: usize = 2;
+pub(crate) const UELZEN: usize = 0;
+pub(crate) const COESFELD: usize = 1;
+pub(crate) const LOERRACH: usize = 2;
 
 pub(crate) fn admission(numbers: impl IntoIterator<Item = usize>) -> Admission {
     let founders: String = numbers
@@ -21,7 +22,7 @@ pub(crate) fn admission(numbers: impl IntoIterator<Item = usize>) -> Admission {
         .map(|number| {
             format!(
                 "[[founder]]\npublisher = \"{}\"\n",
-                identity(number, network()).0.publisher()
+                identity(number, network()).publisher()
             )
         })
         .collect();
@@ -34,15 +35,17 @@ pub(crate) fn admission(numbers: impl IntoIterator<Item = usize>) -> Admission {
     )
 }
 
-/// Uelzen's engine, which knows the identities of Coesfeld and Lörrach.
 fn uelzen() -> Engine<usize> {
-    let logs = [0, COESFELD, LOERRACH].map(|number| Arc::new(identity(number, network()).0));
-    let own = identity(0, network()).0.publisher();
-    let knowledge = Knowledge::new(network(), logs, [], []);
+    engine_of(&County::new(UELZEN))
+}
+
+/// The engine of one of three founders, which knows the identities of all.
+pub(crate) fn engine_of(county: &County) -> Engine<usize> {
+    let identities = [UELZEN, COESFELD, LOERRACH].map(|number| identity(number, network()));
     Engine::new(
-        Config::new(network(), Some(own), 1),
+        Config::new(network(), Some(county.signer.delegation().clone()), 1),
         Arc::new(admission(0..3)),
-        knowledge,
+        Knowledge::new(network(), identities, [], []),
         Vec::new(),
         moment(0),
     )
@@ -65,12 +68,15 @@ pub(crate) fn outputs_at(
     std::iter::from_fn(|| engine.next_output()).collect()
 }
 
-fn gossip(engine: &mut Engine<usize>, peer: usize, bytes: &[u8]) -> (Verdict, Vec<Output<usize>>) {
+pub(crate) fn gossip(
+    engine: &mut Engine<usize>,
+    peer: usize,
+    bytes: &[u8],
+) -> (Verdict, Vec<Output<usize>>) {
     let all = outputs(
         engine,
         Input::Gossip {
             peer,
-            topic: Topic::Heads,
             token: 1,
             bytes: bytes.to_vec(),
         },
@@ -188,10 +194,9 @@ fn a_forged_head_is_rejected_and_counts_against_who_passed_it_on() {
 #[test]
 fn a_head_of_another_network_is_rejected() {
     let other = NetworkId::derive("another", &[7; 16]);
-    let (log, _) = identity(COESFELD, other);
     assert_ne!(
-        log.publisher(),
-        identity(COESFELD, network()).0.publisher(),
+        identity(COESFELD, other).publisher(),
+        identity(COESFELD, network()).publisher(),
         "the network is in the inception"
     );
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
@@ -207,7 +212,6 @@ fn a_head_of_another_network_is_rejected() {
         &mut elsewhere,
         Input::Gossip {
             peer: 5,
-            topic: Topic::Heads,
             token: 1,
             bytes: head.bytes().to_vec(),
         },
@@ -234,34 +238,11 @@ fn a_head_of_nobody_in_the_network_is_ignored_and_blames_nobody() {
 }
 
 #[test]
-fn a_head_from_the_future_or_past_its_time_is_not_passed_on() {
-    let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
-    let future = coesfeld.publish(vec![put("kuubu", "kuubu")], 2 * 3_600_000);
-    assert_eq!(
-        gossip(&mut engine, COESFELD, future.bytes()).0,
-        Verdict::Ignore(Reason::Future)
-    );
-    let (mut engine, late) = (uelzen(), 40 * 86_400_000);
-    let all = outputs_at(
-        &mut engine,
-        late,
-        Input::Gossip {
-            peer: COESFELD,
-            topic: Topic::Heads,
-            token: 1,
-            bytes: future.bytes().to_vec(),
-        },
-    );
-    assert!(
-        all.iter().any(|output| matches!(
-            output,
-            Output::Judge {
-                verdict: Verdict::Ignore(Reason::Expired),
-                ..
-            }
-        )),
-        "{all:?}"
-    );
+fn no_head_is_refused_for_its_date() {
+    for issued in [0, u64::MAX] {
+        let head = coesfeld().forge(|head| head.issued = Timestamp::from_seconds(issued));
+        assert_eq!(gossip(&mut uelzen(), COESFELD, &head).0, Verdict::Accept);
+    }
 }
 
 #[test]
@@ -390,7 +371,7 @@ fn a_catalog_that_is_not_held_is_answered_as_absent() {
     let mut engine = uelzen();
     let ask = Request::Delta {
         publisher: PublisherId::from_bytes([9; 32]),
-        since: Some(Position { epoch: 1, seq: 4 }),
+        since: Some((1, 4, Default::default()).into()),
     };
     let all = outputs(
         &mut engine,
@@ -405,160 +386,14 @@ fn a_catalog_that_is_not_held_is_answered_as_absent() {
     );
 }
 
-fn proof_gossip(
-    engine: &mut Engine<usize>,
-    peer: usize,
-    bytes: &[u8],
-) -> (Verdict, Vec<Output<usize>>) {
-    let all = outputs(
-        engine,
-        Input::Gossip {
-            peer,
-            topic: Topic::Proofs,
-            token: 1,
-            bytes: bytes.to_vec(),
-        },
-    );
-    let verdict = all.iter().find_map(|output| {
-        if let Output::Judge { verdict, .. } = output {
-            Some(*verdict)
-        } else {
-            None
-        }
-    });
-    (verdict.expect("every message gets a verdict"), all)
-}
-
-/// Two heads of Coesfeld with one number, as two clones of its machine sign them.
-fn two_stories() -> (Verified<Head>, Verified<Head>) {
-    let (mut one, mut other) = (coesfeld(), coesfeld());
-    (
-        one.publish(vec![put("kuubu", "kuubu")], 0),
-        other.publish(vec![put("kuubu", "huhu")], 0),
-    )
-}
-
 /// Tells the engine that a pulled catalog of this head is stored.
-fn store(engine: &mut Engine<usize>, head: &Verified<Head>) {
+pub(crate) fn store(engine: &mut Engine<usize>, head: &Verified<Head>) {
     outputs(
         engine,
         Input::Stored {
             publisher: head.publisher,
             outcome: StoreOutcome::Stored(head.clone()),
         },
-    );
-}
-
-#[test]
-fn two_heads_of_one_number_become_a_proof_that_is_stored_and_told_to_everybody() {
-    let (mut engine, (one, other)) = (uelzen(), two_stories());
-    store(&mut engine, &one);
-    let (verdict, all) = gossip(&mut engine, LOERRACH, other.bytes());
-    assert_eq!(verdict, Verdict::Ignore(Reason::Contradiction));
-    let proof = Equivocation::of(one.clone(), other).unwrap();
-    assert!(all.iter().any(|output| matches!(output, Output::StoreProof { proof: stored } if stored.id() == proof.id())), "{all:?}");
-    let told = |output: &Output<usize>| matches!(output, Output::Announce { topic: Topic::Proofs, bytes } if *bytes == proof.encode());
-    assert!(all.iter().any(told), "{all:?}");
-    assert_eq!(
-        engine
-            .equivocations(&one.publisher)
-            .copied()
-            .collect::<Vec<_>>(),
-        [proof.id()]
-    );
-    assert!(
-        !all.iter()
-            .any(|output| matches!(output, Output::Offence { .. })),
-        "who passes it on is not to blame"
-    );
-}
-
-#[test]
-fn two_heads_of_one_number_become_a_proof_though_the_catalog_of_neither_is_held() {
-    let mut engine = uelzen();
-    let (one, other) = two_stories();
-    assert_eq!(
-        gossip(&mut engine, COESFELD, one.bytes()).0,
-        Verdict::Accept
-    );
-    let (verdict, all) = gossip(&mut engine, LOERRACH, other.bytes());
-    assert_eq!(verdict, Verdict::Ignore(Reason::Contradiction));
-    assert!(
-        all.iter()
-            .any(|output| matches!(output, Output::StoreProof { .. })),
-        "{all:?}"
-    );
-    assert!(
-        all.iter().any(|output| matches!(
-            output,
-            Output::Announce {
-                topic: Topic::Proofs,
-                ..
-            }
-        )),
-        "everybody is told"
-    );
-}
-
-#[test]
-fn a_contradiction_under_a_false_signature_is_a_forgery_and_no_proof() {
-    let (mut engine, (one, other)) = (uelzen(), two_stories());
-    store(&mut engine, &one);
-    let mut forged = other.bytes().to_vec();
-    *forged.last_mut().unwrap() ^= 1;
-    let (verdict, all) = gossip(&mut engine, LOERRACH, &forged);
-    assert_eq!(verdict, Verdict::Reject(Reason::BadSignature));
-    assert!(
-        !all.iter()
-            .any(|output| matches!(output, Output::StoreProof { .. }))
-    );
-}
-
-#[test]
-fn a_proof_is_taken_from_gossip_once_and_freezes_the_line_from_the_disputed_number_on() {
-    let (mut engine, (one, other)) = (uelzen(), two_stories());
-    let proof = Equivocation::of(one.clone(), other).unwrap();
-    store(&mut engine, &one);
-    assert_eq!(
-        proof_gossip(&mut engine, LOERRACH, &proof.encode()).0,
-        Verdict::Accept
-    );
-    let mut later = coesfeld();
-    later.publish(vec![put("kuubu", "kuubu")], 0);
-    let next = later.publish(vec![put("huhu", "huhu")], 1_000);
-    let (verdict, all) = gossip(&mut engine, LOERRACH, next.bytes());
-    assert_eq!(verdict, Verdict::Ignore(Reason::Frozen));
-    assert!(
-        requests(&all).is_empty(),
-        "nothing newer of that epoch is fetched: {all:?}"
-    );
-}
-
-#[test]
-fn nodes_that_were_told_different_stories_compare_as_equal_once_they_hold_the_proof() {
-    let (one, other) = two_stories();
-    let proof = Equivocation::of(one.clone(), other.clone()).unwrap();
-    let told = |story: &Verified<Head>| {
-        let mut engine = uelzen();
-        store(&mut engine, story);
-        proof_gossip(&mut engine, LOERRACH, &proof.encode());
-        engine.frontier().items().copied().collect::<Vec<_>>()
-    };
-    assert_eq!(told(&one), told(&other));
-}
-
-#[test]
-fn a_proof_that_proves_nothing_blames_who_passed_it_on() {
-    let (mut engine, (one, _)) = (uelzen(), two_stories());
-    let twice = kreisnetz_canonical::encode(&(
-        serde_bytes::Bytes::new(one.bytes()),
-        serde_bytes::Bytes::new(one.bytes()),
-    ));
-    let (verdict, all) = proof_gossip(&mut engine, LOERRACH, &twice);
-    assert_eq!(verdict, Verdict::Reject(Reason::Malformed));
-    assert!(
-        all.iter()
-            .any(|output| matches!(output, Output::Offence { peer: LOERRACH, .. }))
     );
 }
 
@@ -580,56 +415,6 @@ fn an_old_head_is_compared_with_those_that_the_store_keeps() {
     );
 }
 
-#[test]
-fn another_head_at_the_same_place_in_a_list_is_asked_for() {
-    let (mut engine, (one, other)) = (uelzen(), two_stories());
-    store(&mut engine, &one);
-    let sent = outputs(
-        &mut engine,
-        Input::Connected {
-            peer: COESFELD,
-            outbound: true,
-        },
-    );
-    let Some(Output::Request { request, .. }) = sent.first() else {
-        panic!("a greeting: {sent:?}")
-    };
-    let mut theirs = uelzen();
-    store(&mut theirs, &other);
-    let hello = requests(&sent).remove(0).1.encode();
-    let answer = outputs(
-        &mut theirs,
-        Input::Requested {
-            peer: 0,
-            stream: StreamToken(1),
-            request: hello,
-        },
-    );
-    let Some(Output::Respond { frames, .. }) = answer.first() else {
-        panic!("an answer: {answer:?}")
-    };
-    let mut asked = Vec::new();
-    for frame in frames {
-        asked.extend(requests(&outputs(
-            &mut engine,
-            Input::Received {
-                request: *request,
-                frame: frame.clone(),
-            },
-        )));
-    }
-    assert_eq!(
-        asked,
-        [(
-            COESFELD,
-            Request::Heads {
-                publisher: one.publisher,
-                from: one.position()
-            }
-        )]
-    );
-}
-
 /// An engine that holds a head of each of so many counties.
 fn holding(count: usize) -> Engine<usize> {
     let mut counties: Vec<County> = (0..count).map(County::new).collect();
@@ -640,7 +425,9 @@ fn holding(count: usize) -> Engine<usize> {
     let admission = admission(0..count);
     let knowledge = Knowledge::new(
         network(),
-        counties.iter().map(|county| county.log.clone()),
+        counties
+            .iter()
+            .map(|county| county.signer.identity().clone()),
         heads,
         [],
     );
@@ -973,7 +760,6 @@ fn what_the_publisher_of_something_in_use_has_signed_is_pulled_before_everything
     let mut engine = uelzen();
     connect(&mut engine, 9);
     let (mut coesfeld, mut loerrach) = (coesfeld(), County::new(LOERRACH));
-    outputs(&mut engine, following(coesfeld.publisher(), COESFELD));
     // Both catalogs wait for the same peer, which is asked for one of them until it says how large
     // that is.
     let heads = [
@@ -1009,10 +795,12 @@ fn what_the_publisher_of_something_in_use_has_signed_is_pulled_before_everything
             })
             .collect::<Vec<_>>()
     };
-    assert_eq!(order(&mut engine).first(), Some(&coesfeld.publisher()));
-    assert_eq!(
+    let followed = heads.iter().map(|head| head.publisher).max().unwrap();
+    outputs(&mut engine, following(followed, COESFELD));
+    assert_eq!(order(&mut engine).first(), Some(&followed));
+    assert_ne!(
         order(&mut engine_without).first(),
-        Some(&loerrach.publisher()),
-        "without it the other one is"
+        Some(&followed),
+        "the lower id is first otherwise"
     );
 }

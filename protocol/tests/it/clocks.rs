@@ -4,8 +4,8 @@ use kreisnetz_protocol::{
     ClockDifference, Engine, Input, Moment, NodeOwners, Output, Request, StreamToken,
 };
 
-use crate::county::{identity, moment, network};
-use crate::own_line::{COESFELD, LOERRACH, UELZEN, engine};
+use crate::behaviour::{COESFELD, LOERRACH, UELZEN, engine_of};
+use crate::county::{County, identity, moment, network};
 
 fn outputs(engine: &mut Engine<usize>, now: Moment, input: Input<usize>) -> Vec<Output<usize>> {
     engine.handle(now, input);
@@ -27,9 +27,12 @@ fn clocks_asked(outputs: Vec<Output<usize>>) -> Vec<(usize, kreisnetz_protocol::
 
 #[test]
 fn a_node_learns_from_members_how_wrong_its_clock_is_and_asks_no_stranger() {
-    let (mut uelzen, mut coesfeld) = (engine(UELZEN, &[]), engine(COESFELD, &[]));
+    let (mut uelzen, mut coesfeld) = (
+        engine_of(&County::new(UELZEN)),
+        engine_of(&County::new(COESFELD)),
+    );
     let owners: NodeOwners<usize> = [COESFELD, LOERRACH]
-        .map(|node| (node, identity(node, network()).0.publisher()))
+        .map(|node| (node, identity(node, network()).publisher()))
         .into_iter()
         .collect();
     let behind = Moment {

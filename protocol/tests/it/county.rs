@@ -3,12 +3,10 @@
 use std::sync::Arc;
 
 use kreisnetz_catalog::{
-    Author, Change, Head, HeadClaims, Leaf, Position, Revision, parse_head, seen_root, sign_head,
-    verify_standing_head,
+    Change, Head, LeafTree, Revision, VerifiedUpdate, parse_head, seen_root, verify_head,
 };
 use kreisnetz_identity::{
-    Ags, Class, Delegation, Event, IdentityLog, Inception, NetworkId, PublisherId, RootSet,
-    SecretKey, Signed, Term, Timestamp, Verified, sign_event,
+    Class, Identity, NetworkId, PublisherId, SecretKey, Signer, Timestamp, Verified, cose,
 };
 use kreisnetz_protocol::Moment;
 
@@ -16,94 +14,77 @@ use kreisnetz_protocol::Moment;
 pub(crate) const START: Timestamp = Timestamp::from_seconds(1_795_000_000);
 
 pub(crate) struct County {
-    pub(crate) log: Arc<IdentityLog>,
-    signing: SecretKey,
-    newest: Option<Verified<Head>>,
-    leaves: Vec<Leaf>,
+    pub(crate) signer: Signer,
+    pub(crate) newest: Option<VerifiedUpdate>,
 }
 
 pub(crate) fn network() -> NetworkId {
     NetworkId::derive("harness", &[7; 16])
 }
 
-/// Returns the identity of the county of a number, and its signing key.
-pub(crate) fn identity(number: usize, network: NetworkId) -> (IdentityLog, SecretKey) {
-    let key = |purpose: u8| {
-        let mut seed = [purpose; 32];
-        seed[..8].copy_from_slice(&(number as u64).to_be_bytes());
-        SecretKey::from_seed(&seed)
-    };
-    let (roots, next, signing) = ([key(1), key(2), key(3)], [key(4), key(5), key(6)], key(7));
-    let set = RootSet::new(
-        roots.iter().map(SecretKey::public),
-        2,
-        next.iter().map(SecretKey::public),
-        2,
-    );
-    let ags: Ags = format!("03{number:03}").parse().unwrap();
-    let inception = Inception::new(
-        Class::County,
-        Some(ags),
+fn key(number: usize, epoch: u64) -> SecretKey {
+    let mut seed = [0; 32];
+    seed[..8].copy_from_slice(&(number as u64).to_be_bytes());
+    seed[8..16].copy_from_slice(&epoch.to_be_bytes());
+    SecretKey::from_seed(&seed)
+}
+
+pub(crate) fn identity(number: usize, network: NetworkId) -> Arc<Identity> {
+    let (ags, name) = (
+        format!("03{number:03}").parse().ok(),
         format!("County {number}"),
-        network,
-        START,
-        set,
     );
-    let signed = sign_event(
-        &Event::Inception(Box::new(inception)),
-        &roots.iter().collect::<Vec<_>>(),
-    );
-    let mut log = IdentityLog::begin(Signed::parse(&signed).unwrap(), network).unwrap();
-    let term = Term {
-        not_before: START,
-        not_after: START.plus(180 * 86_400),
-    };
-    let delegation = Delegation::new(&log, signing.public(), 1, term, START);
-    let signed = sign_event(
-        &Event::Delegation(Box::new(delegation)),
-        &[&roots[0], &roots[1], &signing],
-    );
-    log.extend(Signed::parse(&signed).unwrap()).unwrap();
-    (log, signing)
+    Arc::new(Identity::create(network, Class::County, ags, &name, &[&key(number, 0)], 1).unwrap())
 }
 
 impl County {
     pub(crate) fn new(number: usize) -> Self {
-        let (log, signing) = identity(number, network());
+        Self::in_epoch(number, 1, network())
+    }
+
+    pub(crate) fn in_epoch(number: usize, epoch: u64, network: NetworkId) -> Self {
+        let signer = Signer::delegate(
+            identity(number, network),
+            &[&key(number, 0)],
+            key(number, epoch),
+            epoch,
+        );
         Self {
-            log: Arc::new(log),
-            signing,
+            signer: signer.unwrap(),
             newest: None,
-            leaves: Vec::new(),
         }
     }
 
     pub(crate) fn publisher(&self) -> PublisherId {
-        self.log.publisher()
+        self.signer.publisher()
     }
 
     /// Signs a new state of the catalog, and returns its head.
     pub(crate) fn publish(&mut self, changes: Vec<Change>, millis: u64) -> Verified<Head> {
-        let seq = self.newest.as_ref().map_or(0, |head| head.seq) + 1;
-        let revision = Revision::of(&self.leaves, changes, seq, 0).unwrap();
-        let issued = moment(millis).wall;
-        let head = Head::new(HeadClaims {
-            position: Position { epoch: 1, seq },
-            prev: self.newest.as_ref().map(Verified::digest),
-            revision: revision.summary(),
-            issued,
-            expires: issued.plus(30 * 86_400),
-            seen_root: seen_root([]),
-            identity: Author::from(&*self.log),
-        });
-        let head = verify_standing_head(
-            parse_head(&sign_head(&head, &self.signing)).unwrap(),
-            &self.log,
-        )
-        .unwrap();
-        self.leaves = revision.leaves().to_vec();
-        self.newest = Some(head.clone());
-        head
+        let (prev, empty) = (self.newest.as_ref(), LeafTree::default());
+        let held = prev.map_or(&empty, VerifiedUpdate::tree);
+        let revision = Revision::after(prev.map(VerifiedUpdate::head), held, changes, 0).unwrap();
+        let update = revision.sign(
+            &self.signer,
+            moment(millis).wall,
+            seen_root([]),
+            held,
+            |_| None,
+        );
+        self.newest.insert(update.unwrap()).head().clone()
+    }
+
+    /// Signs the head of an empty catalog, with any fields.
+    pub(crate) fn forge(&self, edit: impl FnOnce(&mut Head)) -> Vec<u8> {
+        let mut head = Head::first(&self.signer, START);
+        edit(&mut head);
+        cose::sign1(&head, self.signer.key())
+    }
+
+    pub(crate) fn head_at(&self, seq: u64) -> Verified<Head> {
+        let bytes =
+            self.forge(|head| (head.seq, head.prev) = (seq, (seq > 1).then(Default::default)));
+        verify_head(parse_head(&bytes).unwrap(), self.signer.identity()).unwrap()
     }
 }
 

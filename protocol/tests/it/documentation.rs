@@ -3,9 +3,11 @@
 use std::path::Path;
 
 use kreisnetz_catalog::{
-    FrontierItem, Leaf, fingerprint, fingerprint_of, merkle_root, parse_head, verify_standing_head,
+    FrontierItem, Leaf, fingerprint, fingerprint_of, merkle_root, parse_head, verify_head,
 };
-use kreisnetz_identity::{Digest, IdentityLog, NetworkId, PublicKey, PublicKeyError, cose};
+use kreisnetz_identity::{
+    Digest, Identity, NetworkId, PublicKey, PublicKeyError, RecoveryKey, cose,
+};
 use kreisnetz_protocol::limits::BUCKETS;
 use kreisnetz_protocol::{Hello, Request};
 use serde::Serialize;
@@ -20,17 +22,11 @@ fn golden(name: &str) -> Vec<u8> {
     hex::decode(text.trim()).unwrap()
 }
 
-/// Returns the log of Uelzen, the first among the test vectors.
-fn uelzen(network: NetworkId) -> IdentityLog {
+fn uelzen(network: NetworkId) -> Identity {
     let vectors: serde_json::Value =
-        serde_json::from_str(&read("crates/catalog/tests/golden/logs.json")).unwrap();
-    let events: Vec<Vec<u8>> = vectors["logs"][0]["events"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|event| hex::decode(event.as_str().unwrap()).unwrap())
-        .collect();
-    IdentityLog::read(events.iter().map(Vec::as_slice), network).unwrap()
+        serde_json::from_str(&read("crates/catalog/tests/golden/heads.json")).unwrap();
+    let inception = hex::decode(vectors["inception"].as_str().unwrap()).unwrap();
+    Identity::verify(&inception, network).unwrap()
 }
 
 fn entry(slug: &str, title: &str) -> Vec<u8> {
@@ -69,14 +65,14 @@ fn catalog() -> Vec<String> {
 }
 
 /// Returns all that the document shows of Uelzen's first head.
-fn head(log: &IdentityLog) -> Vec<String> {
+fn head(identity: &Identity) -> Vec<String> {
     let bytes = golden("head-1");
-    let head = verify_standing_head(parse_head(&bytes).unwrap(), log).unwrap();
+    let head = verify_head(parse_head(&bytes).unwrap(), identity).unwrap();
     let payload = cose::sign1_payload(&bytes, bytes.len()).unwrap();
     let [header, domain] = [[0xa1, 0x01, 0x32].as_slice(), b"kreisnetz/head/1"].map(Bytes::new);
     let signed = kreisnetz_canonical::encode(&("Signature1", header, domain, Bytes::new(&payload)));
 
-    let item = FrontierItem::of(&head, log);
+    let item = FrontierItem::of(&head);
     let (full, empty) = (fingerprint([&item]), fingerprint([]));
     let mut buckets = vec![empty; BUCKETS];
     let nothing = fingerprint_of(&buckets);
@@ -87,22 +83,20 @@ fn head(log: &IdentityLog) -> Vec<String> {
         head.digest().to_string(),
         head.seen_root.to_string(),
         head.issued.as_seconds().to_string(),
-        head.expires.as_seconds().to_string(),
-        item.unnamed_events.to_string(),
+        hex::encode(head.delegation.bytes()),
+        hex::encode(head.delegation.claims().signer.as_bytes()),
     ];
     shown.extend(fingerprints.map(|print| hex::encode(ByteBuf::into_vec(print.into()))));
     shown
 }
 
 /// Returns the frames of the three requests, each behind its length.
-fn requests(log: &IdentityLog) -> Vec<String> {
-    let publisher = log.publisher();
+fn requests(identity: &Identity) -> Vec<String> {
+    let publisher = identity.publisher();
     let greeting = Hello {
-        network: Hello::network_prefix(&log.network()),
-        features: 0,
+        network: Hello::network_prefix(&identity.network()),
         fingerprint: ByteBuf::from([0; 16]).try_into().unwrap(),
         count: 0,
-        run: 0,
     };
     let requests = [
         Request::Hello(greeting),
@@ -137,16 +131,19 @@ fn is_small_order(example: &str) -> bool {
 fn every_example_in_the_documentation_is_what_the_code_computes() {
     let text = read("docs/protocol.md");
     let network = NetworkId::derive("kreisnetz", &[0x42; 16]);
-    let log = uelzen(network);
+    let identity = uelzen(network);
+    let recovery_key = read("crates/identity/tests/golden/recovery-key.txt");
+    assert!(text.contains(&recovery_key));
+    let recovery_key: RecoveryKey = recovery_key.parse().unwrap();
     let mut computed = vec![
         hex::encode([0x42; 16]),
         network.to_string(),
         hex::encode(Hello::network_prefix(&network)),
-        log.publisher().to_string(),
-        log.tip().to_string(),
-        hex::encode(log.delegation().unwrap().signer.as_bytes()),
+        identity.publisher().to_string(),
+        hex::encode(identity.root_keys()[0].as_bytes()),
+        hex::encode(recovery_key.root_key().public().as_bytes()),
     ];
-    computed.extend([catalog(), head(&log), requests(&log)].concat());
+    computed.extend([catalog(), head(&identity), requests(&identity)].concat());
 
     let shows = |example: &str, value: &str| match example.split_once('…') {
         Some((start, end)) => value.starts_with(start) && value.ends_with(end),
@@ -170,7 +167,7 @@ fn every_example_in_the_documentation_is_what_the_code_computes() {
             .count(),
         7
     );
-    assert!(text.contains(&log.publisher().check_digits().to_string()));
+    assert!(text.contains(&identity.publisher().check_digits().to_string()));
 }
 
 /// Documents rot where code moves: a name of a file in them is one that is there.

@@ -5,9 +5,7 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Head, Leaf};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::limits::{GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, SOURCES_MAX};
-use kreisnetz_protocol::{
-    Config, Engine, Input, Knowledge, Output, Request, RequestId, Response, Topic,
-};
+use kreisnetz_protocol::{Config, Engine, Input, Knowledge, Output, Request, RequestId, Response};
 
 use crate::behaviour::{admission, connect, outputs, outputs_at, requests};
 use crate::county::{County, moment, network, put};
@@ -19,11 +17,11 @@ const GUEST: usize = 0;
 /// Returns an engine with a guest and a member, and a head that it lacks.
 fn engine(knows_identity: bool) -> (Engine<usize>, Verified<Head>) {
     let mut county = County::new(0);
-    let logs = knows_identity.then(|| Arc::clone(&county.log));
+    let identities = knows_identity.then(|| Arc::clone(county.signer.identity()));
     let mut engine = Engine::new(
         Config::new(network(), None, 1),
         Arc::new(admission(0..2)),
-        Knowledge::new(network(), logs, [], []),
+        Knowledge::new(network(), identities, [], []),
         Vec::new(),
         moment(0),
     );
@@ -41,7 +39,6 @@ fn engine(knows_identity: bool) -> (Engine<usize>, Verified<Head>) {
 fn announce(engine: &mut Engine<usize>, peer: usize, head: &Verified<Head>) -> Vec<Output<usize>> {
     let gossip = Input::Gossip {
         peer,
-        topic: Topic::Heads,
         token: peer as u64,
         bytes: head.bytes().to_vec(),
     };

@@ -6,13 +6,11 @@ use kreisnetz_catalog::{Change, Head, Leaf, Since};
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 use kreisnetz_protocol::limits::{
     BATCH_CATALOGS_MAX, CATCH_UP_AFTER, CATCH_UP_MS_MIN, CHANGE_BYTES_MAX, DELTAS_PER_TEN_SECONDS,
-    FRAME_BYTES_MAX, GATHER_MS, GREETING_WAIT_MS, IDLE_MS_MAX, LATE_MS, RELAY_DELAY_MS_MAX,
-    RETRY_MS_MIN,
+    FRAME_BYTES_MAX, GATHER_MS, IDLE_MS_MAX, LATE_MS, RELAY_DELAY_MS_MAX, RETRY_MS_MIN,
 };
 use kreisnetz_protocol::{
     Announcement, Answer, BatchPart, Config, Engine, Hello, Input, Knowledge, Output, Reading,
-    Reason, Request, RequestId, Response, SMALL_DELTAS, SmallDelta, StoreOutcome, StreamToken,
-    Topic, Verdict,
+    Reason, Request, RequestId, Response, SmallDelta, StoreOutcome, StreamToken, Verdict,
 };
 use proptest::prelude::*;
 use serde_bytes::Bytes;
@@ -22,7 +20,6 @@ use crate::county::{County, moment, network, put};
 
 const COESFELD: usize = 1;
 const LOERRACH: usize = 2;
-const GUEST: usize = 3;
 
 type Outputs = Vec<Output<usize>>;
 
@@ -62,12 +59,7 @@ impl Published {
 
     fn part(&self) -> BatchPart {
         BatchPart {
-            events: self
-                .county
-                .log
-                .events()
-                .map(|event| event.bytes().to_vec())
-                .collect(),
+            inception: Some(self.county.signer.identity().bytes().to_vec()),
             delta: Some(self.delta.clone()),
         }
     }
@@ -122,32 +114,32 @@ fn ask(engine: &mut Engine<usize>, peer: usize, request: &Request) -> Outputs {
     )
 }
 
-fn greet(engine: &mut Engine<usize>, peer: usize, features: u64) {
+fn greet(engine: &mut Engine<usize>, peer: usize) {
     connect(engine, peer);
     let hello = Hello {
         network: Hello::network_prefix(&network()),
-        features,
         fingerprint: kreisnetz_catalog::fingerprint(&[]),
         count: 0,
-        run: 0,
     };
     let list = ask(engine, peer, &Request::Hello(hello));
     answer(engine, &list, &Response::End);
 }
 
-/// Uelzen's engine, connected to two nodes of this version.
+/// Uelzen's engine, connected to two nodes.
 fn uelzen(members: usize, held: &[Published]) -> Engine<usize> {
-    let logs = held.iter().map(|held| Arc::clone(&held.county.log));
+    let identities = held
+        .iter()
+        .map(|held| Arc::clone(held.county.signer.identity()));
     let heads = held.iter().map(|held| Arc::new(held.head.clone()));
     let mut engine = Engine::new(
         Config::new(network(), None, 1),
         Arc::new(admission(0..members)),
-        Knowledge::new(network(), logs, heads, []),
+        Knowledge::new(network(), identities, heads, []),
         Vec::new(),
         moment(0),
     );
-    greet(&mut engine, COESFELD, SMALL_DELTAS);
-    greet(&mut engine, LOERRACH, SMALL_DELTAS);
+    greet(&mut engine, COESFELD);
+    greet(&mut engine, LOERRACH);
     engine
 }
 
@@ -165,7 +157,6 @@ fn hear(engine: &mut Engine<usize>, peer: usize, bytes: &[u8]) -> Outputs {
         engine,
         Input::Gossip {
             peer,
-            topic: Topic::Heads,
             token: peer as u64,
             bytes: bytes.to_vec(),
         },
@@ -192,7 +183,7 @@ fn compare(engine: &mut Engine<usize>, peer: usize, all: &[Published]) -> Output
     let asked = outputs(engine, Input::ReconcileNow { peer });
     let items = all
         .iter()
-        .map(|held| kreisnetz_catalog::FrontierItem::of(&held.head, &held.county.log));
+        .map(|held| kreisnetz_catalog::FrontierItem::of(&held.head));
     answer(engine, &asked, &Response::Frontier(items.collect()));
     answer(engine, &asked, &Response::End)
 }
@@ -268,7 +259,7 @@ fn relay_delays(peers: usize, text: &str, is_first_hand: bool) -> Vec<u64> {
     let all = first_catalogs(40, "first");
     let mut uelzen = uelzen(all.len(), &all);
     for peer in LOERRACH + 1..=peers {
-        greet(&mut uelzen, peer, SMALL_DELTAS);
+        greet(&mut uelzen, peer);
     }
     if is_first_hand {
         let owners = all
@@ -306,55 +297,6 @@ fn a_change_does_not_wait_where_that_would_save_nothing() {
     assert_eq!(relay_delays(8, &varied_text(), true), [0; 40]);
     assert_eq!(relay_delays(3, &varied_text(), false), [0; 40]);
     assert_eq!(relay_delays(8, "x", false), [0; 40]);
-}
-
-#[test]
-fn an_older_node_hears_the_head_of_a_change_at_once() {
-    let (mut uelzen, change) = before_a_change("second");
-    greet(&mut uelzen, LOERRACH, 0);
-    let heard = hear(&mut uelzen, COESFELD, &change.message());
-    assert_eq!(stores(&heard), 1);
-    assert_replaced_by_head(&heard, &change);
-}
-
-#[test]
-fn a_guest_that_never_greets_delays_nothing() {
-    let (mut uelzen, change) = before_a_change("second");
-    connect(&mut uelzen, GUEST);
-    outputs_at(&mut uelzen, LATE_MS, Input::DeadlineReached);
-    assert_replaced_by_head(&hear(&mut uelzen, COESFELD, &change.message()), &change);
-}
-
-#[test]
-fn a_change_is_relayed_if_a_new_peer_greets_in_time() {
-    let (mut uelzen, change) = before_a_change("second");
-    connect(&mut uelzen, GUEST);
-    hear(&mut uelzen, COESFELD, &change.message());
-    assert_eq!(verdict(&outputs(&mut uelzen, change.stored())), None);
-    greet(&mut uelzen, GUEST, SMALL_DELTAS);
-    let due = outputs_at(&mut uelzen, GREETING_WAIT_MS, Input::DeadlineReached);
-    assert_eq!(verdict(&due), Some(Verdict::Accept));
-}
-
-#[test]
-fn a_head_that_is_sent_as_a_proof_is_never_relayed_and_harms_only_its_sender() {
-    let (mut uelzen, change) = before_a_change("second");
-    for _ in 0..2 {
-        let as_proof = Input::Gossip {
-            peer: LOERRACH,
-            topic: Topic::Proofs,
-            token: 0,
-            bytes: change.head.bytes().to_vec(),
-        };
-        assert_eq!(
-            verdict(&outputs(&mut uelzen, as_proof)),
-            Some(Verdict::Reject(Reason::Malformed))
-        );
-        assert_eq!(
-            verdict(&hear(&mut uelzen, COESFELD, change.head.bytes())),
-            Some(Verdict::Accept)
-        );
-    }
 }
 
 #[test]
@@ -433,37 +375,19 @@ fn a_change_without_its_entry_is_rejected() {
 }
 
 #[test]
-fn an_older_node_that_connects_before_the_relay_gets_the_head_alone() {
-    let (mut uelzen, change) = before_a_change("second");
-    hear(&mut uelzen, COESFELD, &change.message());
-    outputs(&mut uelzen, Input::Disconnected { peer: LOERRACH });
-    connect(&mut uelzen, LOERRACH);
-    outputs(&mut uelzen, change.stored());
-    assert_head_alone(&mut uelzen, &change, GREETING_WAIT_MS);
-}
-
-#[test]
-fn an_own_change_goes_along_only_if_it_is_small_and_every_peer_understands_it() {
-    for (bytes, features, goes_along) in [
-        (2_000, SMALL_DELTAS, true),
-        (4_000, SMALL_DELTAS, false),
-        (10, 0, false),
-    ] {
+fn own_change_is_gossiped_only_if_small() {
+    for (bytes, is_gossiped) in [(2_000, true), (4_000, false)] {
         let (mut uelzen, change) = before_a_change(&"x".repeat(bytes));
-        greet(&mut uelzen, LOERRACH, features);
-        let all = outputs(
-            &mut uelzen,
-            Input::Published {
-                head: change.head.clone(),
-                change: Some(change.delta.clone()),
-            },
-        );
-        let expected = if goes_along {
+        let published = Input::Published {
+            head: change.head.clone(),
+            change: Some(change.delta.clone()),
+        };
+        let expected = if is_gossiped {
             change.message()
         } else {
             change.head.bytes().to_vec()
         };
-        assert_eq!(announced(&all), [expected]);
+        assert_eq!(announced(&outputs(&mut uelzen, published)), [expected]);
     }
 }
 
@@ -487,22 +411,14 @@ fn many_catalogs_come_with_their_identities_in_one_answer() {
 }
 
 #[test]
-fn an_older_node_is_asked_for_one_thing_at_a_time() {
-    let mut uelzen = uelzen(3, &[]);
-    greet(&mut uelzen, COESFELD, 0);
-    let asked = requests(&compare(&mut uelzen, COESFELD, &first_catalogs(3, "first")));
-    assert!(matches!(asked[..], [(_, Request::Identity { .. }), _, _]));
-}
-
-#[test]
 fn a_false_answer_to_a_batch_counts_once_and_another_peer_is_asked() {
     let all = first_catalogs(3, "first");
-    let mut other_log = all[0].part();
-    other_log.events = all[1].part().events;
+    let mut swapped = all[0].part();
+    swapped.inception = all[1].part().inception;
     for (parts, reason) in [
         (vec![], Reason::BrokenPromise),
         (vec![all[0].part(); 4], Reason::BrokenPromise),
-        (vec![other_log; 3], Reason::BadIdentity),
+        (vec![swapped; 3], Reason::BadIdentity),
     ] {
         let mut uelzen = uelzen(3, &[]);
         let asked = compare(&mut uelzen, COESFELD, &all);
@@ -547,7 +463,7 @@ fn guests_that_never_answer_do_not_end_batches_for_everybody() {
         .collect();
     let (honest, bait) = changes.split_at(2);
     for (guest, pair) in (100..).zip(bait.chunks(2)) {
-        greet(&mut uelzen, guest, SMALL_DELTAS);
+        greet(&mut uelzen, guest);
         let asked = compare(&mut uelzen, guest, pair);
         assert!(matches!(requests(&asked)[..], [(_, Request::Batch(_))]));
     }

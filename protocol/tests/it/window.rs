@@ -4,9 +4,7 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::{Admission, NetworkFile};
 use kreisnetz_protocol::limits::{LATE_MS, WINDOW_MIN, WINDOW_START};
-use kreisnetz_protocol::{
-    Config, Engine, Input, Knowledge, Output, Request, RequestId, Response, Topic,
-};
+use kreisnetz_protocol::{Config, Engine, Input, Knowledge, Output, Request, RequestId, Response};
 
 use crate::county::{County, identity, moment, network, put};
 
@@ -19,7 +17,7 @@ fn behind() -> (Engine<usize>, Vec<RequestId>) {
     let founder = |number| {
         format!(
             "[[founder]]\npublisher = \"{}\"\n",
-            identity(number, network()).0.publisher()
+            identity(number, network()).publisher()
         )
     };
     let founders: String = (0..=COUNTIES).map(founder).collect();
@@ -28,11 +26,11 @@ fn behind() -> (Engine<usize>, Vec<RequestId>) {
         "07".repeat(16)
     ))
     .unwrap();
-    let logs: Vec<_> = (0..=COUNTIES)
-        .map(|number| Arc::new(identity(number, network()).0))
+    let identities: Vec<_> = (0..=COUNTIES)
+        .map(|number| identity(number, network()))
         .collect();
-    let knowledge = Knowledge::new(network(), logs, [], []);
-    let own = identity(0, network()).0.publisher();
+    let knowledge = Knowledge::new(network(), identities, [], []);
+    let own = County::new(0).signer.delegation().clone();
     let mut engine = Engine::new(
         Config::new(network(), Some(own), 1),
         Arc::new(Admission::of(&file)),
@@ -53,7 +51,6 @@ fn behind() -> (Engine<usize>, Vec<RequestId>) {
         );
         let gossip = Input::Gossip {
             peer: number,
-            topic: Topic::Heads,
             token: number as u64,
             bytes: head.bytes().to_vec(),
         };

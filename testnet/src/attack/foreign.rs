@@ -19,7 +19,7 @@ use libp2p::yamux;
 pub(crate) use connection::Connection;
 pub(crate) use publisher::Publisher;
 
-/// SHA-256 of something: a publisher, a network, an event, a head.
+/// SHA-256 of something: a publisher, a network, a head.
 pub(crate) type Id = [u8; 32];
 
 /// Both directions of one stream.

@@ -1,4 +1,4 @@
-//! More identities than a node has room for, each with a valid log, so that those of true newcomers
+//! More identities than a node has room for, each with a valid inception, so that those of true newcomers
 //! are not looked at any more and nobody can vouch for them.
 
 use std::time::{Duration, Instant};
@@ -11,7 +11,7 @@ use super::victims::{Victims, network_id};
 use crate::failure::Failure;
 use crate::figure::Figure;
 
-pub(super) const CONNECTIONS: u16 = 8;
+const CONNECTIONS: u16 = 8;
 /// Identities that one visitor introduces; a node looks at four within a minute.
 const EACH: u16 = 4;
 /// Enough visitors for the longest attack. The first 64 fill the room for 256 identities.
@@ -23,14 +23,8 @@ const PATIENCE: Duration = Duration::from_secs(20);
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let mut victims = Victims::start(stage)?;
     let taken = Count::default();
-    let attackers = stage.attack((0..CONNECTIONS).map(|number| {
-        fill(
-            victims.target(0),
-            number,
-            |name| Publisher::new(network_id(), name),
-            taken.clone(),
-        )
-    }));
+    let attackers =
+        stage.attack((0..CONNECTIONS).map(|number| fill(victims.target(0), number, taken.clone())));
     let mut figures = observe(stage, &victims)?;
     drop(attackers);
     figures.push(newcomer_is_seen(stage, &victims, "a newcomer is seen", 1));
@@ -46,17 +40,12 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     Ok(figures)
 }
 
-/// Introduces one identity after the other, until no visitor is left; `invent` makes them of their
-/// names.
-pub(super) async fn fill(
-    target: Target,
-    attacker: u16,
-    invent: impl Fn(&str) -> Publisher,
-    taken: Count,
-) {
+/// Introduces one identity after the other, until no visitor is left.
+async fn fill(target: Target, attacker: u16, taken: Count) {
     for visitor in (attacker..VISITORS).step_by(CONNECTIONS.into()) {
         let publishers: Vec<Publisher> = (0..EACH)
-            .map(|number| invent(&format!("identity {}", visitor * EACH + number)))
+            .map(|number| format!("identity {}", visitor * EACH + number))
+            .map(|name| Publisher::new(target.network, &name))
             .collect();
         // Whoever finds no room now may find some as the next visitor.
         taken.add(

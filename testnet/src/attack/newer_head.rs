@@ -1,9 +1,9 @@
-//! Strangers who tell a node after its start that they hold a newer head of its own, and never show
-//! it. A node that may be an old copy of itself signs nothing before it has seen that head.
+//! Guests that claim a newer head of the node itself after its start, and never deliver it. This
+//! must not delay a publication.
 
 use std::io;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use tokio::time::sleep;
 
@@ -16,28 +16,25 @@ use crate::figure::Figure;
 use crate::measure::propagation;
 
 /// For a county to publish after its node was started again.
-const PUBLISH_MAX: Duration = Duration::from_secs(5);
+const PUBLISH_MAX: Duration = Duration::from_secs(2);
 const PATIENCE: Duration = Duration::from_secs(40);
-/// A stranger is believed for a minute, so a new one comes sooner.
 const NEXT_STRANGER: Duration = Duration::from_secs(2);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let mut victims = Victims::start(stage)?;
-    // Whoever has signed nothing yet has no older copy.
     let node = victims.network.testnet.nodes[0].clone();
     propagation::publish(&victims.network, &node, 90, PATIENCE)?;
     let (own, claimed) = (victims.publisher(0), Count::default());
     let _attackers = stage.attack([claim(victims.target(0), own, claimed.clone())]);
     victims.network.stop(&[0])?;
     victims.network.run(&[0])?;
-    let began = Instant::now();
-    let published = propagation::publish(&victims.network, &node, 91, PATIENCE);
+    let published = propagation::publish_timed(&victims.network, &node, 91, PATIENCE);
     if let Err(failure) = &published {
         stage.terminal.talk(&format!("  {failure}"));
     }
     let mut figures = vec![Figure::time(
         "publishing after a restart",
-        published.ok().map(|_| began.elapsed()),
+        published.ok().map(|(_, took)| took),
         PUBLISH_MAX,
     )];
     figures.extend(observe(stage, &victims)?);
@@ -58,9 +55,7 @@ async fn claim(target: Target, own: Id, claimed: Count) {
         let claiming = async {
             let connection = Connection::open(&target, &visitor, answers).await?;
             // A greeting that differs makes the node ask for our list.
-            connection
-                .ask(&sync::greeting(&target.network, 0, 0))
-                .await?;
+            connection.ask(&sync::greeting(&target.network)).await?;
             sleep(NEXT_STRANGER).await;
             io::Result::Ok(())
         };

@@ -4,13 +4,14 @@
 use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc;
 use std::time::{Duration, Instant};
 use std::{fs, thread};
 
 use tokio::time::{sleep, timeout};
 
 use super::foreign::{Connection, Target, Visitor, sync};
-use super::stage::{Count, Stage};
+use super::stage::Stage;
 use super::victims::Victims;
 use crate::failure::Failure;
 use crate::figure::Figure;
@@ -26,11 +27,10 @@ pub(super) const SPREAD_MAX: Duration = Duration::from_secs(2);
 const GROWTH_MAX: u64 = 4;
 /// Shorter attacks are not checked for growth: gossipsub's caches take two minutes to fill.
 const LONG_ATTACK: Duration = Duration::from_secs(300);
-/// For a publication, and for it to be everywhere, before it counts as never.
+/// A publication, its replication or a greeting that takes longer counts as failed.
 const PATIENCE: Duration = Duration::from_secs(30);
 const NEWCOMERS: u8 = 20;
-/// A newcomer who is not greeted within this time has not got in.
-const GREETED_WITHIN: Duration = Duration::from_secs(5);
+const GREETING_MAX: Duration = Duration::from_secs(5);
 /// Minimum time between two publications. A node takes ten heads of a county from gossip at once.
 const PUBLISH_EVERY: Duration = Duration::from_secs(2);
 const PUBLICATIONS_MAX: u32 = 24;
@@ -44,8 +44,8 @@ const LOOK_EVERY: Duration = Duration::from_millis(50);
 ///
 /// A node does not run any more, or the launcher was interrupted.
 pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Figure>, Failure> {
-    let (greeted, target) = (Count::default(), victims.target(0));
-    let newcomers = stage.attack([welcome(target, stage.length, greeted.clone())]);
+    let (greeted, greetings) = mpsc::channel();
+    let newcomers = stage.attack([welcome(victims.target(0), stage.length, greeted)]);
     let is_over = AtomicBool::new(false);
     let (published, samples) = thread::scope(|scope| {
         let sampler = scope.spawn(|| {
@@ -73,15 +73,14 @@ pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Figure>, F
     }
     let (publishing, spreading) = published?;
     let peak = samples.iter().copied().max().unwrap_or_default();
+    let greetings: Vec<Duration> = greetings.try_iter().collect();
+    let slowest_greeting = greetings.iter().copied().max();
     let mut figures = vec![
         Figure::memory("memory of a node", peak, MEMORY_MAX),
         Figure::time("publishing", publishing, PUBLISH_MAX),
         Figure::time("a new head is everywhere", spreading, SPREAD_MAX),
-        Figure::succeeded(
-            "newcomers who got in",
-            usize::try_from(greeted.get()).unwrap_or_default(),
-            NEWCOMERS.into(),
-        ),
+        Figure::succeeded("newcomers who got in", greetings.len(), NEWCOMERS.into()),
+        Figure::time("a newcomer is greeted", slowest_greeting, GREETING_MAX),
     ];
     if stage.length >= LONG_ATTACK {
         let grown = growth(&samples);
@@ -118,17 +117,16 @@ fn publish_in_turn(
     let (mut publishing, mut spreading) = (Duration::ZERO, Duration::ZERO);
     let interval = PUBLISH_EVERY.max(stage.length / PUBLICATIONS_MAX);
     for round in 0..PUBLICATIONS_MAX as usize {
-        let began = Instant::now();
-        let change = match propagation::publish(
+        let (change, took) = match propagation::publish_timed(
             &victims.network,
             &nodes[round % nodes.len()],
             round,
             PATIENCE,
         ) {
-            Ok(change) => change,
+            Ok(published) => published,
             Err(failure) => return never(stage, failure, (None, None)),
         };
-        publishing = publishing.max(began.elapsed());
+        publishing = publishing.max(took);
         match propagation::times(&victims.network, &change, PATIENCE) {
             Ok(times) => {
                 spreading = spreading.max(Duration::from_millis(
@@ -158,19 +156,20 @@ fn never<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, Failure> {
     Ok(figures)
 }
 
-/// Lets newcomers call one after the other, spread over the time of the attack.
-async fn welcome(target: Target, length: Duration, greeted: Count) {
-    let mut calls = tokio::task::JoinSet::new();
+/// Lets newcomers call one after the other, spread over the time of the attack. Each waits for the
+/// previous one, so that a busy machine stretches the attack instead of piling up handshakes. Sends
+/// the duration of each successful call.
+async fn welcome(target: Target, length: Duration, greeted: mpsc::Sender<Duration>) {
     for number in 0..NEWCOMERS {
-        let greeted = greeted.clone();
-        calls.spawn(async move {
-            if let Ok(Ok((sync::HELLO, _))) = timeout(GREETED_WITHIN, call(target, number)).await {
-                greeted.add(1);
-            }
-        });
-        sleep(length / u32::from(NEWCOMERS)).await;
+        let pause = sleep(length / u32::from(NEWCOMERS));
+        let start = Instant::now();
+        if let Ok(Ok((sync::HELLO, _))) = timeout(PATIENCE, call(target, number)).await
+            && greeted.send(start.elapsed()).is_err()
+        {
+            return;
+        }
+        pause.await;
     }
-    calls.join_all().await;
 }
 
 async fn call(target: Target, number: u8) -> std::io::Result<(u64, ciborium::Value)> {
@@ -180,7 +179,7 @@ async fn call(target: Target, number: u8) -> std::io::Result<(u64, ciborium::Val
         sync::holds_nothing(&target),
     )
     .await?;
-    connection.ask(&sync::greeting(&target.network, 0, 0)).await
+    connection.ask(&sync::greeting(&target.network)).await
 }
 
 /// Returns the KiB of disk that the first node's home takes.

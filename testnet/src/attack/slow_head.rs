@@ -65,7 +65,7 @@ fn race(
             Box::new(answers(kind, body).flat_map(|frame| [frame, sync::PAUSE]))
         });
         let honest: sync::Answers = Arc::new(move |kind, body| match kind {
-            sync::FRONTIER => sync::frontier([(id, round.into(), digest)]),
+            sync::FRONTIER => sync::frontier([(id, round.into(), digest, None)]),
             _ => served(kind, body),
         });
         let (announced, _connections) = stage.wait(async {
@@ -84,7 +84,7 @@ fn race(
                     .await?;
             }
             // In case the second node has heard the head from the first one, and ignores our copy.
-            owner.ask(&sync::greeting(&first.network, 0, 0)).await?;
+            owner.ask(&sync::greeting(&first.network)).await?;
             io::Result::Ok((announced, (guest, owner, gossips)))
         })?;
         let first = victims.network.node(&victims.network.testnet.nodes[0]);

@@ -45,7 +45,7 @@ async fn stall(target: Target, counties: [Id; 2], guest: u16, stalled: Count) {
         let visiting = async {
             let connection = Connection::open(&target, &visitor, answers.clone()).await?;
             // A greeting that differs makes the node ask for the frontier.
-            let greeting = sync::greeting(&target.network, 0, 0);
+            let greeting = sync::greeting(&target.network);
             connection.ask(&greeting).await?;
             sleep(VISIT).await;
             io::Result::Ok(())

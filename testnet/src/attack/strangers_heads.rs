@@ -16,7 +16,7 @@ const HEADS_MAX: u64 = 1 << 32;
 
 /// Heads in one packet. Above 8 KiB, packets that queue up overflow gossipsub's read buffer, and the
 /// node stops reading the stream.
-const TOGETHER: u64 = 16;
+const TOGETHER: u64 = 8;
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     attack(stage, &Victims::start(stage)?, Topic::Heads)
@@ -66,7 +66,7 @@ async fn flood(target: Target, topic: Topic, attacker: u16, sent: Count) {
                     .collect();
                 let messages = match topic {
                     Topic::Foreign => vec![heads.concat()],
-                    _ => heads,
+                    Topic::Heads => heads,
                 };
                 gossip.publish(topic, &messages).await?;
                 // Twice the packets that one guest may send; more would only use up processor time.

@@ -161,6 +161,16 @@ impl Victims {
         }
     }
 
+    /// Reads a file in the folder `keys` of a node.
+    ///
+    /// # Errors
+    ///
+    /// The file cannot be read.
+    pub(crate) fn key_file(&self, node: usize, name: &str) -> Result<Vec<u8>, Failure> {
+        let keys = self.network.testnet.nodes[node].home.join("keys");
+        std::fs::read(keys.join(name)).map_err(Failure::Attacker)
+    }
+
     /// Returns the id of a county.
     pub(crate) fn publisher(&self, node: usize) -> Id {
         let mut id = Id::default();

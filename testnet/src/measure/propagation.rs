@@ -1,7 +1,7 @@
 //! How long a change takes from its signature to every node: by the nodes' own clocks, which on one
 //! machine are one.
 
-use std::time::{Duration, Instant};
+use std::time::{Duration, Instant, SystemTime};
 use std::{fs, thread};
 
 use serde_json::Value;
@@ -142,6 +142,26 @@ pub(crate) fn publish(
         county: member.slug.clone(),
         seq,
     })
+}
+
+/// As [`publish`], and also returns the time until the change was durable. The command itself takes
+/// longer, because it waits for a first holder.
+///
+/// # Errors
+///
+/// As [`publish`].
+pub(crate) fn publish_timed(
+    network: &Network,
+    member: &Member,
+    round: usize,
+    patience: Duration,
+) -> Result<(Change, Duration), Failure> {
+    let began = SystemTime::now();
+    let change = publish(network, member, round, patience)?;
+    let (node, show) = (network.node(member), ["publisher", "show", "self"]);
+    let (_, stored) = node.ask_until(&show, patience, |answer| moments(answer, change.seq))?;
+    let stored = SystemTime::UNIX_EPOCH + Duration::from_millis(stored);
+    Ok((change, stored.duration_since(began).unwrap_or_default()))
 }
 
 /// Returns for every other node how many milliseconds passed until it had heard of the head, and

@@ -1,14 +1,15 @@
 //! Counts for each publisher how many nodes hold its newest catalog.
 
-use kreisnetz_catalog::Position;
+use kreisnetz_catalog::Rank;
 
 use super::cast::NodeId;
 use super::clock::Micros;
+use super::invariants::order;
 
 /// Counts over honest nodes.
 #[derive(Debug)]
 pub(crate) struct Agreement {
-    newest: Vec<Option<Position>>,
+    newest: Vec<Option<Rank>>,
     holders: Vec<usize>,
     nodes: usize,
     behind: usize,
@@ -26,9 +27,9 @@ impl Agreement {
         publishers: usize,
         counted: usize,
         honest: usize,
-        initial_state: &[Position],
+        initial_state: &[Rank],
     ) -> Self {
-        let newest: Vec<Option<Position>> = (0..publishers)
+        let newest: Vec<Option<Rank>> = (0..publishers)
             .map(|number| initial_state.get(number).copied())
             .collect();
         let holders = newest
@@ -47,26 +48,22 @@ impl Agreement {
         }
     }
 
-    /// A publisher has a newer catalog, which so far nobody is known to hold.
-    pub(crate) fn published(&mut self, publisher: NodeId, position: Position, now: Micros) {
+    /// Records a head that nobody holds yet. After a fork it may be lower than the newest one.
+    pub(crate) fn signed(&mut self, publisher: NodeId, rank: Rank) {
         let index = publisher.index();
+        if self.newest[index].map(order) >= Some(order(rank)) {
+            return;
+        }
         if self.newest[index].is_some() && self.holders[index] == self.nodes {
             self.behind += 1;
         }
-        (self.newest[index], self.holders[index], self.since) = (Some(position), 0, None);
-        self.disturbed = now;
+        (self.newest[index], self.holders[index], self.since) = (Some(rank), 0, None);
     }
 
     /// An honest node holds a catalog that it did not hold before.
-    pub(crate) fn stored(
-        &mut self,
-        node: NodeId,
-        publisher: NodeId,
-        position: Position,
-        now: Micros,
-    ) {
+    pub(crate) fn stored(&mut self, node: NodeId, publisher: NodeId, rank: Rank, now: Micros) {
         let index = publisher.index();
-        if self.newest[index] != Some(position) {
+        if self.newest[index] != Some(rank) {
             return;
         }
         self.holders[index] += 1;
@@ -77,10 +74,10 @@ impl Agreement {
         }
     }
 
-    /// An honest node holds a catalog no more that it held: its machine was set back.
-    pub(crate) fn lost(&mut self, publisher: NodeId, position: Position) {
+    /// An honest node has replaced a catalog, or lost it in a restore.
+    pub(crate) fn lost(&mut self, publisher: NodeId, rank: Rank) {
         let index = publisher.index();
-        if self.newest[index] != Some(position) {
+        if self.newest[index] != Some(rank) {
             return;
         }
         if self.holders[index] == self.nodes {
@@ -90,7 +87,7 @@ impl Agreement {
         self.holders[index] -= 1;
     }
 
-    /// A link, a node or a clock came back.
+    /// Somebody published, or a link or a node came back.
     pub(crate) fn disturbed(&mut self, now: Micros) {
         self.disturbed = self.disturbed.max(now);
     }
@@ -101,7 +98,7 @@ impl Agreement {
     }
 
     /// Returns a publisher whose newest catalog is not everywhere, and its place.
-    pub(crate) fn first_behind(&self) -> Option<(NodeId, Position)> {
+    pub(crate) fn first_behind(&self) -> Option<(NodeId, Rank)> {
         let behind = (0..self.newest.len())
             .find(|index| self.newest[*index].is_some() && self.holders[*index] != self.nodes)?;
         Some((NodeId::of(behind), self.newest[behind]?))
@@ -127,14 +124,15 @@ mod tests {
 
     #[test]
     fn all_agree_when_the_last_node_holds_the_newest() {
-        let position = |seq| Position { epoch: 1, seq };
-        let mut agreement = Agreement::new(1, 1, 2, &[position(1)]);
+        let rank = |seq| Rank::from((1, seq, kreisnetz_identity::Digest::default()));
+        let mut agreement = Agreement::new(1, 1, 2, &[rank(1)]);
         assert_eq!(agreement.took(), Some(0));
-        agreement.published(UELZEN, position(2), 100);
-        agreement.stored(UELZEN, UELZEN, position(2), 100);
+        agreement.signed(UELZEN, rank(2));
+        agreement.disturbed(100);
+        agreement.stored(UELZEN, UELZEN, rank(2), 100);
         assert_eq!((agreement.took(), agreement.behind()), (None, 1));
-        agreement.stored(UELZEN, UELZEN, position(1), 150);
-        agreement.stored(UELZEN, UELZEN, position(2), 170);
+        agreement.stored(UELZEN, UELZEN, rank(1), 150);
+        agreement.stored(UELZEN, UELZEN, rank(2), 170);
         assert_eq!((agreement.took(), agreement.behind()), (Some(70), 0));
     }
 }

@@ -9,7 +9,7 @@ use super::scenario::PUBLISHERS_MAX;
 /// `sim`.
 #[derive(Args, Debug)]
 #[command(after_help = "\
-Scenarios: join, partition, churn, crash, restored-backup, restored-folder, moved-back, restored-pairs, clone, replay, equivocation,
+Scenarios: join, partition, churn, crash, restored-backup, clone, thief, old-keys, replay, equivocation,
 split-view, freeze, flood, recall, recall-orphaned, admission, sybil, sybil-quorum, country, firewalls, besieged,
 continent; `all` runs each of them.
 

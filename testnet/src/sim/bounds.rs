@@ -21,7 +21,7 @@ use jiff::ToSpan as _;
 use jiff::civil::Date;
 use kreisnetz_catalog::Admission;
 use kreisnetz_entries::{Vouch, county};
-use kreisnetz_identity::{Ags, Class, IdentityLog, PublisherId};
+use kreisnetz_identity::{Ags, Class, Identity, PublisherId};
 
 use super::cast::{Cast, NodeId};
 use super::matchmaking::{LAENDER, VOUCHERS};
@@ -34,7 +34,7 @@ const YEAR_DAYS: i64 = 365;
 
 /// Returns what a budget is exceeded by, if it is: `counted` are the vouches of one author that
 /// count on a day.
-pub(crate) fn over_budget(author: &IdentityLog, counted: &[Vouch]) -> Option<String> {
+pub(crate) fn over_budget(author: &Identity, counted: &[Vouch]) -> Option<String> {
     let is_own =
         |vouch: &&Vouch| vouch.class() == Class::Municipality && lies_in(vouch.ags(), author.ags());
     let mut days: Vec<Date> = counted
@@ -103,8 +103,8 @@ impl<'a> Hostile<'a> {
 
     /// Returns what is wrong with one member that is nobody.
     fn overreach(&self, node: NodeId) -> Option<String> {
-        let (name, log) = (self.cast.name(node), &self.cast.part(node).log);
-        let vouchers = self.admission.path(&log.publisher());
+        let (name, identity) = (self.cast.name(node), &self.cast.part(node).identity);
+        let vouchers = self.admission.path(&identity.publisher());
         if let Some(honest) = vouchers
             .iter()
             .find(|voucher| !self.is_hostile(&voucher.publisher))
@@ -114,29 +114,37 @@ impl<'a> Hostile<'a> {
                 self.cast.number(&honest.publisher)
             ));
         }
-        let is_wrong = match log.class() {
-            Class::Municipality => !self.is_below_hostile_county(log.ags()),
+        let is_wrong = match identity.class() {
+            Class::Municipality => !self.is_below_hostile_county(identity.ags()),
             Class::County | Class::Partner => {
-                self.compromised.len() < VOUCHERS || !self.has_quorum(log, vouchers.len())
+                self.compromised.len() < VOUCHERS || !self.has_quorum(identity, vouchers.len())
             }
         };
-        is_wrong.then(|| format!("{name} is a member, as {:?} {:?}", log.class(), log.ags()))
+        is_wrong.then(|| {
+            format!(
+                "{name} is a member, as {:?} {:?}",
+                identity.class(),
+                identity.ags()
+            )
+        })
     }
 
-    fn has_quorum(&self, log: &IdentityLog, vouchers: usize) -> bool {
-        let path = self.admission.path(&log.publisher()).iter();
+    fn has_quorum(&self, identity: &Identity, vouchers: usize) -> bool {
+        let path = self.admission.path(&identity.publisher()).iter();
         let laender: BTreeSet<_> = path
-            .filter_map(|voucher| self.log(&voucher.publisher)?.ags())
+            .filter_map(|voucher| self.identity(&voucher.publisher)?.ags())
             .map(|ags| ags.land().to_owned())
             .collect();
-        let is_on_the_list = log.class() == Class::Partner
-            || log.ags().is_some_and(|ags| county::by_ags(ags).is_some());
+        let is_on_the_list = identity.class() == Class::Partner
+            || identity
+                .ags()
+                .is_some_and(|ags| county::by_ags(ags).is_some());
         is_on_the_list && vouchers >= VOUCHERS && laender.len() >= LAENDER
     }
 
     /// Returns which sum is too large.
     fn too_many(&self) -> Option<String> {
-        let class = |node: &&NodeId| self.cast.part(**node).log.class();
+        let class = |node: &&NodeId| self.cast.part(**node).identity.class();
         let counties = self
             .admitted
             .iter()
@@ -167,10 +175,14 @@ impl<'a> Hostile<'a> {
         let counties = self
             .compromised
             .iter()
-            .filter_map(|id| self.log(id))
-            .chain(self.admitted.iter().map(|node| &*self.cast.part(*node).log));
+            .filter_map(|id| self.identity(id))
+            .chain(
+                self.admitted
+                    .iter()
+                    .map(|node| &*self.cast.part(*node).identity),
+            );
         counties
-            .filter(|log| log.class() == Class::County)
+            .filter(|identity| identity.class() == Class::County)
             .any(|county| lies_in(ags, county.ags()))
     }
 
@@ -182,15 +194,15 @@ impl<'a> Hostile<'a> {
                 .is_some_and(|node| self.cast.is_false(node))
     }
 
-    fn log(&self, publisher: &PublisherId) -> Option<&IdentityLog> {
-        Some(&*self.cast.part(self.cast.number(publisher)?).log)
+    fn identity(&self, publisher: &PublisherId) -> Option<&Identity> {
+        Some(&*self.cast.part(self.cast.number(publisher)?).identity)
     }
 }
 
 fn one_member_an_ags(cast: &Cast, admission: &Admission) -> Option<String> {
     let mut holders: BTreeMap<Ags, PublisherId> = BTreeMap::new();
     admission.members().find_map(|member| {
-        let ags = cast.part(cast.number(&member)?).log.ags()?;
+        let ags = cast.part(cast.number(&member)?).identity.ags()?;
         holders.insert(ags, member).map(|other| {
             format!(
                 "{:?} and {:?} are both members as {ags}",
@@ -236,7 +248,7 @@ mod tests {
     #[test]
     fn the_thirteenth_vouch_of_a_year_and_the_twenty_fifth_of_all_are_found() {
         let cast = Cast::new(1).unwrap();
-        let uelzen = &cast.part(NodeId(0)).log;
+        let uelzen = &cast.part(NodeId(0)).identity;
         let twice_a_year = || (0..12).chain((0..12).map(|day| day + 366));
         assert_eq!(over_budget(uelzen, &given(twice_a_year())), None);
         assert!(
@@ -263,7 +275,7 @@ mod tests {
         };
         assert_eq!(
             over_budget(
-                &cast.part(NodeId(0)).log,
+                &cast.part(NodeId(0)).identity,
                 &(0..40).map(vouch).collect::<Vec<_>>()
             ),
             None

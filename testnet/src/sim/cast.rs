@@ -1,42 +1,48 @@
-//! The publishers of a run, with their names, keys and identity logs, and the network that they
+//! The publishers of a run, with their names, keys and identities, and the network that they
 //! founded.
 //!
 //! They are the same for every seed, so that hundreds of runs in one process make them once. One
-//! root key each: a simulator needs no ceremony, and eleven thousand identities are to be made in
-//! seconds.
+//! root key each: eleven thousand identities must be created in seconds.
 
 mod sybils;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Admission, Author, NetworkFile};
+use kreisnetz_catalog::{Admission, NetworkFile};
 use kreisnetz_entries::entry::Writer;
 use kreisnetz_identity::{
-    Ags, Class, Delegation, Event, IdentityLog, Inception, NetworkId, PublisherId, RootSet,
-    SecretKey, Signed, Term, Timestamp, sign_event,
+    Ags, Class, FIRST_EPOCH, Identity, NetworkId, PublisherId, SecretKey, Signer,
 };
 use kreisnetz_protocol::NodeOwners;
 
-use super::clock::START;
 use super::scenario::Scenario;
 use crate::counties;
 
-/// Seconds before the run at which identities began, so that a clock that is behind finds them
-/// begun.
-const BEGUN_BEFORE: u64 = 86_400;
-/// Seconds for which a signing key is delegated at most (docs/protocol.md, "Events").
-const DELEGATED: u64 = 180 * 86_400;
-/// Seconds after which a longer run delegates anew.
-const RENEWED: u64 = 170 * 86_400;
+/// Bits of a [`NodeId`] that number the node.
+const NODE_BITS: u32 = 20;
+/// Derives the root key in place of an epoch; no epoch is 0.
+const ROOT: u64 = 0;
 
 /// A node, and the publisher whose catalog it signs: their number in the cast.
+///
+/// Engines use it as the peer id. The high bits then count the node's earlier transport keys.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) struct NodeId(pub(crate) u32);
 
 impl NodeId {
     pub(crate) const fn index(self) -> usize {
         self.0 as usize
+    }
+
+    /// Returns the peer id of the same node after it has replaced its transport key.
+    pub(crate) const fn rekeyed(self) -> Self {
+        Self(self.0 + (1 << NODE_BITS))
+    }
+
+    /// Returns the node that a peer id was made for.
+    pub(crate) const fn node(self) -> Self {
+        Self(self.0 & ((1 << NODE_BITS) - 1))
     }
 
     pub(crate) fn of(index: usize) -> Self {
@@ -48,10 +54,12 @@ impl NodeId {
 #[derive(Debug)]
 pub(crate) struct Part {
     pub(crate) name: String,
-    pub(crate) log: Arc<IdentityLog>,
-    pub(crate) signing: SecretKey,
-    /// Who signs from when on: the log as it was when each delegation was its last event.
-    terms: Vec<(Timestamp, Author)>,
+    pub(crate) identity: Arc<Identity>,
+    /// The signer at the start of the run.
+    pub(crate) signer: Arc<Signer>,
+    /// Signers of earlier epochs.
+    pub(crate) former: Vec<Arc<Signer>>,
+    number: usize,
 }
 
 /// What an identity claims.
@@ -71,8 +79,10 @@ pub(crate) struct Cast {
     pub(crate) admission: Arc<Admission>,
     /// Whose node each is, as all know; copies have the names of their originals.
     pub(crate) owners: NodeOwners<NodeId>,
-    /// How many are real; the false identities come after them.
+    /// Number of real publishers. False identities and guests come after them.
     real: usize,
+    /// Number of guests, which are the last parts. Their identities are not used.
+    guests: usize,
     parts: Vec<Part>,
     /// Of whom each further process is a copy.
     copies: Vec<NodeId>,
@@ -100,19 +110,24 @@ impl Cast {
             .as_ref()
             .map_or(scenario.publishers, |vouching| vouching.founders);
         let real = claims(scenario.publishers)?;
-        let sybils = scenario
+        let mut others = scenario
             .sybil
             .as_ref()
             .map_or_else(Vec::new, |plan| sybils::claims(plan, &real));
-        let originals = scenario
-            .copies
-            .iter()
-            .filter_map(|copy| real.iter().position(|claims| claims.name == copy.node));
+        others.extend((0..scenario.guests).map(|number| Claims {
+            class: Class::Partner,
+            ags: None,
+            name: format!("guest-{number}"),
+        }));
+        let copied = scenario.copies.iter().map(|copy| &copy.node);
+        let originals = copied
+            .chain(scenario.theft.iter().map(|theft| &theft.node))
+            .filter_map(|name| real.iter().position(|claims| claims.name == *name));
         let copies: Vec<NodeId> = originals.map(NodeId::of).collect();
-        Ok(Arc::new(Self {
-            copies,
-            ..Self::make("simulated", real, founders, sybils, scenario.until_s)?
-        }))
+        let mut cast = Self::make("simulated", real, founders, others, scenario.former_keys)?;
+        (cast.copies, cast.guests) = (copies, scenario.guests);
+        cast.owners = cast.owners_with(|node| node);
+        Ok(Arc::new(cast))
     }
 
     /// Makes the first `size` publishers, all of them founders.
@@ -138,31 +153,28 @@ impl Cast {
         name: &str,
         real: Vec<Claims>,
         founders: usize,
-        sybils: Vec<Claims>,
-        seconds: u64,
+        others: Vec<Claims>,
+        former_keys: u64,
     ) -> Result<Self, CastError> {
         let network = NetworkId::derive(name, &[7; 16]);
-        let (size, all) = (real.len(), real.into_iter().chain(sybils));
+        let (size, all) = (real.len(), real.into_iter().chain(others));
         let parts: Vec<Part> = all
             .enumerate()
-            .map(|(number, claims)| Part::new(number, claims, network, seconds))
+            .map(|(number, claims)| Part::new(number, claims, network, former_keys))
             .collect::<Result<_, _>>()?;
         let file = network_file(name, &parts[..founders.min(size)])?;
         let numbers: BTreeMap<PublisherId, NodeId> = parts
             .iter()
             .enumerate()
-            .map(|(index, part)| (part.log.publisher(), NodeId::of(index)))
-            .collect();
-        let owners = numbers
-            .iter()
-            .map(|(publisher, node)| (*node, *publisher))
+            .map(|(index, part)| (part.identity.publisher(), NodeId::of(index)))
             .collect();
         Ok(Self {
             network,
             admission: Arc::new(Admission::of(&file)),
             file,
-            owners,
+            owners: NodeOwners::default(),
             real: size,
+            guests: 0,
             parts,
             copies: Vec::new(),
             numbers,
@@ -172,6 +184,19 @@ impl Cast {
     /// Says whether an identity is nobody's: somebody made it to be taken for another.
     pub(crate) const fn is_false(&self, node: NodeId) -> bool {
         node.index() >= self.real
+    }
+
+    /// Whether a node is a peer that publishes nothing and that no publisher names.
+    pub(crate) fn is_guest(&self, node: NodeId) -> bool {
+        (self.parts.len() - self.guests..self.parts.len()).contains(&node.index())
+    }
+
+    /// Returns the owners of all nodes but guests, given the peer id of each.
+    pub(crate) fn owners_with(&self, peer_id: impl Fn(NodeId) -> NodeId) -> NodeOwners<NodeId> {
+        self.all()
+            .filter(|node| !self.is_guest(*node))
+            .map(|node| (peer_id(node), self.publisher(node)))
+            .collect()
     }
 
     /// Returns how many identities are real.
@@ -216,7 +241,7 @@ impl Cast {
     }
 
     pub(crate) fn publisher(&self, node: NodeId) -> PublisherId {
-        self.part(node).log.publisher()
+        self.part(node).identity.publisher()
     }
 
     pub(crate) fn number(&self, publisher: &PublisherId) -> Option<NodeId> {
@@ -236,59 +261,43 @@ impl Part {
         number: usize,
         claims: Claims,
         network: NetworkId,
-        seconds: u64,
+        former_keys: u64,
     ) -> Result<Self, CastError> {
         let Claims { class, ags, name } = claims;
-        let refused = |problem: String| CastError {
-            name: name.clone(),
-            problem,
-        };
-        let [root, next, signing] = [1, 2, 3].map(|purpose| key(number, purpose));
-        let set = RootSet::new([root.public()], 1, [next.public()], 1);
-        let begun = Timestamp::from_seconds(START.as_seconds() - BEGUN_BEFORE);
-        let inception = Inception::new(class, ags, name.clone(), network, begun, set);
-        let inception = sign_event(&Event::Inception(Box::new(inception)), &[&root]);
-        let inception = Signed::parse(&inception).map_err(|error| refused(error.to_string()))?;
-        let mut log =
-            IdentityLog::begin(inception, network).map_err(|error| refused(error.to_string()))?;
-        let mut terms = Vec::new();
-        for term in (0..=(BEGUN_BEFORE + seconds) / RENEWED).map(|term| begun.plus(term * RENEWED))
-        {
-            let delegation = Delegation::new(
-                &log,
-                signing.public(),
-                1,
-                Term {
-                    not_before: term,
-                    not_after: term.plus(DELEGATED),
-                },
-                term,
-            );
-            let delegation =
-                sign_event(&Event::Delegation(Box::new(delegation)), &[&root, &signing]);
-            let delegation =
-                Signed::parse(&delegation).map_err(|error| refused(error.to_string()))?;
-            log.extend(delegation)
-                .map_err(|error| refused(error.to_string()))?;
-            terms.push((term, Author::from(&log)));
-        }
+        let identity = Identity::create(network, class, ags, &name, &[&key(number, ROOT)], 1)
+            .map(Arc::new)
+            .map_err(|error| CastError {
+                name: name.clone(),
+                problem: error.to_string(),
+            })?;
+        let current = FIRST_EPOCH + former_keys;
         Ok(Self {
+            signer: delegate(number, &identity, current)?,
+            former: (FIRST_EPOCH..current)
+                .map(|epoch| delegate(number, &identity, epoch))
+                .collect::<Result<_, _>>()?,
             name,
-            log: Arc::new(log),
-            signing,
-            terms,
+            identity,
+            number,
         })
     }
 
-    /// Returns as whom it signs a head that is issued then.
-    pub(crate) fn author(&self, issued: Timestamp) -> Author {
-        let begun = self.terms.iter().rev().find(|(begin, _)| *begin <= issued);
-        begun.map_or_else(|| Author::from(&*self.log), |(_, author)| *author)
+    /// Delegates to a new signing key, as `recover` does with the sheet.
+    ///
+    /// # Errors
+    ///
+    /// The epoch is 0.
+    pub(crate) fn delegate(&self, epoch: u64) -> Result<Arc<Signer>, CastError> {
+        delegate(self.number, &self.identity, epoch)
     }
 
     /// Returns who writes its entries.
     pub(crate) fn writer(&self) -> Writer {
-        Writer::new(self.log.publisher(), self.log.class(), self.log.ags())
+        Writer::new(
+            self.identity.publisher(),
+            self.identity.class(),
+            self.identity.ags(),
+        )
     }
 }
 
@@ -322,13 +331,13 @@ fn claims(size: usize) -> Result<Vec<Claims>, CastError> {
 fn network_file(name: &str, founders: &[Part]) -> Result<NetworkFile, CastError> {
     let founder = |part: &Part| {
         let ags = part
-            .log
+            .identity
             .ags()
             .map(|ags| format!("ags = \"{ags}\"\n"))
             .unwrap_or_default();
         format!(
             "[[founder]]\npublisher = \"{}\"\n{ags}",
-            part.log.publisher()
+            part.identity.publisher()
         )
     };
     let founders: String = founders.iter().map(founder).collect();
@@ -343,9 +352,20 @@ fn network_file(name: &str, founders: &[Part]) -> Result<NetworkFile, CastError>
     })
 }
 
-fn key(number: usize, purpose: u8) -> SecretKey {
-    let mut seed = [purpose; 32];
+fn delegate(number: usize, identity: &Arc<Identity>, epoch: u64) -> Result<Arc<Signer>, CastError> {
+    let (root, signing) = (key(number, ROOT), key(number, epoch));
+    Signer::delegate(Arc::clone(identity), &[&root], signing, epoch)
+        .map(Arc::new)
+        .map_err(|error| CastError {
+            name: identity.name().to_owned(),
+            problem: error.to_string(),
+        })
+}
+
+fn key(number: usize, epoch: u64) -> SecretKey {
+    let mut seed = [0; 32];
     seed[..8].copy_from_slice(&(number as u64).to_be_bytes());
+    seed[8..16].copy_from_slice(&epoch.to_be_bytes());
     SecretKey::from_seed(&seed)
 }
 

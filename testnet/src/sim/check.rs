@@ -1,14 +1,12 @@
 //! Checks the signature of a head once for all nodes of a run.
 //!
-//! It remembers what was found good, by the digest of the bytes; what was refused is checked anew
-//! each time. Identity logs are whole in this world from the beginning, so what one node could
-//! verify every other can.
+//! Valid heads are cached by digest. Invalid ones are checked again each time.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Mutex, PoisonError};
 
-use kreisnetz_catalog::{Head, HeadRefused, verify_signature};
-use kreisnetz_identity::{Digest, IdentityLog, Signed, Verified};
+use kreisnetz_catalog::{Head, HeadRefused, verify_head};
+use kreisnetz_identity::{Digest, Identity, Signed, Verified};
 use kreisnetz_protocol::HeadCheck;
 
 /// Heads that were verified in this run.
@@ -16,19 +14,25 @@ use kreisnetz_protocol::HeadCheck;
 pub(crate) struct Once(Mutex<BTreeMap<Digest, Verified<Head>>>);
 
 impl Once {
-    pub(crate) fn shared() -> Arc<dyn HeadCheck> {
-        Arc::new(Self::default())
+    /// Records a head that the simulator has signed under a valid delegation.
+    pub(crate) fn insert(&self, head: &Verified<Head>) {
+        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        known.insert(head.digest(), head.clone());
     }
 }
 
 impl HeadCheck for Once {
-    fn check(&self, head: Signed<Head>, log: &IdentityLog) -> Result<Verified<Head>, HeadRefused> {
+    fn check(
+        &self,
+        head: Signed<Head>,
+        identity: &Identity,
+    ) -> Result<Verified<Head>, HeadRefused> {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let digest = head.digest();
         if let Some(verified) = known.get(&digest) {
             return Ok(verified.clone());
         }
-        let verified = verify_signature(head, log)?;
+        let verified = verify_head(head, identity)?;
         known.insert(digest, verified.clone());
         Ok(verified)
     }

@@ -3,13 +3,14 @@
 //! They are well-formed and small. The length that accounting and bandwidth use is the nominal one
 //! of the scenario; the bytes are sized, not materialised.
 
-use kreisnetz_catalog::{Change, Content, Leaf};
+use kreisnetz_catalog::{Change, Leaf};
 use kreisnetz_entries::Slug;
 use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 use serde::Serialize;
 
 use super::dice::Dice;
 
+pub(crate) const KIND: &str = "asset";
 /// One change of eight withdraws, where there is something to withdraw.
 const WITHDRAWN_OF_EIGHT: u64 = 1;
 
@@ -23,18 +24,22 @@ struct Small<'a> {
 
 /// Returns the change that puts an entry.
 pub(crate) fn put(slug: Slug, title: &str) -> Change {
-    let small = Small {
-        v: 1,
-        kind: "asset",
-        slug: slug.as_str(),
-        title,
-    };
-    let entry = kreisnetz_canonical::encode(&small);
+    let entry = encode(&slug, title);
     Change::Put {
         slug,
-        kind: "asset".into(),
+        kind: KIND.into(),
         entry,
     }
+}
+
+/// Returns the bytes of an entry.
+pub(crate) fn encode(slug: &Slug, title: &str) -> Vec<u8> {
+    kreisnetz_canonical::encode(&Small {
+        v: 1,
+        kind: KIND,
+        slug: slug.as_str(),
+        title,
+    })
 }
 
 /// Returns a title with which a changed entry is nearly as long as the scenario says, as far as gossip
@@ -59,7 +64,7 @@ pub(crate) fn first(count: usize) -> Vec<Change> {
 }
 
 /// Why an entry is withdrawn that must not be used any more.
-const RECALL: &str = "recall";
+pub(crate) const RECALL: &str = "recall";
 
 /// Returns the change that recalls the first live entry.
 pub(crate) fn recall(held: &[Leaf]) -> Option<Change> {
@@ -70,19 +75,18 @@ pub(crate) fn recall(held: &[Leaf]) -> Option<Change> {
     })
 }
 
-/// Says whether a catalog recalls something with this number.
-pub(crate) fn is_recall(leaves: &[Leaf], seq: u64) -> bool {
-    leaves.iter().any(|leaf| {
-        leaf.rev() == seq
-            && matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL)
-    })
-}
-
-/// Returns one change to a catalog: an entry is new, newer or withdrawn.
-pub(crate) fn change(held: &[Leaf], dice: &mut Dice, title: &str) -> Option<Change> {
+/// Returns one change to a catalog: an entry is new, newer or withdrawn. Of a thousand changes
+/// to live entries, `recalls` are recalls.
+pub(crate) fn change(held: &[Leaf], dice: &mut Dice, title: &str, recalls: u32) -> Option<Change> {
     let number = dice.below(held.len() as u64 + 2);
     let withdraws = dice.below(8) < WITHDRAWN_OF_EIGHT;
     match held.get(usize::try_from(number).unwrap_or_default()) {
+        Some(leaf) if leaf.entry().is_some() && dice.is_one_of_thousand(recalls) => {
+            Some(Change::Withdraw {
+                slug: leaf.slug().clone(),
+                reason: RECALL.into(),
+            })
+        }
         Some(leaf) if withdraws && leaf.entry().is_some() => Some(Change::Withdraw {
             slug: leaf.slug().clone(),
             reason: "mistake".into(),
@@ -92,7 +96,7 @@ pub(crate) fn change(held: &[Leaf], dice: &mut Dice, title: &str) -> Option<Chan
     }
 }
 
-fn slug(number: u64) -> Option<Slug> {
+pub(crate) fn slug(number: u64) -> Option<Slug> {
     format!("dienst-{number}").parse().ok()
 }
 
@@ -112,8 +116,8 @@ mod tests {
         let (mut one, mut other) = (Dice::of(3, "changes"), Dice::of(3, "changes"));
         for _ in 0..32 {
             assert_eq!(
-                change(&held, &mut one, "neu"),
-                change(&held, &mut other, "neu")
+                change(&held, &mut one, "neu", 0),
+                change(&held, &mut other, "neu", 0)
             );
         }
     }

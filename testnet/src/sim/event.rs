@@ -9,8 +9,6 @@ use kreisnetz_protocol::RequestId;
 use super::cast::NodeId;
 use super::ledger::Kind;
 use super::messages::MessageId;
-use super::scenario::Restored;
-use super::signed_catalog::SignedCatalog;
 
 /// Something that happens at a planned moment.
 #[derive(Debug)]
@@ -52,6 +50,12 @@ pub(crate) enum Event {
         run: u32,
         delta: Box<Delta>,
     },
+    /// A store has merged a losing catalog of its own publisher.
+    Merge {
+        node: NodeId,
+        run: u32,
+        delta: Box<Delta>,
+    },
     /// A store has compared a head with those that it keeps.
     Examined {
         node: NodeId,
@@ -65,11 +69,11 @@ pub(crate) enum Event {
         number: u64,
         measured: bool,
     },
-    /// A publication is durable.
+    /// A store has signed a publication and made it durable.
     Sealed {
         node: NodeId,
         run: u32,
-        held: Box<SignedCatalog>,
+        number: u64,
         measured: bool,
     },
     /// A partition begins or ends.
@@ -83,11 +87,13 @@ pub(crate) enum Event {
         crash: bool,
     },
     /// A node ends, and will start again from an older state.
-    SetBack {
-        node: NodeId,
-        away: u64,
-        how: Restored,
-    },
+    SetBack { node: NodeId, away: u64 },
+    /// A node publishes to a single peer, and is then set back while that peer is offline.
+    Strand { node: NodeId, away: u64 },
+    /// A county runs `recover`.
+    Recover { node: NodeId },
+    /// A newcomer has had the time to catch up with the first honest peer that it met.
+    Informed { node: NodeId },
     /// A county recalls one of its entries.
     Recall { node: NodeId },
     /// A node starts again.
@@ -96,6 +102,8 @@ pub(crate) enum Event {
     Act { node: NodeId },
     /// A machine is copied while its node runs, and the copy is started.
     Copy { copy: NodeId },
+    /// A copy is shut down for good.
+    Retire { copy: NodeId },
     /// A node runs the rule of admission on what it holds.
     Admit { node: NodeId },
     /// Every node does.
@@ -160,9 +168,10 @@ impl Event {
             }
             Self::Examined { node, peer, .. } => (*node, "examined", peer.0.into()),
             Self::Publish { node, number, .. } => (*node, "publish", *number),
-            Self::Sealed { node, held, .. } => {
-                (*node, "sealed", begin(held.head.digest().as_bytes()))
+            Self::Merge { node, delta, .. } => {
+                (*node, "merge", begin(delta.head.digest().as_bytes()))
             }
+            Self::Sealed { node, number, .. } => (*node, "sealed", *number),
             Self::Cut { number, active } => (
                 NodeId(0),
                 if *active { "cut" } else { "heal" },
@@ -171,6 +180,10 @@ impl Event {
             Self::CutNoticed { number } => (NodeId(0), "cut noticed", *number as u64),
             Self::Stop { node, crash, .. } => (*node, if *crash { "crash" } else { "stop" }, 0),
             Self::SetBack { node, .. } => (*node, "set back", 0),
+            Self::Strand { node, .. } => (*node, "strand", 0),
+            Self::Recover { node } => (*node, "recover", 0),
+            Self::Informed { node } => (*node, "informed", 0),
+            Self::Retire { copy } => (*copy, "retire", 0),
             Self::Recall { node } => (*node, "recall", 0),
             Self::Back { node } => (*node, "back", 0),
             Self::Act { node } => (*node, "act", 0),

@@ -5,8 +5,8 @@ mod endless;
 mod equivocate;
 mod flood;
 mod foreign;
+mod forger;
 mod freeze;
-mod huge;
 mod junk;
 mod lying;
 mod mixed;
@@ -18,11 +18,14 @@ use std::fmt::Debug;
 use kreisnetz_protocol::Request;
 
 use super::cast::{Cast, NodeId};
+use super::check::Once;
 use super::clock::Micros;
 use super::dice::Dice;
 use super::library::Library;
 use super::scenario::Mode;
 use super::store::Store;
+
+pub(crate) use self::forger::Forger;
 
 /// What a hostile node sees when it acts.
 #[derive(Debug)]
@@ -33,6 +36,7 @@ pub(crate) struct Stage<'a> {
     pub(crate) store: &'a Store,
     pub(crate) peers: Vec<NodeId>,
     pub(crate) library: &'a mut Library,
+    pub(crate) check: &'a Once,
     pub(crate) dice: &'a mut Dice,
 }
 
@@ -82,7 +86,6 @@ impl Mode {
         match self {
             Self::Replay => Box::new(replay::Replay::default()),
             Self::Foreign => Box::new(foreign::Foreign::default()),
-            Self::HugeSeq => Box::new(huge::HugeSeq::default()),
             Self::Equivocate => Box::new(equivocate::Stories::of_one_head()),
             Self::SplitView => Box::new(equivocate::Stories::of_several_heads(nodes)),
             Self::Freeze => Box::new(freeze::Freeze::default()),

@@ -1,35 +1,37 @@
 //! The invariants of a network, as far as they exist in the simulated world; a violation names the
 //! invariant, the node and the moment.
 //!
-//! I5 (files), I7 (revocation) and I11 (addresses) have no counterpart here: the world has no files
-//! of assets, no revoked keys and no sockets. I10, that a seed replays, is what the digests of
-//! state and trace are for.
+//! The world has no files of assets and no sockets, so the invariants about those have no
+//! counterpart here. That a seed replays is checked by the digests of state and trace.
 
 use std::collections::BTreeMap;
 
-use kreisnetz_catalog::{Head, Leaf, Position, parse_head, verify_standing_head};
-use kreisnetz_identity::{Digest, Verified};
+use kreisnetz_catalog::{Leaf, Rank, parse_head};
+use kreisnetz_identity::Digest;
+use kreisnetz_protocol::HeadCheck;
 use kreisnetz_protocol::limits::{DELTAS_PER_PEER, PUBLISHERS_MAX, REQUESTS_PER_PEER, WANTS_MAX};
 
 use super::cast::{Cast, NodeId};
 use super::clock::{Micros, shown};
 use super::node::Node;
-use super::signed_catalog::SignedCatalog;
+use super::signed_catalog::{self, SignedCatalog};
 
 /// What must never be otherwise.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Invariant {
     /// I1: an acknowledged publication is there after any crash and, after healing, on every node.
+    /// After a fork it may be in a draft instead.
     Acknowledged,
-    /// I2: for one publisher and place, and for one predecessor, an honest signer signs one
-    /// payload.
-    OnePayload,
-    /// I3: no node moves to a lower place of a publisher.
+    /// A recall survives every merge.
+    RecallKept,
+    /// No node that has met an honest peer shows a catalog of a former key, and no county merges one.
+    FormerKey,
+    /// I3: no node moves to a lower head of a publisher.
     NeverBack,
     /// I4: every stored record verifies again from its bytes; every stored catalog gives its root.
     Verifies,
-    /// I6: two conflicting heads leave the same proof on every honest node.
-    Proven,
+    /// I6: two conflicting heads leave the same conflict on every honest node.
+    ConflictShown,
     /// I8: what a node keeps for others stays within its bound at every step.
     Bounded,
     /// I9: without hostile peers nobody is cut off, and with them only they are.
@@ -60,10 +62,11 @@ impl std::fmt::Display for Invariant {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         formatter.write_str(match self {
             Self::Acknowledged => "I1 (an acknowledged publication is never lost)",
-            Self::OnePayload => "I2 (an honest signer signs one payload for a place)",
+            Self::RecallKept => "I1 (a recall is never lost)",
+            Self::FormerKey => "I7 (a former key has no effect)",
             Self::NeverBack => "I3 (no node moves back)",
             Self::Verifies => "I4 (what is stored verifies again)",
-            Self::Proven => "I6 (a contradiction is proven everywhere)",
+            Self::ConflictShown => "I6 (all nodes show the same conflict)",
             Self::Bounded => "I8 (state stays within its bounds)",
             Self::NobodyBlamed => "I9 (no honest node is cut off)",
             Self::Budget => "§5 (nobody vouches beyond its budget)",
@@ -75,14 +78,15 @@ impl std::fmt::Display for Invariant {
     }
 }
 
+/// The ordering rule, stated again so that the checks do not depend on the code that they check.
+pub(crate) const fn order(rank: Rank) -> (u64, u64, Digest) {
+    (rank.epoch, rank.seq, rank.digest)
+}
+
 /// What the checker remembers of a run; the first violation ends it.
 #[derive(Debug, Default)]
 pub(crate) struct Checker {
-    /// Digest of the payload by publisher, epoch and number; and by publisher, epoch and
-    /// predecessor.
-    places: BTreeMap<(NodeId, Position), Digest>,
-    predecessors: BTreeMap<(NodeId, u64, Digest), Digest>,
-    acknowledged: BTreeMap<NodeId, Position>,
+    acknowledged: BTreeMap<NodeId, Rank>,
     violation: Option<Violation>,
 }
 
@@ -99,36 +103,14 @@ impl Checker {
         self.violation.as_ref()
     }
 
-    /// I2, when an honest node's head is about to leave it.
-    pub(crate) fn signs_one_payload(&mut self, place: Checkpoint<'_>, head: &Verified<Head>) {
-        let digest = head.digest();
-        let at_place = *self
-            .places
-            .entry((place.node, head.position()))
-            .or_insert(digest);
-        let after = head.prev.map_or(digest, |prev| {
-            *self
-                .predecessors
-                .entry((place.node, head.epoch, prev))
-                .or_insert(digest)
-        });
-        if at_place != digest || after != digest {
-            self.violated(
-                Invariant::OnePayload,
-                place,
-                format!("a second payload at {} or after its predecessor", head.seq),
-            );
-        }
-    }
-
     /// Notes for I1 that a publication was acknowledged.
-    pub(crate) fn acknowledge(&mut self, node: NodeId, position: Position) {
-        self.acknowledged.insert(node, position);
+    pub(crate) fn acknowledge(&mut self, node: NodeId, rank: Rank) {
+        self.acknowledged.insert(node, rank);
     }
 
     /// I1, when a node starts again: what it acknowledged is in its store.
     pub(crate) fn keeps_acknowledged(&mut self, place: Checkpoint<'_>, node: &Node) {
-        let held = node.store.position(place.node);
+        let held = node.store.rank(place.node);
         let promised = self.acknowledged.get(&place.node).copied();
         if held < promised {
             self.violated(
@@ -144,15 +126,13 @@ impl Checker {
         let missing = self
             .acknowledged
             .iter()
-            .find(|(publisher, position)| node.store.position(**publisher) < Some(**position));
-        if let Some((publisher, position)) =
-            missing.map(|(publisher, position)| (*publisher, *position))
-        {
+            .find(|(publisher, rank)| node.store.rank(**publisher) < Some(**rank));
+        if let Some((publisher, rank)) = missing.map(|(publisher, rank)| (*publisher, *rank)) {
             let name = place.cast.name(publisher);
             self.violated(
                 Invariant::Acknowledged,
                 place,
-                format!("{position:?} of {name} was acknowledged and is not held"),
+                format!("{rank:?} of {name} was acknowledged and is not held"),
             );
         }
     }
@@ -162,10 +142,10 @@ impl Checker {
         &mut self,
         place: Checkpoint<'_>,
         publisher: NodeId,
-        before: Option<Position>,
-        after: Position,
+        before: Option<Rank>,
+        after: Rank,
     ) {
-        if before >= Some(after) {
+        if before.map(order) >= Some(order(after)) {
             let name = place.cast.name(publisher);
             self.violated(
                 Invariant::NeverBack,
@@ -188,7 +168,7 @@ impl Checker {
             let publisher = place.cast.publisher(*publisher);
             is_member(&publisher)
                 && engine.identity(&publisher).is_some()
-                && engine.frontier().position(&publisher) < Some(held.position())
+                && engine.frontier().rank(&publisher) < Some(held.rank())
         });
         if let Some((publisher, _)) = differs {
             let name = place.cast.name(publisher);
@@ -201,15 +181,20 @@ impl Checker {
     }
 
     /// I4, at the end, once for each catalog that was ever stored.
-    pub(crate) fn verifies_again(&mut self, place: Checkpoint<'_>, held: &SignedCatalog) {
+    pub(crate) fn verifies_again(
+        &mut self,
+        place: Checkpoint<'_>,
+        held: &SignedCatalog,
+        check: &dyn HeadCheck,
+    ) {
         let Some(publisher) = place.cast.number(&held.head.publisher) else {
             return;
         };
-        let log = &place.cast.part(publisher).log;
+        let identity = &place.cast.part(publisher).identity;
         let head = parse_head(held.head.bytes())
             .ok()
-            .and_then(|head| verify_standing_head(head, log).ok());
-        let summary = kreisnetz_catalog::Summary::of(&held.leaves, held.head.purge_floor);
+            .and_then(|head| check.check(head, identity).ok());
+        let root = signed_catalog::root(&held.leaves);
         let entries = held
             .leaves
             .iter()
@@ -219,7 +204,7 @@ impl Checker {
                     bytes.len() as u64 == length && Digest::of(bytes) == digest
                 })
             });
-        if head.is_none() || summary.root != held.head.root || !entries {
+        if head.is_none() || root != held.head.root || !entries {
             self.violated(
                 Invariant::Verifies,
                 place,

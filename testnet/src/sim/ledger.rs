@@ -3,17 +3,14 @@
 //! QUIC, TLS and keep-alives are not counted: they depend on the transport and on what else is
 //! under way. Entries count with their nominal length.
 
-use kreisnetz_protocol::Topic;
 use serde::Serialize;
 
 /// Bytes of gossipsub around one message without author and signature (gossipsub's `rpc.proto`):
 /// the length of the RPC (2), its field `publish` with length (3), the field `data` with length
 /// (3), the field `topic` with length (2).
 const GOSSIP_FIELDS: u64 = 2 + 3 + 3 + 2;
-/// Bytes of the name of a topic, `kreisnetz/1/<16 digits>/heads`.
-const TOPIC_HEADS: u64 = 34;
-/// Bytes of the name of a topic, `kreisnetz/1/<16 digits>/proofs`.
-const TOPIC_PROOFS: u64 = 35;
+/// Bytes of the name of the topic, `kreisnetz/1/<16 digits>/heads`.
+const TOPIC: u64 = 34;
 /// Bytes of the length before each request and frame on a stream.
 const FRAME_LENGTH: u64 = 4;
 
@@ -97,12 +94,8 @@ impl Sums {
 }
 
 /// Returns the bytes on the wire of a gossip message of this length.
-pub(crate) fn gossip_bytes(topic: Topic, length: usize) -> u64 {
-    let name = match topic {
-        Topic::Heads => TOPIC_HEADS,
-        Topic::Proofs => TOPIC_PROOFS,
-    };
-    length as u64 + GOSSIP_FIELDS + name
+pub(crate) fn gossip_bytes(length: usize) -> u64 {
+    length as u64 + GOSSIP_FIELDS + TOPIC
 }
 
 /// Returns the bytes on the wire of a request or a frame of this length.
@@ -116,11 +109,8 @@ mod tests {
 
     #[test]
     fn a_head_of_415_bytes_is_459_bytes_of_gossip() {
-        assert_eq!(
-            "kreisnetz/1/0123456789abcdef/heads".len() as u64,
-            TOPIC_HEADS
-        );
-        assert_eq!(gossip_bytes(Topic::Heads, 415), 459);
+        assert_eq!("kreisnetz/1/0123456789abcdef/heads".len() as u64, TOPIC);
+        assert_eq!(gossip_bytes(415), 459);
     }
 
     #[test]

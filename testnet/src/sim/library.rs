@@ -94,15 +94,11 @@ impl Library {
 
     /// Returns the frames of a delta, as the owner of a store reads them.
     pub(crate) fn serve(&mut self, held: &SignedCatalog, since: Since) -> Answer {
-        let floor = match since {
-            Since::Nothing => 0,
-            Since::Held(seq) => seq,
-        };
         if self.answers.len() > ANSWERS_MAX {
             self.answers.clear();
         }
         self.answers
-            .entry((held.head.digest(), floor))
+            .entry((held.head.digest(), since.seq()))
             .or_insert_with(|| answer(held, since))
             .clone()
     }

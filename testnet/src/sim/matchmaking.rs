@@ -67,7 +67,12 @@ impl Matchmaking {
 
 /// Says whether one more voucher brings a newcomer nearer to what it needs.
 fn is_of_use(cast: &Cast, given: &BTreeSet<NodeId>, author: NodeId) -> bool {
-    let land = |node: NodeId| cast.part(node).log.ags().map(|ags| ags.land().to_owned());
+    let land = |node: NodeId| {
+        cast.part(node)
+            .identity
+            .ags()
+            .map(|ags| ags.land().to_owned())
+    };
     let laender: BTreeSet<_> = given.iter().map(|node| land(*node)).collect();
     let is_last = given.len() + 1 == VOUCHERS;
     let is_of_one_land_too_many =

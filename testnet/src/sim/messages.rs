@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kreisnetz_identity::Digest;
-use kreisnetz_protocol::{Announcement, SmallDelta, Topic};
+use kreisnetz_protocol::{Announcement, SmallDelta};
 
 /// Number of a message.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
@@ -14,13 +14,12 @@ pub(crate) struct MessageId(u32);
 #[derive(Debug, Default)]
 pub(crate) struct Messages {
     all: Vec<Message>,
-    numbers: BTreeMap<(Topic, Digest), MessageId>,
+    numbers: BTreeMap<Digest, MessageId>,
 }
 
 /// One message.
 #[derive(Clone, Debug)]
 pub(crate) struct Message {
-    pub(crate) topic: Topic,
     pub(crate) bytes: Arc<[u8]>,
     /// The change that it carries, if it is more than a head.
     pub(crate) change: Option<Arc<SmallDelta>>,
@@ -31,21 +30,15 @@ pub(crate) struct Message {
 pub(crate) struct Seen(Vec<u64>);
 
 impl Messages {
-    /// Returns the number of a message; its id is its topic and its content, as in the node.
-    pub(crate) fn number(&mut self, topic: Topic, bytes: &[u8]) -> MessageId {
+    /// Returns the number of a message; its id is its content, as in the node.
+    pub(crate) fn number(&mut self, bytes: &[u8]) -> MessageId {
         let next = MessageId(u32::try_from(self.all.len()).unwrap_or(u32::MAX));
-        let number = *self
-            .numbers
-            .entry((topic, Digest::of(bytes)))
-            .or_insert(next);
+        let number = *self.numbers.entry(Digest::of(bytes)).or_insert(next);
         if number == next {
             self.all.push(Message {
-                topic,
                 bytes: bytes.into(),
                 change: match Announcement::decode(bytes) {
-                    Ok(Announcement::Change(change)) if topic == Topic::Heads => {
-                        Some(Arc::new(change))
-                    }
+                    Ok(Announcement::Change(change)) => Some(Arc::new(change)),
                     _ => None,
                 },
             });
@@ -59,7 +52,7 @@ impl Messages {
 }
 
 impl Message {
-    /// Returns what is signed in it: the head, or the proof.
+    /// Returns its head.
     pub(crate) fn signed(&self) -> &[u8] {
         self.change.as_deref().map_or(&self.bytes, SmallDelta::head)
     }
@@ -100,17 +93,9 @@ mod tests {
     #[test]
     fn the_same_bytes_are_the_same_message() {
         let mut messages = Messages::default();
-        let (first, again) = (
-            messages.number(Topic::Heads, b"a"),
-            messages.number(Topic::Heads, b"a"),
-        );
+        let (first, again) = (messages.number(b"a"), messages.number(b"a"));
         assert_eq!(first, again);
-        assert_ne!(first, messages.number(Topic::Heads, b"b"));
-        assert_ne!(
-            first,
-            messages.number(Topic::Proofs, b"a"),
-            "another topic, another message"
-        );
+        assert_ne!(first, messages.number(b"b"));
     }
 
     #[test]

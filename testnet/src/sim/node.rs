@@ -1,8 +1,10 @@
 //! A simulated node: a real engine with a modelled store and driver.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
 
 use kreisnetz_catalog::Change;
+use kreisnetz_identity::Signer;
 use kreisnetz_protocol::{Engine, RequestId};
 
 use super::cast::NodeId;
@@ -12,7 +14,6 @@ use super::hostile::Misdeed;
 use super::ledger::Ledger;
 use super::messages::{MessageId, Seen};
 use super::reputation::Reputation;
-use super::scenario::Restored;
 use super::store::Store;
 use super::trust::Trust;
 
@@ -22,6 +23,11 @@ pub(crate) struct Node {
     /// Runs only while the node is up.
     pub(crate) engine: Option<Engine<NodeId>>,
     pub(crate) store: Store,
+    /// Stands for its transport key. A copy shares it with its original.
+    pub(crate) peer_id: NodeId,
+    /// `None` for guests and thieves, whose engines have no catalog of their own.
+    pub(crate) signer: Option<Arc<Signer>>,
+    /// By peer id.
     pub(crate) reputation: Reputation,
     pub(crate) ledger: Ledger,
     /// Seconds by which its wall clock is wrong.
@@ -44,16 +50,12 @@ pub(crate) struct Node {
     pub(crate) disk_free: Micros,
     pub(crate) uplink_free: Micros,
     pub(crate) kbit: u64,
-    /// Whether a publication is between its reservation and its commit; there is one signer.
-    pub(crate) signing: bool,
-    /// Whether peers have confirmed that it holds its newest own head; it signs nothing before.
-    pub(crate) confirmed: bool,
-    /// Older states of its machine.
-    pub(crate) images: Vec<Image>,
-    /// How it will start again from one of them, if it will.
-    pub(crate) set_back: Option<Restored>,
-    /// The number that the machine noted last outside the home, since it was booted.
-    pub(crate) noted: Option<u64>,
+    /// Snapshots of its machine.
+    pub(crate) images: Vec<Store>,
+    /// Whether its next start is from one of them.
+    pub(crate) is_set_back: bool,
+    /// False for a newcomer until it has had the time to catch up with an honest peer.
+    pub(crate) is_informed: bool,
     /// Steps until it crashes.
     pub(crate) fuse: Option<u32>,
     pub(crate) misdeed: Option<Box<dyn Misdeed>>,
@@ -74,10 +76,18 @@ pub(crate) struct Open {
 }
 
 impl Node {
-    pub(crate) fn new(store: Store, skew: i64, kbit: u64, is_suspect: bool) -> Self {
+    pub(crate) fn new(
+        peer_id: NodeId,
+        store: Store,
+        skew: i64,
+        kbit: u64,
+        is_suspect: bool,
+    ) -> Self {
         Self {
             engine: None,
             store,
+            peer_id,
+            signer: None,
             reputation: Reputation::default(),
             ledger: Ledger::default(),
             skew,
@@ -93,11 +103,9 @@ impl Node {
             disk_free: 0,
             uplink_free: 0,
             kbit,
-            signing: false,
-            confirmed: true,
             images: Vec::new(),
-            set_back: None,
-            noted: Some(0),
+            is_set_back: false,
+            is_informed: true,
             fuse: None,
             misdeed: None,
             trust: None,
@@ -125,7 +133,6 @@ impl Node {
         self.seen = Seen::default();
         self.open.clear();
         self.mesh.clear();
-        self.signing = false;
         self.fuse = None;
         self.deadline = Micros::MAX;
     }
@@ -135,13 +142,4 @@ impl Node {
         self.uplink_free = self.uplink_free.max(now) + bytes * 8_000 / self.kbit;
         self.uplink_free
     }
-}
-
-/// The state of a machine at some moment.
-#[derive(Clone, Debug)]
-pub(crate) struct Image {
-    pub(crate) store: Store,
-    /// What the machine had noted outside the home; see
-    /// [`Node::noted`](Node::noted).
-    pub(crate) noted: Option<u64>,
 }

@@ -36,6 +36,9 @@ impl Propagation {
 
     /// A node has stored a catalog after the one it held; what lay between came with it.
     pub(crate) fn stored(&mut self, publisher: NodeId, before: u64, seq: u64, now: Micros) {
+        if seq <= before {
+            return;
+        }
         let came = self
             .published
             .range((publisher, before + 1)..=(publisher, seq));

@@ -6,6 +6,7 @@ use kreisnetz_catalog::Head;
 use kreisnetz_identity::{PublisherId, Verified};
 use serde::Serialize;
 
+use super::cast::NodeId;
 use super::clock::SECOND;
 use super::ledger::Sums;
 use super::propagation::Percentiles;
@@ -48,6 +49,16 @@ pub(crate) struct Report {
     pub(crate) false_members: usize,
     /// How often a machine started from an older state.
     pub(crate) restored: u64,
+    /// Heads that counties signed to merge a fork.
+    pub(crate) merges: u64,
+    /// Losing catalogs that counties pulled after an offer.
+    pub(crate) losers_pulled: u64,
+    /// Changes that lost a merge and were reported to their county.
+    pub(crate) drafts: usize,
+    /// Catalogs of stolen or former keys that honest nodes stored.
+    pub(crate) forgeries_stored: u64,
+    /// How often a publisher used up its daily intake at an honest node.
+    pub(crate) intakes_used_up: u64,
     pub(crate) unpublished: u64,
     pub(crate) steps: u64,
     pub(crate) state: String,
@@ -87,7 +98,12 @@ impl Report {
             gave_way: world.company.gave_way,
             members: members(world),
             false_members: world.false_members,
-            restored: world.restored,
+            restored: world.counts.restored,
+            merges: world.counts.merges,
+            losers_pulled: world.counts.losers_pulled,
+            drafts: world.acknowledged.reported_count(),
+            forgeries_stored: world.counts.forgeries_stored,
+            intakes_used_up: world.counts.intakes_used_up,
             unpublished: world.unpublished,
             steps: world.trace.steps(),
             state: world.state().to_string(),
@@ -123,7 +139,7 @@ fn sums(world: &World) -> (Sums, Sums) {
     (sent, received)
 }
 
-/// A verified head with its bytes, its publisher as key, and the digest of side events; a B-tree is
+/// A verified head with its bytes, its publisher as key, and the id of a conflict; a B-tree is
 /// two thirds full.
 fn frontier_mib(world: &World) -> f64 {
     let bytes = kreisnetz_catalog::HEAD_BYTES_MAX + SHARED + size_of::<Verified<Head>>() + 32;
@@ -135,7 +151,7 @@ fn frontier_mib(world: &World) -> f64 {
 fn cut_off(world: &World) -> Vec<String> {
     let mut nodes: Vec<_> = world
         .honest()
-        .flat_map(|node| world.node(node).reputation.cut_off().collect::<Vec<_>>())
+        .flat_map(|node| world.node(node).reputation.cut_off().map(NodeId::node))
         .collect();
     nodes.sort_unstable();
     nodes.dedup();

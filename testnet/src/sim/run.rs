@@ -3,12 +3,13 @@
 
 use std::sync::Arc;
 
+use kreisnetz_catalog::RevisionError;
+
 use super::cast::{Cast, CastError, NodeId};
 use super::clock::{Micros, shown};
 use super::invariants::Violation;
 use super::report::Report;
 use super::scenario::{Crowd, Hostile, Mode, Scenario};
-use super::signed_catalog::SignError;
 use super::store::InitialState;
 use super::trace::TracedEvent;
 use super::twin;
@@ -29,7 +30,7 @@ pub(crate) enum SetupError {
     #[error(transparent)]
     Cast(#[from] CastError),
     #[error("the first catalogs cannot be signed: {0}")]
-    InitialState(#[from] SignError),
+    InitialState(#[from] RevisionError),
     #[error("{0:?} is not among the nodes")]
     NoSuchNode(String),
 }
@@ -80,7 +81,8 @@ impl Setup {
             .chain(honest);
         let compromised = scenario.sybil.iter().flat_map(|plan| &plan.compromised);
         let copied = scenario.copies.iter().map(|copy| &copy.node);
-        let named = named.chain(compromised).chain(copied);
+        let robbed = scenario.theft.iter().map(|theft| &theft.node);
+        let named = named.chain(compromised).chain(copied).chain(robbed);
         if let Some(name) = named.into_iter().find(|name| cast.by_name(name).is_none()) {
             return Err(SetupError::NoSuchNode(name.clone()));
         }

@@ -14,7 +14,7 @@ use super::clock::{MILLISECOND, Micros, SECOND};
 pub(crate) use self::vouching::{SybilPlan, Vouching};
 
 /// The built-in scenarios, in the order in which `all` runs them.
-const BUILT_IN: [(&str, &str); 23] = [
+const BUILT_IN: [(&str, &str); 22] = [
     ("join", include_str!("../../scenarios/join.toml")),
     ("partition", include_str!("../../scenarios/partition.toml")),
     ("churn", include_str!("../../scenarios/churn.toml")),
@@ -23,19 +23,9 @@ const BUILT_IN: [(&str, &str); 23] = [
         "restored-backup",
         include_str!("../../scenarios/restored-backup.toml"),
     ),
-    (
-        "restored-folder",
-        include_str!("../../scenarios/restored-folder.toml"),
-    ),
-    (
-        "moved-back",
-        include_str!("../../scenarios/moved-back.toml"),
-    ),
-    (
-        "restored-pairs",
-        include_str!("../../scenarios/restored-pairs.toml"),
-    ),
     ("clone", include_str!("../../scenarios/clone.toml")),
+    ("thief", include_str!("../../scenarios/thief.toml")),
+    ("old-keys", include_str!("../../scenarios/old-keys.toml")),
     ("replay", include_str!("../../scenarios/replay.toml")),
     (
         "equivocation",
@@ -67,6 +57,9 @@ const BUILT_IN: [(&str, &str); 23] = [
 /// Publishers of a run at most: as many as a frontier takes (`protocol/src/limits.rs`).
 pub(crate) const PUBLISHERS_MAX: usize = kreisnetz_protocol::limits::PUBLISHERS_MAX;
 
+/// Number of nodes that can be restored from snapshots. The others never lose data.
+pub(crate) const RESTORED: usize = 2;
+
 /// One scenario.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -86,6 +79,21 @@ pub(crate) struct Scenario {
     /// Whether everybody holds everything when the run begins.
     #[serde(default)]
     pub(crate) synced: bool,
+    /// The first so many nodes start without the catalogs of others, although the rest is `synced`.
+    #[serde(default)]
+    pub(crate) newcomers: usize,
+    /// Earlier epochs of each publisher.
+    #[serde(default)]
+    pub(crate) former_keys: u64,
+    /// Peers that are no members. They hold all former and stolen signing keys, and change their
+    /// peer ids.
+    #[serde(default)]
+    pub(crate) guests: usize,
+    /// Of a thousand changes to live entries, so many are recalls.
+    #[serde(default)]
+    pub(crate) recalls: u32,
+    /// Replaces the daily intake of a publisher, so that small entries can use it up.
+    pub(crate) intake_bytes_per_day: Option<u64>,
     /// Seconds over which the nodes start.
     #[serde(default)]
     pub(crate) join_over_s: u64,
@@ -114,6 +122,7 @@ pub(crate) struct Scenario {
     pub(crate) suppress: Option<Suppress>,
     #[serde(default, rename = "copy")]
     pub(crate) copies: Vec<Copied>,
+    pub(crate) theft: Option<Theft>,
     #[serde(default)]
     pub(crate) hold: Hold,
 }
@@ -126,8 +135,6 @@ pub(crate) enum Mode {
     Replay,
     /// Sends heads and greetings of another network.
     Foreign,
-    /// Signs a head with a number far ahead.
-    HugeSeq,
     /// Signs two heads for one number and tells each half of its peers another one.
     Equivocate,
     /// Tells two parts of the network two stories of several heads each.
@@ -150,10 +157,9 @@ pub(crate) enum Mode {
 
 impl Mode {
     /// Every way.
-    pub(crate) const ALL: [Self; 12] = [
+    pub(crate) const ALL: [Self; 11] = [
         Self::Replay,
         Self::Foreign,
-        Self::HugeSeq,
         Self::Equivocate,
         Self::SplitView,
         Self::Freeze,
@@ -165,7 +171,7 @@ impl Mode {
         Self::Endless,
     ];
 
-    /// Says whether it signs contradictions, so that a proof must be found on every honest node.
+    /// Whether it signs two heads with one number.
     pub(crate) const fn contradicts_itself(self) -> bool {
         matches!(self, Self::Equivocate | Self::SplitView)
     }
@@ -194,10 +200,22 @@ pub(crate) struct RecallPlan {
 pub(crate) struct Copied {
     pub(crate) node: String,
     pub(crate) at_s: u64,
-    /// When the copy ends.
-    pub(crate) until_s: u64,
-    /// Changes that each of both wants to publish meanwhile.
+    /// When the copy is shut down; without it, both run to the end.
+    pub(crate) until_s: Option<u64>,
+    /// Changes that the two publish together, each on a machine drawn at random.
     pub(crate) publications: u64,
+    /// Seconds over which these are spread.
+    pub(crate) over_s: u64,
+}
+
+/// A thief copies a county's signing key and transport key. Later the county runs `recover`.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Theft {
+    pub(crate) node: String,
+    pub(crate) at_s: u64,
+    /// Earliest and latest time of the recovery.
+    pub(crate) recover_s: (u64, u64),
 }
 
 /// All nodes but a few keep everything new from everybody.
@@ -300,23 +318,12 @@ pub(crate) struct Outages {
     /// Whether it ends between any two outputs of its engine, rather than between two events.
     #[serde(default)]
     pub(crate) crash: bool,
-    /// From which older state it starts again, if from any.
-    pub(crate) restored: Option<Restored>,
-    /// Whether the next node of the cast does the same at the same moment, as in one data centre.
+    /// Whether it starts again from a snapshot. Only the first [`RESTORED`] nodes do.
     #[serde(default)]
-    pub(crate) pairs: bool,
-}
-
-/// An older state that a node starts from.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum Restored {
-    /// An image of the whole machine, which is booted.
-    Machine,
-    /// An older data folder, on the machine as it runs.
-    Folder,
-    /// The machine as it was left when the data folder went on elsewhere, still running.
-    Elsewhere,
+    pub(crate) restored: bool,
+    /// Whether its last heads before the restore reach a single peer, which then goes offline.
+    #[serde(default)]
+    pub(crate) stranded: bool,
 }
 
 /// A node that does not keep the rules from some moment on.
@@ -377,8 +384,14 @@ pub(crate) struct Hold {
     pub(crate) lonely_s: Option<u64>,
     /// Seconds after the last thing that happened after which no connection ends for another.
     pub(crate) calm_s: Option<u64>,
-    /// Whether every honest node must hold the same proofs of contradiction, and at least one.
-    pub(crate) proven: bool,
+    /// Whether all honest nodes must show the same conflict of each publisher that signs two heads
+    /// with one number.
+    pub(crate) conflict_shown: bool,
+    /// Seconds at the end of the run in which no honest node signs or pulls a catalog.
+    pub(crate) at_rest_s: Option<u64>,
+    /// Seconds after its first connection to an honest peer from which a newcomer shows nothing that
+    /// a former key signed.
+    pub(crate) informed_s: u64,
 }
 
 /// Why there is no such scenario.
@@ -455,8 +468,14 @@ impl Scenario {
                 "false identities need a network that grows by vouches",
             ),
             (
-                self.copies.iter().all(|copy| copy.at_s < copy.until_s),
-                "a copy ends after it began",
+                self.copies.is_sorted_by_key(|copy| copy.at_s)
+                    && (self.copies.is_empty() || self.theft.is_none()),
+                "copies are listed by time, and not combined with a theft",
+            ),
+            (
+                self.synced
+                    || !self.forks() && self.newcomers + self.guests == 0 && self.theft.is_none(),
+                "copies, restores, thefts, guests and newcomers need `synced`",
             ),
             (
                 self.vouching.is_none() || !self.synced,
@@ -505,10 +524,9 @@ impl Scenario {
         }
     }
 
-    /// Says whether machines are set back to older images or copied; then nodes ask which own head
-    /// is the newest before they sign.
-    pub(crate) fn sets_back(&self) -> bool {
-        self.outages.iter().any(|outage| outage.restored.is_some()) || !self.copies.is_empty()
+    /// Whether honest machines are restored from snapshots or copied.
+    pub(crate) fn forks(&self) -> bool {
+        self.outages.iter().any(|outage| outage.restored) || !self.copies.is_empty()
     }
 
     /// Returns the second after which nothing is planned any more.
@@ -526,12 +544,16 @@ impl Scenario {
             .recall
             .iter()
             .map(|recall| recall.at_s + recall.away_after_s.unwrap_or_default());
-        let copies = self.copies.iter().map(|copy| copy.until_s);
+        let copies = self
+            .copies
+            .iter()
+            .map(|copy| (copy.at_s + copy.over_s).max(copy.until_s.unwrap_or_default()));
         publications
             .chain(partitions)
             .chain(outages)
             .chain(copies)
             .chain(recall)
+            .chain(self.theft.iter().map(|theft| theft.recover_s.1))
             .chain([self.join_over_s])
             .max()
             .unwrap_or_default()

@@ -127,6 +127,19 @@ fn print_run(terminal: Terminal, report: &Report) {
             ),
         );
     }
+    if report.restored + report.merges + report.forgeries_stored > 0 {
+        line(
+            "forks",
+            format!(
+                "{} restores, {} merge heads, {} losers pulled, {} drafts, {} forgeries stored",
+                report.restored,
+                report.merges,
+                report.losers_pulled,
+                report.drafts,
+                report.forgeries_stored
+            ),
+        );
+    }
     if let Some(members) = report.members {
         line(
             "members",

@@ -4,15 +4,13 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
 use kreisnetz_catalog::{
-    BadCatalog, Change, Delta, HEAD_LIFETIME_SECONDS_MAX, Head, HeadClaims, HeadError, HeadRefused,
-    Leaf, Position, Revision, RevisionError, Since, VerifiedUpdate, parse_head, sign_head,
-    verify_standing_head,
+    Change, Head, Leaf, LeafTree, Rank, Ranked, Revision, RevisionError, Since, VerifiedUpdate,
+    merkle_root, parse_head,
 };
 use kreisnetz_entries::Vouch;
 use kreisnetz_entries::entry::{Entry, Writer};
-use kreisnetz_identity::{Digest, Timestamp, Verified};
+use kreisnetz_identity::{Digest, Signer, Timestamp, Verified, cose};
 
-use super::cast::Part;
 use super::vouches::KIND;
 
 /// A verified catalog: its head, its leaves, and the bytes of its live entries.
@@ -21,6 +19,8 @@ pub(crate) struct SignedCatalog {
     pub(crate) head: Arc<Verified<Head>>,
     pub(crate) leaves: Vec<Leaf>,
     pub(crate) entries: BTreeMap<Digest, Arc<[u8]>>,
+    /// Whether a thief or a guest signed it.
+    pub(crate) is_forged: bool,
     /// What its vouches say, once somebody asked.
     vouches: OnceLock<Vec<Vouch>>,
 }
@@ -28,63 +28,53 @@ pub(crate) struct SignedCatalog {
 /// What a publisher is about to sign.
 #[derive(Clone, Debug)]
 pub(crate) struct Draft {
-    pub(crate) position: Position,
     pub(crate) changes: Vec<Change>,
     pub(crate) issued: Timestamp,
     pub(crate) seen_root: Digest,
 }
 
-/// Why a catalog could not be signed: a bug of the simulator, for its drafts are meant to be good.
-#[derive(Debug, thiserror::Error)]
-pub(crate) enum SignError {
-    #[error(transparent)]
-    Revision(#[from] RevisionError),
-    #[error(transparent)]
-    Head(#[from] HeadError),
-    #[error(transparent)]
-    Refused(#[from] HeadRefused),
-    #[error(transparent)]
-    Catalog(#[from] BadCatalog),
-}
-
 impl SignedCatalog {
-    /// Signs the next state of a publisher's catalog, and verifies it as everybody else will.
+    /// Signs the next state of a publisher's catalog.
     ///
     /// # Errors
     ///
-    /// [`SignError`].
+    /// [`RevisionError`].
     pub(crate) fn sign(
-        part: &Part,
+        signer: &Signer,
         before: Option<&Self>,
         draft: Draft,
-    ) -> Result<Self, SignError> {
-        let held: &[Leaf] = before.map_or(&[], |before| &before.leaves);
-        let revision = Revision::of(held, draft.changes, draft.position.seq, 0)?;
-        // As in the signer guard, a first head names some predecessor if a crash burned number 1.
-        let burned = (draft.position.seq > 1).then(|| Digest::of(&[]));
-        let head = Head::new(HeadClaims {
-            position: draft.position,
-            prev: before.map(|before| before.head.digest()).or(burned),
-            revision: revision.summary(),
-            issued: draft.issued,
-            expires: draft.issued.plus(HEAD_LIFETIME_SECONDS_MAX),
-            seen_root: draft.seen_root,
-            identity: part.author(draft.issued),
-        });
-        let head = verify_standing_head(parse_head(&sign_head(&head, &part.signing))?, &part.log)?;
-        let since = before.map_or(Since::Nothing, |before| Since::Held(before.head.seq));
-        let (mut leaves, mut entries) = revision.into_delta_parts();
-        leaves.sort();
-        // Two slugs with the same bytes cannot be: the slug is in them. A draft that puts nothing
-        // has no entries.
-        entries.dedup();
-        let delta = Delta {
-            head,
-            since,
+    ) -> Result<Self, RevisionError> {
+        let held = LeafTree::new(before.map_or(&[], |before| &before.leaves));
+        let revision =
+            Revision::after(before.map(|before| &*before.head), &held, draft.changes, 0)?;
+        let update = revision.sign(signer, draft.issued, draft.seen_root, &held, |digest| {
+            before?.entry(digest)
+        })?;
+        Ok(Self::of(&update, before))
+    }
+
+    /// Signs any leaves under any number above 1. `entries` contains at least their bytes.
+    pub(crate) fn forge(
+        signer: &Signer,
+        (seq, prev): (u64, Digest),
+        issued: Timestamp,
+        leaves: Vec<Leaf>,
+        mut entries: BTreeMap<Digest, Arc<[u8]>>,
+    ) -> Option<Self> {
+        let live: BTreeMap<Digest, u64> = leaves.iter().filter_map(Leaf::entry).collect();
+        entries.retain(|digest, _| live.contains_key(digest));
+        let mut head = Head::first(signer, issued);
+        (head.seq, head.prev) = (seq, Some(prev));
+        (head.root, head.count) = (root(&leaves), leaves.len() as u64);
+        head.bytes = live.values().sum();
+        let head = parse_head(&cose::sign1(&head, signer.key())).ok()?;
+        Some(Self {
+            head: Arc::new(head.verify(&signer.key().public()).ok()?),
             leaves,
             entries,
-        };
-        Ok(Self::of(&delta.verify(held, |_| None)?, before))
+            is_forged: true,
+            vouches: OnceLock::new(),
+        })
     }
 
     /// Returns the catalog that a verified update gives on top of the one before.
@@ -108,6 +98,7 @@ impl SignedCatalog {
             head: Arc::new(update.head().clone()),
             leaves: update.leaves().to_vec(),
             entries,
+            is_forged: false,
             vouches: OnceLock::new(),
         }
     }
@@ -118,19 +109,19 @@ impl SignedCatalog {
         self.vouches.get_or_init(|| read_vouches(author, self))
     }
 
-    pub(crate) fn position(&self) -> Position {
-        self.head.position()
+    pub(crate) fn rank(&self) -> Rank {
+        self.head.rank()
+    }
+
+    pub(crate) fn entry(&self, digest: &Digest) -> Option<Vec<u8>> {
+        self.entries.get(digest).map(|bytes| bytes.to_vec())
     }
 
     /// Returns the leaves that are newer than a number.
     pub(crate) fn leaves_since(&self, since: Since) -> Vec<Leaf> {
-        let floor = match since {
-            Since::Nothing => 0,
-            Since::Held(seq) => seq,
-        };
         self.leaves
             .iter()
-            .filter(|leaf| leaf.rev() > floor)
+            .filter(|leaf| leaf.rev() > since.seq())
             .cloned()
             .collect()
     }
@@ -142,6 +133,10 @@ impl SignedCatalog {
         let leaves = self.leaves.iter().flat_map(Leaf::encode);
         Digest::of(&position.into_iter().chain(leaves).collect::<Vec<u8>>())
     }
+}
+
+pub(crate) fn root(leaves: &[Leaf]) -> Digest {
+    merkle_root(leaves.iter().map(Leaf::encode))
 }
 
 /// Returns the vouches of a catalog that say something to admission.

@@ -1,21 +1,23 @@
-//! The durable state of a simulated node, which survives a crash.
+//! The durable state of a simulated node, which survives a crash. It follows the rules of
+//! `kreisnetz-store`; a test in `store/repair.rs` compares the two.
 //!
 //! Catalogs that everybody held when the run began lie in one [`InitialState`]; a node keeps only what it
 //! stored since. Eleven thousand nodes with eleven thousand catalogs each fit into memory only so.
 
+mod repair;
+
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Equivocation, Head, Position};
-use kreisnetz_identity::{Digest, PublisherId, Verified};
+use kreisnetz_catalog::{Conflict, Head, Rank, is_fork, parse_head};
+use kreisnetz_identity::{Digest, Signed, Verified};
 use kreisnetz_protocol::Knowledge;
-use kreisnetz_protocol::limits::PROOFS_PER_PUBLISHER;
+use kreisnetz_store::{HISTORY_HEADS_MAX, LOSERS_MAX};
 
 use super::cast::{Cast, NodeId};
 use super::signed_catalog::SignedCatalog;
 
-/// Heads kept of each publisher, the newest among them.
-const KEPT: usize = 64;
+pub(crate) use self::repair::Repair;
 
 /// What every node held at the beginning.
 #[derive(Debug)]
@@ -33,19 +35,11 @@ pub(crate) struct Store {
     /// The catalogs kept of each publisher since, the newest last.
     catalogs: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
     identities: BTreeSet<NodeId>,
-    proofs: BTreeMap<Digest, Equivocation>,
-    /// The highest number of an own head that was reserved: written before anything is signed under
-    /// it.
-    reserved: u64,
-}
-
-/// What became of a catalog.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(crate) enum Kept {
-    /// It is durable now.
-    Durable,
-    /// As new or newer is there.
-    Superseded,
+    conflicts: BTreeMap<NodeId, Conflict>,
+    /// Catalogs that lost a fork, oldest first. No run lasts until they expire.
+    losers: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
+    /// Digests of the own heads that this machine has signed or merged.
+    merged: BTreeSet<Digest>,
 }
 
 impl InitialState {
@@ -55,10 +49,13 @@ impl InitialState {
             .iter()
             .flat_map(|held| *held.head.digest().as_bytes())
             .collect();
-        let logs = cast.all().map(|node| Arc::clone(&cast.part(node).log));
+        let identities = cast
+            .all()
+            .take(catalogs.len())
+            .map(|node| Arc::clone(&cast.part(node).identity));
         let heads = catalogs.iter().map(|held| Arc::clone(&held.head));
         let knowledge =
-            (!catalogs.is_empty()).then(|| Knowledge::new(cast.network, logs, heads, []));
+            (!catalogs.is_empty()).then(|| Knowledge::new(cast.network, identities, heads, []));
         Arc::new(Self {
             knowledge,
             digest: Digest::of(&digests),
@@ -73,70 +70,119 @@ impl InitialState {
 
 impl Store {
     pub(crate) fn new(initial_state: Arc<InitialState>, own: NodeId) -> Self {
-        let reserved = initial_state
-            .catalogs
-            .get(own.index())
-            .map_or(0, |held| held.head.seq);
-        let identities = BTreeSet::from([own]);
+        let first = initial_state.catalogs.get(own.index());
         Self {
+            merged: first.map(|own| own.head.digest()).into_iter().collect(),
             initial_state,
             catalogs: BTreeMap::new(),
-            identities,
-            proofs: BTreeMap::new(),
-            reserved,
+            identities: BTreeSet::from([own]),
+            conflicts: BTreeMap::new(),
+            losers: BTreeMap::new(),
         }
     }
 
-    /// Reserves the next number of an own head; it is never given out again.
-    pub(crate) fn reserve(&mut self) -> u64 {
-        self.reserved += 1;
-        self.reserved
-    }
-
-    /// Returns the last number that was reserved.
-    pub(crate) const fn reserved(&self) -> u64 {
-        self.reserved
-    }
-
-    /// Gives no number up to this one out again: it was used in another life of this machine.
-    pub(crate) fn follow(&mut self, seq: u64) {
-        self.reserved = self.reserved.max(seq);
-    }
-
-    /// Makes a catalog durable, unless it is not newer.
-    pub(crate) fn keep(&mut self, publisher: NodeId, held: Arc<SignedCatalog>) -> Kept {
+    /// Replaces the catalog of a publisher by a higher one.
+    pub(crate) fn put(&mut self, publisher: NodeId, catalog: Arc<SignedCatalog>) {
         if self
-            .position(publisher)
-            .is_some_and(|position| position >= held.position())
+            .rank(publisher)
+            .is_some_and(|held| held.epoch < catalog.head.epoch)
         {
-            return Kept::Superseded;
+            self.conflicts.remove(&publisher);
+            self.losers.remove(&publisher);
         }
-        let kept = self.catalogs.entry(publisher).or_default();
-        kept.push_back(held);
-        if kept.len() > KEPT {
-            kept.pop_front();
+        push(
+            self.catalogs.entry(publisher).or_default(),
+            catalog,
+            HISTORY_HEADS_MAX,
+        );
+    }
+
+    /// Keeps the held catalog as a loser if `winner` does not descend from it.
+    pub(crate) fn keep_if_forked(&mut self, publisher: NodeId, winner: &SignedCatalog) {
+        if let Some(held) = self.catalog(publisher).cloned()
+            && is_fork((&held.head, &held.leaves), (&winner.head, &winner.leaves))
+        {
+            push(self.losers.entry(publisher).or_default(), held, LOSERS_MAX);
         }
-        Kept::Durable
+    }
+
+    pub(crate) fn losers(&self) -> Vec<Signed<Head>> {
+        let losers = self.losers.values().flatten();
+        losers
+            .filter_map(|loser| parse_head(loser.head.bytes()).ok())
+            .collect()
+    }
+
+    pub(crate) fn loser_digests(&self, publisher: NodeId) -> Vec<Digest> {
+        let losers = self.losers.get(&publisher).into_iter().flatten();
+        losers.map(|loser| loser.head.digest()).collect()
+    }
+
+    pub(crate) fn loser(&self, head: &Digest) -> Option<&Arc<SignedCatalog>> {
+        let mut losers = self.losers.values().flatten();
+        losers.find(|loser| loser.head.digest() == *head)
     }
 
     pub(crate) fn keep_identity(&mut self, publisher: NodeId) {
         self.identities.insert(publisher);
     }
 
-    /// Keeps a proof; of each publisher the smallest ids, as a node's store does.
-    pub(crate) fn keep_proof(&mut self, proof: Equivocation) {
-        let publisher = proof.publisher();
-        self.proofs.insert(proof.id(), proof);
-        let kept = self.proofs_of(&publisher);
-        if let Some(largest) = kept.get(PROOFS_PER_PUBLISHER) {
-            self.proofs.remove(largest);
+    pub(crate) fn put_conflict(&mut self, publisher: NodeId, conflict: Conflict) {
+        let epoch = self.rank(publisher).map(|held| held.epoch);
+        if epoch == Some(conflict.position().epoch)
+            && self
+                .conflict(publisher)
+                .is_none_or(|held| conflict.replaces(held))
+        {
+            self.conflicts.insert(publisher, conflict);
         }
     }
 
-    /// Returns what the engine knows of a store to which nothing was added since the beginning.
-    pub(crate) fn untouched(&self) -> Option<&Knowledge> {
-        let untouched = self.catalogs.is_empty() && self.proofs.is_empty();
-        self.initial_state.knowledge.as_ref().filter(|_| untouched)
+    pub(crate) fn conflict(&self, publisher: NodeId) -> Option<&Conflict> {
+        self.conflicts.get(&publisher)
+    }
+
+    /// Returns the conflict between a head and the one at its position in the history.
+    pub(crate) fn find_conflict(
+        &self,
+        publisher: NodeId,
+        head: &Verified<Head>,
+    ) -> Option<Conflict> {
+        let first = self.initial_state.catalogs.get(publisher.index());
+        let history = first
+            .into_iter()
+            .chain(self.catalogs.get(&publisher).into_iter().flatten());
+        let other = history
+            .rev()
+            .find(|held| held.head.position() == head.position())?;
+        Conflict::of(head, &other.head)
+    }
+
+    /// Returns what an engine starts with. It shares memory with all others if nothing was stored.
+    pub(crate) fn knowledge(&self, cast: &Cast) -> Knowledge {
+        let is_untouched = self.catalogs.is_empty() && self.conflicts.is_empty();
+        if let Some(shared) = self
+            .initial_state
+            .knowledge
+            .as_ref()
+            .filter(|_| is_untouched)
+        {
+            return shared.clone();
+        }
+        let identities = cast
+            .all()
+            .filter(|other| self.knows(*other))
+            .map(|other| Arc::clone(&cast.part(other).identity));
+        let heads = cast
+            .all()
+            .filter_map(|other| self.catalog(other))
+            .map(|held| Arc::clone(&held.head));
+        Knowledge::new(
+            cast.network,
+            identities,
+            heads,
+            self.conflicts.values().cloned(),
+        )
     }
 
     pub(crate) fn catalog(&self, publisher: NodeId) -> Option<&Arc<SignedCatalog>> {
@@ -144,33 +190,11 @@ impl Store {
         since.or_else(|| self.initial_state.catalogs.get(publisher.index()))
     }
 
-    /// Returns the heads that are kept of a publisher, the oldest first.
-    pub(crate) fn heads(&self, publisher: NodeId) -> impl Iterator<Item = &Verified<Head>> {
-        let first = self.initial_state.catalogs.get(publisher.index());
-        first
-            .into_iter()
-            .chain(self.catalogs.get(&publisher).into_iter().flatten())
-            .map(|held| &*held.head)
+    pub(crate) fn rank(&self, publisher: NodeId) -> Option<Rank> {
+        self.catalog(publisher).map(|held| held.rank())
     }
 
-    pub(crate) fn proofs(&self) -> impl Iterator<Item = &Equivocation> {
-        self.proofs.values()
-    }
-
-    /// Returns the ids of the proofs that a publisher contradicted itself.
-    pub(crate) fn proofs_of(&self, publisher: &PublisherId) -> Vec<Digest> {
-        self.proofs
-            .iter()
-            .filter(|(_, proof)| proof.publisher() == *publisher)
-            .map(|(id, _)| *id)
-            .collect()
-    }
-
-    pub(crate) fn position(&self, publisher: NodeId) -> Option<Position> {
-        self.catalog(publisher).map(|held| held.position())
-    }
-
-    pub(crate) fn knows(&self, publisher: NodeId) -> bool {
+    fn knows(&self, publisher: NodeId) -> bool {
         self.identities.contains(&publisher)
             || publisher.index() < self.initial_state.catalogs.len()
     }
@@ -185,7 +209,6 @@ impl Store {
     /// Returns the digest of all that is durable.
     pub(crate) fn state(&self) -> Digest {
         let mut bytes = self.initial_state.digest.as_bytes().to_vec();
-        bytes.extend(self.reserved.to_be_bytes());
         for (publisher, held) in self.since_ground() {
             bytes.extend(publisher.0.to_be_bytes());
             bytes.extend(held.head.digest().as_bytes());
@@ -195,7 +218,11 @@ impl Store {
                 .iter()
                 .flat_map(|publisher| publisher.0.to_be_bytes()),
         );
-        bytes.extend(self.proofs.keys().flat_map(|id| *id.as_bytes()));
+        bytes.extend(
+            self.conflicts
+                .values()
+                .flat_map(|conflict| *conflict.id().as_bytes()),
+        );
         Digest::of(&bytes)
     }
 
@@ -206,14 +233,12 @@ impl Store {
             kept.pop_back();
         }
     }
+}
 
-    /// Goes back to the catalog before the newest, with its number, as a restored backup does: for
-    /// the tests of the checker alone.
-    #[cfg(test)]
-    pub(crate) fn restore_backup(&mut self, own: NodeId) {
-        if self.catalogs.contains_key(&own) {
-            self.lose_newest(own);
-            self.reserved = self.position(own).map_or(0, |position| position.seq);
-        }
+/// Appends a catalog, and drops the oldest one beyond the limit.
+fn push(list: &mut VecDeque<Arc<SignedCatalog>>, catalog: Arc<SignedCatalog>, limit: usize) {
+    list.push_back(catalog);
+    if list.len() > limit {
+        list.pop_front();
     }
 }

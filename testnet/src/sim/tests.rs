@@ -4,6 +4,7 @@
 
 use super::clock::SECOND;
 use super::invariants::Invariant;
+use super::report::Report;
 use super::run::{Broken, Setup};
 use super::scenario::{Firewalls, Scenario};
 use super::world::{Fault, Side};
@@ -42,44 +43,78 @@ fn restarts_bad_links_and_wrong_clocks_end_in_the_same_catalogs() {
 }
 
 #[test]
-fn a_county_that_stops_while_it_signs_its_first_head_publishes_afterwards() {
-    holds("churn", None, 71_026..71_027);
-}
-
-#[test]
 fn a_crash_between_any_two_steps_loses_nothing_that_was_acknowledged() {
     holds("crash", None, 0..3);
 }
 
+/// Runs a few seeds, and checks that each of these figures is above zero in at least one.
+fn holds_with(name: &str, figures: &[fn(&Report) -> bool]) {
+    let setup = setup(name, None);
+    let run = |seed| match setup.run(seed, || ()) {
+        Ok(report) => report,
+        Err(failed) => panic!(
+            "{}; replay: cargo testnet sim {name} --seed {seed}",
+            failed.what
+        ),
+    };
+    let reports: Vec<Report> = (0..12).map(run).collect();
+    for (index, figure) in figures.iter().enumerate() {
+        assert!(reports.iter().any(figure), "figure {index} is always zero");
+    }
+}
+
+const FORKS: [fn(&Report) -> bool; 3] = [
+    |report| report.merges > 0,
+    |report| report.losers_pulled > 0,
+    |report| report.drafts > 0,
+];
+
 #[test]
-fn machines_that_are_set_back_to_old_images_sign_no_number_twice() {
-    holds("restored-backup", None, 0..3);
+fn restored_snapshots_lose_no_change() {
+    holds_with("restored-backup", &FORKS);
 }
 
 #[test]
-fn no_other_way_back_to_an_old_state_gives_a_number_twice_either() {
-    for name in ["restored-folder", "moved-back", "restored-pairs"] {
-        holds(name, None, 0..3);
+fn clones_come_to_rest_and_lose_no_change() {
+    holds_with("clone", &FORKS);
+}
+
+#[test]
+fn recovery_overrides_a_thief_within_a_minute() {
+    holds_with(
+        "thief",
+        &[
+            |report| report.forgeries_stored > 0,
+            |report| report.intakes_used_up > 0,
+        ],
+    );
+}
+
+/// In these seeds the thief kept the owner's catalog from some node (docs/decisions.md).
+#[test]
+fn thief_cannot_starve_the_pull_of_a_recovery() {
+    for seed in [276, 739, 1_597, 51_752] {
+        holds("thief", None, seed..seed + 1);
     }
 }
 
 #[test]
-fn a_machine_and_its_copy_that_share_a_peer_sign_nothing_twice() {
-    holds("clone", None, 0..3);
+fn former_keys_have_no_lasting_effect() {
+    holds_with("old-keys", &[|report| report.forgeries_stored > 0]);
 }
 
 #[test]
-fn old_foreign_and_far_heads_change_nothing() {
+fn replayed_and_foreign_heads_change_nothing() {
     holds("replay", None, 0..2);
 }
 
 #[test]
-fn two_heads_for_one_number_are_proven_everywhere() {
+fn all_nodes_show_the_same_conflict() {
     holds("equivocation", None, 0..3);
 }
 
 #[test]
-fn two_stories_are_proven_when_the_halves_meet() {
+fn split_views_converge_after_a_partition() {
     holds("split-view", None, 0..3);
 }
 
@@ -129,8 +164,8 @@ fn without_asking_the_publisher_the_recall_would_be_kept_away() {
         watched
             .node(node)
             .store
-            .position(recall.publisher)
-            .is_some_and(|position| position.seq >= seq)
+            .rank(recall.publisher)
+            .is_some_and(|rank| rank.seq >= seq)
     };
     assert!(
         names.iter().filter(holds).count() < names.len(),
@@ -179,7 +214,8 @@ fn a_new_entry_is_everywhere_within_a_second() {
     holds("country", Some(120), 0..1);
 }
 
-/// The bounds are the figures of this run when every change was pulled.
+/// The bounds are the figures of this run when every change was pulled, plus 300 bytes for the
+/// delegation in each of the 290 heads that a node sends.
 #[test]
 fn a_change_in_gossip_arrives_sooner_and_costs_fewer_bytes_than_a_pull() {
     let Ok(report) = setup("country", None).run(42, || ()) else {
@@ -191,7 +227,7 @@ fn a_change_in_gossip_arrives_sooner_and_costs_fewer_bytes_than_a_pull() {
         "{entries:?}"
     );
     assert!(
-        sent.gossip.bytes + sent.pull.bytes + sent.frames.bytes < 381_766,
+        sent.gossip.bytes + sent.pull.bytes + sent.frames.bytes < 381_766 + 290 * 300,
         "{sent:?}"
     );
 }
@@ -234,7 +270,7 @@ fn the_continent_in_small_converges() {
 
 #[test]
 fn the_same_seed_takes_the_same_way_and_another_seed_another() {
-    for name in ["churn", "crash", "split-view", "flood"] {
+    for name in ["churn", "crash", "split-view", "flood", "clone", "thief"] {
         let setup = setup(name, None);
         let run = |seed| {
             setup
@@ -290,24 +326,17 @@ fn a_store_that_forgets_what_it_acknowledged_is_found() {
 }
 
 #[test]
-fn a_county_that_signs_from_a_backup_is_found() {
-    assert_eq!(
-        broken_by(Fault::SignsFromBackup, "partition"),
-        Invariant::OnePayload
-    );
-}
-
-#[test]
-fn a_county_that_signs_from_an_image_without_asking_is_found() {
-    assert_eq!(
-        broken_by(Fault::AsksNobody, "restored-backup"),
-        Invariant::OnePayload
-    );
-}
-
-#[test]
-fn a_copy_that_nobody_tells_of_the_other_is_found() {
-    assert_eq!(broken_by(Fault::NamesNoRun, "clone"), Invariant::OnePayload);
+fn checker_finds_a_discarded_loser() {
+    let setup = setup("restored-backup", None);
+    let broken = (0..12).find_map(|seed| {
+        let mut world = setup.world(seed, Side::Hostile);
+        world.fault = Some(Fault::KeepsNoLosers);
+        world.run(|| ()).err().map(|violation| violation.invariant)
+    });
+    assert!(matches!(
+        broken,
+        Some(Invariant::Acknowledged | Invariant::RecallKept)
+    ));
 }
 
 #[test]

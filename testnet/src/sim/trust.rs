@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use kreisnetz_catalog::admission::{Counting, Holds, Identity, Register};
+use kreisnetz_catalog::admission::{Counting, Holds, Profile, Register};
 use kreisnetz_catalog::{Admission, NetworkFile};
 use kreisnetz_entries::Vouch;
-use kreisnetz_identity::{IdentityLog, PublisherId};
+use kreisnetz_identity::{Identity, PublisherId};
 
 /// One node's view of who belongs to the network.
 #[derive(Debug)]
@@ -49,9 +49,9 @@ impl Trust {
         self.register.identity(publisher).is_some()
     }
 
-    pub(crate) fn learn(&mut self, log: &IdentityLog) {
+    pub(crate) fn learn(&mut self, identity: &Identity) {
         self.register
-            .set_identity(log.publisher(), Identity::of(log));
+            .set_identity(identity.publisher(), Profile::of(identity));
     }
 
     /// Takes somebody whatever is vouched: for the tests of the checker alone.

@@ -49,9 +49,8 @@ fn contradicts(world: &World, publisher: NodeId) -> bool {
         .any(|hostile| hostile.node == name && hostile.mode.contradicts_itself())
 }
 
-/// Says whether the leaves up to the last common head, which is the one that the publisher signed
-/// while it was honest, are those of the honest run; leaves that came later are shown only to who
-/// asks for them (docs/protocol.md, "Contradictions").
+/// Whether the leaves that the publisher has not changed since it was honest are those of the
+/// honest run.
 fn is_undisputed_the_same(ours: &SignedCatalog, honest: &SignedCatalog) -> bool {
     ours.leaves
         .iter()

@@ -53,6 +53,13 @@ pub(crate) enum Unmet {
         after_s: u64,
         at_most_s: u64,
     },
+    #[error("{node} {what} {before_s} s before the end, the last {at_least_s} s must be quiet")]
+    NotAtRest {
+        node: String,
+        what: &'static str,
+        before_s: u64,
+        at_least_s: u64,
+    },
     #[error("{node} is still connected to {hostile}, or nobody cut it off")]
     NotCutOff { hostile: String, node: String },
     #[error("{node} holds another catalog of {publisher} than without the hostile peer")]
@@ -65,7 +72,8 @@ pub(crate) fn unmet(
     report: &Report,
     difference: Option<Difference>,
 ) -> Option<Unmet> {
-    convergence(world)
+    at_rest(world)
+        .or_else(|| convergence(world))
         .or_else(|| propagation(world, report))
         .or_else(|| sizes(world, report))
         .or_else(|| cut_off(world))
@@ -77,6 +85,18 @@ pub(crate) fn unmet(
                 publisher: world.cast.name(difference.publisher).to_owned(),
             })
         })
+}
+
+fn at_rest(world: &World) -> Option<Unmet> {
+    let at_least_s = world.scenario.hold.at_rest_s?;
+    let (at, node, what) = world.last_activity?;
+    let before_s = (world.now - at) / SECOND;
+    (before_s < at_least_s).then(|| Unmet::NotAtRest {
+        node: world.cast.name(node).to_owned(),
+        what,
+        before_s,
+        at_least_s,
+    })
 }
 
 fn convergence(world: &World) -> Option<Unmet> {
@@ -110,7 +130,7 @@ fn not_converged(world: &World) -> Unmet {
             first: "a county has never published".to_owned(),
         };
     };
-    let lacks = |node: &NodeId| world.node(*node).store.position(publisher) != Some(newest);
+    let lacks = |node: &NodeId| world.node(*node).store.rank(publisher) != Some(newest);
     let lacking: Vec<String> = world
         .honest()
         .filter(lacks)
@@ -118,11 +138,7 @@ fn not_converged(world: &World) -> Unmet {
             format!(
                 "{} ({:?})",
                 world.cast.name(node),
-                world
-                    .node(node)
-                    .store
-                    .position(publisher)
-                    .map(|held| held.seq)
+                world.node(node).store.rank(publisher).map(|held| held.seq)
             )
         })
         .collect();

@@ -50,15 +50,15 @@ struct Body<'a> {
 pub(crate) fn put(cast: &Cast, node: NodeId, term: Term) -> Option<Change> {
     let part = cast.part(node);
     let slug: Slug = format!("buergschaft-{:05}", node.0).parse().ok()?;
-    let class = match part.log.class() {
+    let class = match part.identity.class() {
         Class::County => "county",
         Class::Municipality => "municipality",
         Class::Partner => "partner",
     };
     let body = Body {
-        publisher: part.log.publisher(),
+        publisher: part.identity.publisher(),
         class,
-        ags: part.log.ags(),
+        ags: part.identity.ags(),
         methods: ["meeting"],
         expires: term.expires.to_string(),
     };

@@ -6,6 +6,7 @@ mod answers;
 mod connections;
 mod copying;
 mod dialling;
+mod forging;
 mod gossip;
 mod hostility;
 mod outages;
@@ -14,6 +15,7 @@ mod publishing;
 mod recalling;
 mod restoring;
 mod setting;
+mod storing;
 mod sybil;
 mod verdict;
 
@@ -23,10 +25,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kreisnetz_identity::PublisherId;
-use kreisnetz_protocol::{HeadCheck, Input};
+use kreisnetz_protocol::Input;
 
+use super::acknowledged::Acknowledged;
 use super::agreement::Agreement;
 use super::cast::{Cast, NodeId};
+use super::check::Once;
 use super::clock::{MILLISECOND, Micros, moment};
 use super::cut::Cut;
 use super::dice::Dice;
@@ -71,9 +75,14 @@ pub(crate) struct World {
     pub(crate) false_members: usize,
     /// How many connections counties behind firewalls had.
     pub(crate) company: Company,
-    /// How often a machine started from an older state.
-    pub(crate) restored: u64,
-    /// Publications that did not happen, for their node was away or its clock wrong.
+    pub(crate) counts: Counts,
+    /// Kept only if the scenario forks.
+    pub(crate) acknowledged: Acknowledged,
+    /// The last time that an honest node signed or pulled a catalog.
+    pub(crate) last_activity: Option<(Micros, NodeId, &'static str)>,
+    /// Two nodes that reach only each other.
+    island: Option<[NodeId; 2]>,
+    /// Publications that failed, or whose node was away.
     pub(crate) unpublished: u64,
     queue: Queue<Event>,
     messages: Messages,
@@ -83,12 +92,22 @@ pub(crate) struct World {
     streams: BTreeMap<u64, Stream>,
     next_token: u64,
     cuts: Vec<Cut>,
-    check: Arc<dyn HeadCheck>,
+    check: Arc<Once>,
     chance: Chance,
     side: Side,
     /// What a test breaks on purpose, to see the checker find it.
     #[cfg(test)]
     pub(crate) fault: Option<Fault>,
+}
+
+/// Figures of a run; see [`Report`](super::report::Report).
+#[derive(Debug, Default)]
+pub(crate) struct Counts {
+    pub(crate) restored: u64,
+    pub(crate) merges: u64,
+    pub(crate) losers_pulled: u64,
+    pub(crate) forgeries_stored: u64,
+    pub(crate) intakes_used_up: u64,
 }
 
 /// A fault that no node of ours has.
@@ -97,16 +116,12 @@ pub(crate) struct World {
 pub(crate) enum Fault {
     /// A store forgets its newest own catalog when the node starts again.
     ForgetsAcknowledged,
-    /// A county signs from a restored backup, with a number that it has used.
-    SignsFromBackup,
-    /// A county signs from an older image of its machine without asking anybody.
-    AsksNobody,
+    /// A store keeps no losing catalog.
+    KeepsNoLosers,
     /// A node takes points from everybody who sends it anything.
     BlamesEverybody,
     /// A node takes an identity that is nobody's.
     TakesAFalseIdentity,
-    /// Greetings do not say which start of a node they are of.
-    NamesNoRun,
     /// No county renews a vouch.
     RenewsNothing,
     /// Nobody gives way where all places are taken.
@@ -201,7 +216,7 @@ impl World {
                 run,
                 peer,
                 head,
-            } => self.examined(node, run, peer, &head),
+            } => self.examined(node, run, peer, head),
             Event::Publish {
                 node,
                 number,
@@ -210,13 +225,18 @@ impl World {
             Event::Sealed {
                 node,
                 run,
-                held,
+                number,
                 measured,
-            } => self.sealed(node, run, *held, measured),
+            } => self.sealed(node, run, number, measured),
+            Event::Merge { node, run, delta } => self.merge(node, run, *delta),
             Event::Cut { number, active } => self.cut(number, active),
             Event::CutNoticed { number } => self.cut_noticed(number),
             Event::Stop { node, away, crash } => self.stop(node, away, crash),
-            Event::SetBack { node, away, how } => self.set_back(node, away, how),
+            Event::SetBack { node, away } => self.set_back(node, away),
+            Event::Strand { node, away } => self.strand(node, away),
+            Event::Recover { node } => self.recover(node),
+            Event::Informed { node } => self.informed(node),
+            Event::Retire { copy } => self.retire(copy),
             Event::Recall { node } => self.recall(node),
             Event::Back { node } => self.back(node),
             Event::Act { node } => self.act(node),

@@ -2,7 +2,7 @@
 
     verify_proof.py FILE…
 
-Heads are checked by python-cwt, the root signatures of identity events by cryptography, the encoding by cbor2, digests and the Merkle
+Heads are checked by python-cwt, the signatures of inceptions and delegations by cryptography, the encoding by cbor2, digests and the Merkle
 paths of RFC 9162 by hashlib. Prints a line a file; exits with 1 where anything is off in one of them.
 """
 
@@ -14,10 +14,11 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 from cwt import COSE, COSEKey
 
 HEAD_AAD = b"kreisnetz/head/1"
-EVENT_AAD = b"kreisnetz/identity/1"
-PROOF_BYTES_MAX = 4 * 1024 * 1024
+INCEPTION_AAD = b"kreisnetz/inception/1"
+DELEGATION_AAD = b"kreisnetz/delegation/1"
+HEAD_FIELDS = {"v", "seq", "root", "bytes", "count", "epoch", "issued", "network", "publisher", "seen_root", "delegation", "purge_floor"}
+PROOF_BYTES_MAX = 512 * 1024
 WITNESSES_MAX = 64
-DELEGATION_SECONDS_MAX = 180 * 24 * 60 * 60
 
 
 class Refused(Exception):
@@ -63,60 +64,57 @@ def root_of(leaf, path):
 # Identities
 
 
-def signers(event):
+def signers(signed, aad):
     """Returns the payload of a COSE_Sign and the keys all of whose signatures hold."""
-    tagged = loads(event, "an event")
+    tagged = loads(signed, "a COSE_Sign")
     require(tagged.tag == 98 and len(tagged.value) == 4, "not a COSE_Sign")
     protected, unprotected, payload, signatures = tagged.value
-    require(protected == b"" and unprotected == {}, "headers that no event has")
+    require(protected == b"" and unprotected == {}, "unexpected headers")
     keys = []
     for header, none, signature in signatures:
         require(none == {}, "an unprotected header")
         fields = loads(header, "a signer's header")
         require(set(fields) == {1, 4} and fields[1] == -19, "another algorithm")
-        structure = cbor2.dumps(["Signature", protected, header, EVENT_AAD, payload], canonical=True)
+        structure = cbor2.dumps(["Signature", protected, header, aad, payload], canonical=True)
         Ed25519PublicKey.from_public_bytes(fields[4]).verify(signature, structure)
         keys.append(fields[4])
     require(keys == sorted(set(keys)), "signers twice or out of order")
-    return loads(payload, "an event's payload"), keys
+    return loads(payload, "a payload"), keys
 
 
-def identity(events, network):
-    """Returns publisher, inception and the delegations by their events' digests."""
-    require(len(events) > 0, "no identity")
-    inception, keys = signers(events[0])
-    publisher = sha256(events[0])
-    require(inception["kind"] == "inception" and inception["n"] == 0 and inception["network"] == network, "no inception of this network")
-    require(set(keys) == set(inception["keys"]), "not every root key signed the inception")
-    require(len(inception["keys"]) >= inception["threshold"] > len(inception["keys"]) // 2, "a threshold of no majority")
-    tip, epoch, delegations = publisher, 1, {}
-    for place, event in enumerate(events[1:], 1):
-        claims, keys = signers(event)
-        require(claims["kind"] == "delegation" and claims["n"] == place and claims["prev"] == tip, "an event out of its place")
-        require(claims["publisher"] == publisher and claims["network"] == network, "an event of another identity")
-        require(claims["epoch"] in (epoch, epoch + 1), "an epoch that does not follow")
-        require(0 <= claims["not_after"] - claims["not_before"] <= DELEGATION_SECONDS_MAX, "a delegation of more than 180 days")
-        roots = [key for key in keys if key in inception["keys"]]
-        require(len(roots) >= inception["threshold"] and claims["signer"] in keys, "not signed by enough root keys and the new key")
-        require(set(keys) <= set(roots) | {claims["signer"]}, "signed by a stranger")
-        tip, epoch = sha256(event), claims["epoch"]
-        delegations[tip] = claims
-    return publisher, inception, delegations
+def identity(signed, network):
+    """Returns the payload of a valid inception."""
+    inception, keys = signers(signed, INCEPTION_AAD)
+    require(set(inception) - {"ags"} == {"v", "keys", "name", "class", "network", "threshold"}, "other fields than an inception has")
+    require(inception["v"] == 1 and inception["network"] == network, "an inception of another version or network")
+    require(keys == inception["keys"], "not signed by exactly the root keys")
+    require(5 >= len(keys) >= inception["threshold"] > len(keys) // 2, "a threshold that is no majority")
+    return inception
 
 
-def head(data, events, network=None):
-    """Returns the claims of a head that its county's delegated key signed, and the county's inception."""
+def delegated(signed, inception):
+    """Returns the payload of a delegation that the root keys and its signing key signed."""
+    delegation, keys = signers(signed, DELEGATION_AAD)
+    require(set(delegation) == {"v", "epoch", "signer", "publisher"}, "other fields than a delegation has")
+    require(delegation["v"] == 1 and delegation["epoch"] >= 1, "a delegation of another version, or of epoch 0")
+    others = [key for key in keys if key not in inception["keys"]]
+    require(others == [delegation["signer"]] and len(keys) == inception["threshold"] + 1, "not signed by the root keys and the signing key")
+    return delegation
+
+
+def head(data, signed_inception, network=None):
+    """Returns the payloads of a valid head and of its publisher's inception."""
     tagged = loads(data, "a head")
     require(tagged.tag == 18 and tagged.value[0] == b"\xa1\x01\x32" and tagged.value[1] == {}, "not the one form of a head")
     payload = tagged.value[2]
     claims = loads(payload, "a head's payload")
     require(claims["v"] == 1 and network in (None, claims["network"]), "a head of another version or network")
-    publisher, inception, delegations = identity(events, claims["network"])
-    require(claims["publisher"] == publisher, "a head of another county")
-    require(claims["identity_tip"] in delegations, "the head's identity event delegates nothing")
-    delegation = delegations[claims["identity_tip"]]
-    require(claims["epoch"] == delegation["epoch"], "a head of another epoch")
-    require(delegation["not_before"] <= claims["issued"] <= delegation["not_after"], "issued outside the delegation's time")
+    require(set(claims) == HEAD_FIELDS | ({"prev"} if claims["seq"] > 1 else set()), "other fields than this head must have")
+    require(0 <= claims["purge_floor"] < claims["seq"] and claims["count"] <= 20_000 and claims["bytes"] <= 32 << 20, "a head out of bounds")
+    inception = identity(signed_inception, claims["network"])
+    delegation = delegated(claims["delegation"], inception)
+    require(claims["publisher"] == delegation["publisher"] == sha256(signed_inception), "a head of another county")
+    require(claims["epoch"] == delegation["epoch"], "a head of another epoch than its delegation")
     key = COSEKey.new({1: 1, 2: b"signer", 3: -19, -1: 6, -2: delegation["signer"]})
     verified = COSE.new(alg_auto_inclusion=False, kid_auto_inclusion=False, verify_kid=False).decode(data, key, external_aad=HEAD_AAD)
     require(verified == payload, "the payload is another one")
@@ -160,14 +158,14 @@ def absence(proof, claims):
 
 def witness(spoken, digest, claims):
     """Returns who had seen the head and since when; a word about another head at its place is refused here."""
-    require(set(spoken) == {"events", "witness"}, "unknown fields of a witness")
+    require(set(spoken) == {"inception", "witness"}, "unknown fields of a witness")
     signed, item, index, size, hashes = loads(spoken["witness"], "a witness")
-    told, _ = head(signed, spoken["events"], claims["network"])
+    told, _ = head(signed, spoken["inception"], claims["network"])
     require(root_of(cbor2.dumps(item, canonical=True), (index, size, hashes)) == told["seen_root"], "the witness had not seen it")
     publisher, epoch, seq, seen, _ = item
     require(publisher == claims["publisher"] != told["publisher"], "a word about another county, or about oneself")
     require(epoch == claims["epoch"] and seq >= claims["seq"], "a word about an earlier head")
-    require(seq > claims["seq"] or seen == digest, "the witness had seen another head with this number: two stories were told")
+    require(seq > claims["seq"] or seen == digest, "the witness had seen another head with this number")
     return told["publisher"], told["issued"]
 
 
@@ -175,8 +173,8 @@ def verify(data):
     require(len(data) <= PROOF_BYTES_MAX, "longer than a proof may be")
     proof = loads(data, "the file")
     require(type(proof["v"]) is int and proof["v"] == 1 and proof["kind"] == "kreisnetz.proof", "no proof file of this version")
-    claims, inception = head(proof["head"], proof["events"])
-    common = {"v", "kind", "head", "slug", "events", "witnesses"}
+    claims, inception = head(proof["head"], proof["inception"])
+    common = {"v", "kind", "head", "slug", "inception", "witnesses"}
     if "neighbours" in proof:
         require(set(proof) == common | {"neighbours"}, "unknown fields")
         says = absence(proof, claims)

@@ -41,7 +41,6 @@ pending-next = Weiter: { $command }
 standing-pending = nicht aufgenommen
 standing-lapsed = seit { $since } kein Mitglied mehr; die Veröffentlichungen bleiben erhalten
 standing-conflict = sein amtlicher Schlüssel gehört { $held_by }
-standing-succeeded = durch Rechtsnachfolger abgelöst
 standing-blocked = hier durch die lokale Regel gesperrt
 standing-unknown = eine Bürgschaft liegt vor; die Identität wird noch abgerufen
 lack-counties =
@@ -86,7 +85,7 @@ pending-hidden =
     { $count ->
         [one] 1 weitere Anfrage ist
        *[other] { $count } weitere Anfragen sind
-    } zurückgestellt, ausgeblendet oder älter als 90 Tage: kreisnetz pending --all
+    } zurückgestellt oder ausgeblendet: kreisnetz pending --all
 trust-go-on = Wurden beide Ziffernreihen verglichen, und stimmen sie überein? Vermerken? [j/N]
 trust-digits = Verglichen
 trust-compared = ja, hier vermerkt
@@ -99,8 +98,6 @@ hint-not_found-vouch = Ihre Bürgschaften: kreisnetz vouch
 
 inbox-what-vouch_ending = Bürgschaft endet
 inbox-until = bis { $day }
-publisher-now = Jetzt
-warning-succeeded = der Anbieter besteht nicht mehr; Rechtsnachfolger: { $where }
 
 help-command-vouch =
     kreisnetz vouch [KREIS]: bürgt öffentlich für die Identität eines Kreises
@@ -113,7 +110,7 @@ help-command-vouch =
 
       --method WEG         telefonisch (Vorgabe), Brief oder persönlich
       --months 24          für wie lange, höchstens 24
-      --expect NR          nur, wenn der Katalog bei dieser Nummer steht
+      --expect NR          nur, wenn der Katalog bei NR oder EPOCHE.NR steht
       --withdraw           die Bürgschaft für KREIS zurücknehmen
 
 help-command-pending =
@@ -127,8 +124,6 @@ help-command-pending =
       pending accept KREIS   nur auf diesem Knoten ohne Bürgschaften zulassen
       pending later KREIS    für 30 Tage zurückstellen
       pending ignore KREIS   ausblenden; rückgängig mit trust KREIS --forget
-
-    Anfragen ohne Antwort und ohne Bürgschaft werden nach 90 Tagen ausgeblendet.
 
 help-command-trust =
     kreisnetz trust KREIS: zeigt die Prüfziffern und die lokale Regel zum Kreis

@@ -9,8 +9,9 @@ backup-done =
        *[other] { $members } Dateien
     }
 backup-would = Vorschau: { $file } wird geschrieben.
-backup-without = Sie enthält weder Schlüssel noch Signaturzähler; Kataloge anderer Kreise werden erneut aus dem Netz geladen.
-backup-unsigned = Kein bevollmächtigter Schlüssel hat sie signiert: Ob jemand Einstellungen, Regeln oder Entwürfe verändert, lässt sich später nicht feststellen. Sobald ein Signierschlüssel bevollmächtigt ist (kreisnetz key delegate), erstellen Sie eine neue.
+backup-without = Sie enthält keine Schlüssel; Kataloge anderer Kreise werden erneut aus dem Netz geladen.
+backup-unsigned = Sie ist nicht signiert, da diesem Rechner der aktuelle Signierschlüssel fehlt: Änderungen an Einstellungen, Regeln oder Entwürfen lassen sich später nicht feststellen. Erstellen Sie nach kreisnetz recover eine neue.
+warning-backup_during_alarm = Diese Sicherung kann fremde Einträge enthalten, da anderswo signierte Stände noch nicht bestätigt sind. Ältere Sicherungen wurden nicht gelöscht. Siehe: kreisnetz status
 backup-unsigned-restored = Der Schlüssel des Kreises hat diese Sicherung nicht signiert: Sehen Sie config.toml, policy.toml, network.toml und die Entwürfe durch, bevor der Knoten läuft.
 backup-digits = Prüfziffern
 backup-outside = Nicht gesichert, da außerhalb des Datenordners: { $paths }
@@ -34,14 +35,8 @@ backup-restored =
         [one] 1 Eintrag
        *[other] { $entries } Einträgen
     }
-backup-would-begin = Vorschau: In { $home } wird ein Knoten von { $county } ohne Sicherung angelegt; der Katalog kommt von anderen Kreisen.
-backup-begun = Der Knoten von { $county } wurde ohne Sicherung in { $home } angelegt; Katalog und Dateien werden von anderen Kreisen geladen
 backup-replaced = Vorher
-backup-peer-id = Peer-Id
-backup-restored-next =
-    Weiter: kreisnetz run, bis kreisnetz status die neueste Nummer zeigt: sie kommt von anderen Kreisen.
-    Dann anhalten, und: kreisnetz key delegate --new-epoch --root-dir ORDNER
-    Der Knoten hat einen neuen Transportschlüssel: Tragen Sie die Peer-Id in den Entwurf „node“ ein.
+backup-restored-next = Weiter: kreisnetz recover, mit dem Wiederherstellungsblatt. Der Befehl erzeugt die Schlüssel und lädt Ihren neuesten Katalog.
 backup-none = Keine Sicherung vorhanden.
 
 error-import_invalid-backup = { $file } ist keine Sicherung: { $why }
@@ -51,7 +46,7 @@ error-signature_invalid-backup = { $file } ist vollständig, aber nicht vom Schl
 error-proof_invalid-backup = Die Echtheit des Katalogs in { $file } lässt sich nicht bestätigen
 error-already_initialised-restore = { $home } ist nicht leer
 
-hint-import_invalid-identity = init hat identity.cbor neben die Wurzelschlüssel gelegt
+hint-import_invalid-identity = init legt identity.cbor im Datenordner ab
 hint-import_invalid-backup = eine Sicherung erstellen: kreisnetz backup create ORDNER
 hint-hash_mismatch-backup = eine andere Kopie nehmen, oder eine ältere: kreisnetz backup list ORDNER
 hint-signature_invalid-backup =
@@ -72,9 +67,5 @@ help-command-backup =
       backup restore DATEI     in einen leeren Ordner, bei angehaltenem Knoten
           --replace            in einen benutzten; sein Inhalt kommt beiseite
           --unsigned           auch eine, die der Kreis nicht signiert hat
-      backup restore --identity identity.cbor --network network.toml
-                               ohne Sicherung: init hat identity.cbor neben die
-                               Wurzelschlüssel gelegt, der Rest kommt von anderen
-          --contact MAIL       Funktionspostfach für die Einstellungen
 
-    Danach wird nichts signiert, bis Wurzelschlüssel eine neue Epoche öffnen.
+    Nach dem Zurückspielen erzeugt kreisnetz recover neue Schlüssel.

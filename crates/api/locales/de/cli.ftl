@@ -45,15 +45,11 @@ init-county = Kreis (Name oder AGS):
 init-name = Name der Gemeinde:
 init-contact = Funktionspostfach:
 init-proxy = Proxy für den Internetzugang, etwa http://proxy.intern:3128 (leer: Systemeinstellung, none: ohne Proxy):
-init-officer = Speicherort für den Wurzelschlüssel von Person { $officer } von { $officers } (eigener USB-Stick):
-init-officer-second = Speicherort für den Wurzelschlüssel von Person { $officer } von { $officers } (leer: zum Ausprobieren alle im ersten Ordner):
-init-next_dir = Speicherort für die Folgeschlüssel, den Ersatz bei Verlust oder Diebstahl (in einem anderen Gebäude aufbewahren):
 init-for = Für: { $name }, { $land }, AGS { $ags }
-init-plan = Angelegt werden config.toml sowie Signier-, Transport-, Wurzel- und Folgeschlüssel. Fortfahren? [J/n]
-officer-turn = Person { $officer } von { $officers }: Drücken Sie die Eingabetaste, wenn nur Sie den Bildschirm sehen.
-officer-passphrase = Dieses Kennwort öffnet { $files }. Schreiben Sie es auf und bewahren Sie es getrennt davon auf; es lässt sich nicht noch einmal anzeigen.
-officer-open_file = Hinweis: Andere auf diesem Rechner können das Kennwort in { $file } lesen; damit es Ihres bleibt: chmod 600 { $file }
-officer-noted = Notiert? Mit der Eingabetaste verschwindet es.
+init-plan = Angelegt werden config.toml, die Schlüssel des Knotens und Ihr Wiederherstellungsblatt. Fortfahren? [J/n]
+init-copied = Abgeschrieben? Mit der Eingabetaste wird der Schlüssel ausgeblendet.
+init-group = Gruppe { $group } des Schlüssels:
+init-group-wrong = Das stimmt nicht. Mit der Eingabetaste sehen Sie den Schlüssel noch einmal.
 init-unchanged = Hinweis: Diese Identität gibt es schon; nichts wurde geändert
 
 config-ok = Die Einstellungen sind in Ordnung.
@@ -66,7 +62,5 @@ config-would-set = Vorschau: { $key } wird auf { $value } gesetzt (bisher { $bef
 publish-go-on = Diese Angaben werden im Namen Ihres Kreises signiert und veröffentlicht. Kopien bei anderen lassen sich nicht zurückholen. Signieren? [j/N]
 withdraw-go-on = Ein Vermerk mit Grund bleibt für alle sichtbar; Kopien bei anderen bleiben bestehen. Signieren? [j/N]
 adopt-go-on = Diese Angaben zur Nachnutzung werden im Namen Ihres Kreises veröffentlicht. Signieren? [j/N]
+acknowledge-go-on = Bestätigen? [j/N]
 
-publish-last-head =
-    Sie erklären, dass für diesen Kreis nie etwas Neueres signiert wurde: auf keinem anderen Rechner und auch nicht nach der Sicherung, die zurückgespielt wurde.
-    Stimmt das nicht, frieren alle anderen den Katalog ein, bis die Wurzelschlüssel eine neue Epoche eröffnen. Erklären? [j/N]

@@ -32,9 +32,6 @@ error-usage-missing =
         [IDENTITY] Die Identitätsdatei
        *[other] { $missing }
     } fehlt
-error-usage-officers = --officer ist { $found }-mal angegeben, es gibt aber { $keys } Wurzelschlüssel
-error-usage-officers_together = { $folder } ist doppelt angegeben; jede Person und die Folgeschlüssel brauchen einen eigenen Ordner
-error-usage-passphrase_beside_key = Die Kennwörter ({ $passphrases }) dürfen nicht bei den Schlüsseln ({ $keys }) liegen
 error-usage-no_value = { $flag } verlangt einen Wert
 error-usage-conflict = { $flag } und { $other } schließen sich aus
 error-usage-repeated = { $flag } ist doppelt angegeben
@@ -47,8 +44,7 @@ error-usage-query_filters = Die Filter haben zusammen { $number } Werte; höchst
 error-usage-query_offset = { $number } Treffer lassen sich nicht überspringen; höchstens { $limit }
 error-usage-dash = „-“ ist die Standardausgabe; hier ist der Name einer Datei nötig
 error-usage-terminal = Eine Datei wird nicht ans Terminal ausgegeben; leiten Sie sie weiter, oder nennen Sie mit -o eine Datei
-error-usage-text_file = { $file } ist keine Textdatei: { $why }
-error-usage-offered = Dateien gibt es nur noch zu Version { $offered }, nicht zu { $version }; lassen Sie --to weg
+error-usage-offered = Dateien gibt es nur noch zu Version { $offered }, nicht zu { $version }; wechseln Sie mit --update zu dieser Version
 error-usage-costs = Für { $year } stehen die Kosten dieser Nachnutzung einzeln im Eintrag; ändern Sie sie im Entwurf
 error-usage-personal_note = „{ $value }“ in --note sieht nach einem Namen oder einer Telefonnummer aus. Die Notiz ist öffentlich; nennen Sie stattdessen die Stelle
 error-usage-row = Eine Zeile { $row } gibt es in der letzten Liste nicht
@@ -57,7 +53,6 @@ error-usage-reference = „{ $ref }“ bezeichnet keinen Eintrag; erwartet wird 
 error-usage-reason = { $reason }
 error-usage-wrong_proxy = --proxy { $value } ist keine Adresse eines Proxys
 error-usage-flag = „{ $value }“ ist kein gültiger Wert für { $flag }
-error-usage-guardians = Zulässig sind 0, 5, 7 oder 9 Treuhänder aus mindestens drei Ländern; angegeben sind { $found } aus { $lands }
 error-usage-address =
     „{ $address }“ lässt sich nicht anwählen: { $why ->
         [not_allowed] eine private Adresse, die network.private_ranges nicht erlaubt
@@ -85,8 +80,6 @@ error-unknown_field-field = unbekanntes Feld „{ $field }“; bekannt: { $known
 
 error-missing_input = Eine Angabe fehlt
 error-missing_input-flag = { $flag } fehlt
-error-missing_input-terminal = Neue Kennwörter werden nur Personen an einem Terminal gezeigt, und hier ist keines
-error-missing_input-passphrase = Die Kennwörter aus { $flag } öffnen den Schlüssel nicht
 
 error-ambiguous = Der Name ist nicht eindeutig
 error-ambiguous-candidates = „{ $name }“ ist nicht eindeutig; infrage kommen { $candidates }
@@ -110,8 +103,6 @@ error-not_found-adopted_version = Die übernommene Version von { $ref } lag dies
 error-not_found-message = Eine Nachricht { $message } gibt es nicht
 error-not_found-draft = Einen Entwurf „{ $draft }“ gibt es nicht
 error-not_found-key = Eine Einstellung „{ $key }“ gibt es nicht
-error-not_found-own_head = Stand Nr. { $seq } Ihres Katalogs liegt hier nicht vor
-error-not_found-signing_key = Diese Identität hatte keinen Signierschlüssel { $digits }
 error-not_found-file = Eine Datei { $file } gibt es nicht
 error-not_found-topic = Ein Hilfethema „{ $topic }“ gibt es nicht
 error-not_found-path = Der Knoten kennt { $path } nicht
@@ -128,9 +119,7 @@ error-no_hits-query = Nichts gefunden für „{ $query }“
 error-expectation_failed = Der Katalog hat nicht die erwartete Nr.
 error-expectation_failed-expected = Der Katalog steht bei Nr. { $actual }, nicht { $expected }
 error-expectation_failed-shown = Der Inhalt hat sich seit der Vorschau geändert; es wurde nichts signiert
-error-expectation_failed-voided = Der neueste Stand Ihres Katalogs wurde widerrufen; veröffentlichen Sie zuerst neu, damit seine Änderungen zurückgenommen werden
-error-expectation_failed-event = Die Schlüsseländerung passt nicht zum Stand dieser Identität: { $why }
-error-expectation_failed-signed_before = Laut { $file } wurde zu diesem Stand der Identität bereits eine andere Schlüsseländerung signiert
+error-expectation_failed-alarm = Die Liste der Stände, die dieser Rechner nicht signiert hat, hat sich geändert; es wurde nichts bestätigt
 
 error-already_initialised = Im Ordner ist schon eine Identität
 error-already_initialised-home = In { $home } ist schon die Identität von { $publisher }
@@ -153,6 +142,8 @@ error-vouch_limit = Die Bürgschaften dieses Jahres sind vergeben
 
 error-recalled = Der Eintrag wurde vom Anbieter zurückgerufen
 error-recalled-ref = { $ref } wurde vom Anbieter zurückgerufen
+error-files_unconfirmed = Diese Dateien sind unbestätigt und werden nicht herausgegeben
+error-files_unconfirmed-ref = Die Dateien von { $ref } sind unbestätigt und werden nicht herausgegeben: Der Anbieter hat seinen Signierschlüssel ersetzt und sie seither nicht wieder veröffentlicht
 
 error-declined = Abgebrochen; es wurde nichts geändert
 
@@ -166,8 +157,6 @@ error-import_invalid-line = { $file }:{ $line }:{ $column }: { $reason }
 error-import_invalid-file = { $file } lässt sich nicht übernehmen
 error-import_invalid-not_a_file = { $file } ist keine gewöhnliche Datei
 error-import_invalid-not_text = { $file }, Zeile { $line }: kein Text in UTF-8
-error-import_invalid-key_event = { $file } enthält keine Schlüsseländerung: { $why }
-error-import_invalid-key_event_kind = Die Schlüsseländerung in der Datei gehört zu einem anderen Befehl
 
 error-too_large = Die zulässige Größe ist überschritten
 error-too_large-file = { $file } hat mehr als { $limit } Bytes
@@ -175,7 +164,6 @@ error-too_large-limit = Das sind mehr als { $limit } Bytes
 error-too_large-entry = { $slug } hat { $actual } Bytes, mehr als ein Eintrag haben darf
 error-too_large-why = Der Katalog würde zu groß: { $why }
 error-too_large-catalog = Der Katalog hätte mehr als { $limit } Einträge oder { $mib } MiB
-error-too_large-identity = Die Identität hat { $limit } Ereignisse, mehr werden nicht angenommen
 
 error-not_initialised = kreisnetz ist hier noch nicht eingerichtet
 error-not_initialised-home = In { $home } ist noch kein Knoten eingerichtet
@@ -221,16 +209,10 @@ error-permission_denied-mode = Andere können { $path } lesen (Modus { $mode })
 error-permission_denied-path = Keine Berechtigung: { $path }
 error-permission_denied-socket = Keine Berechtigung: { $socket }
 error-permission_denied-key_file = Der Schlüssel { $file } darf nicht gelesen werden
-error-permission_denied-key_mode = Andere können den Schlüssel { $file } lesen (Modus { $mode })
 error-permission_denied-owner = { $home } gehört { $owner }; { $user } darf den Knoten darin nicht starten
-error-permission_denied-passphrase = Das Kennwort öffnet { $file } nicht, oder die Datei wurde geändert
 
 error-signature_invalid = Eine Signatur stammt nicht vom Anbieter
 error-signature_invalid-publisher = Eine Signatur stammt nicht von { $publisher }
-error-signature_invalid-other_publisher = Das Ereignis betrifft einen anderen Kreis
-error-signature_invalid-event = Eine Signatur der Schlüsseländerung ist ungültig
-error-signature_invalid-missing = { $found } von { $needed } Wurzelschlüsseln haben signiert
-error-signature_invalid-missing_new = { $found } von { $needed } bisherigen Wurzelschlüsseln und { $new } von { $keys } Folgeschlüsseln haben signiert
 
 error-hash_mismatch = Der Inhalt weicht vom signierten ab
 error-hash_mismatch-path = { $path }: Der Inhalt weicht vom signierten ab
@@ -246,52 +228,22 @@ error-not_admitted = Der Anbieter ist nicht aufgenommen
 error-not_admitted-publisher = { $publisher } ist nicht aufgenommen
 
 error-blocked = Der Anbieter ist hier gesperrt
+error-conflict = es gibt zwei Stände mit derselben Nummer
+error-seq_exhausted = der Katalog hat die höchstmögliche Nummer erreicht; der Signierschlüssel wurde entwendet und ist nicht mehr verwendbar
+error-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
+error-moved-epoch = der Kreis ist auf einen anderen Rechner umgezogen (Epoche { $epoch }); dieser signiert nichts mehr
 error-blocked-publisher = { $publisher } ist hier gesperrt
 
-error-equivocation = Es gibt zwei Stände mit derselben Nr.
-error-equivocation-own = Dieser Kreis hat zwei Stände signiert, die sich widersprechen; mehr wird nicht signiert
-error-equivocation-why = Es gibt zwei Stände mit derselben Nr.: { $why }
 
-error-frozen = Der Katalog ist beim letzten gemeinsamen Stand eingefroren
-error-frozen-publisher = Der Katalog von { $publisher } ist beim letzten gemeinsamen Stand eingefroren
-error-frozen-cut_off = Ein Teil des Katalogs von { $publisher } ist bis zur Klärung gesperrt. Der Export entfällt, weil Portale die fehlenden Einträge sonst löschen würden
-error-frozen-own = Zwei Ereignisse der eigenen Identität widersprechen sich; nichts wird signiert, bevor die Wurzelschlüssel entschieden haben
-error-frozen-succeeded = Dieser Kreis hat Rechtsnachfolger und veröffentlicht nichts mehr
 
-error-own_head_unconfirmed = Der eigene Stand ist noch nicht von anderen bestätigt
-error-own_head_unconfirmed-waits =
-    { $waits ->
-        [ahead] Ein anderer Kreis hat einen neueren Stand dieses Katalogs, wie nach einer Wiederherstellung üblich; er wird geholt, und vorher wird nichts signiert
-        [nobody] Seit dem Start war kein Knoten eines anderen Kreises zu erreichen, der sagen könnte, ob es einen neueren Stand dieses Katalogs gibt; vorher wird nichts signiert
-        [soon] Die verbundenen Kreise werden noch gefragt, ob es einen neueren Stand dieses Katalogs gibt; das dauert wenige Sekunden, und vorher wird nichts signiert
-       *[answers] Seit dem Start haben { $answered } von { $needed } Kreisen gesagt, dass es keinen neueren Stand dieses Katalogs gibt; vorher wird nichts signiert, ab { $until } genügt ein Kreis
-    }
-error-own_head_unconfirmed-second_process = Ein zweiter Prozess signiert für diesen Kreis; solange er aktiv ist und zehn Minuten danach wird hier nichts signiert
-error-own_head_unconfirmed-set_back = Dieser Rechner hat seit seinem Start schon Nr. { $newer } signiert, die in diesem Datenordner fehlt; ohne sie wird nichts signiert
 
-error-seq_reserved = Die nächste Nr. kann anderswo signiert worden sein
-error-seq_reserved-reason = Die nächste Nr. kann anderswo signiert worden sein: { $reason }
-error-seq_reserved-why = Die nächste Nr. kann anderswo signiert worden sein: { $why }
-error-seq_reserved-new_epoch = Der Signaturzähler fehlt oder gehört zu einer anderen Kopie dieses Knotens: Nur eine neue Epoche ist sicher
 
 error-key_missing = Ein Schlüssel fehlt
 error-key_missing-path = Der Schlüssel { $path } fehlt oder ist nicht lesbar
 error-key_missing-file = Der Schlüssel { $file } fehlt
-error-key_missing-delegation = Der Signierschlüssel hat keine gültige Vollmacht: { $why }
-error-key_missing-other_key = Bevollmächtigt ist ein anderer Schlüssel als der unter keys/
-error-key_missing-root = { $needed } Wurzelschlüssel dieser Identität sind nötig, { $found } liegen in { $folders }
-error-key_missing-delegated = { $file } bevollmächtigt einen Schlüssel, den dieser Knoten nicht hat
-error-key_missing-next = { $needed } Folgeschlüssel sind nötig, { $found } liegen in { $folders }
-error-key_missing-none_delegated = Kein Signierschlüssel ist bevollmächtigt
 
-error-key_expired = Die Vollmacht des Signierschlüssels ist abgelaufen
-error-key_expired-expired = Die Vollmacht des Signierschlüssels endete am { $expired }
 
-error-key_expired-not_begun = Der Signierschlüssel gilt erst ab { $from }, und die Uhr dieses Rechners zeigt { $now }
-error-key_revoked = Der Schlüssel wurde widerrufen
 
-error-clock_wrong = Die Uhr dieses Rechners geht falsch; es wird nichts signiert
-error-clock_wrong-own = Die Uhr dieses Rechners zeigt { $own }, bei den anderen Kreisen ist es { $others }; wegen dieser Abweichung wurde nichts signiert
 
 error-no_holder = Kein verbundener Knoten hat die Datei
 

@@ -6,31 +6,18 @@ check-part_failed = diese Teile des Knotens arbeiten im Moment nicht und werden 
 check-part_failed-hint = wenn es so bleibt, steht der Grund im Protokoll: journalctl -u kreisnetz -p warning
 check-disk_full = der Datenträger ist voll; Sie können weder veröffentlichen noch zurückziehen
 check-disk_full-hint = Platz auf dem Datenträger schaffen; der Knoten arbeitet dann von selbst weiter
-check-own_head_conflict = möglicherweise wurden für diesen Kreis zwei Stände mit derselben Nummer signiert; es wird nichts mehr signiert
-check-own_head_conflict-hint = diesen Knoten und jede Kopie von ihm anhalten, dann: kreisnetz key delegate --new-epoch --root-dir ORDNER
-check-clock_wrong = die Uhr dieses Rechners zeigt { $own }, bei den anderen Kreisen ist es { $others }; wegen dieser Abweichung wird nichts signiert
-check-clock_wrong-hint = die Uhr nach einem Zeitserver stellen: sudo timedatectl set-ntp true
-check-key_missing = es gibt keinen bevollmächtigten Signierschlüssel; Sie können nichts veröffentlichen
-check-key_missing-hint = kreisnetz key
-check-key_revoked = der Signierschlüssel ist widerrufen; Sie können nichts veröffentlichen
-check-key_revoked-hint = den Knoten anhalten, dann: kreisnetz key delegate --new-epoch --root-dir ORDNER
-check-key_expired = der Signierschlüssel galt bis { $until }; Sie können nichts veröffentlichen
-check-key_expired-hint = den Knoten anhalten, dann: kreisnetz key delegate --root-dir ORDNER
-check-key_not_begun = der Signierschlüssel gilt erst ab { $from }; vorher können Sie nichts veröffentlichen
-check-key_not_begun-hint = kreisnetz key
-check-own_head_voided = der neueste eigene Stand zählt nicht mehr, denn die Wurzelschlüssel haben seinen Schlüssel widerrufen oder seine Epoche geschlossen; andere sehen vom Katalog nichts
-check-own_head_voided-hint = kreisnetz veröffentlichen; vorher, falls noch kein neuer Schlüssel bevollmächtigt ist: kreisnetz key delegate --new-epoch --root-dir ORDNER
-check-own_head_unconfirmed =
-    { $waits ->
-        [store] der Knoten wartet auf den zuletzt signierten Katalog; bleibt es dabei, nennt kreisnetz publish die Abhilfe
-        [ahead] ein anderer Kreis hat einen neueren Stand des eigenen Katalogs; er wird geholt, und vorher wird nichts signiert
-        [nobody] seit dem Start war kein Knoten eines anderen Kreises zu erreichen, der den eigenen Stand bestätigen könnte; vorher wird nichts signiert
-        [soon] die verbundenen Kreise werden noch nach dem eigenen Stand gefragt; das dauert wenige Sekunden, und vorher wird nichts signiert
-       *[answers] { $answered } von { $needed } Kreisen haben den eigenen Stand seit dem Start bestätigt; vorher wird nichts signiert, ab { $until } genügt ein Kreis
-    }
-check-own_head_unconfirmed-hint = kreisnetz peers, kreisnetz hilfe own_head_unconfirmed
-check-second_process = ein zweiter Prozess signiert für diesen Kreis; solange er aktiv ist und zehn Minuten danach wird hier nichts signiert
-check-second_process-hint = { hint-own_head_unconfirmed-second_process }
+check-key_missing = auf diesem Rechner liegt kein Signierschlüssel; der nächste Start des Knotens wird scheitern
+check-key_missing-hint = kreisnetz recover
+check-moved = der Kreis ist auf einen anderen Rechner umgezogen (Epoche { $epoch }); dieser signiert nichts mehr
+check-moved-hint = diesen Knoten abschalten; soll der Kreis hierher zurück, den Knoten anhalten, dann: kreisnetz recover
+check-foreign_head =
+    { $count ->
+        [one] 1 Stand wurde
+       *[other] { $count } Stände wurden
+    } mit dem Schlüssel dieses Kreises signiert, aber nicht auf diesem Rechner. Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen: den Knoten anhalten und kreisnetz recover ausführen
+check-foreign_head-hint = andernfalls: kreisnetz acknowledge
+check-silent = der eigene Katalog wurde zuletzt am { $day } signiert; nach 30 Tagen blendet die Suche der anderen seine Einträge aus
+check-silent-hint = der Knoten signiert ihn neu, sobald er einen anderen Knoten erreicht hat: kreisnetz peers
 check-clock_off = die Uhr dieses Rechners zeigt { $own }, bei den anderen Kreisen ist es { $others }
 check-clock_off-hint = die Uhr nach einem Zeitserver stellen: sudo timedatectl set-ntp true
 check-no_peers =
@@ -59,12 +46,6 @@ check-lag =
        *[other] die Kataloge wurden zuletzt { $ago } mit einem anderen Knoten abgeglichen
     }
 check-lag-hint = kreisnetz peers
-check-recovery_claimed = für diesen Kreis wurden neue Wurzelschlüssel beantragt; sie können ab { $from } in Kraft treten
-check-recovery_claimed-hint = falls der Antrag nicht von Ihnen stammt: kreisnetz key recover --veto --root-dir ORDNER
-check-root_keys_here = Wurzelschlüssel liegen auf dem Knoten selbst, in { $folders }; wer dort eindringt, kann die Identität Ihres Kreises übernehmen
-check-root_keys_here-hint = jeder Person einen eigenen Stick geben: kreisnetz hilfe officers
-check-key_expiring = der Signierschlüssel gilt noch bis { $until }
-check-key_expiring-hint = kreisnetz key
 check-disk_low = auf dem Datenträger sind nur noch { $free } frei, { $wanted } sind vorgesehen
 check-disk_low-hint = Platz auf dem Datenträger schaffen
 check-disk_scarce = der Datenträger ist fast voll; der Knoten nimmt keine Kataloge anderer Kreise mehr an, veröffentlichen und zurückziehen können Sie noch
@@ -83,8 +64,8 @@ check-vouches_expiring = in spätestens { $days } Tagen laufen Bürgschaften ab,
 check-vouches_expiring-hint = andere Kreise bitten, erneut zu bürgen: kreisnetz anbieter zeigen self
 check-recalled = vom Anbieter zurückgerufen und bei Ihnen im Einsatz: { $names }
 check-recalled-hint = kreisnetz zeige { $first }
-check-frozen = eingefroren, weil sie einander widersprechende Stände signiert haben: { $names }
-check-frozen-hint = kreisnetz anbieter zeigen { $first }
+check-files_unconfirmed = bei Ihnen im Einsatz, aber womöglich mit einem gestohlenen Schlüssel veröffentlicht: die Dateien von { $names }
+check-files_unconfirmed-hint = beim Anbieter nachfragen; dann kreisnetz nachnutzen { $first } mit --update oder --stage ended
 
 # Teile des Knotens, wie ein ausgefallener genannt wird.
 part-storage = die Datenbank
@@ -101,15 +82,3 @@ part-settings = die Einstellungen
 part-log = das Protokoll
 check-files_lost = der Knoten läuft, aber diese Dateien liegen nicht mehr an ihrem Platz oder wurden ausgetauscht: { $files }; er arbeitet nur noch zum Teil, und der nächste Start scheitert
 check-files_lost-hint = die Dateien wiederherstellen und den Knoten neu starten; wenn es sie nicht mehr gibt: kreisnetz hilfe backup
-check-key_other =
-    { $stale ->
-        [credential] das Credential von systemd enthält noch einen früheren Signierschlüssel; Sie können nichts veröffentlichen
-       *[file] bevollmächtigt ist ein anderer Signierschlüssel als der unter keys/signing.key, wie nach dem Zurückspielen einer älteren Kopie; Sie können nichts veröffentlichen
-    }
-check-key_other-hint =
-    { $stale ->
-        [credential] sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
-       *[file] den Knoten anhalten, dann: kreisnetz key delegate --new-epoch --root-dir ORDNER
-    }
-check-own_head_expired = der eigene Katalog galt bis { $until }; andere finden seine Einträge nicht mehr
-check-own_head_expired-hint = der Knoten erneuert ihn binnen einer Minute, nachdem andere Kreise den eigenen Stand bestätigt haben; sonst: kreisnetz veröffentlichen

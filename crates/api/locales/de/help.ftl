@@ -18,11 +18,11 @@ help-top =
       pending · vouch · trust      Aufnahmeanträge · bürgen · Prüfziffern
       proof · verify               einen Nachweis erstellen · prüfen
     Für die IT
-      init · run · status · doctor · peers · config · key · backup · migrate
-      web · export · import · version · completions · man · help
+      init · run · status · doctor · peers · config · backup · recover · migrate
+      acknowledge · web · export · import · version · completions · man · help
 
     Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern oder zu flags, environment,
-    exit-codes, formats, accessibility, admission, officers, reachability, recovery
+    exit-codes, formats, accessibility, admission, reachability, recovery
 
 help-global =
     Optionen jedes Befehls
@@ -47,17 +47,11 @@ help-command-init =
       --name NAME          Name der Gemeinde
       --partner NAME       ein Verband, ein Unternehmen: kein Kreis, kein AGS
       --contact MAIL       Funktionspostfach, nie das einer Person
-      --officer ORDNER     wohin der Wurzelschlüssel einer Person kommt, auf einen
-                           eigenen Stick; einmal für jede: kreisnetz hilfe officers
-      --next-dir ORDNER    wohin die Folgeschlüssel kommen: für ein anderes Gebäude
-      --root-dir ORDNER    alle Schlüssel in einen Ordner, zum Ausprobieren
-      --passphrase-dir ORDNER   je Person eine Datei mit ihrem Kennwort, statt es
-                           am Terminal zu zeigen
-      --root-keys 2/3      wie viele Schlüssel ein Satz hat, höchstens 9, und wie
-                           viele signieren müssen, immer mehr als die Hälfte
+      --sheet DATEI        das Wiederherstellungsblatt speichern, statt es zu zeigen;
+                           mit der Endung .html zum Drucken. Nicht im Datenordner
+      --root-keys 2/3      drei Blätter, von denen zwei benötigt werden
       --network DATEI      die Netzdatei; sonst /etc/kreisnetz/network.toml
       --proxy ADRESSE      der Proxy auf dem Weg ins Internet, none für keinen
-      --from KREIS         an wessen Stelle diese Identität tritt: help recovery
 
 help-command-run =
     kreisnetz run: startet den Knoten im Vordergrund
@@ -99,26 +93,30 @@ help-command-doctor =
 help-command-publish =
     kreisnetz veröffentlichen [NAME…]: signiert und veröffentlicht Ihre Entwürfe
 
-      --expect NR          nur, wenn der Katalog bei dieser Nr. steht
+      --expect NR          nur, wenn der Katalog bei NR oder EPOCHE.NR steht
       --wait N             warten, bis N andere Knoten den Stand haben
-      --last-head NR       erklärt, dass Nr. NR der neueste Stand ist, der je für
-                           diesen Kreis signiert wurde, wenn kein anderer Kreis
-                           das sagen kann; stimmt es nicht, ist der Katalog
-                           eingefroren, bis die Wurzelschlüssel eine neue Epoche
-                           eröffnen
 
     Ohne NAME bleibt, was `nachnutzen` oder `zurückziehen` seither geändert haben.
 
 help-command-withdraw =
     kreisnetz zurückziehen NAME: zieht einen Eintrag zurück
 
-    Ein Vermerk mit Grund bleibt sichtbar.
+    Ein Vermerk mit Grund bleibt sichtbar. Der Grund lässt sich nachträglich in
+    Rückruf, rechtlich oder Personenbezug ändern.
 
       --reason GRUND       Irrtum, ersetzt, rechtlich, Rückruf, Personenbezug
                            oder Zusammenlegung
       --source QUELLE      statt NAME: beendet die Spiegelung dieser Quelle, zieht
                            alle ihre Einträge zurück und löscht deren Entwürfe
-      --expect NR          nur, wenn der Katalog bei dieser Nr. steht
+      --expect NR          nur, wenn der Katalog bei NR oder EPOCHE.NR steht
+
+help-command-acknowledge =
+    kreisnetz acknowledge: bestätigt Stände, die dieser Rechner nicht signiert hat
+
+    `status` meldet solche Stände, bis Sie sie bestätigen. Sie sind harmlos, wenn
+    dieser Rechner zurückgesetzt oder kopiert wurde. Andernfalls ist der
+    Signierschlüssel gestohlen: Führen Sie dann `kreisnetz recover` aus.
+    Beim Zusammenführen verdrängte Einträge liegen als Entwürfe in conflicts/.
 
 help-command-draft =
     kreisnetz entwurf: eine TOML-Datei je Eintrag, unter drafts/ im Datenordner
@@ -178,50 +176,6 @@ help-command-show =
       --diff               was sich seit der nachgenutzten Version geändert hat
       --file PFAD -o DATEI eine Datei davon holen und prüfen, ohne Nachnutzung
 
-help-command-key =
-    kreisnetz key: die Schlüssel der eigenen Identität
-    kreisnetz key delegate: Wurzelschlüssel bevollmächtigen einen neuen
-    Signierschlüssel
-
-    key show nennt Wurzel-, Folge- und Signierschlüssel mit ihren Prüfziffern
-    und sagt, wann der Signierschlüssel zu erneuern ist: Er gilt höchstens 180
-    Tage. key drill übt Verlust, Diebstahl und Wiedererlangung mit Schlüsseln, die
-    danach gelöscht werden, und liefert ein Protokoll. key delegate arbeitet bei
-    angehaltenem Knoten, auf zwei Wegen.
-
-    Mit den Wurzelschlüsseln vor Ort:
-      --root-dir ORDNER    wo Wurzelschlüssel liegen; einmal für jeden Stick
-    Per USB-Stick, damit kein Wurzelschlüssel an den Knoten kommt:
-      --to DATEI           der Knoten entwirft; der neue Schlüssel bleibt dort
-      --sign DATEI         wer beauftragt ist, signiert mit --root-dir
-      --apply DATEI        der Knoten übernimmt es
-
-      --days 180           wie lange der neue Schlüssel signieren darf
-      --new-epoch          nach verlorenem Signaturzähler, einer zweiten Kopie
-                           des Knotens oder widersprechenden Ständen
-      --passphrase-file DATEI   eines je Zeile, statt zu fragen; -: stdin;
-                           einmal für die Datei jeder Person
-
-    key revoke erklärt einen Signierschlüssel für nichtig; ohne Angaben nennt es
-    die letzten Stände.
-      --last-good NR       der letzte gültige Stand; spätere sind nichtig
-      --nothing-stands     kein Stand des Schlüssels gilt
-      --key "4821 …"       ein früherer Signierschlüssel, nach Prüfziffern
-      --reason stolen      oder lost (verloren), retired (nicht mehr benutzt)
-
-    key rotate macht Folgeschlüssel zu Wurzelschlüsseln; --root-dir nennt die
-    Sticks beider Sätze, auch bei --to (dann nur die öffentlichen Hälften).
-      --next-dir ORDNER    Ziel der neuen Folgeschlüssel (anderes Gebäude)
-      --passphrase-dir ORDNER   je neuem Kennwort eine Datei, statt es zu zeigen
-      --guardian KREIS     wer die Identität wiederherstellen darf: 5-, 7- oder
-                           9-mal, aus drei Ländern; ohne bleiben die bisherigen
-      --no-guardians       niemand
-      --close NR           der letzte gültige Stand; sonst der neueste
-
-    Das Protokoll neben einem Wurzelschlüssel, signed.log, verweigert ein zweites
-    Ereignis zum selben Stand: Zwei davon würden den Katalog überall
-    einfrieren.
-
 help-command-proof =
     kreisnetz proof EINTRAG: erstellt einen offline prüfbaren Nachweis
 
@@ -235,7 +189,8 @@ help-command-proof =
 help-command-verify =
     kreisnetz verify DATEI…: prüft Nachweise, ohne Knoten, Datenordner und Netz
 
-    Codes: 0 alle gültig, 20 ungültig, 22 widersprüchliche Kataloge,
+    Gibt es hier einen Knoten, werden inzwischen ersetzte Schlüssel gemeldet.
+    Codes: 0 alle gültig, 20 ungültig, 22 zwei Kataloge mit derselben Nummer,
     3 nur ein Teil der Dateien gültig.
 
       --digits "4821 …"    die 32 Prüfziffern, die der Kreis am Telefon nannte;
@@ -311,7 +266,7 @@ help-command-publisher =
     kreisnetz anbieter zeigen KREIS: Identität, Katalogstände, Auffälligkeiten
 
     KREIS ist ein Kürzel, ein AGS, ein Name oder eine Id; self ist der eigene.
-    Beweise eines Widerspruchs: GET /v1/publishers/KREIS/equivocations.
+    Zwei Stände mit derselben Nummer: GET /v1/publishers/KREIS/conflict.
     Auf Englisch heißt der Befehl publisher show.
 
 help-command-peers =
@@ -388,32 +343,6 @@ help-topic-admission =
     Was Sie tun: den Knoten starten, die ersten Einträge veröffentlichen, und drei
     Kreise bitten, am Telefon die Prüfziffern mit Ihnen zu vergleichen und für Sie
     zu bürgen. kreisnetz pending sagt, was noch fehlt.
-
-help-topic-officers =
-    Wer die Wurzelschlüssel verwahrt
-
-    Die Wurzelschlüssel weisen Ihren Kreis aus. Drei Personen verwahren je einen,
-    etwa aus IT, Informationssicherheit und Verwaltungsleitung; zwei von ihnen
-    müssen signieren. So hält ein verlorener Stick nichts auf, und ein gestohlener
-    nützt niemandem.
-
-      kreisnetz init --officer /media/it --officer /media/sicherheit \
-                     --officer /media/leitung --next-dir /media/tresor
-
-    Jede Person nimmt ihren Stick mit und notiert ein Kennwort, das sonst niemand
-    sieht. Die Folgeschlüssel ersetzen verlorene oder gestohlene: Sie kommen in
-    einen Tresor in einem anderen Gebäude. Auf dem Knoten bleibt keiner davon.
-
-    Liegen alle Schlüssel in einem Ordner, dann verteilen Sie sie vor dem Betrieb,
-    und kopieren Sie identity.cbor auf jeden Stick; die Datei ist nicht geheim, wird
-    aber nach einem Brand gebraucht:
-
-      mv schluessel/root/root-1.key /media/it/      # und so weiter
-      mv schluessel/next /media/tresor/
-
-    Befehle mit Wurzelschlüsseln nehmen jeden Stick, der da ist:
-
-      kreisnetz key delegate --root-dir /media/it --root-dir /media/leitung
 
 help-topic-reachability =
     Erreichbarkeit

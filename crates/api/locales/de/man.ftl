@@ -16,7 +16,6 @@ man-topic-flags = OPTIONEN
 man-topic-formats = FORMATE
 man-topic-accessibility = BARRIEREFREIHEIT
 man-topic-admission = AUFNAHME
-man-topic-officers = SCHLÜSSELVERWAHRUNG
 man-topic-reachability = ERREICHBARKEIT
 man-topic-recovery = WIEDERHERSTELLUNG
 man-files = DATEIEN

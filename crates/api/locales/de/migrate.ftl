@@ -22,12 +22,6 @@ migrate-undone =
     Er ruft das inzwischen Veröffentlichte bei anderen Kreisen ab.
 migrate-undone-damaged =
     { migrate-undone }
-    Die neuere Datenbank war nicht lesbar. Falls Sie seit der Aktualisierung
-    Schlüssel geändert haben, warten Sie mit weiteren Änderungen, bis
-    kreisnetz key diese wieder anzeigt.
+    Die neuere Datenbank war nicht lesbar.
 error-disk_full-upgrade = Zu wenig Platz, um { $path } vor der Umstellung zu kopieren: { $needed_mib } MiB sind nötig, { $free_mib } MiB sind frei
 hint-disk_full-upgrade = Platz schaffen und wiederholen oder die vorherige Version installieren; die Datenbank ist unverändert
-error-own_head_unconfirmed-missing = In der Datenbank fehlt Ihr hier signierter Katalog Nr. { $newer }; bis er wieder vorliegt, wird nichts signiert
-hint-own_head_unconfirmed-missing =
-    warten, bis ein anderer Kreis ihn liefert: kreisnetz peers
-    falls ihn niemand erhalten hat: kreisnetz key delegate --new-epoch --root-dir DIR

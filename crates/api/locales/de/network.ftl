@@ -10,7 +10,7 @@ column-addresses = Adressen
 network-begun = Das Netz { $name } ist in { $file } angelegt; Gründungskreise sind noch nicht eingetragen.
 network-founded = Das Netz { $name } wurde von { $founders } Kreisen gegründet. Die Netzdatei ist { $file }.
 network-taken = Übernommen: { $name } mit { $founders } Gründern. Ein laufender Knoten verwendet sie ab seinem nächsten Start.
-network-send-begun = Senden Sie { $file } an alle Gründungskreise. Jeder legt damit seine Identität an und schickt Ihnen die Adresse seines Knotens sowie die Datei identity.cbor, die bei seinen Wurzelschlüsseln liegt.
+network-send-begun = Senden Sie { $file } an alle Gründungskreise. Jeder legt damit seine Identität an und schickt Ihnen die Adresse seines Knotens sowie die Datei identity.cbor, die in seinem Datenordner liegt.
 network-send-founded = Senden Sie { $file } an alle Gründungskreise. Jeder gleicht die Prüfziffern des Netzes telefonisch mit einem anderen ab, unter der Rufnummer von dessen amtlicher Internetseite.
 network-compare = Gleichen Sie die Prüfziffern des Netzes telefonisch mit einem anderen Gründungskreis ab, unter der Rufnummer von dessen amtlicher Internetseite. Die eingetragenen Kreise entscheiden über alle weiteren Aufnahmen.
 network-gone = kein Gründer mehr: { $name }
@@ -27,7 +27,7 @@ error-expectation_failed-founded = Die Datei von { $name } nennt ihre Gründer s
 hint-usage-founder_address = zum Beispiel: --address uelzen=/ip4/198.51.100.7/udp/4480/quic-v1/p2p/12D3KooW…
 hint-usage-founders_few = weitere Kreise bitten, mitzugründen: Jeder führt kreisnetz init --network DATEI aus und gibt Ihnen seine identity.cbor
 hint-usage-founder_other =
-    wenn jene Identität Ihre ist: ihren Ordner wiederherstellen, kreisnetz hilfe backup
+    wenn jene Identität Ihre ist: kreisnetz recover, mit ihrem Wiederherstellungsblatt
     wenn nicht: Wer die Datei gemacht hat, wurde getäuscht; verwenden Sie sie nicht
 hint-expectation_failed-founded = beginnen Sie mit der Datei, die kreisnetz network new geschrieben hat
 
@@ -43,8 +43,8 @@ help-command-network =
       network new NAME -o DATEI    legt ein neues Netz an
       network found DATEI IDENTITÄT… -o DATEI
                                    nennt die Gründer, mindestens 3 Kreise aus 2
-                                   Ländern; IDENTITÄT ist identity.cbor, die neben
-                                   den Wurzelschlüsseln eines Gründers liegt
+                                   Ländern; IDENTITÄT ist identity.cbor, die im
+                                   Datenordner eines Gründers liegt
           --address KREIS=ADRESSE  wo der Knoten eines Gründers erreicht wird, am
                                    Ende /p2p/PEER; darf mehrmals stehen
       network take DATEI           setzt eine Datei mit Gründern an die Stelle der

@@ -38,7 +38,6 @@ paper-report = { $ref } vom { $day }, Prüfsumme { $digest }
 
 open-none = Aus den Angaben ergeben sich keine offenen Punkte.
 open-recalled = Vom Anbieter zurückgerufen; der Grund ist dort zu erfragen.
-open-frozen = Der Anbieter hat widersprüchliche Kataloge signiert; die Angaben sind dort zu bestätigen.
 open-discontinued = Der Anbieter führt die Lösung derzeit nicht fort.
 open-mirrored = Die Angaben stammen aus einem öffentlichen Verzeichnis; der Hersteller hat sie nicht signiert.
 open-stale = Die Angaben sind veraltet und beim Anbieter zu bestätigen.

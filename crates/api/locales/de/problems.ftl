@@ -252,7 +252,6 @@ problem-config_wrong_duration = „{ $key }“ ist { $value }; erlaubt: eine Dau
 problem-config_wrong_size = „{ $key }“ ist { $value }; erlaubt: eine Größe mit Einheit wie 64MiB oder 2GiB
 problem-config_wrong_text = „{ $key }“ ist { $value }; erlaubt: ein Text in Anführungszeichen
 problem-config_wrong_list = „{ $key }“ ist { $value }; erlaubt: eine Liste von Texten wie ["a", "b"]
-problem-config_wrong_durations = „{ $key }“ ist { $value }; erlaubt: eine Liste von Dauern wie ["60d", "30d"]
 problem-config_wrong_choice = „{ $key }“ ist { $value }; erlaubt: { $allowed }
 problem-config_wrong_share = „{ $key }“ ist { $value }; erlaubt: ein Anteil wie 5% oder eine Größe wie 2GiB
 problem-config_wrong_rate = „{ $key }“ ist { $value }; erlaubt: none oder eine Größe je Sekunde wie 2MiB
@@ -265,4 +264,6 @@ problem-config_path_too_long = „{ $key }“ ergibt einen Pfad von { $actual } 
 
 problem-draft_withdrawn = der Eintrag ist zurückgezogen, der Entwurf wird übersprungen; erneut veröffentlichen: kreisnetz veröffentlichen { $slug }
 problem-draft_behind = der Entwurf wurde übersprungen, weil er neuere Änderungen am Eintrag überschreiben würde. Vergleichen: kreisnetz zeige { $slug }; trotzdem veröffentlichen: kreisnetz veröffentlichen { $slug }
-problem-draft_overtaken = der Eintrag wurde inzwischen anderweitig geändert, etwa mit `nachnutzen`; der Entwurf wird übersprungen. Trotzdem veröffentlichen: kreisnetz veröffentlichen { $slug }
+problem-draft_overtaken = der Eintrag wurde inzwischen ohne diesen Entwurf geändert: von einem anderen Rechner aus, durch `recover` oder mit `nachnutzen`; der Entwurf wird übersprungen. Trotzdem veröffentlichen: kreisnetz veröffentlichen { $slug }
+problem-draft_replaces = der Entwurf ersetzt eine Fassung von { $slug }, die nicht aus ihm veröffentlicht wurde
+problem-draft_recalled = { $slug } wurde zurückgerufen oder aus Rechts- oder Datenschutzgründen zurückgezogen; der Entwurf veröffentlicht den Eintrag erneut

@@ -1,81 +1,182 @@
-# Wiederherstellung einer Identität, und Nachfolge.
+# Das Wiederherstellungsblatt und `recover`.
 
-key-plan-recovery-claim = Neue Schlüssel werden als Wurzelschlüssel von { $name } angekündigt.
-key-plan-recovery-claim-others = Andere sehen den Antrag 14 Tage lang, mit den Prüfziffern der neuen Schlüssel; sonst ändert sich solange nichts.
-key-plan-recovery-claim-back = Ein bisheriger Wurzelschlüssel hebt ihn auf: kreisnetz key recover --veto. Auch ein Schlüsselwechsel hebt ihn auf.
-key-plan-recovery-veto = Ein Wurzelschlüssel von { $name } hebt den Antrag auf neue Wurzelschlüssel auf.
-key-plan-recovery-veto-others = Andere sehen, dass der Antrag nichtig ist; die bisherigen Wurzelschlüssel gelten weiter.
-key-plan-recovery-veto-back = Ein Einspruch ist endgültig; Berechtigte können einen neuen Antrag stellen.
-key-plan-recovery-complete = Die beantragten Schlüssel werden Wurzelschlüssel von { $name } und ersetzen die früheren.
-key-plan-recovery-complete-others = Andere sehen neue Wurzelschlüssel und eine neue Epoche; Vollmachten enden, Stände nach dem letzten gültigen sind nichtig.
-key-plan-recovery-complete-back = Das lässt sich nur durch einen weiteren Schlüsselwechsel ändern. Danach: kreisnetz key delegate
-key-plan-succession = { $name } benennt, wer an seine Stelle tritt, und signiert danach nichts mehr.
-key-plan-succession-others = Andere lesen den Katalog als den eines Kreises, der in anderen aufging; sein AGS ist frei, sobald jeder Nachfolger ihn nennt.
-key-plan-succession-back = Ein Wechsel der Wurzelschlüssel macht es rückgängig: kreisnetz key rotate
-key-recovery-claim-applied = Der Antrag ist angekündigt; alle sehen ihn 14 Tage lang. Danach: kreisnetz key recover --complete
-key-recovery-veto-applied = Der Antrag ist nichtig
-key-recovery-complete-applied = Die beantragten Schlüssel sind jetzt Wurzelschlüssel. Vernichten Sie die früheren: kreisnetz hilfe recovery
-key-succession-applied = Andere treten an die Stelle dieses Kreises, sobald jeder von ihnen ihn als Vorgänger nennt
-key-claims = Laufende Anträge auf neue Wurzelschlüssel dieses Kreises: { $count }
-key-claim = Antrag
-key-claim-told = vom { $made }, vollziehbar ab { $completes }
-key-claim-told-no-veto = vom { $made }, vollziehbar ab { $completes }; ein Einspruch ist nicht möglich
-key-basis = Mithilfe
-key-basis-reserve = der Folgeschlüssel
-key-basis-guardians = der Treuhänder
-key-basis-both = der Folgeschlüssel und der Treuhänder
-key-successor = Nachfolger
-key-succession-merged = Zusammenlegung
-key-succession-split = Teilung
-key-succession-dissolved = Auflösung
-key-effective = Ab
-key-missing-recovery = Schlüssel: { $keys }, Treuhänder: { $guardians }
+sheet-title =
+    kreisnetz-Wiederherstellungsblatt{ $count ->
+        [one] {""}
+       *[other] {" "}{ $number } von { $count } (benötigt werden { $needed })
+    }
+sheet-facts =
+    { $name }
+    Prüfziffern: { $digits }
+    Kennung: { $id }
+    Netz: { $network }
+    Erstellt am: { $day }
+sheet-screen =
+    Dies ist Ihr Wiederherstellungsschlüssel. Schreiben Sie diese Seite ab und
+    legen Sie sie in den Tresor. Der Schlüssel wird nicht gespeichert und nie
+    wieder angezeigt. Nach Verlust des Rechners oder einem Einbruch benötigen Sie
+    ihn und die Netzdatei für: kreisnetz recover
 
+    Für ein gedrucktes Blatt samt Netzdatei drücken Sie Strg+C und starten
+    kreisnetz init --sheet DATEI.html
+sheet-purpose =
+    Dies ist Ihr Wiederherstellungsschlüssel. Wer ihn besitzt, kann in Ihrem Namen
+    veröffentlichen. Drucken Sie dieses Blatt, legen Sie es in den Tresor und
+    löschen Sie die Datei. Der Schlüssel ist nirgends sonst gespeichert und gilt
+    unbefristet. Bei Verlust oder Diebstahl benötigen Sie eine neue Identität.
+sheet-purpose-shared =
+    Dies ist einer von { $count } Wiederherstellungsschlüsseln. Wer { $needed } davon besitzt, kann in
+    Ihrem Namen veröffentlichen. Drucken Sie dieses Blatt, verwahren Sie es getrennt
+    von den anderen und löschen Sie die Datei. Der Schlüssel ist nirgends sonst
+    gespeichert und gilt unbefristet. Eine neue Identität benötigen Sie, wenn weniger
+    als { $needed } Blätter übrig sind oder { $needed } in fremde Hände geraten.
+sheet-use =
+    Nach Verlust des Rechners, nach einem Einbruch oder wenn ein Datenträger oder
+    Abbild das Haus verlassen hat: Installieren Sie kreisnetz auf einem sauberen
+    Rechner und starten Sie „kreisnetz recover“. Geben Sie den Schlüssel ein
+    (Groß- oder Kleinschreibung). Prüfen Sie Name, Prüfziffern und Einträge,
+    bestätigen Sie und starten Sie den Knoten. Hilfe: kreisnetz hilfe recovery
+sheet-no-founders =
+    Die folgenden Daten sind öffentlich. „kreisnetz recover --sheet DATEI“ liest
+    sie ein. Sie nennen noch keine Gründer: Bewahren Sie die endgültige Netzdatei
+    mit auf oder lassen Sie sich network.toml von einem Mitglied schicken, und
+    geben Sie die Datei mit --network DATEI an.
+sheet-data =
+    Die folgenden Daten sind öffentlich. „kreisnetz recover --sheet DATEI“ liest
+    sie ein. Wenn Sie nur den Ausdruck haben, lassen Sie sich network.toml von
+    einem Mitglied schicken oder tippen Sie den zweiten Block ab, und geben Sie
+    die Datei mit --network DATEI an.
 
-error-usage-consents_missing = Geben Sie die Treuhänder an, die dem Antrag zustimmen sollen
-error-usage-consents_needless = Bei einem Antrag allein mit den Folgeschlüsseln werden keine Treuhänder angegeben
-error-usage-no_guardian = Ihr Kreis ist an der Wiederherstellung von { $publisher } nicht als Treuhänder beteiligt
-error-usage-successors = Geben Sie 1 bis 4 Rechtsnachfolger an
-error-not_found-predecessor = Die Netzdatei nennt keinen Gründungskreis { $county }
-error-not_found-claim = Für diesen Kreis liegt kein Antrag auf neue Wurzelschlüssel vor
-error-expectation_failed-guardian_key = { $county } hat keinen Signierschlüssel und kann nicht zustimmen
-error-expectation_failed-claim_waits = Der Antrag ist noch nicht vollziehbar; Tage bis dahin: { $days }
-error-expectation_failed-no_veto = Gegen diesen Antrag ist kein Einspruch möglich
-error-expectation_failed-consented = Dieser Kreis hat der Wiederherstellung von { $publisher } schon zugestimmt
-error-key_missing-guardian = Die Wiederherstellung von { $publisher } wurde für einen anderen Signierschlüssel dieses Kreises entworfen
-error-signature_invalid-missing_recovery = Signaturen fehlen: { $keys } neuer oder zugesagter Schlüssel, { $guardians } von Treuhändern
+recover-key =
+    { $number ->
+        [one] Wiederherstellungsschlüssel (8 Gruppen):
+       *[other] Schlüssel eines weiteren Blatts (8 Gruppen):
+    }
+recover-title = Wiederherstellung für { $name }
+recover-network = Netzdatei
+recover-digits = Prüfziffern { $digits }
+recover-source = Katalog
+recover-source-home = von diesem Rechner, signiert am { $day }
+recover-source-trusted = von diesem Rechner, ohne die anderswo signierten Änderungen
+recover-source-file = aus der Datei, signiert am { $day }
+recover-source-network = von anderen Knoten, signiert am { $day }
+recover-source-none = nicht gefunden; er beginnt leer
+recover-peers = Andere Knoten
+recover-answered = Antworten: { $answered } von { $asked }
+recover-entries =
+    { $count ->
+        [one] 1 Eintrag wird veröffentlicht:
+       *[other] { $count } Einträge werden veröffentlicht:
+    }
+recover-dropped = Weggelassen: { $slugs }
+recover-more = und { $count } weitere; --dry-run --json nennt alle
+recover-ignored = Ein neuerer Katalog enthält diese Änderungen. Sie werden rückgängig gemacht, sofern Sie sie nicht mit --keep NAME übernehmen:
+recover-added = hinzugefügt
+recover-changed = geändert
+recover-removed = entfernt
+recover-withdrawn = zurückgezogen ({ $reason })
+recover-check = Nach einem Diebstahl des Schlüssels kann diese Liste fremde Änderungen enthalten. Lassen Sie Einträge mit --drop NAME weg oder verwenden Sie mit --from DATEI eine Sicherung von vor dem Diebstahl.
+recover-go-on = Dieser Katalog wird mit einem neuen Schlüssel signiert; alle bisherigen Schlüssel werden ungültig. Signieren? [j/N]
+recover-done = Mit neuen Schlüsseln signiert, Epoche { $epoch } (der Zeitpunkt der Wiederherstellung in Unix-Sekunden). Andere Kreise erfahren davon, sobald der Knoten läuft.
+recover-peer-id = Peer-Id
+recover-next = Weiter: { $command } · das Blatt zurück in den Tresor legen
 
-hint-not_found-predecessor = geben Sie die 64-stellige Kennung des Vorgängers oder seine Datei identity.cbor an
-hint-key_missing-guardian = neu entwerfen lassen: kreisnetz key recover --claim guardians --to DATEI
-hint-signature_invalid-missing_recovery = wer noch fehlt: kreisnetz key recover --consent DATEI
+warning-recover_offline = Kein anderer Knoten hat geantwortet; im Netz kann es einen neueren Katalog geben
+warning-recover_no_founders = Die Netzdatei nennt keine Gründer. Lassen Sie sich die aktuelle von einem Mitglied schicken, dann: kreisnetz network take DATEI
+warning-recover_unsigned = Die Sicherung ist nicht signiert, daher wurde nur ihr Katalog verwendet. Zu Einstellungen und Entwürfen: kreisnetz hilfe backup
+warning-recover_store = Die Datenbank war beschädigt und wurde ersetzt; die alte liegt unter { $where }
+warning-recover_drafts = Die Wiederherstellung ist abgeschlossen, aber die Entwürfe wurden nicht angepasst oder ihre Dateien nicht übernommen: { $where }
+warning-recover_new_drafts = Fehlende Entwürfe wurden aus den veröffentlichten Einträgen in { $where } neu erstellt. Unveröffentlichte Änderungen enthält nur eine Sicherung
+warning-recover_draft_files = Diesen Entwürfen fehlen ihre Dateien: { $where }. Veröffentlicht bleiben sie. Legen Sie die Dateien vor einer Änderung in den Ordner NAME/ neben dem Entwurf; Sie erhalten sie mit kreisnetz zeige EINTRAG --file PFAD -o DATEI
+warning-recover_no_draft = Für diese Einträge kann diese Programmversion keinen Entwurf erstellen; sie bleiben veröffentlicht: { $where }
+warning-recover_founder = Die Netzdatei nennt die alte Peer-Id dieses Gründers. Mitglieder erfahren die neue automatisch. Für neue Mitglieder müssen seine Adressen in der Datei auf /p2p/{ $where } enden
+
+error-usage-sheet_in_home = { $file } liegt im Datenordner; dort ginge das Blatt mit dem Rechner verloren oder würde mit ihm gestohlen
+hint-usage-sheet_in_home = einen anderen Speicherort angeben, etwa einen USB-Stick
+hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
+hint-missing_input-network_file = network.toml bei einem Mitglied anfordern und mit --network DATEI angeben, oder die Datei des Blatts mit --sheet DATEI
+error-import_invalid-group = Gruppe { $group } des Wiederherstellungsschlüssels enthält einen Tippfehler
+error-import_invalid-groups = Der Wiederherstellungsschlüssel hat 8 Gruppen, nicht { $groups }
+hint-import_invalid-mistyped = mit dem Blatt vergleichen; jede Gruppe hat fünf Zeichen
+error-import_invalid-no_sheet = { $file } ist kein Wiederherstellungsblatt
+hint-import_invalid-no_sheet = die von kreisnetz init geschriebene Datei angeben oder --sheet weglassen und den Schlüssel eintippen
+error-import_invalid-sheet_data = Die Daten am Ende von { $file } sind beschädigt: { $why }
+hint-import_invalid-sheet_data = --sheet weglassen, den Schlüssel eintippen und --network DATEI angeben
+error-import_invalid-source_file = { $file } ist nicht lesbar: { $why }
+error-signature_invalid-sheet = Dies ist kein Wiederherstellungsschlüssel für { $name } (Prüfziffern { $digits })
+hint-signature_invalid-sheet = das Blatt mit diesen Prüfziffern verwenden
+error-already_initialised-other_sheet = Das Blatt gehört zu { $sheet_name } (Prüfziffern { $sheet_digits }), der Datenordner { $home } aber zu { $name } (Prüfziffern { $digits })
+hint-already_initialised-other_sheet = das passende Blatt verwenden oder mit --home ORDNER einen anderen Datenordner
+error-key_missing-sheets = Benötigt werden { $needed } verschiedene Wiederherstellungsblätter, nicht { $found }
+hint-key_missing-sheets = --sheet DATEI für jedes Blatt einmal angeben
+error-key_missing-undelegated = Der Signierschlüssel { $key } passt nicht zu { $path }: { $why }
+error-timeout-unreachable = Kein anderer Knoten hat geantwortet ({ $asked } angefragt), daher ist Ihr neuester Katalog unbekannt; nichts wurde geändert
+hint-timeout-unreachable =
+    hinter einem Proxy dem Befehl voranstellen: KREISNETZ_PROXY__URL=http://proxy.intern:3128
+    die Verbindung mit kreisnetz doctor --pre NETZDATEI prüfen oder mit --network DATEI eine neuere angeben
+    den Katalog aus einer Sicherung oder einem Bündel nehmen: --from DATEI
+hint-timeout-held_catalog =
+    die Verbindung mit kreisnetz doctor prüfen oder mit --network DATEI eine neuere Netzdatei angeben
+    mit dem Katalog dieses Rechners fortfahren, der veraltet sein kann: --offline
+error-timeout-private = Kein anderer Knoten hat geantwortet. Private Adressen wie { $address } werden nur angewählt, wenn network.private_ranges sie erlaubt; nichts wurde geändert
+hint-timeout-private =
+    dem Befehl Ihren Adressbereich voranstellen, etwa: KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
+    nach der Wiederherstellung dauerhaft eintragen: kreisnetz config set network.private_ranges '["10.0.0.0/8"]'
+error-not_found-no_addresses = Hier liegt kein Katalog vor, und es ist keine Adresse eines anderen Knotens bekannt
+hint-not_found-no_addresses =
+    die Netzdatei mit den Gründern angeben: --network DATEI
+    den Katalog aus einer Sicherung oder einem Bündel nehmen: --from DATEI
+    mit einem leeren Katalog beginnen: --offline
+error-not_found-own_catalog = Weder dieser Rechner noch die erreichten Knoten haben Ihren Katalog
+hint-not_found-own_catalog =
+    später erneut versuchen oder ihn aus einer Sicherung oder einem Bündel nehmen: --from DATEI
+    mit einem leeren Katalog beginnen: --offline
+error-not_found-key_identity = Es wurde kein Mitglied mit diesem Wiederherstellungsschlüssel gefunden
+hint-not_found-key_identity = die Datei des Blatts (--sheet DATEI), eine Sicherung (--from DATEI) oder eine neuere Netzdatei (--network DATEI) angeben
+error-not_found-not_in_file = { $file } enthält keinen Katalog für { $name }
+hint-not_found-not_in_file = eine eigene Sicherung verwenden oder ein Mitglied um ein Bündel bitten: kreisnetz export bundle -o DATEI
+error-not_found-pattern = Kein Eintrag passt zu „{ $pattern }“
+hint-not_found-pattern = kreisnetz recover --dry-run listet die Einträge auf
+error-expectation_failed-recover = Der neue Katalog wurde nicht signiert: { $why }
+hint-expectation_failed-recover = ist keine höhere Epoche möglich, besitzt jemand anderes Ihren Wiederherstellungsschlüssel: kreisnetz hilfe recovery
+
+help-command-recover =
+    kreisnetz recover: veröffentlicht Ihren Katalog mit neuen Schlüsseln
+
+    Nach Verlust des Rechners oder Diebstahl des Schlüssels; bei angehaltenem
+    Knoten. Vor dem Signieren sehen Sie eine Vorschau. Mehr: hilfe recovery
+
+      --sheet DATEI        das Wiederherstellungsblatt, für jedes einmal; sonst
+                           wird der Schlüssel abgefragt
+      --from DATEI         den Katalog aus dieser Sicherung oder diesem Bündel
+      --drop NAME          diesen Eintrag weglassen; 'spam-*' für mehrere
+      --keep NAME          diese neuere Änderung übernehmen; '*' für alle
+      --network DATEI      die Netzdatei, falls die des Blatts fehlt oder alt ist
+      --offline            keinen anderen Knoten fragen
 
 help-topic-recovery =
-    Die Wiederherstellung gibt einem Kreis neue Wurzelschlüssel, wenn seine
-    verloren sind, oder gestohlen samt den Folgeschlüsseln. Sie dauert 14 Tage, in
-    denen alle sie sehen.
+    Wiederherstellung
 
-      key recover                      die laufenden Anträge
-      key recover --claim reserve      mit den Folgeschlüsseln aus dem
-                                       anderen Gebäude: --root-dir
-      key recover --claim guardians --guardian A,B,C --to DATEI
-                                       durch die Kreise, die die Identität nennt:
-                                       3 von 5, 4 von 7, 5 von 9
-          --officer ORDNER --next-dir ORDNER   wohin die neuen Schlüssel kommen,
-                                       wie bei init
-          --new-dir ORDNER             alle in einen Ordner
-          --passphrase-dir ORDNER      je neuem Kennwort eine Datei
-      key recover --consent DATEI      bei einem Treuhänder, der die Ziffern verglich
-      key recover --apply DATEI        Antrag oder Vollzug, auf dem Knoten
-      key recover --veto --root-dir D  ein bisheriger Wurzelschlüssel hebt auf; nicht
-                                       bei zwei Treuhändern mehr als nötig
-      key recover --complete --root-dir NEU   nach 14 Tagen, durch dieselben;
-                                       mit Treuhändern: --to DATEI, --consent, --apply
-          --close NR                   der letzte Stand, der gilt
+    Der Wiederherstellungsschlüssel auf Ihrem Blatt weist Ihren Kreis aus. Er
+    liegt auf keinem Rechner. Mit ihm erzeugt kreisnetz recover neue Schlüssel für
+    den Knoten und signiert Ihren Katalog erneut. Frühere Schlüssel gelten danach
+    nicht mehr.
 
-    Vernichten Sie danach die früheren Wurzelschlüssel. Schon einer genügt, um
-    einem Antrag, der nicht vor Einspruch geschützt war, noch nachträglich zu
-    widersprechen, und Kreise, die später beitreten, würden dem glauben.
+    Rechner verloren: Führen Sie kreisnetz recover auf einem neuen Rechner aus.
+    Katalog und Dateien kommen von anderen Knoten. Einstellungen und Entwürfe
+    holen Sie vorher mit kreisnetz backup restore DATEI zurück. Ohne Sicherung
+    stellen Sie dem Befehl bei Bedarf Proxy oder private Adressen voran:
+      KREISNETZ_PROXY__URL=http://proxy.intern:3128
+      KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
 
-    key succeed --successor KREIS --reason merged|split|dissolved benennt, wer an
-    die Stelle dieses Kreises tritt (--effective 2027-01-01, sonst heute); jeder
-    Nachfolger nennt ihn bei der Einrichtung: kreisnetz init --from.
+    Schlüssel gestohlen: Ist der Rechner noch vertrauenswürdig, halten Sie den
+    Knoten an und führen dort kreisnetz recover aus. Anderswo signierte Änderungen
+    werden rückgängig gemacht. Auf einem neuen Rechner geben Sie mit --from eine
+    Sicherung von vor dem Diebstahl an oder lassen fremde Einträge mit --drop weg.
+
+    Eine Sicherung von nach dem Diebstahl enthält die fremden Einträge, ebenso
+    ein daraus wiederhergestellter Datenordner. Prüfen Sie die Liste von recover.
+
+    Blatt verloren oder gestohlen: Legen Sie mit kreisnetz init in einem leeren
+    Datenordner eine neue Identität an und bitten Sie Ihre Bürgen, für diese statt
+    für die alte zu bürgen.

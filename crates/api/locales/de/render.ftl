@@ -14,10 +14,8 @@ admission-founding = Gründer
 admission-admitted = aufgenommen
 admission-pending = wartet auf Aufnahme
 admission-conflict = Konflikt
-admission-frozen = eingefroren
 admission-blocked = gesperrt
 freshness-current = aktuell
-freshness-frozen = eingefroren
 freshness-stale = veraltet
 freshness-withdrawn = zurückgezogen
 
@@ -44,10 +42,6 @@ column-summary = Zusammenfassung
 sheet-ags = Amtlicher Schlüssel
 column-freshness = Aktualität
 column-effort = Aufwand
-column-place = #
-column-event = Ereignis
-column-made = Erstellt
-column-key-for = Schlüssel
 column-digits = Prüfziffern
 column-seq = Nr.
 column-epoch = Epoche
@@ -131,7 +125,6 @@ show-signature-witnessed =
     }
 show-stale = veraltet: Der Anbieter hat den Eintrag nicht erneuert, oder seine Frist ist vorbei
 show-withdrawn = vom Anbieter zurückgezogen
-show-frozen = eingefroren: Der Anbieter hat zwei Kataloge signiert, die sich widersprechen; dieser Eintrag ist neuer als ihr gemeinsamer Stand
 show-altered = aus den Texten wurden unsichtbare Zeichen entfernt; --json hat sie
 
 proof-says-entry = { $file }: { $name } führt { $ref } im Katalog, den der Kreis am { $day } signiert hat, Nr. { $seq }
@@ -139,9 +132,6 @@ proof-says-withdrawn = { $file }: { $name } hat { $ref } zurückgezogen ({ TERM(
 proof-says-absent = { $file }: { $name } führt kein { $ref } im Katalog, den der Kreis am { $day } signiert hat, Nr. { $seq }
 proof-entry = Eintrag
 proof-digest = SHA-256
-proof-valid = Gültig
-proof-valid-until = bis { $day }
-proof-expired = am { $day } abgelaufen; fordern Sie einen aktuellen Nachweis an
 proof-witnessed = Bezeugt
 proof-witnessed-by-none = in dieser Datei von keinem anderen Kreis
 proof-witnessed-by =
@@ -154,7 +144,10 @@ proof-digits = Prüfziffern
 proof-digits-same = { $digits }: dieselben wie angegeben
 proof-digits-different = { $digits }: weichen von den angegebenen ab
 proof-digits-unchecked = { $digits }: nicht verglichen; fragen Sie { $name } am Telefon danach
-proof-contradicted = { $name } hat widersprüchliche Kataloge signiert. Einen anderen mit der Nr. { $seq } bezeugen: { $names }.
+proof-contradicted = Einen anderen Katalog mit der Nr. { $seq } bezeugen: { $names }. Der Rechner von { $name } wurde zurückgesetzt oder kopiert, oder der Schlüssel wurde gestohlen; der Katalog in diesem Nachweis kann unterlegen sein.
+proof-superseded = { $name } hat den Schlüssel der Epoche { $epoch } inzwischen ersetzt. Dies ist nicht der aktuelle Katalog; dass er vorher signiert wurde, können nur Zeugen belegen.
+proof-witnesses-superseded = Diese Zeugen haben den verwendeten Schlüssel inzwischen ersetzt; ihre Aussagen können gefälscht sein: { $names }
+warning-epochs_unchecked = die Kataloge dieses Knotens waren nicht lesbar, deshalb wurde nicht auf ersetzte Schlüssel geprüft; den Grund nennt kreisnetz status
 proof-limits = Der Nachweis belegt nicht, dass der Katalog noch aktuell, der Schlüssel noch gültig oder der Inhalt sachlich richtig ist.
 proof-written = Geschrieben: { $file }, { $size }
 proof-would = Vorschau: { $file } wird geschrieben, { $size }. Es wurde nichts gespeichert.
@@ -164,10 +157,9 @@ proof-fault-too_large = die Datei ist länger, als ein Nachweis sein darf
 proof-fault-form = die Datei ist kein Nachweis, oder sie wurde beschädigt
 proof-fault-version = dafür braucht es ein neueres kreisnetz
 proof-fault-network = die Datei gehört zu einem anderen Netz
-proof-fault-identity = die Schlüssel des Kreises gehören nicht zusammen
+proof-fault-identity = die Identität des Kreises ist ungültig
 proof-fault-head = der signierte Katalog ist nicht lesbar
 proof-fault-signature = der Schlüssel des Kreises hat diesen Katalog nicht signiert
-proof-fault-publisher = der Katalog gehört einem anderen Kreis als die Schlüssel
 proof-fault-leaf = die Katalogzeile gehört zu einem anderen Eintrag
 proof-fault-path = der Eintrag steht nicht im Katalog
 proof-fault-entry = der Eintrag weicht vom signierten Inhalt ab
@@ -199,7 +191,7 @@ status-head =
     Epoche { $epoch }, Nr. { $seq }, { $entries ->
         [one] 1 Eintrag
        *[other] { $entries } Einträge
-    }, gültig bis { $expires }
+    }, signiert am { $issued }
 status-replica = Bestand
 status-replica-reconciled =
     { $entries ->
@@ -219,7 +211,30 @@ status-replica-never =
     }, noch nicht abgeglichen
 status-members = Mitglieder
 status-members-count = { $admitted } aufgenommen, { $pending } im Aufnahmeverfahren
-status-members-trouble = { $admitted } aufgenommen, { $pending } im Aufnahmeverfahren, { $conflict } im Konflikt, { $frozen } eingefroren
+status-members-trouble = { $admitted } aufgenommen, { $pending } im Aufnahmeverfahren, { $conflict } im Konflikt
+status-foreign = Anderswo signierte Stände
+foreign-title = Epoche { $epoch }, Nr. { $seq }, datiert auf den { $issued }, bemerkt am { $seen }
+foreign-unmerged = sein Katalog ist nicht übernommen; was er ändert, ist unbekannt
+foreign-unchanged = kein Eintrag geändert
+foreign-skipped = vorangehende Stände, die dieser Rechner nie gesehen hat: { $count }; was sie zwischenzeitlich veröffentlicht haben, ist unbekannt
+foreign-changed =
+    fremde Änderungen, jetzt veröffentlicht: { $slugs }{ $more ->
+        [0] {""}
+       *[other] {" "}und { $more } weitere
+    }
+foreign-withdrawn = { $slug } (zurückgezogen)
+foreign-recalled = { $slug } (ZURÜCKGERUFEN)
+foreign-lost =
+    verdrängte Fassungen, unter conflicts/ gesichert: { $slugs }{ $more ->
+        [0] {""}
+       *[other] {" "}und { $more } weitere
+    }
+foreign-lost-unsaved =
+    verdrängte Fassungen, noch nicht alle unter conflicts/ gesichert (siehe Protokoll): { $slugs }{ $more ->
+        [0] {""}
+       *[other] {" "}und { $more } weitere
+    }
+foreign-unlisted = nicht aufgeführt, zwischen den ersten 16 und den letzten 16: { $count }
 status-inbox = Posteingang
 status-unread =
     { $count ->
@@ -294,58 +309,15 @@ publisher-id = Kennung
 publisher-digits = Prüfziffern
 publisher-path = Aufnahme
 publisher-rival = Gleicher AGS
-publisher-identity = Identität
 publisher-heads = Stände
 publisher-heads-more = { $count } ältere zeigt --json
-event-inception = Einrichtung
-event-delegation = Vollmacht
-event-rotation = Schlüsselwechsel
-event-revocation = Widerruf
-event-claim = Wiederherstellung beantragt
-event-veto = Einspruch
-event-recovery = Wiederherstellung
-event-succession = Nachfolge
-event-void = { $event } (ungültig)
-key-root = Wurzel
-key-next = Folge
-key-signing = Signatur
+publisher-conflict = { $name } hat zwei Kataloge mit der Nr. { $seq } signiert. Der Rechner wurde zurückgesetzt oder kopiert, oder der Schlüssel wurde gestohlen. Es gilt der ranghöhere Stand.
+publisher-conflict-lower = Unterlegener Stand
+publisher-conflict-higher = Ranghöherer Stand
 head-first = erster
 head-linked = lückenlos
 head-gap = Lücke
 head-oldest = ältester hier
-publisher-frozen = zwei signierte Stände widersprechen sich; der Katalog ist bei Nr. { $seq } eingefroren, Neueres wird nicht durchsucht
-publisher-frozen-whole = zwei signierte Stände widersprechen sich vom ersten an; nichts vom Katalog wird durchsucht
-publisher-voided = der vorliegende Katalog gilt nicht mehr: Sein Schlüssel wurde widerrufen, seine Epoche geschlossen oder sein Zweig verworfen; nichts davon wird durchsucht
-publisher-contested = zwei Ereignisse der Identität widersprechen sich; Bisheriges bleibt, Neueres wird nicht angenommen
-publisher-healed = zwei signierte Stände widersprachen sich; der Widerspruch ist bereinigt, der Katalog gilt wieder vollständig
-publisher-proof = Beweis
-publisher-known = Bekannt
-publisher-known-since = seit { $day }
-publisher-head = Stand
-publisher-contrary = Epoche { $epoch }, Nr. { $seq }, { $day } { $digest }
-publisher-more =
-    { $count ->
-        [one] 1 weiterer Beweis wurde gezählt
-       *[other] { $count } weitere Beweise wurden gezählt
-    }
-publisher-next =
-    Weiter: den Kreis anrufen und die Prüfziffern vergleichen.
-    Er kann den Widerspruch mit seinen Wurzelschlüsseln bereinigen.
-publisher-next-own =
-    Weiter: die zweite Kopie dieses Knotens anhalten (zurückgespielte Sicherung,
-    geklonter Rechner). Den Ordner behalten, dessen Katalog weitergeht, dann mit
-    den Wurzelschlüsseln eine Epoche eröffnen, die beide Stände auflöst:
-    kreisnetz key delegate --new-epoch --root-dir ORDNER
-publisher-next-call =
-    Weiter: den Kreis anrufen und die Prüfziffern vergleichen.
-    Seine Wurzelschlüssel entscheiden, dann veröffentlicht er neu; hier ist nichts zu tun.
-publisher-next-contested-own =
-    Weiter: klären, wer das andere Ereignis signiert hat; war es im Kreis niemand,
-    sind Wurzelschlüssel in fremden Händen. Nur ein Schlüsselwechsel klärt das,
-    und diese Version kann ihn auf einer strittigen Identität nicht entwerfen.
-publisher-next-voided-own =
-    Weiter: mit den Wurzelschlüsseln in einer neuen Epoche einen Signierschlüssel bevollmächtigen,
-    dann veröffentlichen: kreisnetz key delegate --new-epoch --root-dir ORDNER
 adoptions-none = Ihr Kreis hat noch keine Nachnutzung gemeldet.
 adoptions-next-none = Weiter: kreisnetz suche WORT
 adoptions-count =
@@ -373,6 +345,10 @@ publish-held =
         [one] 1 anderen Knoten
        *[other] { $count } anderen Knoten
     } vorhanden: { $names }
+publish-not-held = Noch hat kein anderer Knoten den Empfang bestätigt. Lassen Sie den Knoten laufen; er gibt die Änderung weiter.
+acknowledge-nothing = Es gibt nichts zu bestätigen.
+acknowledge-plan = Bestätigen Sie diese Stände nur, wenn dieser Rechner zurückgesetzt oder kopiert wurde. Die fremden Änderungen bleiben dann veröffentlicht, und der frühere Katalog wird nicht länger aufbewahrt. Andernfalls ist der Signierschlüssel gestohlen: Führen Sie dann `kreisnetz recover` aus.
+acknowledge-done = Bestätigt.
 publish-files-held =
     { $count ->
         [0] Die Dateien von { $slug } hat bisher nur dieser Knoten. Lassen Sie ihn laufen, bis andere sie geholt haben.
@@ -439,21 +415,16 @@ init-network =
 init-not-admitted = Noch nicht aufgenommen. Sie können bereits suchen und nachnutzen; andere finden Ihren Katalog nach der Aufnahme
 init-would = Vorschau: Schlüssel und Einstellungen für { $publisher }:
 init-home = Ordner
-init-roots = Wurzelschlüssel
-init-next_keys = Folgeschlüssel
-init-passphrases = Kennwörter
+init-sheet = Wiederherstellungsblatt
+init-print = Drucken Sie das Wiederherstellungsblatt, legen Sie es in den Tresor und löschen Sie die Datei. Mit ihm wird festgelegt, wer in Ihrem Namen veröffentlichen darf; es lässt sich nicht erneut erzeugen
 init-signs = Nach Ihrer ersten Veröffentlichung signiert der Knoten automatisch Änderungen seiner Adresse und einmal wöchentlich den unveränderten Katalog
-init-next =
-    Weiter: { $commands }
-    Verwahren Sie die Wurzelschlüssel an getrennten Orten.
+init-next = Weiter: { $commands }
 
 version-plain = kreisnetz { $version } ({ $target }), Format { $format }, Landkreise Stand { $counties }, { $licence }
 version-revision = kreisnetz { $version } ({ $revision }, { $target }), Format { $format }, Landkreise Stand { $counties }, { $licence }
 origin-default = eingebaut
 
-warning-keys_together = neue Schlüssel liegen zusammen auf einem Datenträger oder auf dem dieses Knotens: { $where }. Trennen Sie sie vor dem Betrieb: kreisnetz hilfe officers
 warning-drafts_not_noted = Welche Entwürfe veröffentlicht sind, ließ sich nicht notieren ({ $where }); das nächste `veröffentlichen` könnte rückgängig machen, was `nachnutzen` und `zurückziehen` ändern
-warning-held_by_too_few = Weniger Knoten als gewünscht haben den neuen Katalog bisher; er verbreitet sich weiter
 warning-unknown_kind = { $where }: eine Art, die diese Version nicht kennt
 warning-newer_version = { $where }: für eine neuere Version des Formats geschrieben
 warning-entry_broken = { $where }: verletzt eine Regel für Einträge dieser Art
@@ -509,6 +480,8 @@ inbox-count =
 inbox-next = Weiter: { $command }
 inbox-read = Gelesen: kreisnetz posteingang gelesen { $id }
 inbox-what-recall = RÜCKRUF
+inbox-what-files_unconfirmed = Dateien unbestätigt
+inbox-files-unconfirmed = Schlüssel des Anbieters womöglich gestohlen: dort nachfragen
 inbox-what-refused = nicht auffindbar
 inbox-what-withdrawn = zurückgezogen
 inbox-what-confirm_due = bestätigen
@@ -529,6 +502,7 @@ warning-events_lost = Ältere Änderungen sind nicht mehr gespeichert; die Anzei
 warning-false_checksum = Die Dateiliste nennt eine falsche Prüfsumme; die Dateien werden nicht herausgegeben
 warning-inbox_full = Berücksichtigt sind nur die { $where } dringendsten Meldungen
 warning-recalled = { $where } wurde vom Anbieter ZURÜCKGERUFEN: vor weiterer Nutzung bitte nachfragen
+warning-files_unconfirmed = Die mit { $where } übernommenen Dateien sind unbestätigt: Der Anbieter hat seinen Signierschlüssel ersetzt und sie seither nicht wieder veröffentlicht. Der alte Schlüssel war womöglich gestohlen. Bitte fragen Sie dort nach, ob sie von ihm stammen
 warning-index_rebuilding = Der Suchindex wird gerade neu angelegt; manche Einträge werden noch nicht gefunden
 
 show-recalled = Vom Anbieter ZURÜCKGERUFEN. Gezeigt wird die Version, die dieser Kreis nachnutzt. Fragen Sie den Anbieter, bevor Sie weitermachen.
@@ -583,69 +557,3 @@ compare-open_source = Offener Quelltext
 compare-call = Aufruf
 yes = ja
 no = nein
-
-# Schlüssel der eigenen Identität und Vollmachten.
-key-publisher = Anbieter
-key-until =
-    Der Signierschlüssel ist bevollmächtigt bis { $day }, noch { $days ->
-        [one] 1 Tag
-       *[other] { $days } Tage
-    }
-key-next-renew =
-    Weiter: Knoten anhalten, dann
-      kreisnetz key delegate --root-dir ORDNER       mit den Wurzelschlüsseln vor Ort
-      kreisnetz key delegate --to DATEI              um es den Beauftragten zu bringen
-key-plan = Wurzelschlüssel von { $name } bevollmächtigen einen Schlüssel dieses Knotens, den Katalog zu signieren.
-key-plan-epoch = Epoche { $epoch } beginnt: Ab der ersten Veröffentlichung darin sind weitere Signaturen anderer Kopien dieses Knotens ungültig.
-key-plan-others = Andere sehen mit dem nächsten Stand eine neue Vollmacht; am Katalog ändert sich nichts.
-key-plan-back = Sie gilt, bis sie abläuft, ersetzt oder widerrufen wird.
-key-go-on = Weiter? [J/n]
-key-passphrase = Kennwort von { $file } (wird nicht angezeigt):
-key-passphrase-again = Das Kennwort ist falsch. Kennwort von { $file }:
-key-drafted = Entworfen in { $file }; der neue Schlüssel bleibt auf diesem Knoten und hat schon signiert. Der Knoten darf solange wieder laufen.
-key-signed = { $file } ist von { $found } von { $needed } Wurzelschlüsseln signiert
-key-applied = Der neue Signierschlüssel gilt bis { $day }
-key-guard-renewed = Der Signaturzähler wurde in der neuen Epoche neu angelegt; die alte Datei endet auf .retired
-key-signer = Neuer Schlüssel
-key-replaces = Ersetzt
-key-valid = Gültig
-key-valid-days = { $begin } bis { $end }
-key-epoch = Epoche
-key-signatures = Signaturen
-key-signatures-of = { $found } von { $needed } Wurzelschlüsseln
-key-resolves = Bereinigte Stände
-key-next-command = Weiter: { $command }
-key-next-run = Weiter: kreisnetz run
-
-# Widerrufe und Wechsel der Wurzelschlüssel.
-key-plan-revocation = Wurzelschlüssel von { $name } erklären einen Signierschlüssel für nichtig.
-key-plan-revocation-others = Andere verwerfen seine Stände nach dem letzten gültigen und sehen den Grund; bis ein neuer Schlüssel bevollmächtigt ist, wird nichts veröffentlicht.
-key-plan-revocation-back = Ein Widerruf ist endgültig. Weiter geht es mit einem neuen Schlüssel: kreisnetz key delegate --new-epoch
-key-plan-rotation = Die Folgeschlüssel werden Wurzelschlüssel von { $name } und ersetzen die bisherigen.
-key-plan-rotation-others = Andere sehen neue Wurzelschlüssel und eine neue Epoche; Vollmachten enden, und Stände nach dem letzten gültigen sind nichtig.
-key-plan-rotation-back = Das lässt sich nur durch einen weiteren Schlüsselwechsel ändern. Danach: kreisnetz key delegate
-key-listed = Die letzten Stände dieses Signierschlüssels; entscheiden Sie, welcher der letzte gültige ist.
-key-head = Stand
-key-head-told = Nr. { $seq }, Epoche { $epoch }, { $when }, { $entries ->
-        [one] ein Eintrag
-       *[other] { $entries } Einträge
-    }
-key-revoked = Nichtiger Schlüssel
-key-reason = Grund
-key-reason-stolen = gestohlen oder vielleicht gestohlen
-key-reason-lost = verloren
-key-reason-retired = nicht mehr benutzt
-key-last-good = Letzter gültiger Stand
-key-last-good-seq = Nr. { $seq }
-key-last-good-none = keiner
-key-new-root = Neue Wurzelschlüssel
-key-guardian = Treuhänder
-key-new-file = Neue Datei
-key-missing = Noch nötig
-key-missing-root = Wurzelschlüssel: { $root }
-key-missing-all = bisherige Wurzelschlüssel: { $root }, Folgeschlüssel: { $new }
-key-signatures-all = { $found } von { $needed } Schlüsseln
-key-drafted-other = Entworfen in { $file }. Der Knoten darf solange wieder laufen.
-key-signed-all = { $file } ist von { $found } von { $needed } Schlüsseln signiert
-key-revocation-applied = Der Signierschlüssel ist nichtig; bis zu einer neuen Vollmacht wird nichts veröffentlicht
-key-rotation-applied = Die Folgeschlüssel sind jetzt die Wurzelschlüssel; die Dateinamen bleiben gleich. Vernichten Sie die bisherigen Wurzelschlüssel

@@ -41,7 +41,6 @@ pending-next = Next: { $command }
 standing-pending = not admitted
 standing-lapsed = no member since { $since }; what it published is kept
 standing-conflict = its official key belongs to { $held_by }
-standing-succeeded = others stand in its place
 standing-blocked = blocked here by the local policy
 standing-unknown = vouched for; its identity is being asked for
 lack-counties =
@@ -84,9 +83,9 @@ vouch-withdraw = You will take back publicly that the identity of { $name } is w
 vouch-withdraw-go-on = Take the vouch back? [y/N]
 pending-hidden =
     { $count ->
-        [one] 1 more was put off, ignored, or
-       *[other] { $count } more were put off, ignored, or
-    } asked more than 90 days ago: kreisnetz pending --all
+        [one] 1 more was
+       *[other] { $count } more were
+    } postponed or ignored: kreisnetz pending --all
 trust-go-on = Were both rows of digits compared, and are they equal? Note it? [y/N]
 trust-digits = Compared
 trust-compared = yes, by a person at this node
@@ -99,8 +98,6 @@ hint-not_found-vouch = your vouches: kreisnetz vouch
 
 inbox-what-vouch_ending = vouch ends
 inbox-until = until { $day }
-publisher-now = Now
-warning-succeeded = its publisher has ended; in its place: { $where }
 
 help-command-vouch =
     kreisnetz vouch [COUNTY]: says publicly that an identity is who it says
@@ -112,7 +109,7 @@ help-command-vouch =
 
       --method phone,letter,meeting   how you compared; phone if absent
       --months 24          for how long, 24 at most
-      --expect SEQ         refuse unless the catalog is at this number
+      --expect SEQ         refuse unless the catalog is at this SEQ or EPOCH.SEQ
       --withdraw           take the vouch for COUNTY back
 
 help-command-pending =
@@ -126,8 +123,6 @@ help-command-pending =
       pending accept X     a member here without vouches, as trust X --allow
       pending later X      do not show it for 30 days
       pending ignore X     never show it; trust X --forget takes that back
-
-    Whoever nobody answers or vouches for is not shown after 90 days.
 
 help-command-trust =
     kreisnetz trust COUNTY: check digits to compare, and the local policy

@@ -9,8 +9,9 @@ backup-done =
        *[other] { $members } files
     }
 backup-would = Would write { $file }.
-backup-without = It holds no key and no signer guard; other counties' catalogs come back from the network.
-backup-unsigned = No delegated key signed it: nobody can tell later whether settings, policy or drafts were changed. Once a signing key is delegated (kreisnetz key delegate), make another.
+backup-without = It holds no key; other counties' catalogs come back from the network.
+backup-unsigned = It is not signed, because this machine lacks the county's current signing key: nobody can tell later whether settings, policy or drafts were changed. Make another after kreisnetz recover.
+warning-backup_during_alarm = this backup may contain a thief's entries, because heads that were signed elsewhere are not acknowledged; no older backup was removed. See: kreisnetz status
 backup-unsigned-restored = The key of the county did not sign this backup: look through config.toml, policy.toml, network.toml and the drafts before the node runs.
 backup-digits = Check digits
 backup-outside = Outside the home, and not in it: { $paths }
@@ -34,14 +35,8 @@ backup-restored =
         [one] 1 entry
        *[other] { $entries } entries
     }
-backup-would-begin = Would make a home of { $county } without a backup, in { $home }; the catalog comes from other counties.
-backup-begun = A home of { $county } without a backup, in { $home }; its catalog and files come from other counties
 backup-replaced = Before
-backup-peer-id = Peer id
-backup-restored-next =
-    Next: kreisnetz run, until kreisnetz status shows the newest number: it comes from other counties.
-    Then stop it, and: kreisnetz key delegate --new-epoch --root-dir DIR
-    The node has a new transport key: put its peer id into the draft "node".
+backup-restored-next = Next: kreisnetz recover, with the recovery sheet. It creates the keys and fetches your newest catalog.
 backup-none = No backup is there.
 
 error-import_invalid-backup = { $file } is not a backup: { $why }
@@ -51,7 +46,7 @@ error-signature_invalid-backup = { $file } is complete, but the key of its count
 error-proof_invalid-backup = the catalog in { $file } does not prove itself
 error-already_initialised-restore = { $home } is not empty
 
-hint-import_invalid-identity = init wrote identity.cbor beside the root keys
+hint-import_invalid-identity = init writes identity.cbor into the home
 hint-import_invalid-backup = kreisnetz backup create DIR makes one
 hint-hash_mismatch-backup = take another copy of it, or an older one: kreisnetz backup list DIR
 hint-signature_invalid-backup =
@@ -72,9 +67,5 @@ help-command-backup =
       backup restore FILE      into an empty home, while no node runs
           --replace            into a used one, whose content is moved aside
           --unsigned           even one that the county did not sign
-      backup restore --identity identity.cbor --network network.toml
-                               without a backup: init wrote identity.cbor beside
-                               the root keys; all else comes from other counties
-          --contact MAIL       the role mailbox for the settings
 
-    After restore nothing is signed before root keys open a new epoch.
+    A restored home has no keys: kreisnetz recover creates them.

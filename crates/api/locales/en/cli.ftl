@@ -45,15 +45,11 @@ init-county = County (name or AGS):
 init-name = Name of the municipality:
 init-contact = Role mailbox:
 init-proxy = Proxy on the way to the internet, such as http://proxy.intern:3128 (empty: as the environment says, none: no proxy):
-init-officer = Root key of officer { $officer } of { $officers } to (a USB stick of its own):
-init-officer-second = Root key of officer { $officer } of { $officers } to (empty: all keys into the first folder, to try it out):
-init-next_dir = Next keys, which replace lost or stolen ones, to (a medium for another building):
 init-for = For: { $name }, { $land }, AGS { $ags }
-init-plan = Plan: config.toml, signing, transport, root and next keys. Go on? [Y/n]
-officer-turn = Officer { $officer } of { $officers }: press Enter when only you see the screen.
-officer-passphrase = This passphrase opens { $files }. Write it down and keep it apart from them; nobody can show it again.
-officer-open_file = note: others on this machine can read the passphrase in { $file }; to keep it yours: chmod 600 { $file }
-officer-noted = Written down? Press Enter, and it disappears.
+init-plan = Next: config.toml, the node's keys, and your recovery sheet. Go on? [Y/n]
+init-copied = Written down? Press Enter, and it disappears.
+init-group = Group { $group } of the key:
+init-group-wrong = That does not match. Press Enter to see the key again, and correct your copy.
 init-unchanged = note: this identity is there already; nothing was changed
 
 config-ok = The settings are in order.
@@ -66,7 +62,5 @@ config-would-set = Would set { $key } to { $value } (now { $before }). Nothing w
 publish-go-on = This will be signed and published in the name of your county; copies cannot be called back. Sign it? [y/N]
 withdraw-go-on = Everybody will see that it was withdrawn; copies that others have stay with them. Sign it? [y/N]
 adopt-go-on = Everybody will see what your county does with it. Sign it? [y/N]
+acknowledge-go-on = Acknowledge them? [y/N]
 
-publish-last-head =
-    You state that nothing newer was ever signed for this county, on no other machine and not after the backup that was restored.
-    If that is wrong, all others freeze this catalog until the root keys open a new epoch. State it? [y/N]

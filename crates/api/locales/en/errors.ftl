@@ -15,9 +15,6 @@ error-usage-missing =
         [COMMAND] a command
        *[other] { $missing }
     } is missing
-error-usage-officers = --officer is given { $found } times, for { $keys } root keys
-error-usage-officers_together = { $folder } is named twice; root keys of two officers, and the next keys, do not belong together
-error-usage-passphrase_beside_key = the passphrases in { $passphrases } would lie beside the keys in { $keys }, and protect nothing
 error-usage-no_value = { $flag } needs a value
 error-usage-conflict = { $flag } and { $other } exclude each other
 error-usage-repeated = { $flag } was given twice
@@ -30,8 +27,7 @@ error-usage-query_filters = the filters have { $number } values together; at mos
 error-usage-query_offset = { $number } hits cannot be left out; at most { $limit }
 error-usage-dash = "-" means standard output; this needs the name of a file
 error-usage-terminal = a file is not written to a terminal; redirect it, or name a file with -o
-error-usage-text_file = { $file } is not a text file: { $why }
-error-usage-offered = files are offered for version { $offered } only, not for { $version }; leave out --to
+error-usage-offered = files are offered for version { $offered } only, not for { $version }; add --update to adopt that version
 error-usage-costs = the costs of this adoption for { $year } are stated item by item; change them in the draft
 error-usage-personal_note = "{ $value }" in --note looks like a name or a telephone number; the note is public, so name the office instead
 error-usage-row = there is no row { $row } in the last list
@@ -40,7 +36,6 @@ error-usage-reference = "{ $ref }" does not name an entry; write county/name in 
 error-usage-reason = { $reason }
 error-usage-wrong_proxy = --proxy { $value } is not an address of a proxy
 error-usage-flag = "{ $value }" is not a valid value for { $flag }
-error-usage-guardians = 0, 5, 7 or 9 guardians of at least three Länder; there are { $found } of { $lands }
 error-usage-address =
     "{ $address }" cannot be dialled: { $why ->
         [not_allowed] a private address, which network.private_ranges does not allow
@@ -68,8 +63,6 @@ error-unknown_field-field = unknown field "{ $field }"; known: { $known }
 
 error-missing_input = a value is missing
 error-missing_input-flag = { $flag } is missing
-error-missing_input-terminal = new passphrases are shown to people at a terminal, and there is none here
-error-missing_input-passphrase = the passphrases of { $flag } do not open the key
 
 error-ambiguous = the name stands for more than one
 error-ambiguous-candidates = "{ $name }" stands for { $candidates }
@@ -93,8 +86,6 @@ error-not_found-adopted_version = the version of { $ref } that was adopted was n
 error-not_found-message = there is no message { $message }
 error-not_found-draft = there is no draft "{ $draft }"
 error-not_found-key = there is no setting "{ $key }"
-error-not_found-own_head = an own head with seq { $seq } is not held any more, or not yet
-error-not_found-signing_key = this identity never had a signing key { $digits }
 error-not_found-file = there is no file { $file }
 error-not_found-topic = there is no help topic "{ $topic }"
 error-not_found-path = the node knows no { $path }
@@ -111,9 +102,7 @@ error-no_hits-query = nothing was found for "{ $query }"
 error-expectation_failed = the catalog is not at the expected number
 error-expectation_failed-expected = the catalog is at seq { $actual }, not { $expected }
 error-expectation_failed-shown = what would be signed is no longer what was shown; nothing was signed
-error-expectation_failed-voided = root keys voided the newest own head: publish first, so that what it changed is taken back
-error-expectation_failed-event = the event does not follow this identity: { $why }
-error-expectation_failed-signed_before = according to { $file }, a different key event was already signed for this state of the identity
+error-expectation_failed-alarm = the list of heads that this machine did not sign has changed; nothing was acknowledged
 
 error-already_initialised = the home holds an identity already
 error-already_initialised-home = { $home } holds the identity of { $publisher } already
@@ -136,6 +125,8 @@ error-vouch_limit = this year's vouches are used up
 
 error-recalled = the entry was recalled by its publisher
 error-recalled-ref = { $ref } was recalled by its publisher
+error-files_unconfirmed = these files are unconfirmed and are not handed out
+error-files_unconfirmed-ref = the files of { $ref } are unconfirmed and are not handed out: their publisher has replaced its signing key and has not published them again
 
 error-declined = declined; nothing was done
 
@@ -149,8 +140,6 @@ error-import_invalid-line = { $file }:{ $line }:{ $column }: { $reason }
 error-import_invalid-file = { $file } cannot be imported
 error-import_invalid-not_a_file = { $file } is not an ordinary file
 error-import_invalid-not_text = { $file }, line { $line }: no text in UTF-8
-error-import_invalid-key_event = { $file } is not a file of a key event: { $why }
-error-import_invalid-key_event_kind = the file holds another event than this command is for
 
 error-too_large = it is over its limit
 error-too_large-file = { $file } has more than { $limit } bytes
@@ -158,7 +147,6 @@ error-too_large-limit = it is larger than { $limit } bytes
 error-too_large-entry = { $slug } has { $actual } bytes, more than an entry may have
 error-too_large-why = the catalog would be over its limit: { $why }
 error-too_large-catalog = the catalog would have more than { $limit } entries or { $mib } MiB
-error-too_large-identity = the identity has { $limit } events, no more are taken
 
 error-not_initialised = there is no identity here yet
 error-not_initialised-home = there is no identity in { $home } yet
@@ -204,16 +192,10 @@ error-permission_denied-mode = others can read { $path } (mode { $mode })
 error-permission_denied-path = not permitted: { $path }
 error-permission_denied-socket = not permitted: { $socket }
 error-permission_denied-key_file = the key { $file } may not be read
-error-permission_denied-key_mode = others can read the key { $file } (mode { $mode })
 error-permission_denied-owner = { $home } belongs to { $owner }; { $user } must not run its node
-error-permission_denied-passphrase = the passphrase does not open { $file }, or the file was changed
 
 error-signature_invalid = a signature is not its publisher's
 error-signature_invalid-publisher = a signature is not that of { $publisher }
-error-signature_invalid-other_publisher = the event is about another county
-error-signature_invalid-event = a signature under the event is not valid
-error-signature_invalid-missing = { $found } of { $needed } root keys have signed
-error-signature_invalid-missing_new = { $found } of { $needed } former root keys and { $new } of { $keys } keys of the next set have signed
 
 error-hash_mismatch = the bytes are not those that were signed
 error-hash_mismatch-path = { $path }: the bytes are not those that were signed
@@ -229,52 +211,22 @@ error-not_admitted = the publisher is not admitted
 error-not_admitted-publisher = { $publisher } is not admitted
 
 error-blocked = the publisher is blocked here
+error-conflict = two heads with one number exist
+error-seq_exhausted = the catalog has reached the highest possible number; the signing key was stolen and can sign nothing more
+error-moved = the county has moved to another machine; this one signs nothing
+error-moved-epoch = the county has moved to another machine (epoch { $epoch }); this one signs nothing
 error-blocked-publisher = { $publisher } is blocked here
 
-error-equivocation = two heads with one number exist
-error-equivocation-own = this county signed two heads that contradict each other; nothing more is signed
-error-equivocation-why = two heads with one number exist: { $why }
 
-error-frozen = the catalog is frozen at its last common head
-error-frozen-publisher = the catalog of { $publisher } is frozen at its last common head
-error-frozen-cut_off = part of the catalog of { $publisher } is held back until a conflict is resolved; it is not exported, because portals would delete the missing entries
-error-frozen-own = two events of your own identity contradict each other; nothing is signed before the root keys decide
-error-frozen-succeeded = other counties have taken the place of this one; it publishes nothing more
 
-error-own_head_unconfirmed = peers have not confirmed your own head yet
-error-own_head_unconfirmed-waits =
-    { $waits ->
-        [ahead] another county holds a newer catalog of this one, as after a restored backup; it is being fetched, and nothing is signed before
-        [nobody] since the start no other county's node was reached that could say whether a newer catalog of this one exists; nothing is signed before
-        [soon] the connected counties are being asked for a newer catalog of this one, which takes a few seconds; nothing is signed before
-       *[answers] { $answered } of { $needed } counties have said since the start that no newer catalog of this one exists; nothing is signed before, from { $until } on one is enough
-    }
-error-own_head_unconfirmed-second_process = another process signs for this county; nothing is signed here while it is active, and for ten minutes after
-error-own_head_unconfirmed-set_back = this machine signed No. { $newer } since it was started, which this data folder does not know; without it nothing is signed
 
-error-seq_reserved = the next number may have been signed elsewhere
-error-seq_reserved-reason = the next number may have been signed elsewhere: { $reason }
-error-seq_reserved-why = the next number may have been signed elsewhere: { $why }
-error-seq_reserved-new_epoch = the signer guard is missing or of another copy of this node: only a new epoch is safe
 
 error-key_missing = a key is missing
 error-key_missing-path = the key { $path } is missing or cannot be read
 error-key_missing-file = the key { $file } is missing
-error-key_missing-delegation = the signing key has no valid delegation: { $why }
-error-key_missing-other_key = another key is delegated than the one under keys/
-error-key_missing-root = { $needed } root keys of this identity are needed, { $found } are in { $folders }
-error-key_missing-delegated = { $file } delegates to a key that this node does not have
-error-key_missing-next = { $needed } keys of the next set are needed, { $found } are in { $folders }
-error-key_missing-none_delegated = no signing key is delegated
 
-error-key_expired = the delegation of the signing key has ended
-error-key_expired-expired = the delegation of the signing key ended on { $expired }
 
-error-key_expired-not_begun = the signing key is valid from { $from } on, and this machine's clock shows { $now }
-error-key_revoked = the key was revoked
 
-error-clock_wrong = the clock of this machine is wrong; nothing is signed
-error-clock_wrong-own = this machine's clock shows { $own }, but it is { $others } at the other counties; they would not take what is signed now, so nothing was signed
 
 error-no_holder = no connected node holds the file
 

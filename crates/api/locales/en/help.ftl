@@ -18,11 +18,11 @@ help-top =
       pending · vouch · trust   who awaits admission · vouch · check digits
       proof · verify            write a proof file · check it offline
     Run a node
-      init · run · status · doctor · peers · config · key · backup · migrate
-      web · export · import · version · completions · man
+      init · run · status · doctor · peers · config · backup · recover · migrate
+      acknowledge · web · export · import · version · completions · man
 
     More: kreisnetz help COMMAND, or an error's name, or flags, environment,
-    exit-codes, formats, accessibility, admission, officers, reachability, recovery
+    exit-codes, formats, accessibility, admission, reachability, recovery
 
 help-global =
     Flags of every command
@@ -47,17 +47,11 @@ help-command-init =
       --name NAME          name of the municipality
       --partner NAME       an association, a company: no county, no AGS
       --contact MAIL       role mailbox, never a person's
-      --officer DIR        where the root key of an officer goes, a stick of its
-                           own; once for each of them: kreisnetz help officers
-      --next-dir DIR       where the next keys go: for another building
-      --root-dir DIR       all keys into one folder, to try the program out
-      --passphrase-dir DIR a file for each officer's passphrase, instead of
-                           showing it on the terminal
-      --root-keys 2/3      how many keys a set has, 9 at most, and how many of
-                           them must sign, always more than half
+      --sheet FILE         write the recovery sheet there instead of showing it;
+                           for printing if FILE ends in .html. Not in the home
+      --root-keys 2/3      three sheets, of which a recovery needs two
       --network FILE       the network file; else /etc/kreisnetz/network.toml
       --proxy ADDRESS      the proxy on the way to the internet, none for no proxy
-      --from COUNTY        the predecessor of this identity: see help recovery
 
 help-command-run =
     kreisnetz run: the node, in the foreground
@@ -98,22 +92,28 @@ help-command-doctor =
 help-command-publish =
     kreisnetz publish [SLUG…]: one signed head for all changes of your drafts
 
-      --expect SEQ         refuse unless the catalog is at this number
+      --expect SEQ         refuse unless the catalog is at this SEQ or EPOCH.SEQ
       --wait N             wait until N other nodes hold the new head
-      --last-head SEQ      states that No. SEQ is the newest head that was ever signed
-                           for this county, where no other county can say so;
-                           if it is not, the catalog is frozen until the root
-                           keys open a new epoch
 
     Without a SLUG, what `adopt` or `withdraw` changed since stays as it is.
 
 help-command-withdraw =
     kreisnetz withdraw SLUG: takes an entry back; a note with the reason stays
 
+    An earlier withdrawal can be changed to recall, legal or personal-data.
+
       --reason CODE        mistake, replaced, legal, recall, personal-data, merged
       --source NAME        instead of SLUG: ends the mirror of this source;
                            withdraws all its entries and deletes their drafts
-      --expect SEQ         refuse unless the catalog is at this number
+      --expect SEQ         refuse unless the catalog is at this SEQ or EPOCH.SEQ
+
+help-command-acknowledge =
+    kreisnetz acknowledge: accepts heads that this machine did not sign
+
+    `status` reports such heads until you acknowledge them. They are harmless
+    if somebody restored or cloned this machine. If nobody did, the signing key
+    is stolen: run `kreisnetz recover` instead. Entries that lost when the
+    catalogs were merged are saved as drafts in conflicts/.
 
 help-command-draft =
     kreisnetz draft: one TOML file an entry, under drafts/ of the home
@@ -171,47 +171,6 @@ help-command-show =
       --diff               what changed since the version your county adopted
       --file PATH -o FILE  fetch and verify one file of it, without adopting
 
-help-command-key =
-    kreisnetz key: the keys of your own identity
-    kreisnetz key delegate: root keys hand the signing to a new key
-
-    key show lists root, next and signing key by their check digits, and says
-    when the signing key is to be renewed: it is valid for 180 days at most.
-    key drill rehearses loss, theft and recovery with keys that are thrown away,
-    and prints a report. key delegate works on a home whose node is stopped, in
-    one of two ways.
-
-    With the root keys at hand:
-      --root-dir DIR       where root keys lie; once for every stick
-    Carried on a stick, so that no root key touches the node:
-      --to FILE            the node drafts it; the new key stays on the node
-      --sign FILE          an officer signs, with --root-dir, on any machine
-      --apply FILE         the node takes it
-
-      --days 180           how long the new key may sign
-      --new-epoch          after a lost signer guard, a second copy of the node,
-                           or two heads that contradict each other: heals them
-      --passphrase-file FILE   one a line instead of being asked; -: stdin;
-                           once for each officer's file
-
-    key revoke voids a signing key; without flags it lists the last heads.
-      --last-good SEQ      the last head that stands; those after it are void
-      --nothing-stands     no head of the key stands
-      --key "4821 …"       a former signing key, by its check digits
-      --reason stolen      or lost, or retired
-
-    key rotate makes the next set the root set; --root-dir names the sticks of
-    both sets, with --to as well (only public halves are read then).
-      --next-dir DIR       where the new next set is written: another building
-      --passphrase-dir DIR a file for each new passphrase, instead of showing it
-      --guardian COUNTY    who may recover the identity: 5, 7 or 9 times, of
-                           three Länder; absent, those of before stay
-      --no-guardians       nobody
-      --close SEQ          the last head that stands; the newest if absent
-
-    The log beside a root key, signed.log, refuses a second event that follows
-    the same one: two of them would freeze the catalog everywhere.
-
 help-command-proof =
     kreisnetz proof REF: writes one file that anyone checks offline
 
@@ -225,7 +184,8 @@ help-command-proof =
 help-command-verify =
     kreisnetz verify FILE…: checks proof files, without node, home and network
 
-    Exit: 0 all are valid, 20 invalid, 22 contradicting catalogs,
+    If this machine has a node, keys that were replaced since are reported.
+    Exit: 0 all are valid, 20 invalid, 22 two catalogs with one number,
     3 only some of the files are valid.
 
       --digits "4821 …"    the 32 check digits that the county told you by
@@ -296,8 +256,8 @@ help-command-adopters =
 help-command-publisher =
     kreisnetz publisher show COUNTY: identity, heads, and any conflicts
 
-    COUNTY is a slug, an AGS, a name or an id; self is one's own. The proofs of
-    a contradiction are bytes at GET /v1/publishers/COUNTY/equivocations.
+    COUNTY is a slug, an AGS, a name or an id; self is one's own. Two conflicting
+    heads are available as bytes at GET /v1/publishers/COUNTY/conflict.
 
 help-command-peers =
     kreisnetz peers: connections to other nodes
@@ -371,30 +331,6 @@ help-topic-admission =
     What you do: run the node, publish your first entries, and ask three
     counties to compare check digits with you by telephone and to vouch for you.
     kreisnetz pending says what is still missing.
-
-help-topic-officers =
-    Officers and their root keys
-
-    Root keys say who your county is. Three officers keep one each, say the heads
-    of IT, information security and administration; two of them must sign. So one
-    lost stick stops nothing, and one stolen stick is worth nothing.
-
-      kreisnetz init --officer /media/it --officer /media/security \
-                     --officer /media/head --next-dir /media/safe
-
-    Each officer takes the stick along, and writes down a passphrase that nobody
-    else sees. The next keys replace lost or stolen ones: they go into a safe in
-    another building. None of them stays on the node.
-
-    If all keys lie in one folder, move them before you go into operation, and
-    copy identity.cbor to each stick; it is not secret, but needed after a fire:
-
-      mv keys/root/root-1.key /media/it/      # and so on
-      mv keys/next /media/safe/
-
-    Commands with root keys take every stick that is there:
-
-      kreisnetz key delegate --root-dir /media/it --root-dir /media/head
 
 help-topic-reachability =
     Reachability

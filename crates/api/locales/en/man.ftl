@@ -16,7 +16,6 @@ man-topic-flags = OPTIONS
 man-topic-formats = FORMATS
 man-topic-accessibility = ACCESSIBILITY
 man-topic-admission = ADMISSION
-man-topic-officers = ROOT KEYS
 man-topic-reachability = REACHABILITY
 man-topic-recovery = RECOVERY
 man-files = FILES

@@ -22,11 +22,6 @@ migrate-undone =
     published meanwhile from other counties.
 migrate-undone-damaged =
     { migrate-undone }
-    The newer store was unreadable. If you changed keys after the upgrade, do not
-    use the root keys until kreisnetz key shows that change again.
+    The newer store was unreadable.
 error-disk_full-upgrade = no room to copy { $path } before its migration: { $needed_mib } MiB are needed, { $free_mib } MiB are free
 hint-disk_full-upgrade = free some space and try again, or install the previous version; the store is unchanged
-error-own_head_unconfirmed-missing = the store lacks your catalog No. { $newer }, which was signed here; nothing is signed until it is back
-hint-own_head_unconfirmed-missing =
-    wait until another county brings it: kreisnetz peers
-    if nobody received it: kreisnetz key delegate --new-epoch --root-dir DIR

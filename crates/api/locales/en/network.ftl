@@ -10,7 +10,7 @@ column-addresses = Addresses
 network-begun = Begun: { $name }. The file is { $file }; it names no founder yet.
 network-founded = Founded: { $name } by { $founders } founders. The file is { $file }.
 network-taken = Taken over: { $name } with { $founders } founders. A node that runs takes it up at its next start.
-network-send-begun = Give { $file } to every founder: each makes its identity with it, and gives you identity.cbor from beside its root keys, and the address of its node.
+network-send-begun = Give { $file } to every founder: each makes its identity with it, and gives you identity.cbor from its home, and the address of its node.
 network-send-founded = Give { $file } to every founder. Each rings another one up, under a number from its official page, and compares the digits of the network.
 network-compare = Call another founder on a number from its official website, and compare the digits of the network. The founders in the file decide who is admitted.
 network-gone = no founder any more: { $name }
@@ -27,7 +27,7 @@ error-expectation_failed-founded = the file of { $name } names its founders alre
 hint-usage-founder_address = for example: --address uelzen=/ip4/198.51.100.7/udp/4480/quic-v1/p2p/12D3KooW…
 hint-usage-founders_few = ask further counties to found with you: each runs kreisnetz init --network FILE, and gives you its identity.cbor
 hint-usage-founder_other =
-    if that identity is yours: restore its home, kreisnetz help backup
+    if that identity is yours: kreisnetz recover, with its sheet
     if not: whoever made the file was deceived; do not use it
 hint-expectation_failed-founded = begin with the file that kreisnetz network new wrote
 
@@ -44,7 +44,7 @@ help-command-network =
       network found FILE IDENTITY… -o FILE
                                    names the founders, at least 3 counties of 2
                                    Länder; IDENTITY is identity.cbor, which lies
-                                   beside a founder's root keys
+                                   in a founder's home
           --address COUNTY=ADDR    where a founder's node is reached, ending in
                                    /p2p/PEER; may be repeated
       network take FILE            puts a file with founders in the place of the

@@ -38,7 +38,6 @@ paper-report = { $ref } of { $day }, digest { $digest }
 
 open-none = The entries leave no point open.
 open-recalled = Recalled by its publisher; ask there for the reason.
-open-frozen = Its publisher signed contradicting catalogs; have the facts confirmed.
 open-discontinued = Its publisher is not continuing it at present.
 open-mirrored = The entry is mirrored from a public directory; its maker did not sign it.
 open-stale = The entry is outdated; have its publisher confirm it.

@@ -231,7 +231,6 @@ problem-config_wrong_duration = "{ $key }" is { $value }; allowed: a duration wi
 problem-config_wrong_size = "{ $key }" is { $value }; allowed: a size with its unit, such as 64MiB or 2GiB
 problem-config_wrong_text = "{ $key }" is { $value }; allowed: a text in quotation marks
 problem-config_wrong_list = "{ $key }" is { $value }; allowed: a list of texts such as ["a", "b"]
-problem-config_wrong_durations = "{ $key }" is { $value }; allowed: a list of durations such as ["60d", "30d"]
 problem-config_wrong_choice = "{ $key }" is { $value }; allowed: { $allowed }
 problem-config_wrong_share = "{ $key }" is { $value }; allowed: a share such as 5% or a size such as 2GiB
 problem-config_wrong_rate = "{ $key }" is { $value }; allowed: none, or a size a second such as 2MiB
@@ -244,4 +243,6 @@ problem-config_path_too_long = "{ $key }" makes a path of { $actual } bytes; a s
 
 problem-draft_withdrawn = withdrawn, so the draft is left alone; `kreisnetz publish { $slug }` publishes it again
 problem-draft_behind = nothing of this draft was published, because the entry was changed from elsewhere since the draft was last published, and the draft would undo that. Compare: `kreisnetz show { $slug }`. Publish the draft all the same: `kreisnetz publish { $slug }`
-problem-draft_overtaken = the entry was changed since without this draft, as `adopt` does, or from another copy of this home; that stays; `kreisnetz publish { $slug }` publishes the draft
+problem-draft_overtaken = the entry was changed since without this draft: from another machine, by `recover` or by `adopt`; that stays; `kreisnetz publish { $slug }` publishes the draft
+problem-draft_replaces = this draft replaces a version of { $slug } that was not published from it
+problem-draft_recalled = { $slug } was recalled, or withdrawn for legal or data protection reasons; this draft publishes it again

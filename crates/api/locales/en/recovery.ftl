@@ -1,78 +1,173 @@
-# Recovery of an identity, and succession.
+# The recovery sheet and `recover`.
 
-key-plan-recovery-claim = New keys will be announced as root keys of { $name }.
-key-plan-recovery-claim-others = Others see the claim for 14 days, with the digits of the new keys; nothing else changes meanwhile.
-key-plan-recovery-claim-back = One root key of today voids it: kreisnetz key recover --veto. A rotation voids it too.
-key-plan-recovery-veto = A root key of { $name } will void the claim to new root keys.
-key-plan-recovery-veto-others = Others see that the claim is void; the root keys of today stay in force.
-key-plan-recovery-veto-back = A veto is not taken back; whoever is in the right claims again.
-key-plan-recovery-complete = The claimed keys will become root keys of { $name } and replace the former ones.
-key-plan-recovery-complete-others = Others see new root keys and a new epoch; delegations end, and heads after the last good one are void.
-key-plan-recovery-complete-back = It is not taken back; only a later rotation with the new next set replaces it. Afterwards: kreisnetz key delegate
-key-plan-succession = { $name } will name its successors and sign nothing more.
-key-plan-succession-others = Others see the catalog as that of a former county; its AGS is free once each successor names it.
-key-plan-succession-back = A rotation of the root keys undoes it: kreisnetz key rotate
-key-recovery-claim-applied = The claim is announced; everybody sees it for 14 days. Then: kreisnetz key recover --complete
-key-recovery-veto-applied = The claim is void
-key-recovery-complete-applied = The claimed keys are root keys now. Destroy the former ones: kreisnetz help recovery
-key-succession-applied = The succession takes effect once each successor names this county as its predecessor
-key-claims = Claims to new root keys of this county that are under way: { $count }
-key-claim = Claim
-key-claim-told = made { $made }, may be completed from { $completes }
-key-claim-told-no-veto = made { $made }, may be completed from { $completes }; no veto stops it
-key-basis = By right of
-key-basis-reserve = the next set
-key-basis-guardians = guardians
-key-basis-both = the next set and guardians
-key-successor = Goes on
-key-succession-merged = merged
-key-succession-split = split
-key-succession-dissolved = dissolved
-key-effective = From
-key-missing-recovery = keys: { $keys }, guardians: { $guardians }
+sheet-title =
+    kreisnetz recovery sheet{ $count ->
+        [one] {""}
+       *[other] {" "}{ $number } of { $count } (a recovery needs { $needed })
+    }
+sheet-facts =
+    { $name }
+    Check digits: { $digits }
+    Id: { $id }
+    Network: { $network }
+    Created: { $day }
+sheet-screen =
+    This is your recovery key. Copy this page by hand and put it in the safe.
+    It is stored nowhere and cannot be shown again. If the machine is lost or
+    broken into, you need it and the network file for: kreisnetz recover
 
+    For a printed sheet that includes the network file, press Ctrl-C and run
+    kreisnetz init --sheet FILE.html
+sheet-purpose =
+    This is your recovery key. Whoever has it can publish in your name. Print this
+    sheet, put it in the safe, and delete the file. The key is stored nowhere else
+    and never expires. If it is lost or stolen, you need a new identity.
+sheet-purpose-shared =
+    This is one of { $count } recovery keys. Whoever has { $needed } of them can publish in your name.
+    Print this sheet, keep it apart from the others, and delete the file. The key is
+    stored nowhere else and never expires. You need a new identity if you have fewer
+    than { $needed } left, or if somebody else gets { $needed }.
+sheet-use =
+    If the machine is lost or broken into, or a disk or image has left the house:
+    install kreisnetz on a clean machine and run "kreisnetz recover". Type in the
+    key; case does not matter. Check the name, the check digits and the list of
+    entries, confirm, and start the node. Help: kreisnetz help recovery
+sheet-no-founders =
+    The data below is public. "kreisnetz recover --sheet FILE" reads it. It names
+    no founders yet: keep the final network file with this sheet, or get
+    network.toml from any member, and name that file with --network FILE.
+sheet-data =
+    The data below is public. "kreisnetz recover --sheet FILE" reads it. If you
+    have only the paper, get network.toml from any member or type in the second
+    block, and name that file with --network FILE.
 
-error-usage-consents_missing = a claim by guardians names those that will consent
-error-usage-consents_needless = a claim by the next set alone names no guardian
-error-usage-no_guardian = this county is not a guardian in the recovery of { $publisher }
-error-usage-successors = a succession names 1 to 4 others
-error-not_found-predecessor = the network file names no founder { $county }
-error-not_found-claim = nobody claims new root keys of this county
-error-expectation_failed-guardian_key = { $county } has no signing key, and cannot consent
-error-expectation_failed-claim_waits = the claim may not be completed yet; days until then: { $days }
-error-expectation_failed-no_veto = no veto stops this claim
-error-expectation_failed-consented = this county has consented already to the recovery of { $publisher }
-error-key_missing-guardian = the recovery of { $publisher } was drafted for another signing key of this county
-error-signature_invalid-missing_recovery = signatures are missing: { $keys } of new or committed keys, { $guardians } of guardians
+recover-key =
+    { $number ->
+        [one] Recovery key (8 groups):
+       *[other] Recovery key of another sheet (8 groups):
+    }
+recover-title = Recovery of { $name }
+recover-network = Network file
+recover-digits = check digits { $digits }
+recover-source = Catalog
+recover-source-home = from this machine, signed { $day }
+recover-source-trusted = from this machine, without the changes that it did not sign
+recover-source-file = from the file, signed { $day }
+recover-source-network = from other nodes, signed { $day }
+recover-source-none = none was found; it starts empty
+recover-peers = Other nodes
+recover-answered = { $answered } of { $asked } answered
+recover-entries =
+    { $count ->
+        [one] 1 entry to publish:
+       *[other] { $count } entries to publish:
+    }
+recover-dropped = Left out: { $slugs }
+recover-more = and { $count } more; --dry-run --json lists all
+recover-ignored = A newer catalog has these changes. They are undone, unless you name them with --keep SLUG:
+recover-added = added
+recover-changed = changed
+recover-removed = removed
+recover-withdrawn = withdrawn ({ $reason })
+recover-check = If your key was stolen, this list may contain the thief's work. Leave entries out with --drop SLUG, or start from a backup from before the theft with --from FILE.
+recover-go-on = This catalog will be signed with a new key, and all earlier keys will stop counting. Sign it? [y/N]
+recover-done = Signed with new keys, in epoch { $epoch } (the time of the recovery in Unix seconds). Other counties learn of it once the node runs.
+recover-peer-id = Peer id
+recover-next = Next: { $command } · put the sheet back in the safe
 
-hint-not_found-predecessor = a predecessor is named by its id of 64 digits, or by identity.cbor beside its root keys
-hint-key_missing-guardian = let it be drafted again: kreisnetz key recover --claim guardians --to FILE
-hint-signature_invalid-missing_recovery = whoever is still missing: kreisnetz key recover --consent FILE
+warning-recover_offline = no other node answered, so the network may have a newer catalog than this one
+warning-recover_no_founders = the network file names no founders; get the current one from a member and run: kreisnetz network take FILE
+warning-recover_unsigned = the backup is not signed, so only its catalog was used; for its settings and drafts: kreisnetz help backup
+warning-recover_store = the store was damaged and has been replaced; the old one is { $where }
+warning-recover_drafts = the recovery is complete, but the drafts were not updated or their files not copied: { $where }
+warning-recover_new_drafts = missing drafts were made from the published entries, in { $where }; only a backup has unpublished changes
+warning-recover_draft_files = these drafts lack their files, which stay published: { $where }. Before you change one, put its files into the folder SLUG/ beside it; kreisnetz show REF --file PATH -o FILE fetches them
+warning-recover_no_draft = this version cannot make drafts of these entries, which stay published: { $where }
+warning-recover_founder = the network file names the old peer id of this founder. Members learn the new one by themselves. For new members, end this founder's addresses in the file with /p2p/{ $where }
+
+error-usage-sheet_in_home = { $file } is inside the home, where the sheet would be lost or stolen with the machine
+hint-usage-sheet_in_home = name a file elsewhere, such as on a USB stick
+hint-missing_input-sheet = name the file of the recovery sheet with --sheet FILE, or run the command in a terminal
+hint-missing_input-network_file = get network.toml from any member and give --network FILE, or give the file of the sheet with --sheet FILE
+error-import_invalid-group = group { $group } of the recovery key is mistyped
+error-import_invalid-groups = the recovery key has 8 groups, not { $groups }
+hint-import_invalid-mistyped = compare it with the sheet; each group has five characters
+error-import_invalid-no_sheet = { $file } is not a recovery sheet
+hint-import_invalid-no_sheet = name the file that kreisnetz init wrote, or leave out --sheet and type the key in
+error-import_invalid-sheet_data = the data at the end of { $file } is damaged: { $why }
+hint-import_invalid-sheet_data = leave out --sheet, type the key in, and give --network FILE
+error-import_invalid-source_file = { $file } cannot be read: { $why }
+error-signature_invalid-sheet = this is not a recovery key of { $name } (check digits { $digits })
+hint-signature_invalid-sheet = use the sheet with these check digits
+error-already_initialised-other_sheet = the sheet belongs to { $sheet_name } (check digits { $sheet_digits }), but { $home } belongs to { $name } (check digits { $digits })
+hint-already_initialised-other_sheet = use this home's sheet, or another home with --home DIR
+error-key_missing-sheets = { $needed } different recovery sheets are needed, not { $found }
+hint-key_missing-sheets = give --sheet FILE once for each sheet
+error-key_missing-undelegated = the signing key { $key } does not match { $path }: { $why }
+error-timeout-unreachable = no other node answered ({ $asked } tried), so your newest catalog is unknown; nothing was changed
+hint-timeout-unreachable =
+    behind a proxy, put this before the command: KREISNETZ_PROXY__URL=http://proxy.intern:3128
+    check the connection with kreisnetz doctor --pre NETWORK-FILE, or give a newer one with --network FILE
+    take the catalog from a backup or bundle: --from FILE
+hint-timeout-held_catalog =
+    check the connection with kreisnetz doctor, or give a newer network file with --network FILE
+    continue with the catalog on this machine, which may be old: --offline
+error-timeout-private = no other node answered, and private addresses such as { $address } are dialled only if network.private_ranges allows them; nothing was changed
+hint-timeout-private =
+    put your address range before the command, such as: KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
+    after the recovery, make it permanent: kreisnetz config set network.private_ranges '["10.0.0.0/8"]'
+error-not_found-no_addresses = there is no catalog here, and no address of another node is known
+hint-not_found-no_addresses =
+    give the network file that names the founders: --network FILE
+    take the catalog from a backup or bundle: --from FILE
+    start with an empty catalog: --offline
+error-not_found-own_catalog = neither this machine nor the nodes that answered have your catalog
+hint-not_found-own_catalog =
+    try again later, or take it from a backup or bundle: --from FILE
+    start with an empty catalog: --offline
+error-not_found-key_identity = no member with this recovery key was found
+hint-not_found-key_identity = give the file of the sheet with --sheet FILE, a backup with --from FILE, or a newer network file with --network FILE
+error-not_found-not_in_file = { $file } has no catalog of { $name }
+hint-not_found-not_in_file = take a backup of your own, or ask a member for a bundle: kreisnetz export bundle -o FILE
+error-not_found-pattern = no entry matches "{ $pattern }"
+hint-not_found-pattern = kreisnetz recover --dry-run lists the entries
+error-expectation_failed-recover = the new catalog was not signed: { $why }
+hint-expectation_failed-recover = if no higher epoch is possible, somebody else has your recovery key: kreisnetz help recovery
+
+help-command-recover =
+    kreisnetz recover: publishes your catalog under new keys; the old ones end
+
+    For a lost machine or a stolen key. Stop the node, or use a clean machine.
+    It shows what it will publish, and asks. More: kreisnetz help recovery
+
+      --sheet FILE         the recovery sheet, once for each; else type the key in
+      --from FILE          publish the catalog of this backup or bundle
+      --drop SLUG          leave this entry out; 'spam-*' matches a beginning
+      --keep SLUG          take this change from a newer catalog; '*' takes all
+      --network FILE       the network file, if the sheet's is missing or old
+      --offline            ask no other node
 
 help-topic-recovery =
-    Recovery gives a county new root keys when its own are lost, or stolen with
-    the next set. It takes 14 days, in which everybody sees it.
+    Recovery
 
-      key recover                      the claims that are under way
-      key recover --claim reserve      by the next set, which lies in another
-                                       building: --root-dir names its sticks
-      key recover --claim guardians --guardian A,B,C --to FILE
-                                       by the counties that the identity names:
-                                       3 of 5, 4 of 7, 5 of 9
-          --officer DIR --next-dir DIR where the new keys go, as with init
-          --new-dir DIR                all of them into one folder
-          --passphrase-dir DIR         a file for each new passphrase
-      key recover --consent FILE       at a guardian, who compared the digits
-      key recover --apply FILE         the claim, or its completion, on the node
-      key recover --veto --root-dir D  one root key of today voids a claim; not
-                                       one of two guardians more than needed
-      key recover --complete --root-dir NEW   after 14 days, by the same people;
-                                       with guardians: --to FILE, --consent, --apply
-          --close SEQ                  the last head that stands
+    The recovery key on your sheet says who your county is. It is on no machine.
+    With it, kreisnetz recover creates new keys for the node and signs your
+    catalog again. Nothing that an earlier key signs counts after that.
 
-    Destroy the former root keys afterwards. A single one can still veto a claim
-    that could be vetoed, and counties that join later would believe it.
+    The machine is lost: run kreisnetz recover on a new one. The catalog comes
+    from other nodes, the files from their holders. With a backup, first run
+    kreisnetz backup restore FILE to get your settings and drafts back. Without
+    one, put your proxy or private addresses, if any, before the command:
+      KREISNETZ_PROXY__URL=http://proxy.intern:3128
+      KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
 
-    key succeed --successor COUNTY --reason merged|split|dissolved names who goes
-    on from this county (--effective 2027-01-01, today if absent); each successor
-    names it in its own inception: kreisnetz init --from.
+    The key is stolen: if the machine can still be trusted, stop the node and run
+    kreisnetz recover there. It undoes the changes that this machine did not
+    sign. On a new machine, give --from with a backup from before the theft, or
+    leave the thief's entries out with --drop.
+
+    A backup that was made after the theft contains the thief's entries, and so
+    does a home restored from it. Read the list that recover shows.
+
+    The sheet is lost or stolen: create a new identity with kreisnetz init in an
+    empty home, and ask your vouchers to vouch for it instead of the old one.

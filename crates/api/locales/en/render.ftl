@@ -14,10 +14,8 @@ admission-founding = founding
 admission-admitted = admitted
 admission-pending = pending
 admission-conflict = conflict
-admission-frozen = frozen
 admission-blocked = blocked
 freshness-current = current
-freshness-frozen = frozen
 freshness-stale = outdated
 freshness-withdrawn = withdrawn
 
@@ -44,10 +42,6 @@ column-summary = Summary
 sheet-ags = Official key
 column-freshness = Freshness
 column-effort = Effort
-column-place = #
-column-event = Event
-column-made = Made
-column-key-for = Key
 column-digits = Check digits
 column-seq = Seq
 column-epoch = Epoch
@@ -140,7 +134,6 @@ show-signature-witnessed =
     }
 show-stale = outdated: its publisher has not renewed it, or its time is over
 show-withdrawn = withdrawn by its publisher
-show-frozen = frozen: its publisher signed two contrary catalogs, and this entry is newer than what they have in common
 show-altered = invisible characters were removed from its texts; --json has them
 
 proof-says-entry = { $file }: { $name } lists { $ref } in the catalog that it signed on { $day }, seq { $seq }
@@ -148,9 +141,6 @@ proof-says-withdrawn = { $file }: { $name } says that { $ref } was withdrawn ({ 
 proof-says-absent = { $file }: { $name } lists no { $ref } in the catalog that it signed on { $day }, seq { $seq }
 proof-entry = Entry
 proof-digest = SHA-256
-proof-valid = Valid
-proof-valid-until = until { $day }
-proof-expired = its time ran out on { $day }: a newer catalog should exist, ask for a newer proof
 proof-witnessed = Witnessed
 proof-witnessed-by-none = by no other county in this file
 proof-witnessed-by =
@@ -163,7 +153,10 @@ proof-digits = Digits
 proof-digits-same = { $digits }: the same as those given
 proof-digits-different = { $digits } are those of whoever signed this
 proof-digits-unchecked = { $digits }: not compared; ask { $name } for them by telephone
-proof-contradicted = Another catalog with the number { $seq } was seen by { $names }. { $name } signed contradicting catalogs.
+proof-contradicted = Another catalog with the number { $seq } was seen by { $names }. The machine of { $name } was restored or cloned, or its key was stolen; the catalog in this proof may have lost.
+proof-superseded = { $name } has since replaced the key of epoch { $epoch }. This is not its current catalog, and only witnesses can show that it was signed before the replacement.
+proof-witnesses-superseded = These witnesses have since replaced the key that they signed with, so their statements may be forged: { $names }
+warning-epochs_unchecked = this node's catalogs could not be read, so replaced keys were not looked for; kreisnetz status says why
 proof-limits = Not proven: that no newer catalog exists, that no key was revoked since, that what the entry says is true.
 proof-written = Written: { $file }, { $size }
 proof-would = Would write { $file }, { $size }. Nothing was written.
@@ -173,10 +166,9 @@ proof-fault-too_large = it is longer than a proof may be
 proof-fault-form = it is not a proof file, or it was damaged
 proof-fault-version = it needs a newer kreisnetz
 proof-fault-network = it belongs to another network
-proof-fault-identity = the keys of the county do not belong together
+proof-fault-identity = the identity of the county is invalid
 proof-fault-head = the signed catalog cannot be read
 proof-fault-signature = the county's key did not sign this catalog
-proof-fault-publisher = the catalog belongs to another county than the keys
 proof-fault-leaf = the line of the catalog is not that of the entry
 proof-fault-path = the entry is not in the catalog
 proof-fault-entry = the bytes of the entry are not those that were signed
@@ -212,7 +204,7 @@ status-head =
     epoch { $epoch }, seq { $seq }, { $entries ->
         [one] 1 entry
        *[other] { $entries } entries
-    }, valid until { $expires }
+    }, signed on { $issued }
 status-replica = Replica
 status-replica-reconciled =
     { $entries ->
@@ -232,7 +224,30 @@ status-replica-never =
     }, not reconciled yet
 status-members = Members
 status-members-count = { $admitted } admitted, { $pending } pending
-status-members-trouble = { $admitted } admitted, { $pending } pending, { $conflict } in conflict, { $frozen } frozen
+status-members-trouble = { $admitted } admitted, { $pending } pending, { $conflict } in conflict
+status-foreign = Heads signed elsewhere
+foreign-title = epoch { $epoch }, seq { $seq }, dated { $issued }, seen on { $seen }
+foreign-unmerged = its catalog has not been merged; what it changes is unknown
+foreign-unchanged = changed no entry
+foreign-skipped = heads before it that this machine never saw: { $count }; what they published in between is unknown
+foreign-changed =
+    foreign changes, now published: { $slugs }{ $more ->
+        [0] {""}
+       *[other] {" "}and { $more } more
+    }
+foreign-withdrawn = { $slug } (withdrawn)
+foreign-recalled = { $slug } (RECALLED)
+foreign-lost =
+    superseded versions, saved under conflicts/: { $slugs }{ $more ->
+        [0] {""}
+       *[other] {" "}and { $more } more
+    }
+foreign-lost-unsaved =
+    superseded versions, not all saved under conflicts/ yet (see the log): { $slugs }{ $more ->
+        [0] {""}
+       *[other] {" "}and { $more } more
+    }
+foreign-unlisted = not listed, between the first 16 and the last 16: { $count }
 status-inbox = Inbox
 status-unread =
     { $count ->
@@ -307,57 +322,15 @@ publisher-id = Id
 publisher-digits = Digits
 publisher-path = Admitted
 publisher-rival = Rival
-publisher-identity = Identity
 publisher-heads = Heads
 publisher-heads-more = { $count } older: --json
-event-inception = inception
-event-delegation = delegation
-event-rotation = new root
-event-revocation = revocation
-event-claim = recovery claimed
-event-veto = recovery vetoed
-event-recovery = recovery
-event-succession = succession
-event-void = { $event } (void)
-key-root = root
-key-next = next
-key-signing = signing
+publisher-conflict = { $name } signed two catalogs with the number { $seq }. Its machine was restored or cloned, or its key was stolen. The higher head counts.
+publisher-conflict-lower = Lower head
+publisher-conflict-higher = Higher head
 head-first = first
 head-linked = linked
 head-gap = gap
 head-oldest = oldest held
-publisher-frozen = two signed heads contradict each other; the catalog is frozen at seq { $seq }, what is newer is not searched
-publisher-frozen-whole = two signed heads contradict each other from the first on; nothing of the catalog is searched
-publisher-voided = the catalog that is held does not count any more: its key was revoked, its epoch closed, or its branch lost; nothing of it is searched
-publisher-contested = two events of the identity contradict each other; what was taken before stays, nothing newer is taken
-publisher-healed = two signed heads contradicted each other; root keys resolved it, the catalog is whole
-publisher-proof = Proof
-publisher-known = Known
-publisher-known-since = since { $day }
-publisher-head = Head
-publisher-contrary = epoch { $epoch }, seq { $seq }, { $day } { $digest }
-publisher-more =
-    { $count ->
-        [one] 1 further proof was counted
-       *[other] { $count } further proofs were counted
-    }
-publisher-next =
-    Next: tell the county by telephone, and compare the check digits.
-    Its root keys heal it: a new epoch that resolves both heads.
-publisher-next-own =
-    Next: stop the second copy of this node (a restored backup, a cloned machine).
-    Keep the home whose catalog goes on, then let the root keys open a new epoch
-    that resolves both heads: kreisnetz key delegate --new-epoch --root-dir DIR
-publisher-next-call =
-    Next: tell the county by telephone, and compare the check digits.
-    Its root keys decide, and it publishes again; nothing is to be done here.
-publisher-next-contested-own =
-    Next: find out who signed the other event; if nobody of the county did, root
-    keys are in other hands. Only a rotation of the root decides, and this version
-    cannot draft one on a contested identity.
-publisher-next-voided-own =
-    Next: let the root keys delegate a new signing key in a new epoch, then publish:
-    kreisnetz key delegate --new-epoch --root-dir DIR
 adoptions-none = This county has adopted nothing yet.
 adoptions-next-none = Next: kreisnetz search WORD
 adoptions-count =
@@ -385,6 +358,10 @@ publish-held =
         [one] 1 other node
        *[other] { $count } other nodes
     }: { $names }
+publish-not-held = No other node is known to hold this yet. Keep the node running; it passes the change on.
+acknowledge-nothing = There is nothing to acknowledge.
+acknowledge-plan = Acknowledge these heads only if somebody restored or cloned this machine. The foreign changes then stay published, and the catalog from before them is no longer kept. If nobody did, the signing key is stolen: run `kreisnetz recover` instead.
+acknowledge-done = Acknowledged.
 publish-files-held =
     { $count ->
         [0] Only this node has the files of { $slug } so far. Leave it running until others have fetched them.
@@ -454,21 +431,16 @@ init-network =
 init-not-admitted = Not admitted yet. Search and adopt work; other counties find your catalog once you are admitted
 init-would = Would make keys and settings for { $publisher }:
 init-home = Home
-init-roots = Root keys
-init-next_keys = Next keys
-init-passphrases = Passphrases
+init-sheet = Recovery sheet
+init-print = Print the recovery sheet, put it in the safe, and delete the file. It controls who can publish in your name, and it cannot be made again
 init-signs = Once you have published something, this node signs two things by itself: where others reach it, whenever that changes, and the unchanged catalog once a week
-init-next =
-    Next: { $commands }
-    Bring the root keys to 3 places.
+init-next = Next: { $commands }
 
 version-plain = kreisnetz { $version } ({ $target }), format { $format }, counties as of { $counties }, { $licence }
 version-revision = kreisnetz { $version } ({ $revision }, { $target }), format { $format }, counties as of { $counties }, { $licence }
 origin-default = built in
 
-warning-keys_together = new keys lie together on one disk or stick, or on the disk of this node: { $where }. Before you go into operation, keep them apart: kreisnetz help officers
 warning-drafts_not_noted = which drafts are published could not be noted ({ $where }); the next `publish` may undo what `adopt` and `withdraw` change
-warning-held_by_too_few = fewer nodes than wanted hold the new catalog so far; it spreads on
 warning-unknown_kind = { $where }: a kind that this version does not know
 warning-newer_version = { $where }: written for a newer version of the format
 warning-entry_broken = { $where }: breaks a rule of its kind
@@ -524,6 +496,8 @@ inbox-count =
 inbox-next = Next: { $command }
 inbox-read = Read: kreisnetz inbox read { $id }
 inbox-what-recall = RECALLED
+inbox-what-files_unconfirmed = files unconfirmed
+inbox-files-unconfirmed = the publisher's key may have been stolen: ask there
 inbox-what-refused = not searched
 inbox-what-withdrawn = withdrawn
 inbox-what-confirm_due = confirm
@@ -544,6 +518,7 @@ warning-events_lost = more happened than this node's log still has; watching beg
 warning-false_checksum = the list of files has a false checksum; the files are refused
 warning-inbox_full = only the { $where } most urgent messages are included
 warning-recalled = { $where } was RECALLED by its publisher: do not go on using it before you have asked
+warning-files_unconfirmed = the files that you adopted with { $where } are unconfirmed: the publisher has replaced its signing key and has not published them again. The old key may have been stolen. Ask there whether they were its own
 warning-index_rebuilding = the search index is being rebuilt; some entries are not found yet
 
 show-recalled = RECALLED by its publisher. Shown is the version that this county adopted. Ask its publisher before you go on.
@@ -598,69 +573,3 @@ compare-open_source = Open source
 compare-call = Call
 yes = yes
 no = no
-
-# Keys of your own identity, and delegations.
-key-publisher = Publisher
-key-until =
-    the signing key is delegated until { $day }, for { $days ->
-        [one] 1 more day
-       *[other] { $days } more days
-    }
-key-next-renew =
-    Next: stop the node, then
-      kreisnetz key delegate --root-dir DIR          with the root keys at hand
-      kreisnetz key delegate --to FILE               to carry it to the officers
-key-plan = Root keys of { $name } will delegate the signing of its catalog to a key of this node.
-key-plan-epoch = A new epoch ({ $epoch }): every head that another copy of this node may still sign is void everywhere from the first new head on.
-key-plan-others = Others see a new delegation with the next head; nothing of the catalog changes.
-key-plan-back = It is not taken back; a later delegation replaces it.
-key-go-on = Go on? [Y/n]
-key-passphrase = Passphrase of { $file } (not shown):
-key-passphrase-again = Wrong passphrase. Passphrase of { $file }:
-key-drafted = Drafted into { $file }; the new key stays on this node and has signed already. The node may run again meanwhile.
-key-signed = { $file } is signed by { $found } of { $needed } root keys
-key-applied = The new signing key is in force until { $day }
-key-guard-renewed = The signer guard was rebuilt, in the new epoch; the old file ends in .retired
-key-signer = New key
-key-replaces = Replaces
-key-valid = Valid
-key-valid-days = { $begin } to { $end }
-key-epoch = Epoch
-key-signatures = Signatures
-key-signatures-of = { $found } of { $needed } root keys
-key-resolves = Heads healed
-key-next-command = Next: { $command }
-key-next-run = Next: kreisnetz run
-
-# Revocations, and rotations of the root keys.
-key-plan-revocation = Root keys of { $name } will declare a signing key void.
-key-plan-revocation-others = Others drop its heads after the last good one and see the reason; nothing is published until a new key is delegated.
-key-plan-revocation-back = A revocation is never taken back. It goes on with a new key: kreisnetz key delegate --new-epoch
-key-plan-rotation = The keys of the next set will become root keys of { $name } and replace the former ones.
-key-plan-rotation-others = Others see new root keys and a new epoch; delegations end, and heads after the last good one are void.
-key-plan-rotation-back = It is not taken back; only a later rotation with the new next set replaces it. Afterwards: kreisnetz key delegate
-key-listed = The last heads of this signing key; decide which of them is the last good one.
-key-head = Head
-key-head-told = seq { $seq }, epoch { $epoch }, { $when }, { $entries ->
-        [one] one entry
-       *[other] { $entries } entries
-    }
-key-revoked = Void key
-key-reason = Reason
-key-reason-stolen = stolen, or perhaps
-key-reason-lost = lost
-key-reason-retired = not used any more
-key-last-good = Last good head
-key-last-good-seq = seq { $seq }
-key-last-good-none = none
-key-new-root = New root
-key-guardian = Guardian
-key-new-file = New file
-key-missing = Still needed
-key-missing-root = root keys: { $root }
-key-missing-all = former root keys: { $root }, keys of the next set: { $new }
-key-signatures-all = { $found } of { $needed } keys
-key-drafted-other = Drafted into { $file }. The node may run again meanwhile.
-key-signed-all = { $file } is signed by { $found } of { $needed } keys
-key-revocation-applied = The signing key is void; nothing is published until a new delegation
-key-rotation-applied = The next set is the root set now; its files keep their names. Destroy the former root keys

@@ -101,7 +101,7 @@ pub enum VouchCounts {
 pub struct PendingData {
     /// One item a publisher.
     pub items: Vec<PendingNote>,
-    /// How many are not listed: put off, ignored, or unanswered for 90 days.
+    /// Number of postponed or ignored requests, which are not listed.
     #[serde(default)]
     pub hidden: u64,
 }
@@ -119,9 +119,6 @@ pub struct PendingNote {
     pub standing: PendingStanding,
     /// Since when it is a member no more; `null` where it never was one.
     pub since: Option<Day>,
-    /// When this node first heard of its identity.
-    #[serde(default)]
-    pub first_seen: Option<Day>,
     /// Who holds the official key that it claims, by id.
     pub held_by: Option<String>,
     /// Members that vouch for it.
@@ -142,8 +139,6 @@ pub enum PendingStanding {
     Lapsed,
     /// Its official key is another's.
     Conflict,
-    /// Others stand in its place.
-    Succeeded,
     /// The local policy never takes it.
     Blocked,
     /// Somebody vouches for it; its identity is not known here.

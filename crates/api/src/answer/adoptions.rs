@@ -42,6 +42,8 @@ pub struct AdoptionItem {
     pub held_bytes: u64,
     /// The size of its files.
     pub total_bytes: u64,
+    /// Whether its publisher has recovered, and has not named the adopted files since.
+    pub files_unconfirmed: bool,
     /// State of the entry at its publisher; `withdrawn` if it was taken back.
     pub provider_state: Option<String>,
 }

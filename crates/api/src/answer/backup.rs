@@ -44,8 +44,6 @@ pub struct BackupData {
     pub home: Option<String>,
     /// Where the former content of the home is now.
     pub replaced: Option<String>,
-    /// Id of the new transport key: the draft `node` is to name it.
-    pub peer_id: Option<String>,
     /// The commands that lead on.
     pub next: Vec<String>,
 }

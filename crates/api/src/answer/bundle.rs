@@ -112,8 +112,12 @@ pub struct ImportStored {
 pub struct ImportOld {
     /// Publisher of the catalog.
     pub publisher: Publisher,
+    /// Epoch of the head in the bundle.
+    pub epoch: u64,
     /// Number of the head in the bundle.
     pub seq: u64,
+    /// Epoch of the head held.
+    pub held_epoch: u64,
     /// Number of the head held.
     pub held_seq: u64,
 }

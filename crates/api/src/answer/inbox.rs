@@ -58,6 +58,9 @@ pub struct InboxItem {
 pub enum InboxKind {
     /// What this county uses was recalled.
     Recall,
+    /// Files that were fetched or adopted here, and that their publisher has not named since it
+    /// recovered.
+    FilesUnconfirmed,
     /// An own entry breaks a rule, so that no node searches it.
     Refused,
     /// What this county uses was withdrawn for another reason.
@@ -94,6 +97,7 @@ impl InboxKind {
     pub const fn name(self) -> &'static str {
         match self {
             Self::Recall => "recall",
+            Self::FilesUnconfirmed => "files_unconfirmed",
             Self::Refused => "refused",
             Self::Withdrawn => "withdrawn",
             Self::ConfirmDue => "confirm_due",

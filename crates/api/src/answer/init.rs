@@ -20,18 +20,8 @@ pub struct InitData {
     pub home: String,
     /// The files that were written.
     pub files: Vec<InitFile>,
-    /// The first folder with root keys.
-    pub root_dir: String,
-    /// The folders with root keys: one for each officer, or one for all.
-    pub root_dirs: Vec<String>,
-    /// The folder with the next set.
-    pub next_dir: String,
-    /// The folder with a passphrase for each officer, where they were written and not shown.
-    pub passphrase_dir: Option<String>,
-    /// Whether they are encrypted; a testnet's are not.
-    pub root_encrypted: bool,
-    /// Whether passphrases were shown, this once, on the terminal; they are not in this document.
-    pub passphrases_shown: bool,
+    /// Files of the recovery sheets; empty if they were shown on the terminal.
+    pub sheets: Vec<String>,
     /// The command that takes it back; `null`, for an identity is deleted by hand.
     pub undo: Option<String>,
     /// What to do next, each a command or an act.
@@ -54,8 +44,7 @@ pub struct InitNetwork {
 pub struct InitFile {
     /// Path of the file.
     pub path: String,
-    /// What: `config`, `draft`, `signing`, `transport`, `root`, `next`, `network`, `identity`,
-    /// `passphrase`.
+    /// Role of the file: `config`, `draft`, `signing`, `delegation`, `transport`, `network` or `identity`.
     pub role: String,
 }
 

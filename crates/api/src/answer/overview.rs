@@ -23,8 +23,6 @@ pub struct OverviewData {
     /// The last comparison with another node. Before the first one since the start, the time of
     /// the newest catalog of another publisher.
     pub compared_at: Option<Moment>,
-    /// The end of the signing key, once it is near.
-    pub key_ends: Option<Moment>,
     /// Open decisions and the other messages of the last 90 days, read or not, the most urgent first.
     pub news: Vec<InboxItem>,
 }

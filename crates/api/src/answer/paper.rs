@@ -32,8 +32,6 @@ pub struct PaperItem {
 pub enum OpenPoint {
     /// Its publisher recalled it.
     Recalled,
-    /// Its publisher signed contradicting catalogs.
-    Frozen,
     /// Its publisher discontinued or suspended it.
     Discontinued,
     /// The entry is mirrored, so its maker did not sign it.

@@ -29,7 +29,7 @@ pub struct VerifyData {
     pub valid: u64,
     /// Files in which something does not hold.
     pub invalid: u64,
-    /// Files that show a contradiction of their publisher.
+    /// Files with a witness that saw another head with the same number.
     pub contradicted: u64,
 }
 
@@ -160,10 +160,9 @@ pub struct ShownHead {
     pub root: String,
     /// When it was signed.
     pub issued: Moment,
-    /// Until when it counts as current.
-    pub expires: Moment,
-    /// Whether that is past.
-    pub expired: bool,
+    /// Whether the verifying node holds a head of a later epoch, which revokes the key of this one.
+    /// False if no node is at hand.
+    pub superseded: bool,
 }
 
 /// A statement of another county about the head.
@@ -173,6 +172,10 @@ pub struct ShownWitness {
     pub publisher: ShownPublisher,
     /// When it signed what it had seen.
     pub issued: Moment,
+    /// Epoch of the key that signed the statement.
+    pub key_epoch: u64,
+    /// Whether the verifying node holds a head of this county from a later epoch.
+    pub superseded: bool,
     /// Epoch of the head that it had seen.
     pub epoch: u64,
     /// Number of the head that it had seen.

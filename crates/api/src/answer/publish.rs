@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{Foreign, Moment, Problem, Publisher};
+use crate::{Foreign, Problem, Publisher};
 
 /// A new head of the own catalog, or the plan of one.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
@@ -24,15 +24,13 @@ pub struct PublishData {
     pub root: String,
     /// Number of leaves, tombstones too.
     pub count: u64,
-    /// Until when the head counts as current.
-    pub expires: Option<Moment>,
     /// The changes of this publication.
     pub changes: Vec<Change>,
     /// Digest of the changes. A request that repeats it as `shown` signs no other changes.
     pub shown: String,
     /// Faults found in the drafts.
     pub problems: Vec<Problem>,
-    /// Whose nodes hold the new head.
+    /// Publishers whose nodes are known to hold the new head. If empty, it may exist only here.
     pub held_by: Vec<Publisher>,
     /// The command that takes it back.
     pub undo: Option<String>,

@@ -441,8 +441,6 @@ pub struct Signed {
     pub root: String,
     /// When it was signed.
     pub issued: Moment,
-    /// Until when it counts as current.
-    pub expires: Moment,
     /// Number of other counties whose heads name it; `null` where not counted.
     pub witnesses: Option<u64>,
 }

@@ -93,31 +93,17 @@ pub struct TrafficStatus {
 /// The state of the own catalog.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct CatalogStatus {
-    /// Epoch of the keys.
+    /// Epoch of the newest head.
     pub epoch: u64,
     /// Number of the newest head; 0 before the first.
     pub seq: u64,
     /// Number of live entries.
     pub entries: u64,
-    /// Until when the head counts as current; `null` before the first.
-    pub expires: Option<Moment>,
+    /// When the newest head was signed; `null` before the first.
+    pub issued: Option<Moment>,
     /// Other nodes that were seen to hold the newest head, since it was signed or this node
     /// started; `null` when no node runs.
     pub held_by: Option<u64>,
-    /// Whether peers agree which head is the newest.
-    pub own_head: OwnHead,
-}
-
-/// Whether peers agree on the newest own head.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum OwnHead {
-    /// Peers agree on it.
-    Confirmed,
-    /// Peers are still being asked.
-    Asking,
-    /// They hold another one.
-    Conflict,
 }
 
 /// The stored catalogs in numbers.
@@ -144,8 +130,6 @@ pub struct Members {
     pub pending: u64,
     /// With a second claim on their county.
     pub conflict: u64,
-    /// Stopped by a proof.
-    pub frozen: u64,
 }
 
 /// The numbers of messages.
@@ -156,10 +140,58 @@ pub struct Inbox {
 }
 
 /// The state of the own keys.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct KeysStatus {
-    /// When the signing key's delegation ends.
-    pub delegation_expires: Option<Moment>,
+    /// Digits of the own identity, which two people compare by telephone.
+    pub check_digits: String,
+    /// Epoch of this machine's signing key; `null` if it has none.
+    pub epoch: Option<u64>,
+    /// Whether the catalog is now signed under another delegation. This machine then signs nothing.
+    pub moved: bool,
+    /// Unacknowledged heads that this machine did not sign.
+    pub foreign_heads: ForeignHeads,
+}
+
+/// Heads of the own catalog that were signed elsewhere and are not acknowledged yet.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct ForeignHeads {
+    /// Number of such heads, including those that are not listed.
+    pub count: u64,
+    /// The first 16 and the last 16, oldest first.
+    pub listed: Vec<ForeignHead>,
+    /// Number of entries that lost a merge and are not saved under `conflicts/` yet.
+    pub unsaved: u64,
+}
+
+/// A head of the own catalog that this machine did not sign.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct ForeignHead {
+    /// Epoch of the head.
+    pub epoch: u64,
+    /// Number of the head within its epoch.
+    pub seq: u64,
+    /// SHA-256 of its bytes, 64 hex digits.
+    pub digest: String,
+    /// Time of signing, by the signer's clock.
+    pub issued: Moment,
+    /// When this node first saw it.
+    pub seen: Moment,
+    /// Whether its catalog arrived and was merged. Until then its changes are unknown.
+    pub merged: bool,
+    /// Number of heads before it that this machine never saw. What they changed is unknown.
+    pub skipped: u64,
+    /// Slugs of the first 100 entries that it changed.
+    pub changed: Vec<String>,
+    /// Number of entries that it changed.
+    pub changed_count: u64,
+    /// Those of `changed` that are now withdrawn, other than by a recall.
+    pub withdrawn: Vec<String>,
+    /// Those of `changed` that are now recalled.
+    pub recalled: Vec<String>,
+    /// Slugs of the first 100 entries and withdrawals that lost the merge.
+    pub lost: Vec<String>,
+    /// Number of entries and withdrawals that lost the merge.
+    pub lost_count: u64,
 }
 
 /// The store on disk.

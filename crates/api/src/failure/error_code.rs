@@ -120,22 +120,16 @@ slugs! {
     NotAdmitted "not_admitted" 21 403;
     /// The publisher is blocked by local policy.
     Blocked "blocked" 21 403;
+    /// The publisher has recovered, and has not named these files since.
+    FilesUnconfirmed "files_unconfirmed" 21 403;
     /// Two heads with one number exist.
-    Equivocation "equivocation" 22 409;
-    /// The catalog is frozen at its last common head.
-    Frozen "frozen" 22 409;
-    /// Peers have not yet confirmed the own head.
-    OwnHeadUnconfirmed "own_head_unconfirmed" 23 409;
-    /// The next number may have been used elsewhere.
-    SeqReserved "seq_reserved" 23 409;
+    Conflict "conflict" 22 409;
+    /// The county has moved to another machine; this one signs nothing.
+    Moved "moved" 23 409;
+    /// The own head has the highest possible number; only a new epoch can follow it.
+    SeqExhausted "seq_exhausted" 23 409;
     /// A key file is missing.
     KeyMissing "key_missing" 24 409;
-    /// The delegation of a key has run out.
-    KeyExpired "key_expired" 24 409;
-    /// A key was revoked.
-    KeyRevoked "key_revoked" 24 409;
-    /// The machine's clock is so wrong that nobody would take what is signed.
-    ClockWrong "clock_wrong" 25 409;
     /// No connected node holds the file.
     NoHolder "no_holder" 30 503;
     /// The answer did not come in time.

@@ -295,10 +295,6 @@ fn one_is_told_in_the_singular() {
         Language::German.text(key, &args)
     };
     assert_eq!(
-        told("key-until", "days"),
-        "Der Signierschlüssel ist bevollmächtigt bis 3, noch 1 Tag"
-    );
-    assert_eq!(
         told("lack-counties", "have"),
         "1 von 3 Kreisen bürgt für ihn"
     );

@@ -325,7 +325,6 @@ fn open_point(language: Language, point: OpenPoint) -> String {
             return language.text("open-maintenance-ends", &args!["day" => day(language, on)]);
         }
         OpenPoint::Recalled => "open-recalled",
-        OpenPoint::Frozen => "open-frozen",
         OpenPoint::Discontinued => "open-discontinued",
         OpenPoint::Mirrored => "open-mirrored",
         OpenPoint::Stale => "open-stale",

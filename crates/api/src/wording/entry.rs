@@ -54,7 +54,6 @@ pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
         Freshness::Stale => Some("show-stale"),
         Freshness::Withdrawn if data.entry.recalled => Some("show-recalled"),
         Freshness::Withdrawn => Some("show-withdrawn"),
-        Freshness::Frozen => Some("show-frozen"),
     };
     let altered = is_altered(data).then_some("show-altered");
     freshness

@@ -50,7 +50,6 @@ pub fn admission(language: Language, admission: Admission) -> String {
         Admission::Admitted => "admission-admitted",
         Admission::Pending => "admission-pending",
         Admission::Conflict => "admission-conflict",
-        Admission::Frozen => "admission-frozen",
         Admission::Blocked => "admission-blocked",
     })
 }
@@ -64,7 +63,6 @@ pub const fn admission_value(admission: Admission) -> &'static str {
         Admission::Admitted => "admitted",
         Admission::Pending => "pending",
         Admission::Conflict => "conflict",
-        Admission::Frozen => "frozen",
         Admission::Blocked => "blocked",
     }
 }
@@ -77,7 +75,6 @@ pub fn freshness(language: Language, entry: &Entry) -> String {
         Freshness::Stale => "freshness-stale",
         Freshness::Withdrawn if entry.recalled => "freshness-recalled",
         Freshness::Withdrawn => "freshness-withdrawn",
-        Freshness::Frozen => "freshness-frozen",
     })
 }
 

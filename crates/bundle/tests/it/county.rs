@@ -1,15 +1,12 @@
 //! A county with its keys and one signed catalog, and bundles of several.
 
 use std::convert::Infallible;
+use std::sync::Arc;
 
 use kreisnetz_bundle::{Totals, Writer};
-use kreisnetz_catalog::{
-    Author, Change, Head, HeadClaims, Leaf, Position, Revision, parse_head, seen_root, sign_head,
-    verify_standing_head,
-};
+use kreisnetz_catalog::{Change, Head, Leaf, LeafTree, Revision, seen_root};
 use kreisnetz_identity::{
-    Ags, Class, Delegation, Event, IdentityLog, Inception, NetworkId, RootSet, SecretKey, Signed,
-    Term, Timestamp, Verified, sign_event,
+    Class, FIRST_EPOCH, Identity, NetworkId, SecretKey, Signer, Timestamp, Verified,
 };
 
 pub(crate) const START: Timestamp = Timestamp::from_seconds(1_795_000_000);
@@ -20,8 +17,8 @@ pub(crate) const COUNTIES: [&str; 8] = [
 
 #[derive(Clone)]
 pub(crate) struct County {
-    pub(crate) log: IdentityLog,
-    pub(crate) signing: std::rc::Rc<SecretKey>,
+    pub(crate) identity: Arc<Identity>,
+    pub(crate) signer: Arc<Signer>,
     pub(crate) head: Option<Verified<Head>>,
     pub(crate) leaves: Vec<Leaf>,
     pub(crate) entries: Vec<Vec<u8>>,
@@ -42,40 +39,14 @@ impl County {
             seed[..5].copy_from_slice(ags.as_bytes());
             SecretKey::from_seed(&seed)
         };
-        let (roots, next, signing) = ([key(1), key(2), key(3)], [key(4), key(5), key(6)], key(7));
-        let set = RootSet::new(
-            roots.iter().map(SecretKey::public),
-            2,
-            next.iter().map(SecretKey::public),
-            2,
-        );
-        let ags: Ags = ags.parse().unwrap();
-        let inception = Inception::new(
-            Class::County,
-            Some(ags),
-            format!("Landkreis {ags}"),
-            network,
-            START,
-            set,
-        );
-        let signed = sign_event(
-            &Event::Inception(Box::new(inception)),
-            &roots.iter().collect::<Vec<_>>(),
-        );
-        let mut log = IdentityLog::begin(Signed::parse(&signed).unwrap(), network).unwrap();
-        let term = Term {
-            not_before: START,
-            not_after: START.plus(180 * 86_400),
-        };
-        let delegation = Delegation::new(&log, signing.public(), 1, term, START);
-        let signed = sign_event(
-            &Event::Delegation(Box::new(delegation)),
-            &[&roots[0], &roots[1], &signing],
-        );
-        log.extend(Signed::parse(&signed).unwrap()).unwrap();
+        let (root, name) = (key(1), format!("Landkreis {ags}"));
+        let ags = ags.parse().ok();
+        let identity = Identity::create(network, Class::County, ags, &name, &[&root], 1);
+        let identity = Arc::new(identity.unwrap());
+        let signer = Signer::delegate(Arc::clone(&identity), &[&root], key(2), FIRST_EPOCH);
         Self {
-            log,
-            signing: std::rc::Rc::new(signing),
+            identity,
+            signer: Arc::new(signer.unwrap()),
             head: None,
             leaves: Vec::new(),
             entries: Vec::new(),
@@ -92,27 +63,14 @@ impl County {
     }
 
     pub(crate) fn publish(&mut self, changes: Vec<Change>, issued: Timestamp) {
-        let seq = self.head.as_ref().map_or(0, |head| head.seq) + 1;
-        let prev = self.head.as_ref().map(Verified::digest);
-        let revision = Revision::of(&self.leaves, changes, seq, 0).unwrap();
-        let head = Head::new(HeadClaims {
-            position: Position { epoch: 1, seq },
-            prev,
-            revision: revision.summary(),
-            issued,
-            expires: issued.plus(30 * 86_400),
-            seen_root: seen_root(&[]),
-            identity: Author::from(&self.log),
-        });
-        self.head = Some(
-            verify_standing_head(
-                parse_head(&sign_head(&head, &self.signing)).unwrap(),
-                &self.log,
-            )
-            .unwrap(),
-        );
-        self.leaves = revision.leaves().to_vec();
-        self.entries.extend(revision.into_delta_parts().1);
+        let held = LeafTree::new(&self.leaves);
+        let update = Revision::after(self.head.as_ref(), &held, changes, 0)
+            .unwrap()
+            .sign(&self.signer, issued, seen_root(&[]), &held, |_| None)
+            .unwrap();
+        self.head = Some(update.head().clone());
+        self.leaves = update.leaves().to_vec();
+        self.entries.extend(update.entries().values().cloned());
     }
 
     pub(crate) fn write(&self, writer: &mut Writer<&mut Vec<u8>>) {
@@ -129,7 +87,7 @@ impl County {
         let entries = entries.cloned().map(Ok::<_, Infallible>);
         writer
             .catalog(
-                &self.log,
+                &self.identity,
                 self.head.as_ref().unwrap(),
                 &self.leaves,
                 entries,
@@ -172,7 +130,7 @@ pub(crate) fn counties(count: usize) -> Vec<County> {
 }
 
 pub(crate) fn sort(counties: &mut [County]) {
-    counties.sort_by_key(|county| county.log.publisher());
+    counties.sort_by_key(|county| county.identity.publisher());
 }
 
 /// Returns the bundle of counties that are sorted already.

@@ -2,9 +2,9 @@
 
 use std::convert::Infallible;
 
-use kreisnetz_bundle::{Bundle, Ending, Refusal, VerifyError, Writer};
+use kreisnetz_bundle::{Bundle, Ending, FindError, Reader, Refusal, VerifyError, Writer};
 use kreisnetz_catalog::BadCatalog;
-use kreisnetz_identity::Digest;
+use kreisnetz_identity::{Digest, NetworkId};
 use proptest::prelude::*;
 
 use crate::county::{County, bundle, counties, network};
@@ -72,7 +72,7 @@ fn forged(honest: &[County], forge: usize, change: impl Fn(&mut Vec<Vec<u8>>)) -
         let entries = entries.into_iter().map(Ok::<_, Infallible>);
         writer
             .catalog(
-                &county.log,
+                &county.identity,
                 county.head.as_ref().unwrap(),
                 &county.leaves,
                 entries,
@@ -96,7 +96,10 @@ fn one_forged_catalog_among_eight_is_refused_and_the_other_seven_hold() {
         (report.ending, report.catalogs.len(), report.refused.len()),
         (Ending::Whole, 7, 1)
     );
-    assert_eq!(report.refused[0].publisher, Some(honest[4].log.publisher()));
+    assert_eq!(
+        report.refused[0].publisher,
+        Some(honest[4].identity.publisher())
+    );
     assert!(
         matches!(
             report.refused[0].refusal,
@@ -136,7 +139,7 @@ fn a_head_under_a_foreign_identity_is_refused() {
     let mut bytes = Vec::new();
     let mut writer = Writer::begin(&mut bytes, network()).unwrap();
     let stolen = County {
-        log: counties[0].log.clone(),
+        identity: counties[0].identity.clone(),
         ..counties[1].clone()
     };
     stolen.write(&mut writer);
@@ -145,8 +148,39 @@ fn a_head_under_a_foreign_identity_is_refused() {
     assert_eq!((report.catalogs.len(), report.refused.len()), (0, 1));
     assert_eq!(
         report.refused[0].publisher,
-        Some(counties[0].log.publisher())
+        Some(counties[0].identity.publisher())
     );
+    assert_eq!(report.refused[0].refusal, Refusal::Signature);
+}
+
+#[test]
+fn refuses_an_identity_of_another_network() {
+    let foreign = County::in_network("03360", NetworkId::derive("other", &[1; 16]));
+    let (bytes, _) = bundle(&[foreign.with_entries(1, 20)]);
+    let report = Bundle::verify(&bytes[..], None).unwrap();
+    assert_eq!(report.refused[0].refusal, Refusal::Network);
+}
+
+#[test]
+fn find_tells_damage_from_absence() {
+    let honest = counties(3);
+    let find = |bytes: &[u8], county: &County| {
+        let mut reader = Reader::open(bytes).unwrap();
+        reader.find(&county.identity.publisher())
+    };
+    let bytes = forged(&honest[..2], 0, |entries| drop(entries.pop()));
+    let (identity, update) = find(&bytes, &honest[1]).unwrap().unwrap();
+    assert_eq!(identity, *honest[1].identity);
+    assert_eq!(update.leaves(), honest[1].leaves);
+    assert!(matches!(
+        find(&bytes, &honest[0]),
+        Err(FindError::Refused(Refusal::Catalog(_)))
+    ));
+    assert!(matches!(find(&bytes, &honest[2]), Ok(None)));
+    assert!(matches!(
+        find(&bytes[..bytes.len() - 1], &honest[2]),
+        Err(FindError::Damaged)
+    ));
 }
 
 #[test]
@@ -163,7 +197,7 @@ fn a_catalog_without_an_end_does_not_swallow_the_next() {
     let report = Bundle::verify(&without[..], None).unwrap();
     assert_eq!(
         report.refused[0].publisher,
-        Some(counties[0].log.publisher())
+        Some(counties[0].identity.publisher())
     );
     assert_eq!(report.catalogs.len(), 1, "the second holds");
     assert_eq!(report.ending, Ending::Altered);
@@ -175,8 +209,8 @@ fn a_flood_of_nonsense_records_ends_the_reading() {
     let begin = bytes.len() - trailer_length(&bytes);
     let mut flood = bytes[..begin].to_vec();
     for number in 0..20_000_u32 {
-        let event = Digest::of(&number.to_be_bytes()).as_bytes().to_vec();
-        let record = kreisnetz_protocol::Response::Events(vec![event]).encode();
+        let inception = Digest::of(&number.to_be_bytes()).as_bytes().to_vec();
+        let record = kreisnetz_protocol::Response::Inception(inception).encode();
         flood.extend((record.len() as u32).to_be_bytes());
         flood.extend(record);
         flood.extend([0, 0, 0, 3, 0x82, 8, 0x80]);

@@ -3,5 +3,4 @@
 
 mod county;
 mod damage;
-mod judging;
 mod round;

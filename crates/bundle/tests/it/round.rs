@@ -27,12 +27,7 @@ fn eight_counties_read_back_with_their_heads_leaves_and_entries() {
     assert_eq!(report.sha256, totals.sha256);
     for (county, found) in counties.iter().zip(&report.catalogs) {
         assert_eq!(found.head.bytes(), county.head.as_ref().unwrap().bytes());
-        let events = |log: &kreisnetz_identity::IdentityLog| {
-            log.events()
-                .map(|event| event.bytes().to_vec())
-                .collect::<Vec<_>>()
-        };
-        assert_eq!(events(&found.identity), events(&county.log));
+        assert_eq!(found.identity, *county.identity);
     }
 }
 
@@ -53,7 +48,7 @@ fn a_catalog_left_out_costs_nothing_of_the_next_and_the_trailer_still_fits() {
         openings,
         counties
             .iter()
-            .map(|county| county.log.publisher())
+            .map(|county| county.identity.publisher())
             .collect::<Vec<_>>()
     );
     assert_eq!(ending, Ending::Whole);
@@ -79,7 +74,7 @@ fn tombstones_and_catalogs_of_many_records_read_back() {
     let Part::Catalog(opening) = reader.next_part().unwrap() else {
         panic!("a catalog")
     };
-    assert_eq!(opening.publisher, large.log.publisher());
+    assert_eq!(opening.publisher, large.identity.publisher());
     let Body::Whole(delta) = reader.body(large.head.clone().unwrap()).unwrap() else {
         panic!("whole")
     };
@@ -119,7 +114,7 @@ fn catalogs_out_of_order_are_not_written_and_not_read() {
     let county = &counties[0];
     let nothing = std::iter::empty::<Result<Vec<u8>, std::convert::Infallible>>();
     let refused = writer.catalog(
-        &county.log,
+        &county.identity,
         county.head.as_ref().unwrap(),
         &county.leaves,
         nothing,

@@ -58,7 +58,7 @@ impl Stored {
 /// Judges the vouches of one author after the other; what it needs for that, it keeps.
 #[derive(Debug)]
 pub(super) struct Counter<'a> {
-    /// By slot; nothing where no log is known.
+    /// By slot; nothing where no inception is known.
     claims: &'a [Option<Claim>],
     today: Time,
     tomorrow: Time,

@@ -77,7 +77,7 @@ fn admit(
     };
     after.keep(&authors)?;
     for newcomer in &changes.newcomers {
-        // Founders and those that the policy names are listed before their logs are known.
+        // Founders and those that the policy names are listed before their inceptions are known.
         if previous.admission.reason(newcomer).is_some() {
             return None;
         }
@@ -180,11 +180,7 @@ impl After<'_> {
                 }
                 // The rule held before, and goes on holding.
                 Reason::Vouched { since, .. } if counts_from > *since => {}
-                Reason::Founding
-                | Reason::Allowed
-                | Reason::Conflict { .. }
-                | Reason::Succeeded
-                | Reason::Blocked => {}
+                Reason::Founding | Reason::Allowed | Reason::Conflict { .. } | Reason::Blocked => {}
                 Reason::Vouched { .. } | Reason::Lapsed { .. } => return None,
             }
         }
@@ -244,10 +240,6 @@ impl After<'_> {
     /// The rule holds for a publisher from a day on.
     fn admit(&mut self, publisher: PublisherId, since: Date, vouchers: Vec<Voucher>) -> Option<()> {
         let identity = self.register.identity(&publisher)?;
-        if identity.is_succeeded() {
-            self.moved.insert(publisher, Reason::Succeeded);
-            return Some(());
-        }
         if let Some(ags) = identity.ags() {
             match self.previous.holds.active(ags) {
                 Some(holder) if holder != publisher => {
@@ -276,7 +268,7 @@ impl After<'_> {
         let joined = |publisher: &PublisherId| {
             self.register
                 .identity(publisher)
-                .and_then(super::Identity::ags)
+                .and_then(super::Profile::ags)
         };
         let new = self
             .moved
@@ -315,7 +307,7 @@ mod tests {
 
     use super::*;
     use crate::NetworkFile;
-    use crate::admission::Identity;
+    use crate::admission::Profile;
 
     const DAY: Date = date(2027, 3, 1);
 
@@ -323,8 +315,8 @@ mod tests {
         PublisherId::from_bytes([number; 32])
     }
 
-    fn county(ags: &str) -> Identity {
-        Identity::new(Class::County, ags.parse().ok())
+    fn county(ags: &str) -> Profile {
+        Profile::new(Class::County, ags.parse().ok())
     }
 
     /// Four founders of two Länder; numbers 10 and on are free.

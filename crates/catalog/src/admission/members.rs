@@ -23,9 +23,6 @@ pub enum Membership {
     /// The rule holds for it, and its AGS belongs to another: readable by exact id, not searched,
     /// not relayed.
     Conflict,
-    /// The rule holds for it, and others stand in its place: no member, but what it published is
-    /// kept, searched and relayed.
-    Succeeded,
     /// Never taken here, by the local policy.
     Blocked,
 }
@@ -35,13 +32,6 @@ impl Membership {
     #[must_use]
     pub const fn is_member(self) -> bool {
         matches!(self, Self::Founding | Self::Allowed | Self::Admitted)
-    }
-
-    /// Says whether the publisher's catalog is searched and relayed: that of a member, and what one
-    /// left in whose place others stand.
-    #[must_use]
-    pub const fn is_relayed(self) -> bool {
-        self.is_member() || matches!(self, Self::Succeeded)
     }
 }
 
@@ -54,7 +44,6 @@ impl From<&Reason> for Membership {
             Reason::Pending { .. } => Self::Pending,
             Reason::Lapsed { .. } => Self::Lapsed,
             Reason::Conflict { .. } => Self::Conflict,
-            Reason::Succeeded => Self::Succeeded,
             Reason::Blocked => Self::Blocked,
         }
     }

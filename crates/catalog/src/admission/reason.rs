@@ -38,8 +38,6 @@ pub enum Reason {
         /// The active one.
         with: PublisherId,
     },
-    /// Others stand in its place; its catalog stays readable.
-    Succeeded,
     /// The local policy takes it never.
     Blocked,
 }
@@ -88,11 +86,7 @@ impl Reason {
             Self::Vouched { vouchers, .. }
             | Self::Pending { vouchers, .. }
             | Self::Lapsed { vouchers, .. } => vouchers,
-            Self::Founding
-            | Self::Allowed
-            | Self::Conflict { .. }
-            | Self::Succeeded
-            | Self::Blocked => &[],
+            Self::Founding | Self::Allowed | Self::Conflict { .. } | Self::Blocked => &[],
         }
     }
 }

@@ -12,7 +12,7 @@ use super::budget::WINDOW_DAYS;
 use super::claim::Claim;
 use super::counted::{Counter, Stored};
 use super::index::{Index, Slot};
-use super::{Counting, Identity, Policy, VOUCHES_A_YEAR};
+use super::{Counting, Policy, Profile, VOUCHES_A_YEAR};
 use crate::NetworkFile;
 
 /// Everything that admission is a function of, but the day and the holds.
@@ -25,8 +25,8 @@ pub struct Register {
     founders: BTreeMap<PublisherId, Option<Ags>>,
     policy: Policy,
     index: Index,
-    /// By slot; nothing where no log is known.
-    identities: Vec<Option<Identity>>,
+    /// By slot; nothing where no inception is known.
+    identities: Vec<Option<Profile>>,
     /// By slot, what the identities claim, in numbers.
     claims: Vec<Option<Claim>>,
     /// By the author's slot; a copy of the register shares them.
@@ -87,8 +87,8 @@ impl Register {
         }
     }
 
-    /// Takes what an identity log says now, in place of what it said before.
-    pub fn set_identity(&mut self, publisher: PublisherId, identity: Identity) {
+    /// Records the class and AGS of a publisher.
+    pub fn set_identity(&mut self, publisher: PublisherId, identity: Profile) {
         let slot = self.name(publisher);
         self.claims[slot as usize] = Some(identity.claim());
         match self.identities[slot as usize].replace(identity) {
@@ -114,8 +114,6 @@ impl Register {
 
     /// Takes the vouches of an author's newest catalog, in place of all it gave before; none takes
     /// them away.
-    ///
-    /// For a frozen author these are the vouches up to the last common head.
     pub fn set_vouches(&mut self, author: PublisherId, vouches: impl IntoIterator<Item = Vouch>) {
         let slot = self.name(author) as usize;
         let mut vouches: Vec<Vouch> = vouches.into_iter().collect();
@@ -207,7 +205,7 @@ impl Register {
 
     /// Returns what is known of an identity.
     #[must_use]
-    pub fn identity(&self, publisher: &PublisherId) -> Option<&Identity> {
+    pub fn identity(&self, publisher: &PublisherId) -> Option<&Profile> {
         self.identities
             .get(self.index.slot(publisher)? as usize)?
             .as_ref()
@@ -272,10 +270,10 @@ impl Register {
         self.founders.contains_key(publisher)
     }
 
-    /// Returns what a publisher claims to be, by its log or else by the network file.
-    pub(super) fn claimed(&self, publisher: &PublisherId, slot: Slot) -> Identity {
+    /// Returns what a publisher claims to be, by its inception or else by the network file.
+    pub(super) fn claimed(&self, publisher: &PublisherId, slot: Slot) -> Profile {
         let known = self.identities.get(slot as usize).copied().flatten();
-        known.unwrap_or_else(|| Identity::named(self.founders.get(publisher).copied().flatten()))
+        known.unwrap_or_else(|| Profile::named(self.founders.get(publisher).copied().flatten()))
     }
 
     fn name(&mut self, publisher: PublisherId) -> Slot {

@@ -26,8 +26,6 @@ struct Candidacy {
     tally: Tally,
     vouchers: Vec<Voucher>,
     is_member: bool,
-    /// The rule holds, and others stand in its place.
-    is_succeeded: bool,
     conflict_with: Option<Rank>,
 }
 
@@ -129,8 +127,7 @@ impl<'g> Run<'g> {
     fn admit(&mut self, time: Time, who: Rank) {
         let input = self.input;
         let candidate = &input.candidates[who as usize];
-        if candidate.is_blocked || candidate.identity.is_succeeded() {
-            self.candidacies[who as usize].is_succeeded = !candidate.is_blocked;
+        if candidate.is_blocked {
             return;
         }
         if let Some(key) = candidate.key {
@@ -206,7 +203,6 @@ fn reason(
         tally,
         vouchers,
         is_member,
-        is_succeeded,
         conflict_with,
     } = candidacy;
     match since {
@@ -214,9 +210,6 @@ fn reason(
         Some(since) if !candidate.is_allowed => return Reason::Vouched { since, vouchers },
         _ if is_member => return Reason::Allowed,
         _ if candidate.is_blocked => return Reason::Blocked,
-        // Whoever never belonged to the network leaves nothing to it, whatever it says of
-        // successors.
-        _ if is_succeeded => return Reason::Succeeded,
         _ => {}
     }
     if let Some(with) = conflict_with {

@@ -7,7 +7,7 @@ use super::claim::Claim;
 use super::counted::Counter;
 use super::index::Slot;
 use super::step::{Rank, Time};
-use super::{Counting, Holds, Identity, Register};
+use super::{Counting, Holds, Profile, Register};
 
 /// A publisher that something names.
 #[derive(Debug)]
@@ -15,10 +15,10 @@ pub(super) struct Candidate {
     pub(super) publisher: PublisherId,
     slot: Slot,
     /// What it claims to be.
-    pub(super) identity: Identity,
+    pub(super) identity: Profile,
     /// The same in numbers.
     pub(super) claim: Claim,
-    /// Whether its log is known.
+    /// Whether its inception is known.
     is_known: bool,
     pub(super) is_founder: bool,
     pub(super) is_allowed: bool,

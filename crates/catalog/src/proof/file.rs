@@ -1,18 +1,18 @@
 //! Encodes a proof file as one deterministic CBOR map.
 
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{Digest, IdentityLog, LOG_EVENTS_MAX, NetworkId, VerifyEventError};
+use kreisnetz_identity::{Digest, INCEPTION_BYTES_MAX, Identity};
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use super::{Evidence, PROOF_BYTES_MAX, PROOF_WITNESSES_MAX, ProofError};
-use crate::{InclusionPath, Leaf, Neighbours, Sight, VerifiedWitness};
+use crate::{InclusionPath, Leaf, Neighbours, Sight, VerifiedWitness, WITNESS_BYTES_MAX};
 
 /// The version of the format that is read and written here.
 const VERSION: u64 = 1;
 
-/// `{v, head, kind, leaf, path, slug, entry, events, witnesses}`, or with `neighbours` in place of
-/// `leaf`, `path` and `entry`; a withdrawn entry has `leaf` and `path` alone. Heads, events, leaves
+/// `{v, head, kind, leaf, path, slug, entry, inception, witnesses}`, or with `neighbours` in place of
+/// `leaf`, `path` and `entry`; a withdrawn entry has `leaf` and `path` alone. Heads, inceptions, leaves
 /// and entries are byte strings, as they were signed or hashed.
 #[derive(Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
@@ -27,8 +27,8 @@ pub(super) struct File {
     pub(super) slug: Slug,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) entry: Option<ByteBuf>,
-    pub(super) events: Vec<ByteBuf>,
-    pub(super) witnesses: Vec<Spoken>,
+    pub(super) inception: ByteBuf,
+    pub(super) witnesses: Vec<WitnessRecord>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) neighbours: Option<Neighbours>,
 }
@@ -42,9 +42,9 @@ enum Kind {
 /// A witness, and the identity of the county that speaks.
 #[derive(Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Spoken {
-    pub(super) events: Vec<ByteBuf>,
+pub(super) struct WitnessRecord {
     pub(super) witness: ByteBuf,
+    pub(super) inception: ByteBuf,
 }
 
 impl File {
@@ -66,7 +66,7 @@ impl File {
             path: None,
             slug: slug.clone(),
             entry: None,
-            events: events(identity),
+            inception: ByteBuf::from(identity.bytes()),
             witnesses: Vec::new(),
             neighbours: None,
         };
@@ -78,9 +78,9 @@ impl File {
         }
         let telling = witnesses
             .into_iter()
-            .filter_map(|(witness, log)| Some((witness.sight(head)?, witness, log)))
+            .filter_map(|(witness, identity)| Some((witness.sight(head)?, witness, identity)))
             .collect();
-        file.witnesses = chosen(telling, PROOF_BYTES_MAX.saturating_sub(file.encode().len()));
+        file.witnesses = chosen(telling);
         Ok(file)
     }
 
@@ -120,58 +120,40 @@ impl File {
             return Err(ProofError::UnknownVersion(version.v));
         }
         let file: Self = kreisnetz_canonical::decode(bytes, PROOF_BYTES_MAX).map_err(form)?;
-        let mut logs = file
-            .witnesses
-            .iter()
-            .map(|spoken| &spoken.events)
-            .chain([&file.events]);
-        if file.witnesses.len() > PROOF_WITNESSES_MAX
-            || logs.any(|events| events.len() > LOG_EVENTS_MAX)
-        {
+        if file.witnesses.len() > PROOF_WITNESSES_MAX {
             return Err(ProofError::TooLarge);
         }
-        drop(logs);
         Ok(file)
     }
 }
 
-/// Chooses the witnesses that fit: contradictions before all, then whoever saw the head first; in
-/// the order of their ids.
-fn chosen(mut telling: Vec<(Sight, VerifiedWitness, IdentityLog)>, room: usize) -> Vec<Spoken> {
-    telling.sort_by_key(|(sight, witness, _)| {
+/// Selects up to [`PROOF_WITNESSES_MAX`] witnesses, contradicting ones first and then the earliest.
+/// Returns them sorted by publisher.
+fn chosen(mut candidates: Vec<(Sight, VerifiedWitness, Identity)>) -> Vec<WitnessRecord> {
+    candidates.sort_by_key(|(sight, witness, _)| {
         (
             *sight != Sight::Contradicts,
             witness.issued(),
             witness.witness(),
         )
     });
-    let (mut taken, mut used) = (std::collections::BTreeMap::new(), 0);
-    for (_, witness, log) in telling {
-        let spoken = Spoken {
-            events: events(&log),
-            witness: ByteBuf::from(witness.encode()),
-        };
-        let bytes = kreisnetz_canonical::encode(&spoken).len();
-        // Two bytes for the list's own length, which grows with it.
-        if taken.len() >= PROOF_WITNESSES_MAX
-            || used + bytes + 2 > room
-            || taken.contains_key(&witness.witness())
-        {
-            continue;
+    let mut taken = std::collections::BTreeMap::new();
+    for (_, witness, identity) in candidates {
+        if taken.len() == PROOF_WITNESSES_MAX {
+            break;
         }
-        used += bytes;
-        taken.insert(witness.witness(), spoken);
+        taken
+            .entry(witness.witness())
+            .or_insert_with(|| WitnessRecord {
+                inception: ByteBuf::from(identity.bytes()),
+                witness: ByteBuf::from(witness.encode()),
+            });
     }
     taken.into_values().collect()
 }
 
-fn events(log: &IdentityLog) -> Vec<ByteBuf> {
-    log.events()
-        .map(|event| ByteBuf::from(event.bytes()))
-        .collect()
-}
-
-/// Reads an identity out of a file.
-pub(super) fn log(events: &[ByteBuf], network: NetworkId) -> Result<IdentityLog, VerifyEventError> {
-    IdentityLog::read(events.iter().map(|event| event.as_slice()), network)
-}
+const _: () = assert!(
+    PROOF_WITNESSES_MAX * (INCEPTION_BYTES_MAX + WITNESS_BYTES_MAX + 32) + 64 * 1024
+        <= PROOF_BYTES_MAX,
+    "all witnesses fit beside an entry"
+);

@@ -2,13 +2,13 @@
 
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{
-    Ags, Class, Digest, IdentityLog, NetworkId, PublisherId, Signed, Timestamp, Verified,
+    Ags, Class, Digest, Identity, NetworkId, PublisherId, Signed, Timestamp, Verified,
 };
 
 use super::ProofError;
-use super::file::{self, File, Spoken};
+use super::file::{File, WitnessRecord};
 use crate::absence_proof::LEAF_BYTES_MAX;
-use crate::{Content, Head, Leaf, Position, Sight, Witness, verify_standing_head};
+use crate::{Content, Head, Leaf, Position, Sight, Witness, verify_head};
 
 /// What holds, after every signature, path and digest of the file was checked.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -68,6 +68,8 @@ pub struct ProvenPublisher {
 pub struct ProvenWitness {
     /// Who speaks.
     pub publisher: ProvenPublisher,
+    /// Epoch of the key that it signed with.
+    pub epoch: u64,
     /// When it signed what it says.
     pub issued: Timestamp,
     /// Which place of the publisher's line it had seen.
@@ -76,13 +78,13 @@ pub struct ProvenWitness {
     pub sight: Sight,
 }
 
-impl From<&IdentityLog> for ProvenPublisher {
-    fn from(log: &IdentityLog) -> Self {
+impl From<&Identity> for ProvenPublisher {
+    fn from(identity: &Identity) -> Self {
         Self {
-            id: log.publisher(),
-            class: log.class(),
-            ags: log.ags(),
-            name: log.name().to_owned(),
+            id: identity.publisher(),
+            class: identity.class(),
+            ags: identity.ags(),
+            name: identity.name().to_owned(),
         }
     }
 }
@@ -100,12 +102,9 @@ impl ProofReport {
 pub(super) fn check(
     file: &File,
     claimed: Signed<Head>,
-    identity: &IdentityLog,
+    identity: &Identity,
 ) -> Result<ProofReport, ProofError> {
-    if claimed.claims().publisher != identity.publisher() {
-        return Err(ProofError::Publisher);
-    }
-    let head = verify_standing_head(claimed, identity)?;
+    let head = verify_head(claimed, identity)?;
     let claim = claim(file, &head)?;
     let mut spoken = Vec::new();
     let mut last = None;
@@ -172,15 +171,20 @@ fn listed(leaf: Leaf, entry: Option<&[u8]>) -> Result<ProvenClaim, ProofError> {
     }
 }
 
-fn witness(row: &Spoken, head: &Verified<Head>, place: usize) -> Result<ProvenWitness, ProofError> {
-    let log = file::log(&row.events, head.network)
+fn witness(
+    row: &WitnessRecord,
+    head: &Verified<Head>,
+    place: usize,
+) -> Result<ProvenWitness, ProofError> {
+    let identity = Identity::verify(&row.inception, head.network)
         .map_err(|error| ProofError::WitnessIdentity { place, error })?;
-    let witness = Witness::verify(&row.witness, &log)
+    let witness = Witness::verify(&row.witness, &identity)
         .map_err(|error| ProofError::Witness { place, error })?;
     let sight = witness.sight(head).ok_or(ProofError::WitnessPlace(place))?;
-    let (issued, position) = (witness.issued(), witness.item().position);
+    let (issued, position) = (witness.issued(), witness.item().rank.position());
     Ok(ProvenWitness {
-        publisher: ProvenPublisher::from(&log),
+        publisher: ProvenPublisher::from(&identity),
+        epoch: witness.head().epoch,
         issued,
         position,
         sight,

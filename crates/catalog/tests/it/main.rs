@@ -2,10 +2,10 @@
 #![allow(clippy::unwrap_used)]
 
 mod admission;
-mod equivocation;
-mod forks;
-mod freeze;
-mod logs;
+mod conflict;
+mod county;
+mod heads;
+mod merge;
 mod proofs;
 mod signed;
 mod support;

@@ -2,77 +2,21 @@
 //! changed.
 
 use kreisnetz_catalog::{
-    Author, BadWitness, Change, Evidence, FrontierItem, Head, HeadClaims, InclusionPath, Leaf,
-    PROOF_WITNESSES_MAX, Position, Proof, ProofError, ProofReport, ProvenClaim, Revision, Sight,
-    VerifiedWitness, Witness, parse_head, seen_root, sign_head, verify_standing_head,
+    BadWitness, Change, Evidence, FrontierItem, Head, HeadRefused, InclusionPath, Leaf,
+    PROOF_WITNESSES_MAX, Proof, ProofError, ProofReport, ProvenClaim, Sight, VerifiedWitness,
+    Witness, seen_root,
 };
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{
-    Class, Delegation, Event, IdentityLog, Inception, NetworkId, RootSet, SecretKey, Signed, Term,
-    Timestamp, Verified, sign_event,
-};
+use kreisnetz_identity::{DelegationError, Identity, NetworkId, Verified};
 use proptest::prelude::*;
 
+use crate::county::{CREATED, County, coesfeld, uelzen};
 use crate::signed::assert_golden;
 
-const NOW: Timestamp = Timestamp::from_seconds(1_795_000_000);
 const DAY: u64 = 86_400;
 
-/// A county with its keys and its catalog.
-struct County {
-    log: IdentityLog,
-    key: SecretKey,
-    leaves: Vec<Leaf>,
-    entries: Vec<Vec<u8>>,
-    heads: Vec<Verified<Head>>,
-}
-
-fn county(first_seed: u8, ags: &str, name: &str) -> County {
-    let network = NetworkId::derive("kreisnetz", &[0x42; 16]);
-    let [root, next, key] =
-        [0, 1, 2].map(|number| SecretKey::from_seed(&[first_seed + number; 32]));
-    let set = RootSet::new([root.public()], 1, [next.public()], 1);
-    let inception = Inception::new(
-        Class::County,
-        Some(ags.parse().unwrap()),
-        name.into(),
-        network,
-        NOW,
-        set,
-    );
-    let inception = sign_event(&Event::Inception(Box::new(inception)), &[&root]);
-    let mut log = IdentityLog::begin(Signed::parse(&inception).unwrap(), network).unwrap();
-    let delegation = Delegation::new(
-        &log,
-        key.public(),
-        1,
-        Term {
-            not_before: NOW,
-            not_after: NOW.plus(180 * DAY),
-        },
-        NOW,
-    );
-    let delegation = sign_event(&Event::Delegation(Box::new(delegation)), &[&root, &key]);
-    log.extend(Signed::parse(&delegation).unwrap()).unwrap();
-    County {
-        log,
-        key,
-        leaves: Vec::new(),
-        entries: Vec::new(),
-        heads: Vec::new(),
-    }
-}
-
-fn uelzen() -> County {
-    county(10, "03360", "Landkreis Uelzen")
-}
-
-fn coesfeld() -> County {
-    county(20, "05558", "Kreis Coesfeld")
-}
-
 fn loerrach() -> County {
-    county(30, "08336", "Landkreis Lörrach")
+    County::new(30, 31, "08336", "Landkreis Lörrach")
 }
 
 fn slug(text: &str) -> Slug {
@@ -80,66 +24,32 @@ fn slug(text: &str) -> Slug {
 }
 
 fn entry(slug: &str) -> Vec<u8> {
-    #[derive(serde::Serialize)]
-    struct Entry<'a> {
-        v: u64,
-        kind: &'a str,
-        slug: &'a str,
-        title: &'a str,
-    }
-    kreisnetz_canonical::encode(&Entry {
-        v: 1,
-        kind: "service",
-        slug,
-        title: "Angebot",
-    })
+    crate::county::entry(slug, "Angebot")
 }
 
-fn put(name: &str) -> Change {
-    Change::Put {
-        slug: slug(name),
-        kind: "service".into(),
-        entry: entry(name),
-    }
+fn put(slug: &str) -> Change {
+    crate::county::put(slug, "Angebot")
 }
 
 impl County {
-    fn publish(&mut self, changes: Vec<Change>, seen: &[&Self], day: u64) -> Verified<Head> {
-        let head = self.next(changes, seen, day);
-        self.heads.push(head.clone());
-        head
-    }
-
-    /// Signs the next head; the county goes on from it only if it is kept.
-    fn next(&mut self, changes: Vec<Change>, seen: &[&Self], day: u64) -> Verified<Head> {
-        let seq = self.heads.len() as u64 + 1;
-        let revision = Revision::of(&self.leaves, changes, seq, 0).unwrap();
-        self.leaves = revision.leaves().to_vec();
-        let head = Head::new(HeadClaims {
-            position: Position { epoch: 1, seq },
-            prev: self.heads.last().map(Verified::digest),
-            revision: revision.summary(),
-            issued: NOW.plus(day * DAY),
-            expires: NOW.plus((day + 30) * DAY),
-            seen_root: seen_root(&frontier(seen)),
-            identity: Author::from(&self.log),
-        });
-        self.entries.extend(revision.into_delta_parts().1);
-        verify_standing_head(parse_head(&sign_head(&head, &self.key)).unwrap(), &self.log).unwrap()
-    }
-
-    fn head(&self) -> &Verified<Head> {
-        self.heads.last().unwrap()
+    fn publish_seeing(&mut self, changes: Vec<Change>, seen: &[&Self], day: u64) -> Verified<Head> {
+        let revision = self.revise(changes, 0);
+        self.sign(
+            revision,
+            CREATED.plus(day * DAY),
+            seen_root(&frontier(seen)),
+        );
+        self.head().clone()
     }
 
     fn item(&self) -> FrontierItem {
-        FrontierItem::of(self.head(), &self.log)
+        FrontierItem::of(self.head())
     }
 
     fn proof(
         &self,
         name: &str,
-        witnesses: Vec<(VerifiedWitness, IdentityLog)>,
+        witnesses: Vec<(VerifiedWitness, Identity)>,
     ) -> Result<Proof, ProofError> {
         let name = slug(name);
         let bytes = entry(name.as_str());
@@ -149,7 +59,7 @@ impl County {
             .any(|leaf| *leaf.slug() == name && leaf.entry().is_some());
         Proof::of(Evidence {
             head: self.head(),
-            identity: &self.log,
+            identity: self.identity(),
             leaves: &self.leaves,
             slug: &name,
             entry: live.then_some(bytes.as_slice()),
@@ -157,7 +67,7 @@ impl County {
         })
     }
 
-    fn report(&self, name: &str, witnesses: Vec<(VerifiedWitness, IdentityLog)>) -> ProofReport {
+    fn report(&self, name: &str, witnesses: Vec<(VerifiedWitness, Identity)>) -> ProofReport {
         Proof::verify(&self.proof(name, witnesses).unwrap().into_bytes(), None).unwrap()
     }
 }
@@ -169,17 +79,17 @@ fn frontier(counties: &[&County]) -> Vec<FrontierItem> {
 }
 
 /// Publishes a head of `by` that sees these counties, and returns its word about the first.
-fn word(by: &mut County, seen: &[&County], day: u64) -> (VerifiedWitness, IdentityLog) {
-    let head = by.publish(Vec::new(), seen, day);
+fn word(by: &mut County, seen: &[&County], day: u64) -> (VerifiedWitness, Identity) {
+    let head = by.publish_seeing(Vec::new(), seen, day);
     (
-        VerifiedWitness::of(head, &frontier(seen), &seen[0].log.publisher()).unwrap(),
-        by.log.clone(),
+        VerifiedWitness::of(head, &frontier(seen), &seen[0].identity().publisher()).unwrap(),
+        by.identity().clone(),
     )
 }
 
 fn published() -> County {
     let mut uelzen = uelzen();
-    uelzen.publish(["landraeume", "kuubu", "radweg"].map(put).to_vec(), &[], 0);
+    uelzen.publish_seeing(["landraeume", "kuubu", "radweg"].map(put).to_vec(), &[], 0);
     uelzen
 }
 
@@ -194,7 +104,10 @@ fn a_proof_shows_an_entry_with_its_county_its_head_and_who_had_seen_it_since_whe
     );
     assert_eq!(
         (report.publisher.id, report.publisher.ags),
-        (uelzen.log.publisher(), Some("03360".parse().unwrap()))
+        (
+            uelzen.identity().publisher(),
+            Some("03360".parse().unwrap())
+        )
     );
     assert_eq!(report.head, *uelzen.head());
     assert_eq!(report.witnesses.len(), 2);
@@ -204,7 +117,7 @@ fn a_proof_shows_an_entry_with_its_county_its_head_and_who_had_seen_it_since_whe
             .iter()
             .all(|witness| witness.sight == Sight::This)
     );
-    assert_eq!(report.witnessed_since(), Some(NOW.plus(3 * DAY)));
+    assert_eq!(report.witnessed_since(), Some(CREATED.plus(3 * DAY)));
     assert_eq!(report.contradictions, []);
 }
 
@@ -219,7 +132,7 @@ fn a_name_that_was_never_listed_is_shown_absent_at_both_ends_and_between() {
         );
     }
     let mut empty = coesfeld();
-    empty.publish(Vec::new(), &[], 0);
+    empty.publish_seeing(Vec::new(), &[], 0);
     assert_eq!(
         empty.report("kuubu", Vec::new()).claim,
         ProvenClaim::Absent,
@@ -230,7 +143,7 @@ fn a_name_that_was_never_listed_is_shown_absent_at_both_ends_and_between() {
 #[test]
 fn a_withdrawn_entry_is_shown_withdrawn_and_its_bytes_do_not_pass_for_listed() {
     let mut uelzen = published();
-    uelzen.publish(
+    uelzen.publish_seeing(
         vec![Change::Withdraw {
             slug: slug("kuubu"),
             reason: "recall".into(),
@@ -244,7 +157,7 @@ fn a_withdrawn_entry_is_shown_withdrawn_and_its_bytes_do_not_pass_for_listed() {
     let bytes = entry("kuubu");
     let evidence = Evidence {
         head: uelzen.head(),
-        identity: &uelzen.log,
+        identity: uelzen.identity(),
         leaves: &uelzen.leaves,
         slug: &slug("kuubu"),
         entry: Some(&bytes),
@@ -260,7 +173,7 @@ fn a_listed_name_cannot_be_shown_absent_by_other_neighbours() {
     without.retain(|leaf| *leaf.slug() != name);
     let evidence = Evidence {
         head: uelzen.head(),
-        identity: &uelzen.log,
+        identity: uelzen.identity(),
         leaves: &without,
         slug: &name,
         entry: None,
@@ -283,7 +196,7 @@ struct Forged<'a> {
     slug: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
     entry: Option<serde_bytes::ByteBuf>,
-    events: Vec<serde_bytes::ByteBuf>,
+    inception: &'a serde_bytes::Bytes,
     witnesses: [(); 0],
     #[serde(skip_serializing_if = "Option::is_none")]
     neighbours: Option<Vec<(serde_bytes::ByteBuf, InclusionPath)>>,
@@ -292,11 +205,6 @@ struct Forged<'a> {
 impl<'a> Forged<'a> {
     fn of(county: &'a County, slug: &'a str) -> Self {
         let head = serde_bytes::Bytes::new(county.head().bytes());
-        let events = county
-            .log
-            .events()
-            .map(|event| serde_bytes::ByteBuf::from(event.bytes()))
-            .collect();
         Self {
             v: 1,
             head,
@@ -305,7 +213,7 @@ impl<'a> Forged<'a> {
             path: None,
             slug,
             entry: None,
-            events,
+            inception: serde_bytes::Bytes::new(county.identity().bytes()),
             witnesses: [],
             neighbours: None,
         }
@@ -359,7 +267,7 @@ fn a_path_through_a_smaller_tree_makes_no_neighbours_of_leaves_that_are_none() {
 #[test]
 fn no_byte_of_a_proof_can_be_changed() {
     let (uelzen, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
-    loerrach.publish(Vec::new(), &[], 0);
+    loerrach.publish_seeing(Vec::new(), &[], 0);
     let witness = word(&mut coesfeld, &[&uelzen, &loerrach], 3);
     for name in ["kuubu", "lama"] {
         let good = uelzen
@@ -406,7 +314,7 @@ fn of_too_many_witnesses_those_remain_that_saw_the_head_first() {
     let seeds: Vec<u8> = (0..70).map(|number| 30 + 3 * number).collect();
     let words = seeds.iter().zip(1..).map(|(seed, day)| {
         word(
-            &mut county(*seed, "05558", &format!("Kreis {seed}")),
+            &mut County::new(*seed, seed + 1, "05558", &format!("Kreis {seed}")),
             &[&uelzen],
             day,
         )
@@ -414,7 +322,7 @@ fn of_too_many_witnesses_those_remain_that_saw_the_head_first() {
     let report = uelzen.report("kuubu", words.collect());
     assert_eq!(report.witnesses.len(), PROOF_WITNESSES_MAX);
     let last = report.witnesses.iter().map(|witness| witness.issued).max();
-    assert_eq!(last, Some(NOW.plus(PROOF_WITNESSES_MAX as u64 * DAY)));
+    assert_eq!(last, Some(CREATED.plus(PROOF_WITNESSES_MAX as u64 * DAY)));
 }
 
 #[test]
@@ -428,26 +336,25 @@ fn a_proof_of_another_network_is_refused_where_the_network_is_named() {
 fn a_witness_of_a_later_head_counts_and_one_of_an_earlier_head_is_left_out() {
     let (mut uelzen, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     let before = word(&mut coesfeld, &[&uelzen], 1);
-    uelzen.publish(Vec::new(), &[], 2);
-    let middle = uelzen.heads.clone();
-    uelzen.publish(Vec::new(), &[], 3);
+    uelzen.publish_seeing(Vec::new(), &[], 2);
+    let middle = uelzen.clone();
+    uelzen.publish_seeing(Vec::new(), &[], 3);
     let after = word(&mut loerrach, &[&uelzen], 4);
-    uelzen.heads = middle;
-    let report = uelzen.report("kuubu", vec![before, after]);
+    let report = middle.report("kuubu", vec![before, after]);
     let told: Vec<_> = report
         .witnesses
         .iter()
         .map(|witness| (witness.publisher.id, witness.sight, witness.position.seq))
         .collect();
-    assert_eq!(told, [(loerrach.log.publisher(), Sight::Later, 3)]);
+    assert_eq!(told, [(loerrach.identity().publisher(), Sight::Later, 3)]);
 }
 
 #[test]
 fn a_witness_of_another_head_at_the_same_place_is_told_as_a_contradiction() {
     let mut uelzen = published();
     let mut shown_to_coesfeld = published();
-    uelzen.publish(vec![put("wahl")], &[], 2);
-    shown_to_coesfeld.publish(vec![put("anderes")], &[], 2);
+    uelzen.publish_seeing(vec![put("wahl")], &[], 2);
+    shown_to_coesfeld.publish_seeing(vec![put("anderes")], &[], 2);
     let mut coesfeld = coesfeld();
     let report = uelzen.report("kuubu", vec![word(&mut coesfeld, &[&shown_to_coesfeld], 3)]);
     assert_eq!(report.witnesses, []);
@@ -460,10 +367,25 @@ fn a_witness_of_another_head_at_the_same_place_is_told_as_a_contradiction() {
 }
 
 #[test]
+fn a_proof_of_an_old_epoch_keeps_its_witnesses() {
+    let (old, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
+    let mut recovered = old.clone();
+    recovered.recover(2, 8);
+    let words = vec![
+        word(&mut coesfeld, &[&old], 1),
+        word(&mut loerrach, &[&recovered], 2),
+    ];
+    let report = old.report("kuubu", words);
+    let witnesses = report.witnesses.iter().map(|witness| witness.publisher.id);
+    assert_eq!(Vec::from_iter(witnesses), [coesfeld.signer.publisher()]);
+    assert_eq!(report.contradictions, []);
+}
+
+#[test]
 fn a_county_does_not_witness_itself_and_lends_its_word_to_nobody() {
     let (mut uelzen, mut coesfeld) = (published(), coesfeld());
     let item = uelzen.item();
-    let head = uelzen.publish(Vec::new(), &[], 1);
+    let head = uelzen.publish_seeing(Vec::new(), &[], 1);
     let own = kreisnetz_canonical::encode(&(
         serde_bytes::Bytes::new(head.bytes()),
         item,
@@ -472,20 +394,20 @@ fn a_county_does_not_witness_itself_and_lends_its_word_to_nobody() {
         Vec::<()>::new(),
     ));
     assert_eq!(Witness::parse(&own), Err(BadWitness::Own));
-    let (witness, log) = word(&mut coesfeld, &[&uelzen], 3);
+    let (witness, identity) = word(&mut coesfeld, &[&uelzen], 3);
     assert_eq!(
-        Witness::verify(&witness.encode(), &uelzen.log),
-        Err(BadWitness::Publisher)
+        Witness::verify(&witness.encode(), uelzen.identity()),
+        Err(HeadRefused::Delegation(DelegationError::Publisher).into())
     );
-    assert_eq!(Witness::verify(&witness.encode(), &log), Ok(witness));
+    assert_eq!(Witness::verify(&witness.encode(), &identity), Ok(witness));
 }
 
 #[test]
 fn a_head_never_seen_cannot_be_put_into_a_witness() {
     let (uelzen, mut coesfeld, loerrach) = (published(), coesfeld(), loerrach());
-    let (witness, log) = word(&mut coesfeld, &[&uelzen], 3);
+    let (witness, identity) = word(&mut coesfeld, &[&uelzen], 3);
     let invented = FrontierItem {
-        publisher: loerrach.log.publisher(),
+        publisher: loerrach.identity().publisher(),
         ..*witness.item()
     };
     let bytes = kreisnetz_canonical::encode(&(
@@ -495,7 +417,7 @@ fn a_head_never_seen_cannot_be_put_into_a_witness() {
         1,
         Vec::<()>::new(),
     ));
-    assert_eq!(Witness::verify(&bytes, &log), Err(BadWitness::Path));
+    assert_eq!(Witness::verify(&bytes, &identity), Err(BadWitness::Path));
     assert_eq!(
         VerifiedWitness::of(witness.head().clone(), &[invented], &invented.publisher),
         None
@@ -511,7 +433,7 @@ proptest! {
         asked in "[a-z]{1,3}",
     ) {
         let mut uelzen = uelzen();
-        uelzen.publish(names.iter().map(|name| put(name)).collect(), &[], 0);
+        uelzen.publish_seeing(names.iter().map(|name| put(name)).collect(), &[], 0);
         for name in names.iter().chain([&asked]) {
             let is_listed = matches!(uelzen.report(name, Vec::new()).claim, ProvenClaim::Entry { .. });
             prop_assert_eq!(is_listed, names.contains(name), "{}", name);

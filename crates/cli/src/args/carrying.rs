@@ -48,22 +48,12 @@ pub(crate) enum BackupAction {
     },
     #[command(alias = "zurueckspielen")]
     Restore {
-        #[arg(
-            value_name = "FILE",
-            required_unless_present = "identity",
-            conflicts_with = "identity"
-        )]
-        file: Option<PathBuf>,
+        #[arg(value_name = "FILE")]
+        file: PathBuf,
         #[arg(long)]
         replace: bool,
-        #[arg(long, conflicts_with = "identity")]
+        #[arg(long)]
         unsigned: bool,
-        #[arg(long, value_name = "FILE", requires = "network")]
-        identity: Option<PathBuf>,
-        #[arg(long, value_name = "FILE", requires = "identity")]
-        network: Option<PathBuf>,
-        #[arg(long, value_name = "MAIL", requires = "identity")]
-        contact: Option<String>,
     },
 }
 

@@ -3,8 +3,9 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
+use kreisnetz_api::Expected;
 
-use super::values::number;
+use super::values::expected;
 
 #[derive(Args, Debug)]
 pub(crate) struct PublisherArgs {
@@ -67,8 +68,8 @@ pub(crate) struct VouchArgs {
     pub(crate) method: Vec<String>,
     #[arg(long, value_name = "24", value_parser = clap::value_parser!(u64).range(1..=24))]
     pub(crate) months: Option<u64>,
-    #[arg(long, value_name = "SEQ", value_parser = number)]
-    pub(crate) expect: Option<u64>,
+    #[arg(long, value_name = "SEQ", value_parser = expected)]
+    pub(crate) expect: Option<Expected>,
     #[arg(long, requires = "county", conflicts_with_all = ["method", "months"])]
     pub(crate) withdraw: bool,
 }

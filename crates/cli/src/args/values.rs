@@ -5,7 +5,7 @@ use std::ffi::OsStr;
 use clap::builder::{PossibleValue, TypedValueParser};
 use kreisnetz_api::choice;
 use kreisnetz_entries::typed;
-use kreisnetz_entries::vocabulary::{Term, Vocabulary};
+use kreisnetz_entries::vocabulary::Vocabulary;
 
 /// Reads a value or label of a vocabulary, and gives the value.
 #[derive(Clone)]
@@ -39,36 +39,6 @@ pub(super) fn number(text: &str) -> Result<u64, &'static str> {
     typed::whole(text).ok_or("not a whole number")
 }
 
-const fn term(value: &'static str, de: &'static str, en: &'static str) -> Term {
-    Term { value, de, en }
+pub(super) fn expected(text: &str) -> Result<kreisnetz_api::Expected, &'static str> {
+    text.parse().map_err(|_| "not a whole number")
 }
-
-/// Why a signing key is revoked.
-pub(super) const REVOCATION: Vocabulary = Vocabulary {
-    name: "revocation",
-    terms: &[
-        term("stolen", "gestohlen", "stolen"),
-        term("lost", "verloren", "lost"),
-        term("retired", "nicht mehr benutzt", "no longer used"),
-    ],
-};
-
-/// Why other counties take the place of this one.
-pub(super) const SUCCESSION: Vocabulary = Vocabulary {
-    name: "succession",
-    terms: &[
-        term("merged", "Zusammenlegung", "merger"),
-        term("split", "Teilung", "division"),
-        term("dissolved", "Auflösung", "dissolution"),
-    ],
-};
-
-/// What a claim to new root keys rests on.
-pub(super) const CLAIM: Vocabulary = Vocabulary {
-    name: "claim",
-    terms: &[
-        term("reserve", "Folgeschlüssel", "next set"),
-        term("guardians", "Treuhänder", "guardians"),
-        term("both", "beide", "both"),
-    ],
-};

@@ -3,20 +3,19 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
+use kreisnetz_api::Expected;
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE};
 
-use super::values::{Choice, number};
+use super::values::{Choice, expected, number};
 
 #[derive(Args, Debug)]
 pub(crate) struct PublishArgs {
     #[arg(value_name = "SLUG")]
     pub(crate) slugs: Vec<String>,
-    #[arg(long, value_name = "SEQ", value_parser = number)]
-    pub(crate) expect: Option<u64>,
+    #[arg(long, value_name = "SEQ", value_parser = expected)]
+    pub(crate) expect: Option<Expected>,
     #[arg(long, value_name = "N", value_parser = number)]
     pub(crate) wait: Option<u64>,
-    #[arg(long, value_name = "SEQ", value_parser = number)]
-    pub(crate) last_head: Option<u64>,
     /// What a person has agreed to, as
     /// [`PublishRequest::shown`](kreisnetz_api::PublishRequest::shown).
     #[arg(skip)]
@@ -34,8 +33,8 @@ pub(crate) struct WithdrawArgs {
     /// Digest of the plan that the person confirmed.
     #[arg(skip)]
     pub(crate) shown: Option<String>,
-    #[arg(long, value_name = "SEQ", value_parser = number)]
-    pub(crate) expect: Option<u64>,
+    #[arg(long, value_name = "SEQ", value_parser = expected)]
+    pub(crate) expect: Option<Expected>,
 }
 
 #[derive(Args, Debug)]

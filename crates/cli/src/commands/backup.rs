@@ -5,8 +5,10 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, BackupData, BackupListData, ExportRequest, PublisherRequest, Source};
-use kreisnetz_node::backup::{BackupRequest, KeysAlone, file_name, is_of, list};
+use kreisnetz_api::{
+    Answer, BackupData, BackupListData, ExportRequest, PublisherRequest, Source, StatusRequest,
+};
+use kreisnetz_node::backup::{BackupRequest, file_name, is_of, list};
 use kreisnetz_node::bundle::Export;
 use kreisnetz_node::bundle::chunks::{self, ChunkReader};
 use kreisnetz_node::home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
@@ -39,10 +41,9 @@ pub(crate) async fn run<B: Backend>(
             answered(session, data, render::backup::verified)
         }
         Some(BackupAction::Restore {
-            file: Some(file),
+            file,
             replace,
             unsigned,
-            ..
         }) => {
             let dry_run = session.global.dry_run;
             let request = BackupRequest::Restore {
@@ -54,33 +55,6 @@ pub(crate) async fn run<B: Backend>(
             };
             let data = session.backend.backup(session.loaded, request)?;
             answered(session, data, render::backup::restored)
-        }
-        Some(BackupAction::Restore {
-            file: None,
-            replace,
-            identity,
-            network,
-            contact,
-            ..
-        }) => {
-            let missing = |flag: &str| {
-                Failure::new(ErrorCode::MissingInput)
-                    .with("flag", flag)
-                    .hint("flag")
-            };
-            let identity = identity.ok_or_else(|| missing("FILE"))?;
-            let network = network.ok_or_else(|| missing("--network"))?;
-            let (dry_run, now) = (session.global.dry_run, session.output.now);
-            let request = BackupRequest::KeysAlone(KeysAlone {
-                identity,
-                network,
-                contact,
-                replace,
-                dry_run,
-                now,
-            });
-            let data = session.backend.backup(session.loaded, request)?;
-            answered(session, data, render::backup::from_keys)
         }
     }
 }
@@ -148,6 +122,13 @@ async fn create<B: Backend>(
     };
     let mut data = session.backend.backup(session.loaded, request)?;
     drop(spool);
+    // Asked last, so that an alarm that began during the export counts.
+    let status = access.ask(StatusRequest::default()).await?.data;
+    if status.keys.foreign_heads.count > 0 {
+        let answer = Answer::new(data, session.output.now, Source::Node);
+        let answer = answer.warn("backup_during_alarm", None);
+        return print(session, &answer, render::backup::created);
+    }
     data.removed = thin_out(session, &folder, &data)?;
     answered(session, data, render::backup::created)
 }
@@ -235,9 +216,17 @@ fn answered<B: Backend>(
     text: fn(&Answer<BackupData>, &render::screen::Screen) -> String,
 ) -> Result<u8, Failure> {
     let answer = Answer::new(data, session.output.now, Source::Node);
+    print(session, &answer, text)
+}
+
+fn print<B: Backend>(
+    session: &mut Session<'_, B>,
+    answer: &Answer<BackupData>,
+    text: fn(&Answer<BackupData>, &render::screen::Screen) -> String,
+) -> Result<u8, Failure> {
     let screen = session.screen;
     session
         .output
-        .answer(&answer, &session.global.fields, || text(&answer, screen))?;
+        .answer(answer, &session.global.fields, || text(answer, screen))?;
     Ok(0)
 }

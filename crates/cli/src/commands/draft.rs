@@ -12,13 +12,13 @@ use kreisnetz_api::{
 };
 use kreisnetz_node::authoring::drafts::import::images_of;
 use kreisnetz_node::authoring::drafts::mirror::{self, MirrorImport};
+use kreisnetz_node::authoring::drafts::published::read_drafts;
 use kreisnetz_node::authoring::{drafts, skipped_drafts};
 use kreisnetz_node::config::Loaded;
 use kreisnetz_node::service::Reading;
 
 use crate::args::{DraftAction, DraftArgs, Global};
 use crate::backend::Backend;
-use crate::commands::published_drafts::read_drafts;
 use crate::connect::open;
 use crate::draft_paths::DraftPaths;
 use crate::node_backend::place;
@@ -261,7 +261,6 @@ async fn compare_with_published(
             slugs: Vec::new(),
             expect: None,
             wait: None,
-            last_head: None,
             shown: None,
             dry_run: true,
         }

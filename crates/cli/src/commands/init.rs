@@ -1,14 +1,15 @@
 //! `init`: makes the identity of a county and the home of its node.
 
+use std::path::Path;
+
 use kreisnetz_api::failure::Failure;
 use kreisnetz_node::config::Loaded;
 use kreisnetz_node::home::Home;
-use kreisnetz_node::keys::RootKeysTo;
 
 use crate::args::{Global, InitArgs};
 use crate::backend::{Backend, Made};
-use crate::officer::Person;
 use crate::process::Process;
+use crate::secret_screen::SecretScreen;
 use crate::session::Session;
 use crate::{prompts, render, style};
 
@@ -22,19 +23,15 @@ pub(crate) fn prepare_as_root(
 ) -> Result<Vec<String>, Failure> {
     let language = style::language(process, global.lang, Some(&loaded.config));
     let request = prompts::ask(process, global, given, loaded.home().into(), language)?;
-    let keys = request.keys;
-    let (root_flag, roots) = match keys.root {
-        RootKeysTo::OneFolder(folder) => ("root-dir", vec![folder]),
-        RootKeysTo::Officers(folders) => ("officer", folders),
-    };
     let home = Home::new(loaded.home());
-    if !global.dry_run && !home.is_initialised() {
-        for folder in roots.iter().chain([&keys.next]).chain(&keys.passphrases) {
-            home.create_for_owner(folder)?;
-        }
+    let folder = given.sheet.as_deref().and_then(Path::parent);
+    if let Some(folder) = folder.filter(|folder| !folder.as_os_str().is_empty())
+        && !global.dry_run
+        && !home.is_initialised()
+    {
+        home.create_for_owner(folder)?;
     }
-
-    let mut answers = vec![
+    let answers = [
         (
             "county",
             given.county.is_some() || given.partner.is_some(),
@@ -43,18 +40,7 @@ pub(crate) fn prepare_as_root(
         ("name", given.name.is_some(), request.name),
         ("contact", given.contact.is_some(), Some(request.contact)),
         ("proxy", given.proxy.is_some(), Some(request.proxy)),
-        (
-            "next-dir",
-            given.next_dir.is_some(),
-            Some(keys.next.display().to_string()),
-        ),
     ];
-    let has_roots = given.root_dir.is_some() || !given.officer.is_empty();
-    answers.extend(
-        roots
-            .iter()
-            .map(|folder| (root_flag, has_roots, Some(folder.display().to_string()))),
-    );
     Ok(answers
         .into_iter()
         .filter(|(_, is_given, _)| !is_given)
@@ -74,8 +60,7 @@ pub(crate) fn perform<B: Backend>(
     let home = loaded.home().to_path_buf();
     let mut request = prompts::ask(process, global, given, home, screen.language)?;
     request.network = request.network.or_else(|| loaded.machine_network_file());
-    request.boot_folder = loaded.boot_folder();
-    backend.init(&request, &mut Person::new(process, global, screen, &[])?)
+    backend.init(&request, &mut SecretScreen::new(process, global, &screen))
 }
 
 /// Prints what was made.

@@ -47,11 +47,11 @@ pub(crate) fn perform<B: Backend>(
             address,
             output,
         } => {
-            let logs = identities
+            let founders = identities
                 .iter()
                 .map(|path| identity_file::read(path))
                 .collect::<Result<Vec<_>, _>>()?;
-            let text = founding::add_founders(&founding::read(&file)?, &logs, &address)?;
+            let text = founding::add_founders(&founding::read(&file)?, &founders, &address)?;
             write(
                 &output,
                 &text,

@@ -4,9 +4,8 @@
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, Moment, ProofData};
+use kreisnetz_api::{Answer, ProofData};
 use kreisnetz_catalog::Proof;
-use kreisnetz_identity::Timestamp;
 use kreisnetz_node::home::{DASH, PLAIN_MODE, replace, write_new};
 use kreisnetz_node::query::proof_report;
 use kreisnetz_node::service::Reading;
@@ -42,11 +41,7 @@ pub(crate) async fn run<B: Backend>(
         dry_run: session.global.dry_run,
         file: path.display().to_string(),
         file_bytes: bytes.len() as u64,
-        shown: proof_report::summarize(
-            &report,
-            now(session.output.now),
-            session.output.language.tag(),
-        ),
+        shown: proof_report::summarize(&report, session.output.language.tag()),
     };
     let answer = Answer::new(data, session.output.now, source);
     let screen = session.screen;
@@ -56,7 +51,7 @@ pub(crate) async fn run<B: Backend>(
     Ok(if report.contradictions.is_empty() {
         0
     } else {
-        ErrorCode::Equivocation.exit()
+        ErrorCode::Conflict.exit()
     })
 }
 
@@ -67,9 +62,4 @@ fn write(path: &Path, bytes: &[u8], may_replace: bool) -> Result<(), Failure> {
     } else {
         write_new(path, PLAIN_MODE, bytes)
     }
-}
-
-/// Returns the moment as proofs count time.
-pub(crate) fn now(moment: Moment) -> Timestamp {
-    Timestamp::from_seconds(u64::try_from(moment.unix()).unwrap_or_default())
 }

@@ -8,11 +8,11 @@ use std::time::Duration;
 use kreisnetz_api::PublishRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
+use kreisnetz_node::authoring::drafts::published::{Published, read_drafts};
 use kreisnetz_node::config::Loaded;
 
 use crate::args::{Global, PublishArgs};
 use crate::backend::Backend;
-use crate::commands::published_drafts::{Published, read_drafts};
 use crate::connect::{node, node_of};
 use crate::draft_paths::DraftPaths;
 use crate::process::Process;
@@ -20,8 +20,7 @@ use crate::runtime::runtime;
 use crate::session::Session;
 use crate::{prompts, render, style};
 
-/// How long `publish --wait` waits for the node's answer: until the number is confirmed, soon after
-/// a start, and until others hold the head.
+/// Timeout for the node's response to `publish --wait`.
 const WAITED_FOR_OTHERS_MAX: Duration = Duration::from_secs(90);
 
 /// Plans it, shows what would become public, and asks; `--yes` has said so before. Where nothing
@@ -44,9 +43,6 @@ pub(crate) fn confirm<B: Backend>(
     let runtime = runtime()?;
     let screen = style::screen(process, global, &loaded.config);
     let client = || runtime.block_on(node_of(backend, loaded, global));
-    if given.last_head.is_some() {
-        prompts::confirm_deliberately(process, global, language, "publish-last-head")?;
-    }
     let drafts = read_drafts(loaded.home(), &loaded.config.node.drafts)?;
     let (slugs, expect) = (given.slugs.clone(), given.expect);
     let plan = PublishRequest {
@@ -54,7 +50,6 @@ pub(crate) fn confirm<B: Backend>(
         slugs,
         expect,
         wait: None,
-        last_head: None,
         shown: None,
         dry_run: true,
     };
@@ -92,8 +87,12 @@ pub(crate) async fn run<B: Backend>(
         drafts: read_drafts(session.home(), &session.config().node.drafts)?,
         slugs: given.slugs,
         expect: given.expect,
-        wait: given.wait,
-        last_head: given.last_head,
+        // For the node, 0 is the short wait for a first holder.
+        wait: match given.wait {
+            None => Some(0),
+            Some(0) => None,
+            wait => wait,
+        },
         shown: given.shown,
         dry_run: session.global.dry_run,
     };
@@ -102,7 +101,7 @@ pub(crate) async fn run<B: Backend>(
     let before = Published::of(&folder);
     if !request.dry_run {
         // A list that cannot be written, as on a full disk, keeps nobody from publishing.
-        let _ = before.forget_entries(&folder, &request.slugs);
+        let _ = before.forget_entries(&folder, &request.drafts, &request.slugs);
     }
     let mut published = client.publish(&request).await;
     // Too few others hold the head so far, but it is signed and kept.

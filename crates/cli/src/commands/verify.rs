@@ -1,12 +1,14 @@
-//! `verify`: checks proof files without a node or a store.
+//! `verify`: checks proof files. A home is not needed; if there is one, replaced keys are reported.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, FileState, Source, VerifyData};
+use kreisnetz_api::{Answer, FileState, Source, VerifiedFile, VerifyData};
 use kreisnetz_catalog::PROOF_BYTES_MAX;
+use kreisnetz_node::home::Home;
 use kreisnetz_node::query::proof_report;
 
 use crate::args::VerifyArgs;
-use crate::commands::proof::now;
+use crate::backend::Backend;
+use crate::connect::open;
 use crate::process::Process;
 use crate::render;
 use crate::session::Session;
@@ -34,20 +36,24 @@ pub(crate) fn read(process: &mut Process<'_>, given: VerifyArgs) -> Result<Verif
 }
 
 /// Checks proof files; the code says what became of them.
-pub(crate) fn run<B>(session: &mut Session<'_, B>, input: &VerifyInput) -> Result<u8, Failure> {
+pub(crate) async fn run<B: Backend>(
+    session: &mut Session<'_, B>,
+    input: &VerifyInput,
+) -> Result<u8, Failure> {
     session.start("verify")?;
-    let (now, lang) = (now(session.output.now), session.output.language.tag());
+    let lang = session.output.language.tag();
     let check = |(file, bytes): &(String, Vec<u8>)| {
-        proof_report::verify(file, bytes, input.digits.as_deref(), now, lang)
+        proof_report::verify(file, bytes, input.digits.as_deref(), lang)
     };
-    let items: Vec<_> = input.files.iter().map(check).collect();
+    let mut items: Vec<_> = input.files.iter().map(check).collect();
+    let compared = compare_epochs(session, &mut items).await;
     let count = |state| items.iter().filter(|item| item.state == state).count() as u64;
     let (valid, invalid, contradicted) = (
         count(FileState::Valid),
         count(FileState::Invalid),
         count(FileState::Contradicted),
     );
-    let answer = Answer::new(
+    let mut answer = Answer::new(
         VerifyData {
             items,
             valid,
@@ -57,6 +63,9 @@ pub(crate) fn run<B>(session: &mut Session<'_, B>, input: &VerifyInput) -> Resul
         session.output.now,
         Source::Node,
     );
+    if compared.is_err_and(|failure| failure.slug() != ErrorCode::NotInitialised) {
+        answer = answer.warn("epochs_unchecked", None);
+    }
     let screen = session.screen;
     session.output.answer(&answer, &session.global.fields, || {
         render::proof::verified(&answer, screen)
@@ -64,10 +73,25 @@ pub(crate) fn run<B>(session: &mut Session<'_, B>, input: &VerifyInput) -> Resul
     Ok(exit_of(&answer.data))
 }
 
-/// A contradiction outweighs all; of several files, some may hold.
+async fn compare_epochs<B: Backend>(
+    session: &Session<'_, B>,
+    items: &mut [VerifiedFile],
+) -> Result<(), Failure> {
+    // `verify` keeps root's rights, and opening a store may write to the home.
+    if Home::new(session.home()).is_used_by_root() && !session.client().is_running().await {
+        return Err(Failure::new(ErrorCode::NodeNotRunning));
+    }
+    let access = open(session).await?;
+    for shown in items.iter_mut().filter_map(|item| item.shown.as_mut()) {
+        kreisnetz_node::service::mark_superseded(shown, &access).await?;
+    }
+    Ok(())
+}
+
+/// A conflict takes precedence. Of several files, only some may be valid.
 fn exit_of(data: &VerifyData) -> u8 {
     match (data.contradicted, data.invalid, data.valid) {
-        (1.., _, _) => ErrorCode::Equivocation.exit(),
+        (1.., _, _) => ErrorCode::Conflict.exit(),
         (0, 0, _) => 0,
         (0, 1.., 0) => ErrorCode::ProofInvalid.exit(),
         (0, 1.., 1..) => ErrorCode::Partial.exit(),

@@ -5,12 +5,12 @@ use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{MirrorsRequest, PublishData, WithdrawRequest, choice};
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 use kreisnetz_node::authoring::drafts::mirror;
+use kreisnetz_node::authoring::drafts::published::Published;
 use kreisnetz_node::config::Loaded;
 use kreisnetz_node::service::Reading;
 
 use crate::args::{Global, WithdrawArgs};
 use crate::backend::Backend;
-use crate::commands::published_drafts::Published;
 use crate::connect::{node, node_of};
 use crate::node_backend::place;
 use crate::process::Process;

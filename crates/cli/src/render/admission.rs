@@ -259,7 +259,6 @@ pub(super) const fn standing(standing: PendingStanding) -> (&'static str, &'stat
         PendingStanding::Pending => ("standing-pending", "pending"),
         PendingStanding::Lapsed => ("standing-lapsed", "lapsed"),
         PendingStanding::Conflict => ("standing-conflict", "conflict"),
-        PendingStanding::Succeeded => ("standing-succeeded", "succeeded"),
         PendingStanding::Blocked => ("standing-blocked", "blocked"),
         PendingStanding::Unknown => ("standing-unknown", "unknown"),
     }

@@ -5,8 +5,8 @@ use kreisnetz_api::{AdoptionItem, AdoptionsData, Answer, terminal};
 
 use super::adopters::date;
 use super::labels;
-use super::layout::{next, said};
-use super::screen::{Layout, Screen};
+use super::layout::{marked, next, said};
+use super::screen::{Layout, Mark, Screen};
 use super::table::{Cell, Column, Table};
 
 /// Returns the adoptions and what to do about newer versions.
@@ -36,6 +36,15 @@ pub fn text(answer: &Answer<AdoptionsData>, screen: &Screen) -> String {
     }
     if screen.form() == Layout::Accessible {
         text.push('\n');
+    }
+    for item in items.iter().filter(|item| item.files_unconfirmed) {
+        let place = args!["where" => &item.reference];
+        text.push_str(&marked(
+            screen,
+            Mark::Warning,
+            "warning-files_unconfirmed",
+            &place,
+        ));
     }
     let newer: Vec<&AdoptionItem> = items.iter().filter(|item| item.newer).collect();
     text.push_str(&said(

@@ -66,13 +66,7 @@ pub fn verified(answer: &Answer<BackupData>, screen: &Screen) -> String {
 pub fn restored(answer: &Answer<BackupData>, screen: &Screen) -> String {
     let mut args = message_args(&answer.data, screen);
     args.set("home", answer.data.home.as_deref().unwrap_or_default());
-    let text = came_back(
-        &answer.data,
-        screen,
-        &args,
-        "backup-would-restore",
-        "backup-restored",
-    );
+    let text = came_back(&answer.data, screen, &args);
     if answer.data.signed {
         text
     } else {
@@ -85,40 +79,18 @@ pub fn restored(answer: &Answer<BackupData>, screen: &Screen) -> String {
     }
 }
 
-/// Returns the same where there was no backup.
-#[must_use]
-pub fn from_keys(answer: &Answer<BackupData>, screen: &Screen) -> String {
-    let home = answer.data.home.as_deref().unwrap_or_default();
-    let args = args!["county" => &answer.data.slug, "home" => home];
-    came_back(
-        &answer.data,
-        screen,
-        &args,
-        "backup-would-begin",
-        "backup-begun",
-    )
-}
-
-fn came_back(
-    data: &BackupData,
-    screen: &Screen,
-    args: &Args,
-    would: &'static str,
-    did: &'static str,
-) -> String {
+fn came_back(data: &BackupData, screen: &Screen, args: &Args) -> String {
     if data.dry_run {
-        return said(screen, would, args) + &said(screen, "nothing-written", &Args::default());
+        return said(screen, "backup-would-restore", args)
+            + &said(screen, "nothing-written", &Args::default());
     }
-    let mut text = marked(screen, Mark::Good, did, args);
+    let mut text = marked(screen, Mark::Good, "backup-restored", args);
     let mut more = Vec::new();
     if !data.check_digits.is_empty() {
         more.push(Fact::new(screen, "backup-digits", &data.check_digits));
     }
     if let Some(replaced) = &data.replaced {
         more.push(Fact::new(screen, "backup-replaced", replaced));
-    }
-    if let Some(peer_id) = &data.peer_id {
-        more.push(Fact::new(screen, "backup-peer-id", peer_id));
     }
     text.push_str(&facts(screen, &more));
     text + &next(screen, "backup-restored-next", &Args::default())

@@ -1,7 +1,7 @@
 //! Messages that concern this county, one row each, the most urgent first.
 
 use kreisnetz_api::i18n::{Args, ago, args, day};
-use kreisnetz_api::{Answer, Day, Foreign, InboxData, InboxItem, terminal};
+use kreisnetz_api::{Answer, Day, Foreign, InboxData, InboxItem, InboxKind, terminal};
 
 use super::labels;
 use super::layout::{command, said};
@@ -27,11 +27,15 @@ pub fn text(answer: &Answer<InboxData>, screen: &Screen) -> String {
             .title
             .as_ref()
             .map(|title| title.as_untrusted().to_owned());
-        let below: Vec<String> = title
+        let mut below: Vec<String> = title
             .into_iter()
             .chain([detail(item, screen)])
             .filter(|text| !text.is_empty())
             .collect();
+        // The line is cut at the terminal's width.
+        if item.what == InboxKind::FilesUnconfirmed {
+            below.reverse();
+        }
         table.row_over(row(item, screen), &below.join(" · "), &[]);
     }
     let mut text = table.text();
@@ -101,7 +105,9 @@ fn detail(item: &InboxItem, screen: &Screen) -> String {
                     Ok(last) => language.text("inbox-until", &args!["day" => day(language, last)]),
                     Err(_) => labels::withdrawal(language, reason),
                 });
-            [state, before, reason]
+            let doubt = (item.what == InboxKind::FilesUnconfirmed)
+                .then(|| language.say("inbox-files-unconfirmed"));
+            [doubt, state, before, reason]
                 .into_iter()
                 .flatten()
                 .collect::<Vec<_>>()

@@ -37,6 +37,14 @@ pub fn text(answer: &Answer<InitData>, screen: &Screen) -> String {
         ));
     }
     text.push_str(&facts(screen, &places(data, screen)));
+    if !data.sheets.is_empty() {
+        text.push_str(&marked(
+            screen,
+            Mark::Warning,
+            "init-print",
+            &Args::default(),
+        ));
+    }
     text.push_str(&hanging(
         screen,
         "",
@@ -58,27 +66,21 @@ fn plan(data: &InitData, screen: &Screen) -> String {
         &args!["publisher" => labels::publisher(&data.publisher)],
     );
     text.push_str(&said(screen, "init-network", &network(data)));
-    for file in &data.files {
-        text.push_str(&format!(
-            "  + {}\n",
-            kreisnetz_api::terminal::line(&file.path)
-        ));
+    for path in data.files.iter().map(|file| &file.path).chain(&data.sheets) {
+        text.push_str(&format!("  + {}\n", kreisnetz_api::terminal::line(path)));
     }
     text + &said(screen, "nothing-written", &Args::default())
 }
 
 fn places(data: &InitData, screen: &Screen) -> Vec<Fact> {
-    let mut places = vec![
-        Fact::new(screen, "init-home", &data.home),
-        Fact::new(screen, "init-roots", data.root_dirs.join(", ")),
-        Fact::new(screen, "init-next_keys", &data.next_dir),
-    ];
-    places.extend(
-        data.passphrase_dir
-            .as_ref()
-            .map(|folder| Fact::new(screen, "init-passphrases", folder)),
-    );
-    places
+    let sheets = data
+        .sheets
+        .iter()
+        .map(|sheet| Fact::new(screen, "init-sheet", sheet));
+    [Fact::new(screen, "init-home", &data.home)]
+        .into_iter()
+        .chain(sheets)
+        .collect()
 }
 
 fn network(data: &InitData) -> Args {

@@ -121,17 +121,22 @@ pub(super) fn hanging(
 /// stays whole.
 pub(super) fn wrapped(text: &str, room: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
+    // In a pipe a line has no end, and measuring it again for each word would be quadratic.
+    let mut used = 0;
     for word in text.split(' ') {
         let Some(line) = lines.last_mut() else {
             continue;
         };
         if line.is_empty() {
             line.push_str(word);
-        } else if line.width() + 1 + word.width() <= room {
+            used = word.width();
+        } else if used + 1 + word.width() <= room {
             line.push(' ');
             line.push_str(word);
+            used += 1 + word.width();
         } else {
             lines.push(word.to_owned());
+            used = word.width();
         }
     }
     lines

@@ -4,8 +4,10 @@
 use std::fmt::Write;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::health::CheckId;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{Level, NodeState, StatusData, terminal};
+use kreisnetz_api::wording::heads;
+use kreisnetz_api::{Check, Level, NodeState, StatusData, terminal};
 
 /// Name of the service that the programs show.
 const SERVICE: &str = "kreisnetz";
@@ -99,9 +101,7 @@ fn state_without_status(failure: &Failure) -> State {
 
 fn findings(data: &StatusData, language: Language) -> String {
     let failed = data.checks.iter().filter(|check| check.level != Level::Ok);
-    let told: Vec<String> = failed
-        .map(|check| format!("{}: {}", check.id, check.message))
-        .collect();
+    let told: Vec<String> = failed.map(|check| finding(check, data, language)).collect();
     if told.is_empty() {
         language.say("status-state-ready")
     } else {
@@ -109,10 +109,24 @@ fn findings(data: &StatusData, language: Language) -> String {
     }
 }
 
+/// The alarm for foreign heads also carries its hint and the first head's changes.
+fn finding(check: &Check, data: &StatusData, language: Language) -> String {
+    let mut parts = vec![format!("{}: {}", check.id, check.message)];
+    if check.id == CheckId::ForeignHead.as_str() {
+        parts.extend(check.hint.clone());
+        if let Some(head) = data.keys.foreign_heads.listed.first() {
+            let (title, lines) = heads::foreign(language, head, data.keys.foreign_heads.unsaved);
+            parts.push(format!("{title}: {}", lines.join("; ")));
+        }
+    }
+    parts.join("; ")
+}
+
 /// Returns name, value and unit of each figure that is known.
 fn figures(data: &StatusData) -> Vec<(&'static str, i64, &'static str)> {
     let whole = |count: u64| i64::try_from(count).unwrap_or(i64::MAX);
     let runs = data.uptime_s.is_some();
+    let foreign_heads = whole(data.keys.foreign_heads.count);
     let figures = [
         ("peers", runs.then_some(whole(data.peers.connected)), ""),
         ("publishers", Some(whole(data.replica.publishers)), ""),
@@ -120,6 +134,7 @@ fn figures(data: &StatusData) -> Vec<(&'static str, i64, &'static str)> {
         ("lag", data.replica.lag_s.map(whole), "s"),
         ("disk_free", data.store.free_bytes.map(whole), "B"),
         ("backup_age", data.backup.age_s.map(whole), "s"),
+        ("foreign_heads", Some(foreign_heads), ""),
     ];
     figures
         .into_iter()

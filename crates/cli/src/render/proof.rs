@@ -78,10 +78,7 @@ fn one(item: &VerifiedFile, screen: &Screen) -> String {
     };
     let mut text = says(shown, &file, screen);
     text.push_str(&facts(screen, &all_facts(shown, item.digits, screen)));
-    if shown.signed.expired {
-        let day = args!["day" => day_of(screen.language, shown.signed.expires)];
-        text.push_str(&marked(screen, Mark::Warning, "proof-expired", &day));
-    }
+    text.push_str(&superseded(shown, screen));
     if item.state == FileState::Contradicted {
         text.push_str(&contradiction(shown, screen));
     }
@@ -105,7 +102,7 @@ fn says(shown: &Shown, file: &str, screen: &Screen) -> String {
     if let Some(reason) = &shown.reason {
         told.set("reason", terminal::line(reason));
     }
-    let mark = if shown.contradicted_by.is_empty() {
+    let mark = if shown.contradicted_by.is_empty() && !shown.signed.superseded {
         Mark::Good
     } else {
         Mark::Warning
@@ -131,12 +128,6 @@ fn all_facts(shown: &Shown, compared: DigitsState, screen: &Screen) -> Vec<Fact>
     if let Some(digest) = &shown.digest {
         facts.push(Fact::new(screen, "proof-digest", digest));
     }
-    let until = args!["day" => day_of(language, shown.signed.expires)];
-    facts.push(Fact::new(
-        screen,
-        "proof-valid",
-        language.text("proof-valid-until", &until),
-    ));
     facts.push(Fact::new(
         screen,
         "proof-witnessed",
@@ -184,6 +175,30 @@ fn digits(publisher: &ShownPublisher, compared: DigitsState, screen: &Screen) ->
     )
 }
 
+/// Warns of signatures whose keys a recovery has replaced since.
+fn superseded(shown: &Shown, screen: &Screen) -> String {
+    let mut text = String::new();
+    if shown.signed.superseded {
+        let args =
+            args!["name" => name(&shown.publisher), "epoch" => shown.signed.epoch.to_string()];
+        text.push_str(&marked(screen, Mark::Warning, "proof-superseded", &args));
+    }
+    let names: Vec<String> = (shown.witnesses.iter().chain(&shown.contradicted_by))
+        .filter(|witness| witness.superseded)
+        .map(|witness| name(&witness.publisher))
+        .collect();
+    if !names.is_empty() {
+        let args = args!["names" => names.join(", ")];
+        text.push_str(&marked(
+            screen,
+            Mark::Warning,
+            "proof-witnesses-superseded",
+            &args,
+        ));
+    }
+    text
+}
+
 fn contradiction(shown: &Shown, screen: &Screen) -> String {
     if shown.contradicted_by.is_empty() {
         return String::new();
@@ -194,7 +209,7 @@ fn contradiction(shown: &Shown, screen: &Screen) -> String {
         .map(|witness| name(&witness.publisher))
         .collect();
     let told = args!["names" => names.join(", "), "seq" => shown.signed.seq.to_string(), "name" => name(&shown.publisher)];
-    marked(screen, Mark::Error, "proof-contradicted", &told)
+    marked(screen, Mark::Warning, "proof-contradicted", &told)
 }
 
 fn name(publisher: &ShownPublisher) -> String {

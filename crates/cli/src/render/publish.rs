@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::i18n::{args, size};
+use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{Answer, Change, Foreign, Operation, ProblemLevel, PublishData, terminal};
 use unicode_width::UnicodeWidthStr;
 
@@ -27,7 +27,14 @@ pub fn text(answer: &Answer<PublishData>, screen: &Screen) -> String {
     if data.dry_run {
         return text + &how(data, screen);
     }
-    if !data.held_by.is_empty() {
+    if data.held_by.is_empty() {
+        text.push_str(&marked(
+            screen,
+            Mark::Warning,
+            "publish-not-held",
+            &Args::default(),
+        ));
+    } else {
         let names: Vec<String> = data
             .held_by
             .iter()
@@ -55,7 +62,7 @@ pub fn text(answer: &Answer<PublishData>, screen: &Screen) -> String {
 #[must_use]
 pub fn mirror_end_plan(data: &PublishData, source: &str, screen: &Screen) -> String {
     let target = format!("--source {}", crate::shell::shell_word(source));
-    let arguments = args!["slug" => target, "before" => data.seq_before.to_string()];
+    let arguments = args!["slug" => target, "before" => expected(data)];
     plan(data, screen) + &command(screen, "publish-how-withdraw", &arguments)
 }
 
@@ -206,6 +213,12 @@ fn changes(changes: &[Change], screen: &Screen) -> String {
     lines.map(|line| line + "\n").collect()
 }
 
+/// Returns the value of `--expect` for a plan.
+fn expected(data: &PublishData) -> String {
+    let (epoch, seq) = (data.epoch, data.seq_before);
+    kreisnetz_api::Expected::Position { epoch, seq }.to_string()
+}
+
 fn row(change: &Change, screen: &Screen) -> [String; 3] {
     let slug = change.reference.rsplit('/').next().unwrap_or_default();
     let plain = |version: &Foreign| terminal::line(version.as_untrusted());
@@ -238,7 +251,7 @@ fn operation(change: &Change, screen: &Screen) -> String {
 }
 
 fn how(data: &PublishData, screen: &Screen) -> String {
-    let before = data.seq_before.to_string();
+    let before = expected(data);
     match data.changes.as_slice() {
         [change] if change.op == Operation::Withdraw => {
             let slug = change.reference.rsplit('/').next().unwrap_or_default();
@@ -249,15 +262,10 @@ fn how(data: &PublishData, screen: &Screen) -> String {
             )
         }
         changes => {
-            // Named, so that nothing else is published by the way. What is taken back after a theft
-            // has no draft to name.
-            let is_named = changes
-                .iter()
-                .all(|change| change.op != Operation::Withdraw);
+            // Names the slugs, so that no other draft is published by accident.
             let slugs = changes
                 .iter()
-                .filter_map(|change| change.reference.rsplit('/').next())
-                .filter(|_| is_named);
+                .filter_map(|change| change.reference.rsplit('/').next());
             let slugs: String = slugs.map(|slug| format!("{slug} ")).collect();
             command(
                 screen,

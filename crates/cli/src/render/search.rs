@@ -216,9 +216,7 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
     let (entry, language) = (&hit.entry, screen.language);
     let in_use = entry.adopters.confirmed;
     let standing = match entry.freshness {
-        Freshness::Current | Freshness::Frozen => {
-            labels::admission(language, entry.publisher.admission)
-        }
+        Freshness::Current => labels::admission(language, entry.publisher.admission),
         Freshness::Stale | Freshness::Withdrawn => labels::freshness(language, entry),
     };
     vec![

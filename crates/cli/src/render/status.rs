@@ -1,7 +1,8 @@
 //! The state of the node, and hints about what to do.
 
 use kreisnetz_api::i18n::{ago, args, day_of};
-use kreisnetz_api::{Answer, Check, Level, NodeState, Source, StatusData, terminal};
+use kreisnetz_api::wording::heads;
+use kreisnetz_api::{Answer, Check, ForeignHeads, Level, NodeState, Source, StatusData, terminal};
 
 use super::labels;
 use super::layout::{Fact, facts, hanging};
@@ -37,11 +38,29 @@ pub fn text(answer: &Answer<StatusData>, screen: &Screen) -> String {
         }
     };
     text.push_str(&facts(screen, &all_facts(answer, screen)));
+    text.push_str(&foreign_heads(&data.keys.foreign_heads, screen));
     text.push_str(&format!(
         "{}\n",
         screen.strong(&screen.language.say("status-health"))
     ));
     text + &health(answer, screen)
+}
+
+/// Lists the heads that were signed elsewhere, each with its changes. Empty if there are none.
+#[must_use]
+pub fn foreign_heads(foreign: &ForeignHeads, screen: &Screen) -> String {
+    if foreign.count == 0 {
+        return String::new();
+    }
+    let indented = |indent, line: &str| hanging(screen, &" ".repeat(indent), indent, line, None);
+    let mut text = screen.strong(&screen.language.say("status-foreign")) + "\n";
+    for head in &foreign.listed {
+        let (title, lines) = heads::foreign(screen.language, head, foreign.unsaved);
+        text.push_str(&indented(2, &title));
+        text.extend(lines.iter().map(|line| indented(4, line)));
+    }
+    text.extend(heads::unlisted(screen.language, foreign).map(|line| indented(2, &line)));
+    text
 }
 
 /// Returns the checks that are not fine; nothing where all are.
@@ -81,7 +100,10 @@ fn program(data: &StatusData, screen: &Screen) -> String {
 
 fn all_facts(answer: &Answer<StatusData>, screen: &Screen) -> Vec<Fact> {
     let (data, language) = (&answer.data, screen.language);
-    let mut facts = vec![network(answer, screen)];
+    let mut facts = vec![
+        Fact::new(screen, "publisher-digits", &data.keys.check_digits),
+        network(answer, screen),
+    ];
     facts.push(Fact::new(screen, "status-catalog", catalog(data, screen)));
     if let (Some(held_by), true) = (data.catalog.held_by, data.catalog.seq > 0) {
         facts.push(Fact::new(
@@ -139,22 +161,22 @@ fn network(answer: &Answer<StatusData>, screen: &Screen) -> Fact {
 
 fn catalog(data: &StatusData, screen: &Screen) -> String {
     let catalog = &data.catalog;
-    let Some(expires) = catalog.expires else {
+    let Some(issued) = catalog.issued else {
         return screen.language.say("status-head-none");
     };
     let told = args![
         "epoch" => catalog.epoch.to_string(),
         "seq" => catalog.seq.to_string(),
         "entries" => catalog.entries,
-        "expires" => day_of(screen.language, expires),
+        "issued" => day_of(screen.language, issued),
     ];
     screen.language.text("status-head", &told)
 }
 
 fn members(data: &StatusData, screen: &Screen) -> Fact {
     let members = data.members;
-    let told = args!["admitted" => members.admitted, "pending" => members.pending, "conflict" => members.conflict, "frozen" => members.frozen];
-    let key = if members.conflict + members.frozen > 0 {
+    let told = args!["admitted" => members.admitted, "pending" => members.pending, "conflict" => members.conflict];
+    let key = if members.conflict > 0 {
         "status-members-trouble"
     } else {
         "status-members-count"
@@ -191,17 +213,6 @@ pub(super) fn line(check: &Check, screen: &Screen) -> String {
         (format!("  {}", mark(check, screen)), 4)
     };
     hanging(screen, &begin, indent, &told, hint.as_deref())
-}
-
-/// Returns the sentence of a check that fails, for a command that says itself what to do.
-pub(super) fn failed(check: &Check, screen: &Screen) -> String {
-    hanging(
-        screen,
-        &mark(check, screen),
-        2,
-        &terminal::line(&check.message),
-        None,
-    )
 }
 
 fn mark(check: &Check, screen: &Screen) -> String {

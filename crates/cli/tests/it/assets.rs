@@ -56,7 +56,7 @@ pub(crate) fn write_asset(node: &Node, files: usize, bytes: usize) {
     node.draft("kuubu", DRAFT);
 }
 
-const DRAFT: &str = r#"kind = "asset"
+pub(crate) const DRAFT: &str = r#"kind = "asset"
 title = "kuubu"
 summary = "Portal, über das Menschen im Landkreis Wissen und Fähigkeiten anbieten."
 description = "kuubu vermittelt Wissen und Fähigkeiten zwischen Menschen in ländlichen Kreisen. Wer etwas kann, bietet es an; wer Hilfe sucht, findet sie in der Nähe. Entstanden mit mehreren Kreisen, im Einsatz seit 2022."

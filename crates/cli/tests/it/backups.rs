@@ -2,7 +2,6 @@
 
 use std::fs;
 
-use kreisnetz_entries::ThisNode;
 use serde_json::Value;
 
 use crate::assets::write_asset;
@@ -28,7 +27,7 @@ fn held(node: &Node) -> (u64, u64) {
     )
 }
 
-fn holds_all(node: &Node) -> bool {
+pub(crate) fn holds_all(node: &Node) -> bool {
     let (bytes, held) = held(node);
     bytes > 0 && held >= bytes
 }
@@ -41,9 +40,8 @@ fn seq_at(node: &Node, county: &str) -> Option<u64> {
 }
 
 #[test]
-fn a_lost_home_comes_back_from_its_backup_and_the_network_and_signs_only_in_a_new_epoch() {
-    let mut town = Town::of(3);
-    town.nodes.iter().for_each(|node| node.wait_peers(2));
+fn lost_home_recovers_from_backup_and_network() {
+    let mut town = Town::of(2);
     write_asset(&town.nodes[0], 4, 200_000);
     publish(&town.nodes[0], "landraeume", "LandRäume");
     wait_for("the files at the others", || {
@@ -91,12 +89,7 @@ fn a_lost_home_comes_back_from_its_backup_and_the_network_and_signs_only_in_a_ne
         out.path().join("synonyms.txt").exists(),
         "the county wrote them, and nobody else has them"
     );
-    for secret in ["keys", "guard.redb", "root"] {
-        assert!(
-            !out.path().join(secret).exists(),
-            "{secret} is in the backup"
-        );
-    }
+    assert!(!out.path().join("keys").exists());
 
     // Published after the backup, and known to the others only.
     let newest = publish(&town.nodes[0], "mitfahren", "Mitfahren");
@@ -107,91 +100,39 @@ fn a_lost_home_comes_back_from_its_backup_and_the_network_and_signs_only_in_a_ne
     });
     town.nodes[0].kill();
     let node = &mut town.nodes[0];
-    let root = folder.path().join("root");
-    fs::rename(node.home.join("root"), &root).unwrap();
     node.run(&["backup", "restore", &file, "--json"])
         .fails(5, "already_initialised");
     fs::remove_dir_all(&node.home).unwrap();
-    let restored = node
-        .run(&["backup", "restore", &file, "--json"])
-        .ok()
-        .json();
-    assert!(restored["data"]["peer_id"].is_string());
-
-    // It is not ready, and says so: root keys have to speak first. It takes what peers have all the
-    // same.
-    node.start();
-    wait_for("what was published after the backup", || {
-        node.run(&["show", "uelzen/mitfahren", "--json"]).code == 0
-            && seq_at(node, "uelzen") == Some(newest)
-    });
+    let preview = node.recover(&["--from", &file, "--dry-run"]).ok().json();
+    assert_eq!(
+        preview["data"]["ignored"][0]["slug"], "mitfahren",
+        "{preview}"
+    );
+    let recovered = node.recover(&["--from", &file, "--keep", "mitfahren"]);
+    let recovered = recovered.ok().json();
     assert!(node.home.join("drafts/landraeume.toml").exists());
-    wait_for("its own files, from who holds them", || holds_all(node));
-    node.draft("danach", &service("Danach"));
-    node.run(&["publish", "--yes", "--no-input", "--json"])
-        .fails(23, "seq_reserved");
-    assert_eq!(node.stop(), 0);
-    let arguments = [
-        "key",
-        "delegate",
-        "--new-epoch",
-        "--root-dir",
-        root.to_str().unwrap(),
-        "--yes",
-        "--no-input",
-        "--json",
-    ];
-    node.run(&arguments).ok();
+    assert!(node.title("uelzen/mitfahren").is_some(), "{recovered}");
 
-    // It has another peer id now, and another port: the others learn both before anybody publishes.
+    // The neighbour learns the new peer id and port before anybody publishes.
     let address = move_to_another_port(node);
     node.start();
     node.wait_ready();
-    let peer_id = restored["data"]["peer_id"].as_str().unwrap().to_owned();
-    let expected = (peer_id, vec![address]);
-    let known = |other| {
-        known_at(other).map(
-            |ThisNode {
-                 peer_id, addresses, ..
-             }| (peer_id, addresses),
-        )
-    };
-    wait_for("its new id and address at the others", || {
-        town.nodes[1..]
-            .iter()
-            .all(|other| known(other).as_ref() == Some(&expected))
+    wait_for("its own files", || holds_all(node));
+    let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
+    let peer_id = recovered["data"]["peer_id"].as_str().unwrap();
+    wait_for("its new id and address at the neighbour", || {
+        known_at(neighbour)
+            .is_some_and(|known| known.peer_id == peer_id && known.addresses == [address.clone()])
     });
-    let after = town.nodes[0].publish();
+    let after = uelzen.publish_service("danach", "Danach");
     assert_eq!(
-        (&after["data"]["epoch"], after["data"]["seq_after"].as_u64()),
-        (&2.into(), Some(newest + 2)),
-        "{after}"
-    );
-    assert_eq!(
-        after["data"]["changes"][0]["ref"], "uelzen/danach",
-        "{after}"
-    );
-    assert_eq!(
-        after["data"]["changes"].as_array().unwrap().len(),
+        after["changes"].as_array().unwrap().len(),
         1,
-        "the draft of the old node takes nothing back: {after}"
+        "the drafts of the backup take nothing back: {after}"
     );
-    wait_for("the new epoch at the others", || {
-        town.nodes[1..]
-            .iter()
-            .all(|node| seq_at(node, "uelzen") == Some(newest + 2))
+    wait_for("the new epoch at the neighbour", || {
+        neighbour.title("uelzen/danach").is_some()
     });
-    let shown = town.nodes[1]
-        .run(&["publisher", "show", "uelzen", "--json"])
-        .ok()
-        .json();
-    assert_eq!(
-        shown["data"]["equivocations"]
-            .as_array()
-            .map_or(0, Vec::len),
-        0,
-        "{shown}"
-    );
 }
 
 #[test]
@@ -297,11 +238,14 @@ fn what_is_in_a_home_is_moved_aside_and_of_many_backups_the_newest_are_kept() {
         key,
         "nothing is lost"
     );
-    assert!(aside.join("root").exists() && aside.join("sicherungen").exists());
-    assert_ne!(fs::read(node.home.join("keys/signing.key")).unwrap(), key);
+    assert!(aside.join("sicherungen").exists());
+    let keyless = node.run(&["run"]);
+    assert!(
+        keyless.code == 24 && keyless.err.contains("recover"),
+        "{keyless:?}"
+    );
 
     // What a restore left that was cut off is moved aside too, whatever else came to lie there.
-    fs::remove_file(node.home.join("keys/signing.key")).unwrap();
     fs::write(node.home.join("notiz.txt"), "unsere").unwrap();
     node.run(&["backup", "restore", file.to_str().unwrap(), "--json"])
         .fails(5, "already_initialised");
@@ -312,133 +256,6 @@ fn what_is_in_a_home_is_moved_aside_and_of_many_backups_the_newest_are_kept() {
     assert_eq!(
         fs::read_to_string(std::path::Path::new(&again).join("notiz.txt")).unwrap(),
         "unsere"
-    );
-}
-
-#[test]
-fn a_county_that_kept_nothing_but_its_root_keys_gets_catalog_adoptions_and_files_back_from_the_network()
- {
-    let mut town = Town::of(3);
-    town.nodes.iter().for_each(|node| node.wait_peers(2));
-    write_asset(&town.nodes[0], 4, 200_000);
-    publish(&town.nodes[0], "landraeume", "LandRäume");
-    publish(&town.nodes[1], "mitfahren", "Mitfahren");
-    let adopted = "luechow-dannenberg/mitfahren";
-    wait_for("the neighbour's entry", || {
-        town.nodes[0].run(&["show", adopted, "--json"]).code == 0
-    });
-    town.nodes[0]
-        .run(&[
-            "adopt",
-            adopted,
-            "--stage",
-            "interest",
-            "--no-files",
-            "--yes",
-            "--no-input",
-            "--json",
-        ])
-        .ok();
-    let newest = seq_at(&town.nodes[0], "uelzen").unwrap();
-    wait_for("all at the others", || {
-        town.nodes[1..]
-            .iter()
-            .all(|node| holds_all(node) && seq_at(node, "uelzen") == Some(newest))
-    });
-
-    let folder = tempfile::tempdir().unwrap();
-    let (root, network) = (
-        folder.path().join("root"),
-        folder.path().join("network.toml"),
-    );
-    let (port, id) = (
-        town.nodes[0].port,
-        town.nodes[0]
-            .run(&["publisher", "show", "self", "--json"])
-            .json()["data"]["publisher"]["id"]
-            .clone(),
-    );
-    town.nodes[0].kill();
-    let node = &mut town.nodes[0];
-    fs::rename(node.home.join("root"), &root).unwrap();
-    fs::copy(node.home.join("network.toml"), &network).unwrap();
-    fs::remove_dir_all(&node.home).unwrap();
-
-    let text = |path: &std::path::Path| path.to_str().unwrap().to_owned();
-    let restore = |identity: &std::path::Path, network: &std::path::Path| {
-        node.run(&[
-            "backup",
-            "restore",
-            "--identity",
-            &text(identity),
-            "--network",
-            &text(network),
-            "--contact",
-            "neu@uelzen.example",
-            "--json",
-        ])
-    };
-    let foreign = folder.path().join("foreign.toml");
-    fs::write(
-        &foreign,
-        "name = \"other\"\nsalt = \"000102030405060708090a0b0c0d0e0f\"\n",
-    )
-    .unwrap();
-    restore(&root.join("identity.cbor"), &foreign).fails(13, "network_mismatch");
-    restore(&root.join("root/root-1.key"), &network).fails(7, "import_invalid");
-    assert!(!node.home.join("store.redb").exists());
-    let restored = restore(&root.join("identity.cbor"), &network).ok().json();
-    assert_eq!(restored["data"]["publisher"], id);
-    let contact = node.run(&["config", "get", "node.contact"]).ok().out;
-    assert_eq!(contact.trim(), "neu@uelzen.example");
-    node.listen();
-    assert_eq!(node.port, port);
-
-    node.start();
-    wait_for("catalog and files", || {
-        seq_at(node, "uelzen") == Some(newest)
-            && node.run(&["show", "uelzen/landraeume", "--json"]).code == 0
-            && holds_all(node)
-    });
-    node.draft("danach", &service("Danach"));
-    node.run(&["publish", "--yes", "--no-input", "--json"])
-        .fails(23, "seq_reserved");
-    assert_eq!(node.stop(), 0);
-    node.run(&[
-        "key",
-        "delegate",
-        "--new-epoch",
-        "--root-dir",
-        &text(&root),
-        "--yes",
-        "--no-input",
-        "--json",
-    ])
-    .ok();
-    node.start();
-    node.wait_ready();
-    wait_for("the entry `node` to name the new peer id", || {
-        seq_at(node, "uelzen") == Some(newest + 1)
-    });
-    let after = node.publish();
-    assert_eq!(
-        (&after["data"]["epoch"], after["data"]["seq_after"].as_u64()),
-        (&2.into(), Some(newest + 2)),
-        "{after}"
-    );
-    let adoptions = node.run(&["adoptions", "--json"]).ok().json();
-    assert_eq!(adoptions["data"]["items"][0]["ref"], adopted, "{adoptions}");
-    wait_for("the new epoch at the others", || {
-        town.nodes[1..]
-            .iter()
-            .all(|node| seq_at(node, "uelzen") == Some(newest + 2))
-    });
-    assert_eq!(
-        town.nodes[1]
-            .run(&["show", "uelzen/landraeume", "--json"])
-            .code,
-        0,
-        "what was not drafted again is still published"
     );
 }
 

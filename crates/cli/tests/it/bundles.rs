@@ -5,6 +5,8 @@ use std::fs;
 use std::process::Stdio;
 use std::time::Instant;
 
+use kreisnetz_catalog::Ranked;
+
 use crate::paper;
 use crate::town::{Town, service, wait_for};
 
@@ -128,6 +130,34 @@ fn an_imported_catalog_reaches_the_neighbours_over_the_network() {
 }
 
 #[test]
+fn a_lower_own_catalog_in_a_bundle_is_merged_once() {
+    let mut town = Town::of(1);
+    let file = town.folder().join("own.bundle");
+    let (node, path) = (&mut town.nodes[0], file.to_str().unwrap());
+    node.publish_service("gemeinsam", "Gemeinsam");
+    node.stop();
+    let snapshot = node.snapshot();
+    node.start();
+    node.wait_ready();
+    node.publish_service("verloren", "Verloren");
+    node.run(&["export", "bundle", "-o", path]).ok();
+    node.stop();
+    node.restore(&snapshot);
+    node.start();
+    node.wait_ready();
+    node.publish_service("danach", "Danach");
+    node.publish_service("zuletzt", "Zuletzt");
+
+    for stored in [1, 0] {
+        let imported = node.run(&["import", path, "--json"]).ok().json();
+        assert_eq!(imported["data"]["catalogs"]["stored"], stored, "{imported}");
+        assert_eq!(node.status()["keys"]["foreign_heads"]["count"], 1);
+    }
+    assert_eq!(node.title("uelzen/verloren").as_deref(), Some("Verloren"));
+    assert_eq!(node.title("uelzen/zuletzt").as_deref(), Some("Zuletzt"));
+}
+
+#[test]
 fn one_forged_catalog_among_eight_is_refused_and_the_other_seven_are_stored() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
@@ -135,7 +165,7 @@ fn one_forged_catalog_among_eight_is_refused_and_the_other_seven_are_stored() {
     let mut counties = paper::counties(network, 9, 3);
     let stranger = counties.pop().unwrap();
     paper::found(&node.home, &counties);
-    let forged = counties[3].log.publisher().to_string();
+    let forged = counties[3].identity.publisher().to_string();
     if let Some(byte) = counties[3].entries[1].last_mut() {
         *byte ^= 1;
     }
@@ -163,19 +193,20 @@ fn one_forged_catalog_among_eight_is_refused_and_the_other_seven_are_stored() {
         "{text:?}"
     );
 
-    let mut members = counties;
-    members.truncate(1);
-    paper::bundle(
-        path.as_ref(),
-        network,
-        &[members.pop().unwrap().otherwise("anders")],
-    );
-    let contradicted = node.run(&["import", path, "--json"]);
-    assert_eq!(contradicted.code, 20, "{contradicted:?}");
-    assert_eq!(
-        contradicted.json()["data"]["refused"][0]["reason"],
-        "equivocation"
-    );
+    // Of two heads with one number the higher wins, whichever came first.
+    for wins in [false, true] {
+        let held = counties[usize::from(wins)].head.rank();
+        let mut forks =
+            (0..).map(|round| counties[usize::from(wins)].otherwise(&round.to_string()));
+        let fork = forks.find(|fork| (fork.head.rank() > held) == wins);
+        paper::bundle(path.as_ref(), network, &[fork.unwrap()]);
+        let imported = node.run(&["import", path, "--json"]).json();
+        assert_eq!(
+            imported["data"]["catalogs"]["stored"],
+            u64::from(wins),
+            "{imported}"
+        );
+    }
     paper::bundle(path.as_ref(), network, &[stranger]);
     let unknown = node.run(&["import", path, "--json"]);
     assert_eq!(unknown.code, 20, "{unknown:?}");

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::health::watched;
 use crate::portals::get;
-use crate::town::{Node, Ran, Town, service, wait_for};
+use crate::town::{Node, Town, service, wait_for};
 
 /// Figures that keep their value in this test.
 const UNCHANGED: &[&str] = &[
@@ -19,9 +19,12 @@ const UNCHANGED: &[&str] = &[
     // Fixed by the identity and the network file.
     "publisher.",
     "network.",
-    // Tested in `contested`.
-    "members.frozen",
-    "kreisnetz_publishers{admission=\"frozen\"}",
+    "keys.check_digits",
+    // Tested in `recovery`.
+    "keys.moved",
+    "kreisnetz_moved",
+    "kreisnetz_foreign_heads",
+    "keys.foreign_heads.",
     // Tested in `health`.
     "kreisnetz_check{",
     "kreisnetz_ready",
@@ -71,16 +74,8 @@ impl Seen {
 /// Starts a second identity that claims the county of the first node, and returns its
 /// publisher id and peer id.
 fn impostor(town: &Town, node: &mut Node) -> (String, String) {
-    let made = node
-        .command(&["init", "--county", "03360", "--contact", "it@b.example"])
-        .args(["--proxy", "none", "--no-input", "--json", "--root-dir"])
-        .arg(node.home.join("root"))
-        .arg("--network")
-        .arg(town.folder().join("network.toml"))
-        .env("KREISNETZ_TEST_SEED", "43")
-        .output()
-        .unwrap();
-    let made = Ran::from(made).ok().json();
+    let made = node.init("03360", &town.folder().join("network.toml"));
+    let made = made.ok().json();
     node.listen();
     node.start();
     node.wait_ready();
@@ -140,20 +135,13 @@ fn every_figure_changes() {
 
     let node = &mut town.nodes[1];
     node.stop();
-    let roots = node.home.join("root").display().to_string();
-    node.run(&[
-        "key",
-        "delegate",
-        "--new-epoch",
-        "--days",
-        "90",
-        "--root-dir",
-        &roots,
-        "--yes",
-    ])
-    .ok();
+    node.recover(&[]).ok();
     let address = format!("/ip4/127.0.0.1/tcp/{}/p2p/{peer}", elsewhere.nodes[0].port);
-    node.start_with(&[BACKUPS, ("KREISNETZ_NETWORK__BOOTSTRAP", &address)]);
+    node.start_with(&[
+        BACKUPS,
+        ("KREISNETZ_NETWORK__BOOTSTRAP", &address),
+        ("KREISNETZ_HEALTH__DISK_FREE_MIN", "1000TiB"),
+    ]);
     node.wait_ready();
     node.wait_peers(1);
     node.draft("rufbus", &service("Rufbus"));

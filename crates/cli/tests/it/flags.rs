@@ -62,7 +62,6 @@ const TEN_DAYS_LATER: &[Row] = &[
 #[rustfmt::skip]
 const STOPPED: &[Row] = &[
     ("status --timeout 1s --json", "--wait", "+\"timeout\""),
-    ("status", "KREISNETZ_HEALTH__KEY_WARN=200d", "+key_expiring"),
     ("status", "KREISNETZ_NODE__NETWORK_FILE=other.toml", "+other.toml"),
     ("config check", "KREISNETZ_NODE__POLICY_FILE=network.toml", "+local policy"),
     ("draft new service x -n", "KREISNETZ_NODE__DRAFTS=entwuerfe", "+entwuerfe/x.toml"),
@@ -71,9 +70,9 @@ const STOPPED: &[Row] = &[
 
 #[rustfmt::skip]
 const WITHOUT_HOME: &[Row] = &[
-    ("init --contact a@b.example --root-dir TMP/k -n --json", "--partner Landkreistag", "+\"partner\""),
-    ("init --county 03360025 --contact a@b.example --root-dir TMP/k -n --json", "--name Hansestadt", "+Hansestadt"),
-    ("init --county 03360 --contact a@b.example --root-dir TMP/k -n --json", "--root-keys 3/5", "+root-5"),
+    ("init --contact a@b.example --sheet TMP/k.txt -n --json", "--partner Landkreistag", "+\"partner\""),
+    ("init --county 03360025 --contact a@b.example --sheet TMP/k.txt -n --json", "--name Hansestadt", "+Hansestadt"),
+    ("init --county 03360 --contact a@b.example --sheet TMP/k.txt -n --json", "--root-keys 2/3", "+k-3.txt"),
     ("draft lint TMP/county.toml", "KREISNETZ_NODE__COUNTY=05558", "+05558"),
 ];
 

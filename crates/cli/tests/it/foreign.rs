@@ -54,7 +54,7 @@ fn python_verifies_the_head_the_leaves_and_the_root_and_refuses_one_flipped_bit(
         ])
         .ok();
     let folder = tempfile::tempdir().unwrap();
-    let files: Vec<PathBuf> = ["head", "leaves", "events"]
+    let files: Vec<PathBuf> = ["head", "leaves", "inception"]
         .into_iter()
         .map(|name| {
             let file = folder.path().join(name);
@@ -86,7 +86,7 @@ fn python_verifies_the_head_the_leaves_and_the_root_and_refuses_one_flipped_bit(
         (&files[0], 200),
         (&files[0], 400),
         (&files[1], 30),
-        (&files[2], 300),
+        (&files[2], 100),
     ] {
         let good = std::fs::read(file).unwrap();
         let mut bad = good.clone();
@@ -163,6 +163,12 @@ fn a_client_of_another_libp2p_greets_verifies_a_catalog_and_hears_of_the_next_he
         "--json",
     ])
     .ok();
-    assert_eq!(next("received")["head"], head());
+    let received = next("received");
+    assert_eq!(received["head"], head());
+    // The client has applied the gossiped change to its catalog.
+    assert_eq!(
+        received["entries"],
+        verified["entries"].as_u64().unwrap() - 1
+    );
     assert!(client.wait().unwrap().success());
 }

@@ -6,11 +6,9 @@ use serde_json::Value;
 use crate::portals::get;
 use crate::town::{Node, Town, free_port, service, wait_for};
 
-/// What makes one check fail: settings, and how far the machine's clock is off.
+/// The cause of one warning: settings, and how far the machine's clock is off.
 struct Fault {
     id: &'static str,
-    /// As the metrics count: 1 is a warning, 2 an error.
-    level: u64,
     settings: &'static [(&'static str, &'static str)],
     clock: &'static str,
     /// How far the clock of the only peer is off; nothing where it does not run.
@@ -21,94 +19,33 @@ const NOW: &str = "+0s";
 const FAULTS: &[Fault] = &[
     Fault {
         id: "disk_low",
-        level: 1,
         settings: &[("health.disk_free_min", "\"1000TiB\"")],
         clock: NOW,
         peer: None,
     },
     Fault {
         id: "no_peers",
-        level: 1,
         settings: &[("health.no_peers_after", "\"1s\"")],
         clock: NOW,
         peer: None,
     },
     Fault {
         id: "lag",
-        level: 1,
         settings: &[("health.lag_max", "\"1s\"")],
         clock: NOW,
         peer: None,
     },
     Fault {
-        id: "own_head_unconfirmed",
-        level: 1,
-        settings: &[],
-        clock: NOW,
-        peer: None,
-    },
-    Fault {
         id: "clock_off",
-        level: 1,
         settings: &[],
         clock: "+10min",
         peer: Some(NOW),
     },
     Fault {
         id: "clock_off",
-        level: 1,
-        settings: &[],
-        clock: "+30min",
-        peer: Some("+70min"),
-    },
-    Fault {
-        id: "clock_wrong",
-        level: 2,
-        settings: &[],
-        clock: "+3h",
-        peer: Some(NOW),
-    },
-    Fault {
-        id: "clock_wrong",
-        level: 2,
-        settings: &[],
-        clock: "+20d",
-        peer: Some(NOW),
-    },
-    Fault {
-        id: "clock_wrong",
-        level: 2,
         settings: &[],
         clock: NOW,
-        peer: Some("+3h"),
-    },
-    Fault {
-        id: "clock_wrong",
-        level: 2,
-        settings: &[],
-        clock: "1970-01-01T00:05:00Z",
-        peer: None,
-    },
-    Fault {
-        id: "key_expiring",
-        level: 1,
-        settings: &[],
-        clock: "+150d",
-        peer: Some("+150d"),
-    },
-    Fault {
-        id: "key_expired",
-        level: 2,
-        settings: &[],
-        clock: "+181d",
-        peer: Some("+181d"),
-    },
-    Fault {
-        id: "key_not_begun",
-        level: 2,
-        settings: &[],
-        clock: "-1d",
-        peer: Some("-1d"),
+        peer: Some("+20d"),
     },
 ];
 
@@ -190,7 +127,6 @@ fn each_fault_is_told_by_the_status_to_a_monitoring_and_in_the_figures() {
     }
     for Fault {
         id,
-        level,
         settings,
         clock,
         peer,
@@ -209,34 +145,25 @@ fn each_fault_is_told_by_the_status_to_a_monitoring_and_in_the_figures() {
         let status = || node.run(&["status", "--json"]);
         wait_for(&format!("{id} with the clock at {clock}"), || {
             let status = status().json();
-            status["source"] == "node" && level_in(&status["data"]["checks"], id) == *level
+            status["source"] == "node" && level_in(&status["data"]["checks"], id) == 1
         });
         let status = status();
-        let (exit, state, code) = if *level == 2 {
-            (1, "not_ready", 503)
-        } else {
-            (3, "degraded", 200)
-        };
         assert_eq!(
             (status.code, &status.json()["data"]["state"]),
-            (exit, &state.into()),
+            (3, &"degraded".into()),
             "{id}: {status:?}"
         );
 
-        assert_eq!(assert_told(port, id, *level), (code, state.into()), "{id}");
+        assert_eq!(assert_told(port, id, 1), (200, "degraded".into()), "{id}");
 
         let nagios = node.run(&["status", "--format", "nagios"]);
         assert!(
-            nagios.code == i32::try_from(*level).unwrap()
-                && nagios.out.contains(&format!("{id}: ")),
+            nagios.code == 1 && nagios.out.contains(&format!("{id}: ")),
             "{nagios:?}"
         );
         let checkmk = node.run(&["status", "--format", "checkmk"]);
         assert!(
-            checkmk.code == 0
-                && checkmk
-                    .out
-                    .starts_with(&format!("{level} \"kreisnetz\" peers=")),
+            checkmk.code == 0 && checkmk.out.starts_with("1 \"kreisnetz\" peers="),
             "{checkmk:?}"
         );
 
@@ -253,24 +180,6 @@ fn each_fault_is_told_by_the_status_to_a_monitoring_and_in_the_figures() {
             node.run(&["config", "set", key, default]).ok();
         }
     }
-}
-
-#[test]
-fn a_second_process_of_the_same_county_is_told_to_both() {
-    let mut town = Town::founded(2);
-    let port = watched(&town.nodes[0]);
-    town.nodes.iter_mut().for_each(Node::start);
-    town.nodes[0].draft("raeume", &service("Räume"));
-    town.nodes[0].wait_peers(1);
-    town.nodes[0].publish();
-    let mut copy = town.clone_of(0);
-    let of_copy = watched(&copy);
-    copy.start();
-    wait_told(&town.nodes[0], port, "second_process", 2);
-    wait_told(&copy, of_copy, "second_process", 2);
-    town.nodes[0]
-        .run(&["publish", "--yes", "--no-input", "--json"])
-        .fails(23, "own_head_unconfirmed");
 }
 
 #[test]
@@ -307,51 +216,31 @@ fn an_index_that_is_being_made_anew_is_told_until_it_is_whole() {
 }
 
 #[test]
-fn with_a_wrong_clock_nothing_is_signed_and_neither_key_nor_draft_is_blamed() {
+fn publishes_with_a_wrong_clock() {
     let mut town = Town::founded(2);
-    town.nodes[1].start();
-    town.nodes[1].wait_ready();
-    let uelzen = &mut town.nodes[0];
-    uelzen.draft("raeume", &service("Räume"));
-    for clock in [
-        "+3h",
-        "+20d",
-        "+400d",
-        "-3h",
-        "-20d",
-        "1970-01-01T00:05:00Z",
-    ] {
+    let [uelzen, neighbour] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    neighbour.start();
+    neighbour.wait_ready();
+    neighbour.publish_service("rufbus", "Rufbus");
+    for (round, clock) in ["+400d", "-20d", NOW].into_iter().enumerate() {
         start(uelzen, clock);
         uelzen.wait_peers(1);
-        let refused = uelzen
-            .run(&["publish", "--yes", "--no-input", "--json"])
-            .fails(25, "clock_wrong");
-        assert!(
-            refused["error"]["message"]
-                .as_str()
-                .unwrap()
-                .contains("this machine's clock shows "),
-            "{refused}"
-        );
-        let status = uelzen.run(&["status", "--json"]).json();
-        assert!(
-            status["data"]["checks"]
-                .as_array()
-                .unwrap()
-                .iter()
-                .all(|check| {
-                    let is_of_key = check["id"].as_str().unwrap().starts_with("key_");
-                    !is_of_key || check["level"] == "ok"
-                })
-        );
+        let title = format!("Räume {round}");
+        uelzen.publish_service("raeume", &title);
+        neighbour.wait_title("uelzen/raeume", &title);
+        let adopt = [
+            "adopt",
+            "luechow-dannenberg/rufbus",
+            "--yes",
+            "--note",
+            &title,
+        ];
+        uelzen.wait_title(adopt[1], "Rufbus");
+        uelzen.run(&adopt).ok();
         assert_eq!(uelzen.stop(), 0);
     }
-    start(uelzen, "+30min");
-    uelzen.wait_peers(1);
-    uelzen.publish();
-    wait_for("the neighbour to take it", || {
-        !town.nodes[1].finds("Räume").is_empty()
-    });
 }
 
 #[test]

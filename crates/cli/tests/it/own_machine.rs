@@ -11,7 +11,7 @@ use crate::prerequisites::require_root;
 use crate::town::{Node, Ran, Town, copy, free_port, service};
 
 /// Commands that only read, of which any may be given while no node runs.
-const READING: [&[&str]; 12] = [
+const READING: [&[&str]; 11] = [
     &["status"],
     &["search", "Grillplatz"],
     &["show", "uelzen/landraeume"],
@@ -20,7 +20,6 @@ const READING: [&[&str]; 12] = [
     &["adoptions"],
     &["pending"],
     &["trust", "uelzen"],
-    &["key"],
     &["draft", "list"],
     &["draft", "lint"],
     &["config", "show"],
@@ -49,7 +48,7 @@ fn make_pipe(path: &Path) {
 }
 
 /// Returns every file below a folder, relative to it.
-fn files_below(folder: &Path) -> Vec<PathBuf> {
+pub(crate) fn files_below(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut waiting = vec![folder.to_owned()];
     while let Some(path) = waiting.pop() {
@@ -81,15 +80,15 @@ fn a_pipe_in_the_place_of_a_file_is_refused_by_name_and_holds_no_command() {
         &["import", name, "--check"],
         &["backup", "verify", name],
         &["network", "show", name],
-        &["key", "delegate", "--apply", name, "--yes"],
+        &["recover", "--sheet", name, "--yes"],
         &[
-            "backup",
-            "restore",
-            "--identity",
+            "recover",
+            "--sheet",
+            &node.sheet(),
+            "--from",
             name,
-            "--network",
-            name,
-            "--replace",
+            "--offline",
+            "--yes",
         ],
     ] {
         let ran = run_bounded(node, arguments);
@@ -144,7 +143,7 @@ fn a_damaged_file_of_the_home_is_named_and_no_reading_command_panics() {
     };
     for file in files_below(&sound)
         .iter()
-        .filter(|file| !file.starts_with("root") && !file.ends_with("node.log"))
+        .filter(|file| !file.ends_with("node.log"))
     {
         let whole = fs::read(sound.join(file)).unwrap();
         let flipped: Vec<u8> = whole.iter().map(|byte| byte ^ 0x5a).collect();
@@ -226,7 +225,7 @@ fn a_backup_is_for_its_owner_alone_and_one_whose_settings_were_changed_is_not_re
     let verified = node.run(&["backup", "verify", file, "--json"]).ok().json();
     assert_eq!(
         verified["data"]["check_digits"],
-        node.run(&["key", "--json"]).ok().json()["data"]["check_digits"]
+        node.status()["keys"]["check_digits"]
     );
 
     let restore = |file: &Path, home: &Path, flags: &[&str]| {
@@ -256,7 +255,7 @@ fn a_backup_is_for_its_owner_alone_and_one_whose_settings_were_changed_is_not_re
             "a person who takes it all the same is told"
         );
 
-        // A home whose new key is not delegated yet makes backups too, and says what they lack.
+        // A restored home without a key makes backups too, and says what they lack.
         let mut command = Command::new(env!("CARGO_BIN_EXE_kreisnetz"));
         command
             .arg("--home")

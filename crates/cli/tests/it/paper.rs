@@ -3,22 +3,17 @@
 use std::convert::Infallible;
 use std::io::Write;
 use std::path::Path;
+use std::sync::Arc;
 
 use kreisnetz_bundle::{Totals, Writer};
-use kreisnetz_catalog::{
-    Author, Change, Head, HeadClaims, Leaf, NetworkFile, Position, Revision, parse_head, seen_root,
-    sign_head, verify_standing_head,
-};
+use kreisnetz_catalog::{Change, Head, Leaf, LeafTree, NetworkFile, Revision, seen_root};
 use kreisnetz_identity::{
-    Ags, Class, Delegation, Event, IdentityLog, Inception, NetworkId, RootSet, SecretKey, Signed,
-    Term, Timestamp, Verified, sign_event,
+    Ags, Class, FIRST_EPOCH, Identity, NetworkId, SecretKey, Signer, Timestamp, Verified,
 };
-
-const DAY: u64 = 24 * 60 * 60;
 
 pub(crate) struct Paper {
-    pub(crate) log: IdentityLog,
-    signing: SecretKey,
+    pub(crate) identity: Arc<Identity>,
+    signer: Arc<Signer>,
     pub(crate) head: Verified<Head>,
     pub(crate) leaves: Vec<Leaf>,
     pub(crate) entries: Vec<Vec<u8>>,
@@ -43,7 +38,7 @@ pub(crate) fn counties(network: NetworkId, count: usize, entries: usize) -> Vec<
     let mut counties: Vec<_> = (0..count)
         .map(|number| Paper::new(network, number, entries))
         .collect();
-    counties.sort_by_key(|county| county.log.publisher());
+    counties.sort_by_key(|county| county.identity.publisher());
     counties
 }
 
@@ -54,7 +49,7 @@ pub(crate) fn found(home: &Path, counties: &[Paper]) {
         .open(home.join("network.toml"))
         .unwrap();
     for county in counties {
-        let (ags, id) = (county.log.ags().unwrap(), county.log.publisher());
+        let (ags, id) = (county.identity.ags().unwrap(), county.identity.publisher());
         write!(file, "[[founder]]\nags = \"{ags}\"\npublisher = \"{id}\"\n").unwrap();
     }
 }
@@ -66,7 +61,7 @@ pub(crate) fn bundle(path: &Path, network: NetworkId, counties: &[Paper]) -> Tot
     for county in counties {
         let entries = county.entries.iter().cloned().map(Ok::<_, Infallible>);
         writer
-            .catalog(&county.log, &county.head, &county.leaves, entries)
+            .catalog(&county.identity, &county.head, &county.leaves, entries)
             .unwrap();
     }
     writer.finish().unwrap()
@@ -79,38 +74,10 @@ impl Paper {
             seed[..8].copy_from_slice(&(number as u64).to_be_bytes());
             SecretKey::from_seed(&seed)
         };
-        let (roots, next, signing) = ([key(1), key(2), key(3)], [key(4), key(5), key(6)], key(7));
-        let set = RootSet::new(
-            roots.iter().map(SecretKey::public),
-            2,
-            next.iter().map(SecretKey::public),
-            2,
-        );
         let ags: Ags = format!("16{number:03}").parse().unwrap();
-        let created = Timestamp::from_seconds(now().as_seconds() - DAY);
-        let inception = Inception::new(
-            Class::County,
-            Some(ags),
-            format!("Papierkreis {number}"),
-            network,
-            created,
-            set,
-        );
-        let signed = sign_event(
-            &Event::Inception(Box::new(inception)),
-            &roots.iter().collect::<Vec<_>>(),
-        );
-        let mut log = IdentityLog::begin(Signed::parse(&signed).unwrap(), network).unwrap();
-        let term = Term {
-            not_before: created,
-            not_after: created.plus(180 * DAY),
-        };
-        let delegation = Delegation::new(&log, signing.public(), 1, term, created);
-        let signed = sign_event(
-            &Event::Delegation(Box::new(delegation)),
-            &[&roots[0], &roots[1], &signing],
-        );
-        log.extend(Signed::parse(&signed).unwrap()).unwrap();
+        let (name, root) = (format!("Papierkreis {number}"), key(1));
+        let identity = Identity::create(network, Class::County, Some(ags), &name, &[&root], 1);
+        let signer = Signer::delegate(Arc::new(identity.unwrap()), &[&root], key(2), FIRST_EPOCH);
         let changes = (0..entries)
             .map(|entry| {
                 put(
@@ -119,50 +86,33 @@ impl Paper {
                 )
             })
             .collect();
-        let (head, leaves, entries) = signed_catalog(&log, &signing, changes);
-        Self {
-            log,
-            signing,
-            head,
-            leaves,
-            entries,
-        }
+        Self::signed(Arc::new(signer.unwrap()), changes)
     }
 
-    /// Returns the county as it would be had it signed something else under the same number.
+    /// Returns the county with another catalog under the same number.
     pub(crate) fn otherwise(&self, title: &str) -> Self {
-        let (head, leaves, entries) =
-            signed_catalog(&self.log, &self.signing, vec![put("anders", title)]);
-        let signing = SecretKey::from_seed(&self.signing.seed());
+        Self::signed(Arc::clone(&self.signer), vec![put("anders", title)])
+    }
+
+    fn signed(signer: Arc<Signer>, changes: Vec<Change>) -> Self {
+        let (mut leaves, mut entries) = (Vec::new(), Vec::new());
+        for change in &changes {
+            if let Change::Put { slug, kind, entry } = change {
+                leaves.push(Leaf::live(slug.clone(), kind.clone(), 1, entry));
+                entries.push(entry.clone());
+            }
+        }
+        let empty = LeafTree::new(&[]);
+        let revision = Revision::after(None, &empty, changes, 0).unwrap();
+        let update = revision.sign(&signer, now(), seen_root(&[]), &empty, |_| None);
         Self {
-            log: self.log.clone(),
-            signing,
-            head,
+            identity: Arc::clone(signer.identity()),
+            signer,
+            head: update.unwrap().head().clone(),
             leaves,
             entries,
         }
     }
-}
-
-fn signed_catalog(
-    log: &IdentityLog,
-    signing: &SecretKey,
-    changes: Vec<Change>,
-) -> (Verified<Head>, Vec<Leaf>, Vec<Vec<u8>>) {
-    let revision = Revision::of(&[], changes, 1, 0).unwrap();
-    let issued = now();
-    let head = Head::new(HeadClaims {
-        position: Position { epoch: 1, seq: 1 },
-        prev: None,
-        revision: revision.summary(),
-        issued,
-        expires: issued.plus(30 * DAY),
-        seen_root: seen_root(&[]),
-        identity: Author::from(log),
-    });
-    let head = verify_standing_head(parse_head(&sign_head(&head, signing)).unwrap(), log).unwrap();
-    let leaves = revision.leaves().to_vec();
-    (head, leaves, revision.into_delta_parts().1)
 }
 
 fn put(slug: &str, title: &str) -> Change {

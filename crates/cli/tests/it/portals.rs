@@ -58,15 +58,15 @@ pub(crate) fn get(port: u16, path: &str, more: &[&str]) -> (u16, String, String)
 }
 
 #[test]
-fn a_monitoring_reads_figures_with_its_token_and_the_log_says_that_the_key_is_to_be_renewed() {
+fn metrics_need_the_token_and_show_failed_checks() {
     let mut town = Town::founded(1);
-    town.pass_days(125);
     let (port, node) = (free_port(), &mut town.nodes[0]);
     std::fs::write(node.home.join("token"), "geheim\n").unwrap();
     for (key, value) in [
         ("metrics.enabled", "true"),
         ("metrics.listen", &format!("127.0.0.1:{port}")),
         ("metrics.token_file", "token"),
+        ("health.disk_free_min", "1000TiB"),
     ] {
         node.run(&["config", "set", key, value]).ok();
     }
@@ -75,7 +75,10 @@ fn a_monitoring_reads_figures_with_its_token_and_the_log_says_that_the_key_is_to
     assert_eq!(get(port, "/health/live", &[]).0, 200);
     let (code, _, ready) = get(port, "/health/ready?lang=de", &[]);
     assert!(
-        code == 200 && ready.contains(r#""id":"key_expiring","level":"warning","message":"der Signierschlüssel gilt noch bis "#),
+        code == 200
+            && ready.contains(
+                r#""id":"disk_low","level":"warning","message":"auf dem Datenträger sind nur noch "#
+            ),
         "{ready}"
     );
     assert_eq!(get(port, "/metrics", &[]).0, 401);
@@ -89,16 +92,9 @@ fn a_monitoring_reads_figures_with_its_token_and_the_log_says_that_the_key_is_to
         "{code} {kind}"
     );
     assert!(
-        text.ends_with("# EOF\n") && text.contains("kreisnetz_check{id=\"key_expiring\"} 1\n"),
+        text.ends_with("# EOF\n") && text.contains("kreisnetz_check{id=\"disk_low\"} 1\n"),
         "{text}"
     );
-    let left = text
-        .lines()
-        .find_map(|line| line.strip_prefix("kreisnetz_delegation_expires_seconds "))
-        .unwrap();
-    assert!(left.parse::<i64>().is_ok_and(|left| left > 0), "{left}");
-    let text = town.nodes[0].log();
-    assert!(text.contains("key_expiring"), "{text}");
 }
 
 #[test]
@@ -107,9 +103,9 @@ fn prometheus_parses_metrics() {
     let python = python();
     let mut town = Town::founded(1);
     let (port, node) = (free_port(), &mut town.nodes[0]);
-    // An expiring key adds a failed check to the metrics.
+    // Low disk space adds a failed check to the metrics.
     node.start_with(&[
-        ("KREISNETZ_TEST_NOW", "+125d"),
+        ("KREISNETZ_HEALTH__DISK_FREE_MIN", "1000TiB"),
         ("KREISNETZ_METRICS__ENABLED", "true"),
         ("KREISNETZ_METRICS__LISTEN", &format!("127.0.0.1:{port}")),
     ]);
@@ -318,7 +314,11 @@ measures = [{ id = "m1", goals = ["z1"], title = "Rufbus in alle Dörfer", state
 #[test]
 fn a_portal_fetches_a_file_where_the_record_says_and_it_has_the_size_and_digest_that_the_record_says()
  {
-    let mut town = Town::of(2);
+    let mut town = Town::founded(2);
+    // As a steward, Uelzen would fetch the list of the files.
+    town.nodes[0].start_with(&[("KREISNETZ_ASSETS__STEWARD", "false")]);
+    town.nodes[1].start();
+    town.nodes.iter().for_each(Node::wait_ready);
     let port = with_portal(&mut town.nodes[1]);
     let base = format!("http://127.0.0.1:{port}");
     let [uelzen, luechow] = &town.nodes[..] else {

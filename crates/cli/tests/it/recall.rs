@@ -117,3 +117,29 @@ fn a_recall_is_in_the_inbox_of_every_adopter_and_stops_new_adoptions_unless_they
     ];
     adopter.run(&end).ok();
 }
+
+#[test]
+fn withdrawn_entry_can_still_be_recalled() {
+    let town = Town::of(2);
+    let [publisher, adopter] = &town.nodes[..] else {
+        panic!("two nodes")
+    };
+    publisher.publish_service("landraeume", "LandRäume");
+    adopter.wait_title(REF, "LandRäume");
+    adopter
+        .run(&["adopt", REF, "--stage", "interest", "--yes"])
+        .ok();
+    publisher.withdraw("landraeume", "mistake");
+    wait_for("the withdrawal", || {
+        messages(adopter).contains(&"withdrawn".into())
+    });
+
+    let withdraw =
+        |reason| publisher.run(&["withdraw", REF, "--reason", reason, "--yes", "--json"]);
+    withdraw("replaced").fails(4, "withdrawn");
+    assert!(withdraw("recall").ok().json()["data"]["undo"].is_null());
+    withdraw("recall").fails(4, "withdrawn");
+    wait_for("the recall", || {
+        messages(adopter).contains(&"recall".into())
+    });
+}

@@ -1,604 +1,183 @@
-//! Root keys that are lost or stolen: recovery by the next set and by guardians, a veto, a thief's
-//! rival event, and successors.
+//! `recover` after a lost machine and after a stolen key.
 
 use std::fs;
-use std::path::{Path, PathBuf};
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
+use crate::assets::write_asset;
+use crate::backups::holds_all;
+use crate::health::{wait_told, watched};
+use crate::portals::get;
 use crate::town::{Node, Town, service, wait_for};
 
-fn key(node: &Node, action: &str, arguments: &[&str]) -> crate::town::Ran {
-    node.run(&[&["key", action, "--json", "--no-input", "--yes"], arguments].concat())
-}
-
-fn text(path: &Path) -> &str {
-    path.to_str().unwrap()
-}
-
-/// What is known of Uelzen at a node.
-fn uelzen_at(node: &Node) -> Value {
-    node.run(&["publisher", "show", "uelzen", "--json"])
-        .ok()
-        .json()["data"]
-        .clone()
-}
-
-fn published(node: &Node, name: &str) -> (u64, u64) {
-    node.draft(name, &service(&format!("Dienst {name}")));
-    wait_for("the own head to be confirmed", || {
-        node.run(&["publish", "--yes", "--no-input", "--json"]).code != 23
+fn wait_epoch(node: &Node, epoch: &Value) {
+    assert!(epoch.as_u64() > Some(1), "{epoch}");
+    wait_for("the new epoch", || {
+        node.publisher("uelzen")["heads"][0]["epoch"] == *epoch
     });
-    let head = &node.run(&["publisher", "show", "self", "--json"]).json()["data"]["heads"][0];
-    (
-        head["epoch"].as_u64().unwrap(),
-        head["seq"].as_u64().unwrap(),
-    )
-}
-
-fn knows_claim(node: &Node) -> bool {
-    uelzen_at(node)["events"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .any(|event| event["kind"] == "recovery/claim")
-}
-
-/// Uelzen's home with its root keys out of the way, and a folder for new ones.
-fn without_root_keys(town: &mut Town) -> (PathBuf, PathBuf) {
-    town.nodes[0].seeded = true;
-    let (keys, new) = (town.folder().join("keys"), town.folder().join("new"));
-    fs::rename(town.nodes[0].home.join("root"), &keys).unwrap();
-    fs::create_dir(&new).unwrap();
-    (keys, new)
 }
 
 #[test]
-fn uelzen_claims_its_identity_by_its_next_set_and_the_new_keys_are_in_force_14_days_later() {
-    let mut town = Town::founded(2);
-    let (keys, new) = without_root_keys(&mut town);
-    let uelzen = &town.nodes[0];
-    let (next, own) = (
-        keys.join("next"),
-        uelzen.run(&["key", "show", "--json"]).json()["data"].clone(),
-    );
-    key(uelzen, "recover", &["--complete", "--root-dir", text(&new)]).fails(4, "not_found");
-    key(
-        uelzen,
-        "recover",
-        &[
-            "--claim",
-            "reserve",
-            "--root-dir",
-            text(&keys.join("root")),
-            "--new-dir",
-            text(&new),
-        ],
-    )
-    .fails(24, "key_missing");
-    key(
-        uelzen,
-        "recover",
-        &["--claim", "reserve", "--root-dir", text(&next)],
-    )
-    .fails(2, "missing_input");
-    key(
-        uelzen,
-        "recover",
-        &[
-            "--claim",
-            "guardians",
-            "--root-dir",
-            text(&next),
-            "--new-dir",
-            text(&new),
-        ],
-    )
-    .fails(2, "missing_input");
-    let planned = key(
-        uelzen,
-        "recover",
-        &[
-            "--dry-run",
-            "--claim",
-            "reserve",
-            "--root-dir",
-            text(&next),
-            "--new-dir",
-            text(&new),
-        ],
-    )
-    .ok()
-    .json();
-    assert_eq!(
-        (&planned["data"]["step"], &planned["data"]["reason"]),
-        (&"planned".into(), &"reserve".into()),
-        "{planned}"
-    );
-    assert_eq!(
-        fs::read_dir(&new).unwrap().count(),
-        0,
-        "a plan makes no key"
-    );
-    let claimed = key(
-        uelzen,
-        "recover",
-        &[
-            "--claim",
-            "reserve",
-            "--root-dir",
-            text(&next),
-            "--new-dir",
-            text(&new),
-        ],
-    )
-    .ok()
-    .json();
-    assert_eq!(
-        (&claimed["data"]["kind"], &claimed["data"]["step"]),
-        (&"recovery/claim".into(), &"applied".into()),
-        "{claimed}"
-    );
-    assert_eq!(claimed["data"]["files"].as_array().unwrap().len(), 6);
-    let listed = key(uelzen, "recover", &[]).ok().json();
-    assert_eq!(
-        listed["data"]["claims"][0]["can_be_vetoed"], true,
-        "{listed}"
-    );
-    let status = uelzen.run(&["status", "--json"]).json();
-    assert!(
-        status["data"]["checks"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .any(|check| check["id"] == "recovery_claimed"),
-        "{status}"
-    );
-    let complete = [
-        "--complete",
-        "--root-dir",
-        text(&new),
-        "--root-dir",
-        text(&next),
-    ];
-    key(uelzen, "recover", &complete).fails(5, "expectation_failed");
+fn deleted_home_recovers_from_the_sheet_alone() {
+    let mut town = Town::founded(3);
+    let [uelzen, luechow, coesfeld] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    for node in [&mut *uelzen, luechow] {
+        node.start();
+        node.wait_ready();
+    }
+    write_asset(uelzen, 4, 200_000);
+    uelzen.publish_service("raeume", "Räume");
+    luechow.publish_service("rufbus", "Rufbus");
+    let adopted = "luechow-dannenberg/rufbus";
+    uelzen.wait_title(adopted, "Rufbus");
+    uelzen.run(&["adopt", adopted, "--yes"]).ok();
+    uelzen.withdraw("raeume", "recall");
+    wait_for("catalog and files at the neighbour", || {
+        holds_all(luechow) && luechow.title("uelzen/raeume").is_none()
+    });
+    uelzen.recover(&[]).fails(5, "home_in_use");
+    uelzen.kill();
+    fs::remove_dir_all(&uelzen.home).unwrap();
 
-    town.pass_days(15);
-    let uelzen = &mut town.nodes[0];
-    key(
-        uelzen,
-        "recover",
-        &["--complete", "--root-dir", text(&next)],
-    )
-    .fails(24, "key_missing");
-    let done = key(uelzen, "recover", &complete).ok().json();
-    assert_eq!(
-        (&done["data"]["kind"], &done["data"]["epoch"]),
-        (&"recovery/complete".into(), &2.into()),
-        "{done}"
-    );
-    key(
-        uelzen,
-        "delegate",
-        &["--root-dir", text(&keys.join("root"))],
-    )
-    .fails(24, "key_missing");
-    key(uelzen, "delegate", &["--root-dir", text(&new)]).ok();
-    let now = uelzen.run(&["key", "show", "--json"]).json()["data"].clone();
-    assert!(
-        now["root"] != own["root"] && now["next"] != own["next"],
-        "{now}"
-    );
+    let recovered = uelzen.recover(&[]).ok().json();
+    assert_eq!(recovered["data"]["source"], "network", "{recovered}");
+
+    uelzen.listen();
     uelzen.start();
     uelzen.wait_ready();
-    assert_eq!(published(uelzen, "danach").0, 2);
-}
-
-#[test]
-fn one_root_key_voids_a_claim_and_what_it_promised_is_never_in_force() {
-    let mut town = Town::founded(2);
-    let (keys, new) = without_root_keys(&mut town);
-    let uelzen = &town.nodes[0];
-    key(uelzen, "recover", &["--veto", "--root-dir", text(&keys)]).fails(4, "not_found");
-    key(
-        uelzen,
-        "recover",
-        &[
-            "--claim",
-            "reserve",
-            "--root-dir",
-            text(&keys),
-            "--new-dir",
-            text(&new),
-        ],
-    )
-    .ok();
-    key(uelzen, "recover", &["--veto", "--root-dir", text(&new)]).fails(24, "key_missing");
-    let done = key(
-        uelzen,
-        "recover",
-        &["--veto", "--root-dir", text(&keys.join("root"))],
-    )
-    .ok()
-    .json();
-    assert_eq!(
-        (&done["data"]["kind"], &done["data"]["signatures"]),
-        (&"recovery/veto".into(), &1.into()),
-        "{done}"
-    );
-    assert_eq!(
-        key(uelzen, "recover", &[]).ok().json()["data"]["claims"]
-            .as_array()
-            .unwrap()
-            .len(),
-        0
-    );
-    town.pass_days(15);
-    let uelzen = &town.nodes[0];
-    key(
-        uelzen,
-        "recover",
-        &[
-            "--complete",
-            "--root-dir",
-            text(&new),
-            "--root-dir",
-            text(&keys),
-        ],
-    )
-    .fails(4, "not_found");
-    key(
-        uelzen,
-        "delegate",
-        &["--root-dir", text(&keys.join("root"))],
-    )
-    .ok();
-}
-
-#[test]
-fn five_guardians_watch_three_consent_and_after_14_days_uelzen_has_new_root_keys_everywhere() {
-    let mut town = Town::of(6);
-    for node in &town.nodes[1..] {
-        published(node, "eigener");
-    }
-    published(&town.nodes[0], "erster");
-    wait_for("all counties at Uelzen", || {
-        town.nodes[0].finds("eigener").len() == 5
-    });
-    assert_eq!(town.nodes[0].stop(), 0);
-    let (keys, new) = without_root_keys(&mut town);
-    let guardians = [
-        "luechow-dannenberg",
-        "coesfeld",
-        "loerrach",
-        "bernkastel-wittlich",
-        "potsdam-mittelmark",
-    ];
-    let mut rotate = vec!["--root-dir", text(&keys), "--next-dir", text(&new)];
-    guardians
-        .iter()
-        .for_each(|guardian| rotate.extend(["--guardian", *guardian]));
-    key(&town.nodes[0], "rotate", &rotate).ok();
-    key(
-        &town.nodes[0],
-        "delegate",
-        &["--root-dir", text(&keys.join("next"))],
-    )
-    .ok();
-    // All of them are lost, the new next set too.
-    fs::remove_dir_all(&keys).unwrap();
-    fs::remove_dir_all(new.join("next")).unwrap();
-    town.nodes[0].start();
-    town.nodes[0].wait_ready();
-    published(&town.nodes[0], "zweiter");
-    let rotated = |node: &Node| {
-        uelzen_at(node)["events"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .any(|event| event["kind"] == "rotation")
-    };
-    wait_for("the guardians' names everywhere", || {
-        town.nodes.iter().all(rotated)
-    });
-    town.nodes
-        .iter_mut()
-        .for_each(|node| assert_eq!(node.stop(), 0));
-
-    let file = town.folder().join("claim.event");
-    let claim = [
-        "--claim",
-        "guardians",
-        "--new-dir",
-        text(&new),
-        "--to",
-        text(&file),
-    ];
-    let two = [&claim[..], &["--guardian", "coesfeld,loerrach"]].concat();
-    key(&town.nodes[0], "recover", &two).fails(5, "expectation_failed");
+    wait_epoch(luechow, &recovered["data"]["epoch"]);
+    wait_for("its own files", || holds_all(uelzen));
+    let adoptions = uelzen.run(&["adoptions", "--json"]).ok().json();
+    assert_eq!(adoptions["data"]["items"][0]["ref"], adopted, "{adoptions}");
+    assert!(!uelzen.failing().contains(&"foreign_head".into()));
     assert!(
-        !file.exists() && !new.join("root").exists(),
-        "nothing was made"
+        uelzen.home.join("drafts/kuubu.toml").exists(),
+        "{recovered}"
     );
-    let three = [
-        &claim[..],
-        &["--guardian", "coesfeld,loerrach,luechow-dannenberg"],
-    ]
-    .concat();
-    let drafted = key(&town.nodes[0], "recover", &three).ok().json();
-    assert_eq!(
-        drafted["data"]["missing_guardians"]
-            .as_array()
-            .unwrap()
-            .len(),
-        3,
-        "{drafted}"
+    let published = uelzen.run(&["publish", "--yes", "--json"]).ok().json();
+    let changes = published["data"]["changes"].as_array().unwrap();
+    assert!(
+        changes.iter().all(|change| change["kind"] == "node"),
+        "{published}"
     );
-    let consent = |town: &Town, place: usize, file: &Path| {
-        key(&town.nodes[place], "recover", &["--consent", text(file)])
-    };
-    consent(&town, 4, &file).fails(2, "usage");
-    for place in [1, 2] {
-        consent(&town, place, &file).ok();
-    }
-    let lacking =
-        key(&town.nodes[0], "recover", &["--apply", text(&file)]).fails(20, "signature_invalid");
-    assert_eq!(lacking["error"]["context"]["guardians"], "1", "{lacking}");
-    consent(&town, 1, &file).fails(5, "expectation_failed");
-    consent(&town, 3, &file).ok();
-    key(&town.nodes[0], "recover", &["--apply", text(&file)]).ok();
 
-    town.nodes.iter_mut().for_each(Node::start);
-    town.nodes.iter().for_each(Node::wait_ready);
-    wait_for("everybody to see the claim", || {
-        town.nodes.iter().all(knows_claim)
-    });
-    town.nodes
-        .iter_mut()
-        .for_each(|node| assert_eq!(node.stop(), 0));
-    town.pass_days(15);
-    let file = town.folder().join("complete.event");
-    key(
-        &town.nodes[0],
-        "recover",
-        &["--complete", "--root-dir", text(&new), "--to", text(&file)],
-    )
-    .ok();
-    key(&town.nodes[0], "recover", &["--apply", text(&file)]).fails(20, "signature_invalid");
-    for place in [1, 2, 3] {
-        consent(&town, place, &file).ok();
-    }
-    let done = key(&town.nodes[0], "recover", &["--apply", text(&file)])
+    // A county that never saw the first epoch.
+    coesfeld.start();
+    coesfeld.wait_ready();
+    uelzen.publish_service("lotse", "Lotse");
+    coesfeld.wait_title("uelzen/lotse", "Lotse");
+    wait_for("the files at the third county", || holds_all(coesfeld));
+    let shown = coesfeld.run(&["show", "uelzen/raeume", "--json"]);
+    assert!(shown.out.contains("\"recall\""), "{shown:?}");
+}
+
+#[test]
+fn recovers_from_a_bundle_without_a_network() {
+    let mut town = Town::of(1);
+    let path = |name: &str| town.folder().join(name).display().to_string();
+    let (bundle, network) = (path("kreise.bundle"), path("network.toml"));
+    let uelzen = &mut town.nodes[0];
+    uelzen.publish_service("raeume", "Räume");
+    uelzen.publish_service("lotse", "Lotse");
+    uelzen.run(&["export", "bundle", "-o", &bundle]).ok();
+    uelzen.kill();
+    fs::remove_dir_all(&uelzen.home).unwrap();
+
+    let from = [
+        "--from",
+        &bundle,
+        "--network",
+        &network,
+        "--offline",
+        "--drop",
+        "lotse",
+    ];
+    let preview = uelzen
+        .recover(&[&from[..], &["--dry-run"]].concat())
         .ok()
         .json();
-    assert_eq!(
-        (&done["data"]["kind"], &done["data"]["step"]),
-        (&"recovery/complete".into(), &"applied".into()),
-        "{done}"
-    );
-    key(
-        &town.nodes[0],
-        "delegate",
-        &["--root-dir", text(&new.join("root"))],
-    )
-    .ok();
-    town.nodes.iter_mut().for_each(Node::start);
-    town.nodes.iter().for_each(Node::wait_ready);
-    let place = published(&town.nodes[0], "danach");
-    let newest = |node: &Node| {
-        let head = &uelzen_at(node)["heads"][0];
-        (
-            head["epoch"].as_u64().unwrap_or_default(),
-            head["seq"].as_u64().unwrap_or_default(),
-        )
-    };
-    wait_for("the new epoch everywhere", || {
-        town.nodes.iter().all(|node| newest(node) == place)
+    assert_eq!(preview["data"]["dropped"], json!(["lotse"]), "{preview}");
+    assert!(!uelzen.home.join("store.redb").exists());
+    uelzen.recover(&from).ok();
+    uelzen.listen();
+    uelzen.start();
+    uelzen.wait_ready();
+    uelzen.publish_service("rufbus", "Rufbus");
+    wait_for("the index", || {
+        let mut found = uelzen.finds("Grillplatz");
+        found.sort();
+        found == ["uelzen/raeume", "uelzen/rufbus"]
     });
 }
 
 #[test]
-fn a_thief_with_the_root_keys_delegates_beside_uelzen_and_uelzen_s_rotation_ends_it() {
-    let mut town = Town::of(3);
-    published(&town.nodes[0], "erster");
-    wait_for("the catalog at the others", || {
-        town.nodes[1..]
-            .iter()
-            .all(|node| !node.finds("erster").is_empty())
-    });
-    assert_eq!(town.nodes[0].stop(), 0);
+fn thief_raises_the_alarm_and_recover_drops_the_changes() {
+    let mut town = Town::of(2);
+    town.nodes[0].publish_service("raeume", "Räume");
+    town.nodes[0].stop();
     let mut thief = town.clone_of(0);
-    let (stolen, own) = (thief.home.join("root"), town.nodes[0].home.join("root"));
-    key(
-        &thief,
-        "delegate",
-        &["--root-dir", text(&stolen.join("root"))],
-    )
-    .ok();
-    key(
-        &town.nodes[0],
-        "delegate",
-        &["--root-dir", text(&own.join("root"))],
-    )
-    .ok();
+    let [uelzen, neighbour] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    let (owner_port, thief_port) = (watched(uelzen), watched(&thief));
     thief.start();
     thief.wait_ready();
-    published(&thief, "gefaelscht");
-    wait_for("the forged entry at the others", || {
-        town.nodes[1..]
-            .iter()
-            .all(|node| !node.finds("gefaelscht").is_empty())
+    thief.publish_service("falsch", "Fälschung");
+    thief.withdraw("raeume", "recall");
+    wait_for("the thief's catalog", || {
+        neighbour.title("uelzen/falsch").is_some() && neighbour.title("uelzen/raeume").is_none()
     });
-    thief.kill();
+    thief.stop();
 
-    // Uelzen's own delegation follows the same event: neither counts, until root keys that the
-    // thief does not have decide.
-    town.nodes[0].start();
-    town.nodes[0].wait_ready();
-    wait_for("everybody to see the contradiction", || {
-        town.nodes
-            .iter()
-            .all(|node| uelzen_at(node)["frozen"]["cause"] == "identity")
-    });
-    assert_eq!(town.nodes[0].stop(), 0);
-    town.nodes[0].seeded = true;
-    let safe = town.folder().join("safe");
-    fs::create_dir(&safe).unwrap();
-    let rotated = key(
-        &town.nodes[0],
-        "rotate",
-        &["--root-dir", text(&own), "--next-dir", text(&safe)],
-    )
-    .ok()
-    .json();
-    assert_eq!(rotated["data"]["step"], "applied", "{rotated}");
-    key(
-        &town.nodes[0],
-        "delegate",
-        &["--root-dir", text(&own.join("next"))],
-    )
-    .ok();
-    town.nodes[0].start();
-    town.nodes[0].wait_ready();
-    assert_eq!(published(&town.nodes[0], "danach").0, 2);
-    wait_for("the county to be whole again", || {
-        town.nodes
-            .iter()
-            .all(|node| uelzen_at(node)["frozen"].is_null())
-    });
-    for node in &town.nodes {
-        wait_for("what it says now", || {
-            !node.finds("danach").is_empty() && node.finds("gefaelscht").is_empty()
-        });
-    }
-}
-
-#[test]
-fn uelzen_goes_on_in_coesfeld_which_named_it_and_signs_nothing_more() {
-    let mut town = Town::founded_after(3, Some(0));
-    town.nodes.iter_mut().for_each(Node::start);
-    town.nodes.iter().for_each(Node::wait_ready);
-    published(&town.nodes[0], "erster");
-    published(&town.nodes[2], "eigener");
-    wait_for("the successor at Uelzen", || {
-        !town.nodes[0].finds("eigener").is_empty()
-    });
-    let [uelzen, luechow, _] = &mut town.nodes[..] else {
-        panic!("three nodes")
-    };
-    assert_eq!(uelzen.stop(), 0);
-    let root = uelzen.home.join("root");
-    key(
-        uelzen,
-        "succeed",
-        &["--successor", "coesfeld", "--root-dir", text(&root)],
-    )
-    .fails(2, "missing_input");
-    key(
-        uelzen,
-        "succeed",
-        &[
-            "--successor",
-            "uelzen",
-            "--reason",
-            "merged",
-            "--root-dir",
-            text(&root),
-        ],
-    )
-    .fails(4, "not_found");
-    let theirs = luechow.home.join("root");
-    key(
-        uelzen,
-        "succeed",
-        &[
-            "--successor",
-            "coesfeld",
-            "--reason",
-            "merged",
-            "--root-dir",
-            text(&theirs),
-        ],
-    )
-    .fails(24, "key_missing");
-    let file = uelzen.home.join("succession.event");
-    key(
-        uelzen,
-        "succeed",
-        &[
-            "--successor",
-            "coesfeld",
-            "--reason",
-            "merged",
-            "--to",
-            text(&file),
-        ],
-    )
-    .ok();
-    key(uelzen, "succeed", &["--apply", text(&file)]).fails(20, "signature_invalid");
-    key(uelzen, "rotate", &["--apply", text(&file)]).fails(7, "import_invalid");
-    fs::write(&file, "no event").unwrap();
-    key(
-        uelzen,
-        "succeed",
-        &["--sign", text(&file), "--root-dir", text(&root)],
-    )
-    .fails(7, "import_invalid");
-    let done = key(
-        uelzen,
-        "succeed",
-        &[
-            "--successor",
-            "coesfeld",
-            "--reason",
-            "merged",
-            "--root-dir",
-            text(&root),
-        ],
-    )
-    .ok()
-    .json();
-    assert_eq!(
-        (&done["data"]["kind"], &done["data"]["step"]),
-        (&"succession".into(), &"applied".into()),
-        "{done}"
-    );
     uelzen.start();
     uelzen.wait_ready();
-    uelzen.draft("danach", &service("Danach"));
-    wait_for("the own head to be confirmed", || {
-        uelzen
-            .run(&["publish", "--yes", "--no-input", "--json"])
-            .code
-            != 23
-    });
-    assert_ne!(
-        uelzen
-            .run(&["publish", "--yes", "--no-input", "--json"])
-            .code,
-        0,
-        "nothing is signed any more"
-    );
-    let known = || {
-        uelzen_at(luechow)["events"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .any(|event| event["kind"] == "succession")
-    };
-    wait_for("the succession at the neighbour", known);
-    let shown = luechow
-        .run(&["show", "uelzen/erster", "--json"])
-        .ok()
-        .json();
-    let warned = shown["warnings"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .any(|warning| warning["slug"] == "succeeded" && warning["where"] == "coesfeld");
+    wait_told(uelzen, owner_port, "foreign_head", 1);
     assert!(
-        warned,
-        "the catalog stays readable, and says who goes on: {shown}"
+        get(owner_port, "/metrics", &[])
+            .2
+            .contains("kreisnetz_foreign_heads 1\n")
     );
-    assert_eq!(uelzen_at(luechow)["successors"][0]["slug"], "coesfeld");
+    wait_for("the list of changes", || {
+        uelzen.status()["keys"]["foreign_heads"]["listed"][0]["changed"]
+            == json!(["falsch", "raeume"])
+    });
+    let status = uelzen.run(&["status"]);
+    for word in [
+        "falsch",
+        "raeume",
+        "kreisnetz recover",
+        "kreisnetz acknowledge",
+    ] {
+        assert!(status.out.contains(word), "{word}: {status:?}");
+    }
+    uelzen.publish_service("lotse", "Lotse");
+    uelzen.stop();
+
+    let recovered = uelzen.recover(&[]).ok().json();
+    assert_eq!(recovered["data"]["source"], "trusted", "{recovered}");
+    uelzen.start();
+    uelzen.wait_ready();
+    wait_epoch(neighbour, &recovered["data"]["epoch"]);
+    for node in [&*uelzen, neighbour] {
+        node.wait_title("uelzen/raeume", "Räume");
+        node.wait_title("uelzen/lotse", "Lotse");
+        assert_eq!(node.title("uelzen/falsch"), None);
+    }
+
+    thief.start();
+    thief.wait_answers();
+    wait_told(&thief, thief_port, "moved", 2);
+    assert_eq!(thief.status()["keys"]["moved"], true);
+    assert!(
+        get(thief_port, "/metrics", &[])
+            .2
+            .contains("kreisnetz_moved 1\n")
+    );
+    thief.draft("noch-eins", &service("Noch eine Fälschung"));
+    thief
+        .run(&["publish", "--yes", "--json"])
+        .fails(23, "moved");
+    assert_eq!(uelzen.status()["keys"]["foreign_heads"]["count"], 0);
 }

@@ -86,12 +86,15 @@ fn connection_limits_hold() {
 }
 
 #[test]
-#[ignore = "needs 80 s for the first renewal check"]
 fn head_is_renewed_at_the_configured_age() {
-    let mut town = Town::of(1);
+    let mut town = Town::of(2);
     town.nodes[0].publish();
-    town.nodes[0].stop();
+    for node in &mut town.nodes {
+        node.stop();
+    }
     town.pass_days(1);
+    town.nodes[1].start();
+    town.nodes[1].wait_ready();
     let node = &mut town.nodes[0];
     node.start_with(&[("KREISNETZ_REPLICATION__HEAD_RENEW", "1h")]);
     wait_for("the renewal", || node.log().contains("head_renewed"));

@@ -1,7 +1,8 @@
-//! What people are asked before something is signed, at a terminal and without one.
+//! When a node signs, and what people are asked first.
 
 use std::io::Write;
 use std::process::Stdio;
+use std::time::{Duration, Instant};
 
 use crate::town::{Node, Town, service, through, wait_for};
 
@@ -140,4 +141,71 @@ fn after_a_colleague(node: &Node, arguments: &[&str], colleague: impl FnOnce()) 
     let text = seen();
     std::fs::remove_file(log).unwrap();
     text
+}
+
+#[test]
+fn publishes_right_after_start_without_peers() {
+    let mut town = Town::founded(2);
+    let uelzen = &mut town.nodes[0];
+    // One fast start is enough: other tests may occupy the machine during the rest.
+    let is_fast = |round: u32| {
+        uelzen.draft("raeume", &service(&format!("Räume {round}")));
+        let began = Instant::now();
+        uelzen.start();
+        uelzen.wait_answers();
+        let published = uelzen.run(&["publish", "--yes"]).ok();
+        let elapsed = began.elapsed();
+        println!("published {elapsed:.2?} after the start");
+        assert!(
+            format!("{published:?}").contains("No other node is known to hold this yet"),
+            "{published:?}"
+        );
+        uelzen.kill();
+        elapsed < Duration::from_secs(2)
+    };
+    assert!((0..30).any(is_fast));
+}
+
+#[test]
+fn publish_names_a_holder() {
+    let town = Town::of(2);
+    town.nodes[1].publish();
+    let uelzen = &town.nodes[0];
+    let mut round = 0;
+    wait_for("a holder within the short wait", || {
+        round += 1;
+        uelzen.draft("raeume", &service(&format!("Räume {round}")));
+        let published = uelzen.run(&["publish", "--yes", "--json"]).ok().json();
+        published["data"]["held_by"][0]["slug"] == "luechow-dannenberg"
+    });
+}
+
+#[test]
+fn publishes_after_ten_years() {
+    let mut town = Town::of(2);
+    town.nodes[0].publish_service("raeume", "Räume");
+    for node in &mut town.nodes {
+        assert_eq!(node.stop(), 0);
+    }
+    town.pass_days(3_653);
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    let published = town.nodes[0].publish_service("rufbus", "Rufbus");
+    assert_eq!(published["epoch"], 1);
+    town.nodes[1].wait_title("uelzen/raeume", "Räume");
+    wait_for("the new entry in the search", || {
+        town.nodes[1].finds("Rufbus") == ["uelzen/rufbus"]
+    });
+}
+
+#[test]
+fn deleted_store_stops_signing() {
+    let town = Town::of(2);
+    let node = &town.nodes[0];
+    node.publish_service("erster", "Erster Dienst");
+    std::fs::remove_file(node.home.join("store.redb")).unwrap();
+    node.draft("zweiter", &service("Zweiter Dienst"));
+    node.run(&["publish", "--yes", "--no-input", "--json"])
+        .fails(41, "store_damaged");
+    assert!(node.failing().contains(&"files_lost".to_owned()));
 }

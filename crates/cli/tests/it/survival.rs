@@ -7,7 +7,7 @@ use std::os::unix::process::ExitStatusExt;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use kreisnetz_api::failure::ErrorCode;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     DraftText, NodeState, PublishData, PublishRequest, PublisherRequest, SearchRequest,
     ShowRequest, StatusRequest,
@@ -22,12 +22,10 @@ use crate::town::{COUNTIES, Node, PATIENCE, Town, draw, service, wait_for};
 /// How many processes are killed: `TEST_KILLS=1000 cargo test -p kreisnetz --test it survival --
 /// --nocapture` is the long form.
 const KILLS: usize = 22;
-/// While one node is killed, the others start, and confirm each other's newest heads.
-const NODES: usize = 8;
+/// One node is killed while the previous one starts.
+const NODES: usize = 3;
 /// Entries that each county publishes, again and again.
 const ENTRIES: usize = 6;
-/// A node that starts has stored within this time what others published meanwhile.
-const CATCHING_UP_MAX: Duration = Duration::from_secs(10);
 
 /// When a process is killed.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
@@ -45,7 +43,7 @@ enum Moment {
 }
 
 /// Of eleven kills, four fall into a publication and four into a commit of the index. Eleven and
-/// eight nodes have no common divisor, so that each node meets each moment.
+/// three nodes have no common divisor, so that each node meets each moment.
 const MOMENTS: [Moment; 11] = {
     use Moment::{Anytime, IndexCommit, Publication, Replication, Start};
     [
@@ -64,7 +62,7 @@ const MOMENTS: [Moment; 11] = {
 };
 
 impl Moment {
-    /// The name of the write in `node/src/system/failpoint.rs`.
+    /// The name of the write in `node/src/home/failpoint.rs`.
     fn failpoint(self) -> &'static str {
         match self {
             Self::Publication => "publication",
@@ -97,8 +95,7 @@ struct Trial {
 }
 
 #[test]
-fn processes_that_are_killed_while_they_write_start_again_lose_nothing_acknowledged_and_use_no_number_twice()
- {
+fn kills_lose_nothing_acknowledged() {
     let wanted = std::env::var("TEST_KILLS")
         .ok()
         .and_then(|count| count.parse().ok())
@@ -133,13 +130,7 @@ fn processes_that_are_killed_while_they_write_start_again_lose_nothing_acknowled
 impl Trial {
     fn new() -> Self {
         let mut town = Town::founded(NODES);
-        for node in &mut town.nodes {
-            // Gossip brings a county's heads once a minute when there are many; the rest is to come
-            // soon.
-            node.run(&["config", "set", "replication.reconcile_every", "20s"])
-                .ok();
-            start(node);
-        }
+        town.nodes.iter_mut().for_each(start);
         Self {
             town,
             runtime: Runtime::new().unwrap(),
@@ -215,7 +206,12 @@ impl Trial {
         );
         self.arm(node, Moment::Replication);
         start(&mut self.town.nodes[node]);
-        let is_killed = self.is_killed_soon(node, CATCHING_UP_MAX);
+        let wanted = Some(self.newest(author, author));
+        let mut is_killed = false;
+        wait_for("the head or the kill", || {
+            is_killed = self.is_killed_soon(node, Duration::from_millis(10));
+            is_killed || self.try_newest(node, author) >= wanted
+        });
         self.disarm(node, Moment::Replication, is_killed);
         is_killed
     }
@@ -279,21 +275,10 @@ impl Trial {
         };
         let client = client(&self.town.nodes[county]);
         let publishing = async move {
-            loop {
-                match client.publish(&request).await {
-                    Ok(answer) => return Some(answer.data),
-                    // Its peers have not confirmed its newest head yet.
-                    Err(failure) if failure.slug() == ErrorCode::OwnHeadUnconfirmed => {}
-                    Err(failure)
-                        if matches!(
-                            failure.slug(),
-                            ErrorCode::OutcomeUnknown | ErrorCode::NodeNotRunning
-                        ) =>
-                    {
-                        return None;
-                    }
-                    Err(failure) => panic!("{failure:?}"),
-                }
+            match client.publish(&request).await {
+                Ok(answer) => Some(answer.data),
+                Err(failure) if is_down(&failure) => None,
+                Err(failure) => panic!("{failure:?}"),
             }
         };
         (entry, self.runtime.spawn(publishing))
@@ -329,9 +314,11 @@ impl Trial {
         let end = Instant::now() + PATIENCE;
         loop {
             let status = self.runtime.block_on(client.ask(StatusRequest::default()));
-            if status.as_ref().is_ok_and(|status| {
-                matches!(status.data.state, NodeState::Ready | NodeState::Degraded)
-            }) {
+            if let Ok(status) = &status
+                && matches!(status.data.state, NodeState::Ready | NodeState::Degraded)
+            {
+                let keys = &status.data.keys;
+                assert_eq!(keys.foreign_heads.count, 0, "false alarm: {keys:?}");
                 break;
             }
             assert_eq!(
@@ -385,6 +372,10 @@ impl Trial {
     /// Returns the newest head that a node holds of a county, after comparing all that it keeps
     /// with those that others hold.
     fn newest(&mut self, node: usize, county: usize) -> (u64, u64) {
+        self.try_newest(node, county).expect("the node runs")
+    }
+
+    fn try_newest(&mut self, node: usize, county: usize) -> Option<(u64, u64)> {
         let asked = client(&self.town.nodes[node]);
         let request = PublisherRequest {
             county: COUNTIES[county].1.to_owned(),
@@ -392,13 +383,11 @@ impl Trial {
         let known = match self.runtime.block_on(asked.ask(request)) {
             Ok(known) => known.data,
             // Nobody has told it yet.
-            Err(failure) if failure.slug() == ErrorCode::NotFound => return (0, 0),
+            Err(failure) if failure.slug() == ErrorCode::NotFound => return Some((0, 0)),
+            Err(failure) if is_down(&failure) => return None,
             Err(failure) => panic!("{failure:?}"),
         };
-        assert!(
-            known.equivocations.is_empty() && known.equivocations_more == 0,
-            "{known:?}"
-        );
+        assert!(known.conflict.is_none(), "{known:?}");
         for head in &known.heads {
             let digest = self
                 .heads
@@ -410,14 +399,19 @@ impl Trial {
                 COUNTIES[county].1, head.seq
             );
         }
-        known
-            .heads
-            .first()
-            .map_or((0, 0), |head| (head.epoch, head.seq))
+        let newest = known.heads.first();
+        Some(newest.map_or((0, 0), |head| (head.epoch, head.seq)))
     }
 
     /// Waits until every node holds everything, and finds all of it.
     fn compare_all(&mut self) {
+        // A restart resets the limit on the rate of heads, and reconciles at once.
+        for node in 0..NODES {
+            self.settle(node);
+            self.town.nodes[node].kill();
+            start(&mut self.town.nodes[node]);
+            self.starting.insert(node);
+        }
         (0..NODES).for_each(|node| self.settle(node));
         for (node, (_, name)) in COUNTIES.iter().enumerate().take(NODES) {
             wait_for(&format!("all catalogs at {name}"), || {
@@ -475,6 +469,13 @@ impl Trial {
             self.heads.len()
         )
     }
+}
+
+fn is_down(failure: &Failure) -> bool {
+    matches!(
+        failure.slug(),
+        ErrorCode::OutcomeUnknown | ErrorCode::NodeNotRunning
+    )
 }
 
 fn slug(entry: usize) -> String {

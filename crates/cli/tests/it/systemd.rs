@@ -160,20 +160,17 @@ fn uelzen_signs_with_a_credential_and_is_told_when_to_renew_it() {
     assert_eq!(made.ok().json()["data"]["signed"], true);
 
     uelzen.stop();
-    let roots = uelzen.home.join("root").display().to_string();
-    let delegated = uelzen
-        .run(&["key", "delegate", "--root-dir", &roots, "--yes"])
-        .ok();
+    let recovered = uelzen.recover(&["--offline"]).ok();
     assert!(
-        delegated.err.contains("systemd-creds encrypt"),
-        "{delegated:?}"
+        format!("{recovered:?}").contains("systemd-creds encrypt"),
+        "{recovered:?}"
     );
-    uelzen.start_with(&variables);
-    uelzen.wait_answers();
-    let check = failed_check(uelzen, "key_other").unwrap();
-    assert!(check["hint"].to_string().contains("systemd-creds encrypt"));
+    let stale = Ran::from(uelzen.command(&["run"]).envs(variables).output().unwrap());
+    assert!(
+        stale.code == 24 && stale.err.contains("systemd-creds encrypt"),
+        "{stale:?}"
+    );
 
-    uelzen.stop();
     renew();
     uelzen.start_with(&variables);
     uelzen.wait_ready();

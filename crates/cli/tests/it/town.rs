@@ -2,7 +2,7 @@
 
 use std::io::{Read, Write};
 use std::net::{TcpListener, UdpSocket};
-use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
+use std::os::unix::fs::PermissionsExt;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Output, Stdio};
@@ -66,9 +66,6 @@ pub(crate) struct Node {
     pub(crate) program: PathBuf,
     process: Option<Child>,
     ahead: u32,
-    /// Whether keys that commands make are thrown away after the test: in clear, without a
-    /// passphrase.
-    pub(crate) seeded: bool,
     /// Under which user its commands run; nothing for the one of the tests.
     pub(crate) user: Option<u32>,
     disk: Option<Disk>,
@@ -129,51 +126,33 @@ impl Town {
 
     /// Makes the homes of so many counties in one network; nothing runs.
     pub(crate) fn founded(count: usize) -> Self {
-        Self::founded_after(count, None)
+        Self::founded_by(PROGRAM.as_ref(), count)
     }
 
-    /// As [`Self::founded`]; the last county is the successor of the one at a place.
-    pub(crate) fn founded_after(count: usize, predecessor: Option<usize>) -> Self {
-        Self::founded_by(PROGRAM.as_ref(), count, predecessor)
-    }
-
-    /// As [`Self::founded_after`], with another build of the program.
-    pub(crate) fn founded_by(program: &Path, count: usize, predecessor: Option<usize>) -> Self {
+    /// As [`Self::founded`], with another build of the program.
+    pub(crate) fn founded_by(program: &Path, count: usize) -> Self {
         let folder = Folder::new();
         let file = folder.path().join("network.toml");
         let head = "name = \"testnet\"\nsalt = \"000102030405060708090a0b0c0d0e0f\"\n";
-        std::fs::write(&file, head).unwrap();
-        let mut founders = head.to_owned();
+        let mut founders = String::new();
         let mut nodes = Vec::new();
-        let mut ids: Vec<String> = Vec::new();
-        for (place, (ags, slug)) in COUNTIES.into_iter().take(count).enumerate() {
-            let home = folder.path().join(&ags[..5]);
-            let node = Node {
-                slug,
-                home,
-                port: free_port(),
-                program: program.into(),
-                process: None,
-                ahead: 0,
-                seeded: false,
-                user: None,
-                disk: None,
-            };
-            let from = predecessor
-                .filter(|_| place + 1 == count)
-                .map(|of| ids[of].as_str());
-            let made = node.init_from(ags, &file, from).ok().json();
+        // The first county is initialised last, so that its sheet has the others' addresses.
+        for (ags, slug) in COUNTIES.into_iter().take(count).rev() {
+            std::fs::write(&file, format!("{head}{founders}")).unwrap();
+            let mut node = Node::new(slug, folder.path().join(ags));
+            node.program = program.into();
+            let made = node.init(ags, &file).ok().json();
             let (id, peer) = (
                 made["data"]["publisher"]["id"].as_str().unwrap(),
                 made["data"]["peer_id"].as_str().unwrap(),
             );
             let port = node.port;
-            founders += &format!(
-                "[[founder]]\nags = \"{ags}\"\npublisher = \"{id}\"\naddresses = [\"/ip4/127.0.0.1/udp/{port}/quic-v1/p2p/{peer}\", \"/ip4/127.0.0.1/tcp/{port}/p2p/{peer}\"]\n"
+            founders = format!(
+                "[[founder]]\nags = \"{ags}\"\npublisher = \"{id}\"\naddresses = [\"/ip4/127.0.0.1/udp/{port}/quic-v1/p2p/{peer}\", \"/ip4/127.0.0.1/tcp/{port}/p2p/{peer}\"]\n{founders}"
             );
-            ids.push(id.to_owned());
-            nodes.push(node);
+            nodes.insert(0, node);
         }
+        founders.insert_str(0, head);
         for node in &nodes {
             std::fs::write(node.home.join("network.toml"), &founders).unwrap();
             node.listen();
@@ -185,20 +164,8 @@ impl Town {
     /// Names so many counties whose homes are still to be made.
     pub(crate) fn unfounded(count: usize) -> Self {
         let folder = Folder::new();
-        let nodes = COUNTIES.into_iter().take(count).map(|(ags, slug)| {
-            let home = folder.path().join(ags);
-            Node {
-                slug,
-                home,
-                port: free_port(),
-                program: PROGRAM.into(),
-                process: None,
-                ahead: 0,
-                seeded: true,
-                user: None,
-                disk: None,
-            }
-        });
+        let counties = COUNTIES.into_iter().take(count);
+        let nodes = counties.map(|(ags, slug)| Node::new(slug, folder.path().join(ags)));
         Self {
             nodes: nodes.collect(),
             folder,
@@ -221,7 +188,7 @@ impl Town {
             let made = node.init(COUNTIES[place].0, &begun).ok().json();
             node.listen();
             let peer = made["data"]["peer_id"].as_str().unwrap();
-            identities.push(text(&node.home.join("root/identity.cbor")));
+            identities.push(text(&node.home.join("identity.cbor")));
             addresses.extend([
                 "--address".to_owned(),
                 format!("{}={}/p2p/{peer}", node.slug, address(place, node)),
@@ -261,17 +228,8 @@ impl Town {
         let home = node.home.with_extension("clone");
         copy(&node.home, &home);
         let _ = std::fs::remove_dir_all(home.join("run"));
-        let clone = Node {
-            slug: node.slug,
-            home,
-            port: free_port(),
-            program: PROGRAM.into(),
-            process: None,
-            ahead: node.ahead,
-            seeded: node.seeded,
-            user: node.user,
-            disk: None,
-        };
+        let mut clone = Node::new(node.slug, home);
+        (clone.ahead, clone.user) = (node.ahead, node.user);
         clone.listen();
         clone
     }
@@ -283,18 +241,7 @@ impl Town {
 
     /// As [`Self::join`], once something was done to its home.
     pub(crate) fn join_after(&mut self, ags: &str, slug: &'static str, done: impl FnOnce(&Node)) {
-        let home = self.folder.path().join(ags);
-        let mut node = Node {
-            slug,
-            home,
-            port: free_port(),
-            program: PROGRAM.into(),
-            process: None,
-            ahead: 0,
-            seeded: false,
-            user: None,
-            disk: None,
-        };
+        let mut node = Node::new(slug, self.folder.path().join(ags));
         node.init(ags, &self.folder.path().join("network.toml"))
             .ok();
         node.listen();
@@ -306,33 +253,104 @@ impl Town {
 }
 
 impl Node {
-    pub(crate) fn init(&self, ags: &str, network: &Path) -> Ran {
-        self.init_from(ags, network, None)
+    fn new(slug: &'static str, home: PathBuf) -> Self {
+        Self {
+            slug,
+            home,
+            port: free_port(),
+            program: PROGRAM.into(),
+            process: None,
+            ahead: 0,
+            user: None,
+            disk: None,
+        }
     }
 
-    fn init_from(&self, ags: &str, network: &Path, from: Option<&str>) -> Ran {
-        let root = self.home.join("root");
-        let contact = format!("digital@{}.example", self.slug);
-        let arguments = [
-            "init",
-            "--county",
-            ags,
-            "--contact",
-            &contact,
-            "--proxy",
-            "none",
-            "--no-input",
-            "--json",
-        ];
-        let mut command = self.command(&arguments);
-        command
-            .arg("--root-dir")
-            .arg(root)
-            .arg("--network")
-            .arg(network)
-            .env("KREISNETZ_TEST_SEED", "42");
-        command.args(from.iter().flat_map(|from| ["--from", *from]));
+    pub(crate) fn init(&self, ags: &str, network: &Path) -> Ran {
+        let mut command = self.init_command(ags, network);
+        command.args(["--no-input", "--json", "--sheet", &self.sheet()]);
         command.output().unwrap().into()
+    }
+
+    /// Returns `init` without the flags that concern the sheet.
+    pub(crate) fn init_command(&self, ags: &str, network: &Path) -> Command {
+        let contact = format!("digital@{}.example", self.slug);
+        let mut command = self.command(&["init", "--county", ags, "--contact", &contact]);
+        command.args(["--proxy", "none", "--network"]).arg(network);
+        command
+    }
+
+    /// Returns the path of the recovery sheet, which is outside the home.
+    pub(crate) fn sheet(&self) -> String {
+        self.home.with_extension("txt").display().to_string()
+    }
+
+    /// Runs `recover` with the county's sheet and further arguments. The node must be stopped.
+    pub(crate) fn recover(&self, more: &[&str]) -> Ran {
+        let words = ["recover", "--sheet", &self.sheet(), "--yes", "--json"];
+        let mut command = self.command(&[&words, more].concat());
+        // A deleted home has no settings that allow loopback.
+        command.env("KREISNETZ_NETWORK__PRIVATE_RANGES", "[\"127.0.0.0/8\"]");
+        command.output().unwrap().into()
+    }
+
+    /// Copies the home of a stopped node.
+    pub(crate) fn snapshot(&self) -> PathBuf {
+        let snapshot = self.home.with_extension("snapshot");
+        copy(&self.home, &snapshot);
+        snapshot
+    }
+
+    /// Replaces the home of a stopped node with a snapshot.
+    pub(crate) fn restore(&self, snapshot: &Path) {
+        std::fs::remove_dir_all(&self.home).unwrap();
+        copy(snapshot, &self.home);
+    }
+
+    /// Returns `data` of `status --json`.
+    pub(crate) fn status(&self) -> Value {
+        self.run(&["status", "--json"]).json()["data"].take()
+    }
+
+    /// Returns the ids of the health checks that fail.
+    pub(crate) fn failing(&self) -> Vec<String> {
+        let status = self.status();
+        let checks = status["checks"].as_array().unwrap().iter();
+        checks
+            .filter(|check| check["level"] != "ok")
+            .map(|check| check["id"].as_str().unwrap().to_owned())
+            .collect()
+    }
+
+    /// Returns `data` of `publisher show --json`, or null for an unknown county.
+    pub(crate) fn publisher(&self, county: &str) -> Value {
+        self.run(&["publisher", "show", county, "--json"]).json()["data"].take()
+    }
+
+    /// Returns the title of an entry, unless it is unknown or withdrawn.
+    pub(crate) fn title(&self, reference: &str) -> Option<String> {
+        let shown = self.run(&["show", reference, "--json"]);
+        let title = shown.json()["data"]["title"].as_str().map(str::to_owned);
+        title.filter(|_| shown.code == 0)
+    }
+
+    #[track_caller]
+    pub(crate) fn wait_title(&self, reference: &str, title: &str) {
+        wait_for(
+            &format!("{reference} as {title:?} at {}", self.home.display()),
+            || self.title(reference).as_deref() == Some(title),
+        );
+    }
+
+    pub(crate) fn withdraw(&self, slug: &str, reason: &str) {
+        self.run(&["withdraw", slug, "--reason", reason, "--yes"])
+            .ok();
+    }
+
+    /// Publishes a service, and returns `data` of the answer.
+    pub(crate) fn publish_service(&self, slug: &str, title: &str) -> Value {
+        self.draft(slug, &service(title));
+        self.publish()["data"].take()
     }
 
     /// Lets it listen on its port and dial others on loopback.
@@ -366,20 +384,9 @@ impl Node {
         ] {
             command.env_remove(name);
         }
-        let runtime = self.runtime_folder();
-        if !runtime.exists() {
-            std::fs::DirBuilder::new()
-                .mode(0o700)
-                .create(&runtime)
-                .unwrap();
-        }
-        command.env("XDG_RUNTIME_DIR", runtime);
         command
             .env("LANG", "en_GB.UTF-8")
             .env("KREISNETZ_NODE__RESERVE", "0B");
-        if self.seeded {
-            command.env("KREISNETZ_TEST_SEED", "42");
-        }
         if let Some(user) = self.user {
             command.uid(user).gid(user);
         }
@@ -390,16 +397,6 @@ impl Node {
             Some(disk) => through(&disk.entrance(), &command),
             None => command,
         }
-    }
-
-    /// Returns what stands for the folder of this machine that a reboot empties.
-    fn runtime_folder(&self) -> PathBuf {
-        PathBuf::from(format!("{}-runtime", self.home.display()))
-    }
-
-    /// Boots the machine of a stopped node.
-    pub(crate) fn boot(&self) {
-        std::fs::remove_dir_all(self.runtime_folder()).unwrap();
     }
 
     /// Makes a user the owner of the home, and runs everything from now on as that user. For this
@@ -597,20 +594,12 @@ impl Node {
             "--yes",
             "--no-input",
             "--json",
+            "--wait",
+            "0",
             "--timeout",
             &timeout,
         ];
-        // On a busy machine, peers may confirm the last head later than the node waits for it.
-        let is_early =
-            |ran: &Ran| ran.code != 0 && ran.json()["error"]["slug"] == "own_head_unconfirmed";
-        let end = Instant::now() + PATIENCE;
-        loop {
-            let ran = self.run(&words);
-            if !is_early(&ran) || Instant::now() >= end {
-                return ran.ok().json();
-            }
-            sleep(Duration::from_millis(50));
-        }
+        self.run(&words).ok().json()
     }
 
     /// Returns the references that a search finds.

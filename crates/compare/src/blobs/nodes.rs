@@ -67,10 +67,6 @@ fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
     let mut founders = NETWORK.to_owned();
     let mut make = |county: &str| {
         let node = Node::at(folder.join(county))?;
-        let (root, passphrases) = (
-            folder.join(format!("{county}-offline")),
-            folder.join(format!("{county}-passphrases")),
-        );
         let mut command = node.command(&[
             "init",
             "--county",
@@ -82,10 +78,8 @@ fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
             "--no-input",
         ]);
         command
-            .arg("--root-dir")
-            .arg(root)
-            .arg("--passphrase-dir")
-            .arg(passphrases)
+            .arg("--sheet")
+            .arg(folder.join(format!("{county}.sheet.txt")))
             .arg("--network")
             .arg(&file);
         let made = answer(command)?;

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, anyhow};
 use kreisnetz_api::{Moment, Query, SearchRequest};
 use kreisnetz_bundle::Writer;
-use kreisnetz_catalog::{Equivocation, Evidence, Leaf, Position, Proof, Since};
+use kreisnetz_catalog::{Conflict, Evidence, Leaf, Proof, Ranked, Since};
 use kreisnetz_entries::draft::{Draft, Resolved};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_fuzz::{Author, County, START, entry, network};
@@ -19,6 +19,8 @@ use kreisnetz_protocol::{Announcement, DeltaFrames, Hello, Request, Response, Sm
 use libfuzzer_sys as _;
 
 type Put = (String, String, Vec<u8>);
+
+const RECOVERY_KEY: &str = include_str!("../../../identity/tests/golden/recovery-key.txt");
 
 /// A file with something of every section.
 const PUBLICCODE: &str = r#"publiccodeYmlVersion: "0.5.0"
@@ -94,8 +96,9 @@ fn main() -> Result<()> {
     let newest = uelzen.publish(entries.into_values().collect());
     let mut twin = County::of(0);
     let other = twin.publish(vec![("mobil".into(), "asset".into(), entry("mobil"))]);
-    let contradiction = Equivocation::of(first.clone(), other)?.encode();
-    for head in [first.bytes(), newest.bytes(), &contradiction] {
+    let conflict = Conflict::of(&first, &other).context("a conflict")?;
+    corpus.keep("head", &conflict.encode())?;
+    for head in [first.bytes(), newest.bytes()] {
         corpus.keep("head", head)?;
         corpus.keep("gossip", head)?;
     }
@@ -106,14 +109,9 @@ fn main() -> Result<()> {
         "gossip",
         &Announcement::Change(small_delta(&coesfeld, &of_coesfeld)?).encode(),
     )?;
-    let events: Vec<Vec<u8>> = uelzen
-        .log
-        .events()
-        .map(|event| event.bytes().to_vec())
-        .collect();
-    events
-        .iter()
-        .try_for_each(|event| corpus.keep("identity_event", event))?;
+    corpus.keep("inception", uelzen.identity().bytes())?;
+    corpus.keep("sheet", RECOVERY_KEY.as_bytes())?;
+    corpus.keep("sheet", sheet(&uelzen).as_bytes())?;
 
     let slug = "kuubu".parse()?;
     let leaf = uelzen
@@ -125,7 +123,7 @@ fn main() -> Result<()> {
     let live = uelzen.entries.get(&leaf.0).map(Vec::as_slice);
     let evidence = Evidence {
         head: &newest,
-        identity: &uelzen.log,
+        identity: uelzen.identity(),
         leaves: &uelzen.leaves,
         slug: &slug,
         entry: live,
@@ -136,7 +134,7 @@ fn main() -> Result<()> {
     let mut bundle = Vec::new();
     let mut writer = Writer::begin(&mut bundle, network().id())?;
     writer.catalog(
-        &uelzen.log,
+        uelzen.identity(),
         &newest,
         &uelzen.leaves,
         bytes_of(&uelzen).map(Ok::<_, std::io::Error>),
@@ -145,7 +143,7 @@ fn main() -> Result<()> {
     corpus.keep("bundle", &bundle)?;
     corpus.keep("backup", &backup(&bundle)?)?;
 
-    requests(&corpus, &uelzen)?;
+    requests(&corpus, &first)?;
     frames(&corpus, &coesfeld, &of_coesfeld)?;
     corpus.keep("publiccode", PUBLICCODE.as_bytes())?;
     let search = SearchRequest {
@@ -207,6 +205,17 @@ fn bytes_of(county: &County) -> impl Iterator<Item = Vec<u8>> {
         .filter_map(|leaf| county.entries.get(&leaf.entry()?.0).cloned())
 }
 
+fn sheet(county: &County) -> String {
+    let inception = hex::encode(county.identity().bytes());
+    format!(
+        "1 2 3 4 5 6 7 8\n{RECOVERY_KEY}\
+         -----BEGIN KREISNETZ IDENTITY-----\n{inception}\n-----END KREISNETZ IDENTITY-----\n\
+         -----BEGIN KREISNETZ NETWORK-----\nname = \"fuzzed\"\nsalt = \"{}\"\n\
+         -----END KREISNETZ NETWORK-----\n",
+        "07".repeat(16)
+    )
+}
+
 fn backup(bundle: &[u8]) -> Result<Vec<u8>> {
     let folder = tempfile::tempdir()?;
     fs::create_dir(folder.path().join("drafts"))?;
@@ -244,16 +253,13 @@ fn backup(bundle: &[u8]) -> Result<Vec<u8>> {
 fn hello() -> Hello {
     Hello {
         network: Hello::network_prefix(&network().id()),
-        features: 0,
         fingerprint: kreisnetz_catalog::fingerprint(&[]),
         count: 0,
-        run: 7,
     }
 }
 
-fn requests(corpus: &Corpus, county: &County) -> Result<()> {
-    let publisher = county.publisher();
-    let position = Position { epoch: 1, seq: 1 };
+fn requests(corpus: &Corpus, head: &Verified<kreisnetz_catalog::Head>) -> Result<()> {
+    let (publisher, rank) = (head.publisher, head.rank());
     let requests = [
         Request::Hello(hello()),
         Request::Frontier,
@@ -261,20 +267,17 @@ fn requests(corpus: &Corpus, county: &County) -> Result<()> {
         Request::Lists([0, 9, 255].into_iter().collect()),
         Request::Delta {
             publisher,
-            since: Some(position),
+            since: Some(rank),
         },
         Request::Identity { publisher },
-        Request::Batch(vec![(publisher, None), (publisher, Some(position))]),
-        Request::Heads {
+        Request::Batch(vec![(publisher, None), (publisher, Some(rank))]),
+        Request::Offer(head.bytes().to_vec()),
+        Request::Conflict { publisher },
+        Request::Loser {
             publisher,
-            from: position,
+            head: head.digest(),
         },
-        Request::Proofs { publisher },
         Request::Witness { publisher },
-        Request::Processes {
-            runs: [7, 9],
-            signature: None,
-        },
         Request::Clock,
     ];
     requests
@@ -306,13 +309,7 @@ fn frames(
         delta.extend(entries.push(entry));
     }
     delta.extend(entries.finish());
-    let unknown = County::of(2);
-    let events = unknown
-        .log
-        .events()
-        .map(|event| event.bytes().to_vec())
-        .collect();
-    let identity = vec![Response::Events(events).encode(), Response::End.encode()];
+    let identity = vec![Response::Inception(County::of(2).identity().bytes().to_vec()).encode()];
     for (question, answer) in [greeting, delta, identity].iter().enumerate() {
         let mut input = vec![u8::try_from(question)?];
         for frame in answer {

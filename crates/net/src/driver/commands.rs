@@ -23,13 +23,18 @@ impl Driver {
                 });
                 let _ = done.send(());
             }
-            Command::IdentityExtended { log, done } => {
-                self.feed(Input::IdentityExtended { log });
+            Command::Losers { heads, done } => {
+                self.feed(Input::Losers { heads });
                 let _ = done.send(());
             }
-            Command::Imported { heads, logs, done } => {
-                logs.into_iter()
-                    .for_each(|log| self.feed(Input::IdentityExtended { log }));
+            Command::Imported {
+                heads,
+                identities,
+                done,
+            } => {
+                identities
+                    .into_iter()
+                    .for_each(|identity| self.feed(Input::IdentityAdded { identity }));
                 heads
                     .into_iter()
                     .for_each(|head| self.feed(Input::Imported { head }));
@@ -51,6 +56,7 @@ impl Driver {
                 self.swarm
                     .behaviour_mut()
                     .set_members(owners.peers().copied().collect());
+                self.peers.set_owners(&owners, self.clocks.waiting.now());
                 self.feed(Input::AdmissionChanged { admission });
                 self.feed(Input::OwnersChanged { owners });
                 let _ = done.send(());
@@ -73,10 +79,6 @@ impl Driver {
             }
             Command::GreetEverybody { done } => {
                 self.feed(Input::Unannounced);
-                let _ = done.send(());
-            }
-            Command::OwnLineStated { done } => {
-                self.feed(Input::OwnLineStated);
                 let _ = done.send(());
             }
             Command::Intake { is_open, done } => {
@@ -120,11 +122,7 @@ impl Driver {
                 let _ = done.send(());
             }
             Command::Peers { reply } => drop(reply.send(self.report())),
-            Command::Status { reply } => {
-                // What is told of waiting counts from now on.
-                self.feed(Input::DeadlineReached);
-                let _ = reply.send(self.status());
-            }
+            Command::Status { reply } => drop(reply.send(self.status())),
             Command::Frontier { reply } => {
                 drop(reply.send(self.engine.frontier().items().copied().collect()));
             }
@@ -163,7 +161,6 @@ impl Driver {
             publishers: self.engine.frontier().len(),
             lag: self.engine.lag(),
             is_catching_up: self.engine.is_catching_up(),
-            own_line: self.engine.own_line_wait(),
             clock: self.engine.clock_difference(),
             listening: self.swarm.listeners().cloned().collect(),
             reconciled_at: self.peers.reconciled_at(),

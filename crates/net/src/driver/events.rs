@@ -1,6 +1,6 @@
 //! Takes what happens in the swarm and on streams.
 
-use kreisnetz_protocol::{Failure, Input, RequestId, StreamToken, Topic};
+use kreisnetz_protocol::{Announcement, Failure, Input, RequestId, StreamToken};
 use libp2p::core::ConnectedPoint;
 use libp2p::gossipsub::{self, MessageId};
 use libp2p::swarm::{ConnectionId, DialError, SwarmEvent};
@@ -8,7 +8,6 @@ use libp2p::{PeerId, identify, ping};
 use tokio::time::Instant;
 
 use super::Driver;
-use super::verdicts::copy_of_change;
 use crate::behaviour::Event;
 use crate::dial_failure::DialEnd;
 use crate::exchange::{self, StreamNews};
@@ -176,16 +175,8 @@ impl Driver {
                 propagation_source,
                 message_id,
                 message,
-            } => {
-                if let Some(topic) = self.topics.topic(&message.topic) {
-                    self.gossiped(propagation_source, topic, message_id, message.data);
-                }
-            }
-            gossipsub::Event::Subscribed {
-                peer_id: peer,
-                topic,
-            } if topic == self.topics.heads().hash() => {
-                self.withdraw_changes(&peer);
+            } => self.gossiped(propagation_source, message_id, message.data),
+            gossipsub::Event::Subscribed { peer_id: peer, .. } => {
                 self.silence.broken(&peer);
                 if self.greetings.settle(&peer) {
                     self.feed(Input::Connected {
@@ -198,17 +189,12 @@ impl Driver {
         }
     }
 
-    fn gossiped(&mut self, peer: PeerId, topic: Topic, message: MessageId, bytes: Vec<u8>) {
+    fn gossiped(&mut self, peer: PeerId, message: MessageId, bytes: Vec<u8>) {
         self.swarm.behaviour().traffic().gossip_in(bytes.len());
         let token = self.number();
         self.verdicts
-            .asked(token, message, copy_of_change(topic, &bytes));
-        self.feed(Input::Gossip {
-            peer,
-            topic,
-            token,
-            bytes,
-        });
+            .asked(token, message, Announcement::is_head(&bytes));
+        self.feed(Input::Gossip { peer, token, bytes });
     }
 
     fn stream_event(&mut self, event: StreamEvent) {

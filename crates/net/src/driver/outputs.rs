@@ -3,16 +3,15 @@
 use std::sync::Arc;
 
 use futures::FutureExt;
+use kreisnetz_catalog::Delta;
 use kreisnetz_protocol::{
-    Answer, Doubt, Failure, Input, Notice, Offence, Output, Over, RequestId, StoreOutcome,
-    StreamToken, Topic,
+    Answer, Failure, Input, Notice, Offence, Output, RequestId, StoreOutcome, StreamToken,
 };
 use libp2p::PeerId;
-use libp2p::gossipsub::MessageAcceptance;
 use tokio::sync::{mpsc, oneshot};
 
 use super::Driver;
-use super::verdicts::{Told, copy_of_change};
+use super::verdicts::Told;
 use crate::behaviour::Announced;
 use crate::exchange::{self, FrameSink};
 use crate::frames::FrameError;
@@ -20,7 +19,7 @@ use crate::gossip::message_id;
 use crate::handle::NetworkEvent;
 use crate::ip_block::IpBlock;
 use crate::limits::SMALL_RESPONSE_BYTES_MAX;
-use crate::storing::StoreJob;
+use crate::storing::{Examined, StoreJob};
 use crate::streams::SyncStream;
 use crate::translate;
 
@@ -39,14 +38,13 @@ impl Driver {
                     self.tell_gossip(&told);
                 }
             }
-            Output::Announce { topic, bytes } => self.announce(topic, bytes),
+            Output::Announce { bytes } => self.announce(bytes),
             Output::Connect { peer } => drop(self.visit(peer, &[])),
             Output::Request {
                 peer,
                 request,
                 bytes,
-                over,
-            } => self.request(peer, request, bytes, over),
+            } => self.request(peer, request, bytes),
             Output::Cancel { request } => self.cancel(request),
             Output::Respond { stream, frames } => {
                 let is_large =
@@ -60,53 +58,40 @@ impl Driver {
                 });
             }
             Output::DialBack { peer, stream } => self.dial_back(peer, stream),
-            Output::StoreIdentity { log } => self.store(StoreJob::Identity { log }),
+            Output::StoreIdentity { identity } => self.store(StoreJob::Identity { identity }),
             Output::ForgetIdentity { publisher } => {
                 self.store(StoreJob::ForgetIdentity { publisher })
             }
             Output::Store { delta } => {
                 let publisher = delta.head.publisher;
-                let (reply, outcome) = oneshot::channel();
-                let stored = move |outcome: Result<_, _>| Input::Stored {
-                    publisher,
-                    outcome: outcome.unwrap_or(StoreOutcome::Failed),
-                };
-                self.storing.push(outcome.map(stored).boxed());
-                self.store(StoreJob::Catalog { delta, reply });
+                self.store_catalog(delta, move |outcome| Input::Stored { publisher, outcome });
             }
-            Output::StoreProof { proof } => self.store(StoreJob::Proof { proof }),
+            Output::Merge { delta } => {
+                self.store_catalog(delta, |outcome| Input::Merged { outcome });
+            }
+            Output::StoreConflict { conflict } => self.store(StoreJob::Conflict { conflict }),
             Output::Examine { peer, head } => {
                 let (reply, found) = oneshot::channel();
-                let examined = move |found: Result<_, _>| Input::Examined {
-                    peer,
-                    proof: found.unwrap_or_default(),
+                self.store(StoreJob::Examine {
+                    head: head.clone(),
+                    reply,
+                });
+                let examined = move |found: Result<Examined, _>| {
+                    let Examined {
+                        conflict,
+                        is_unmerged,
+                    } = found.unwrap_or_default();
+                    Input::Examined {
+                        peer,
+                        head,
+                        conflict,
+                        is_unmerged,
+                    }
                 };
                 self.storing.push(found.map(examined).boxed());
-                self.store(StoreJob::Examine { head, reply });
             }
-            Output::OwnLineConfirmed => self.store(StoreJob::OwnLineConfirmed),
-            Output::OwnLineDoubted { doubt } => {
-                match doubt {
-                    Doubt::Doubled { by } => {
-                        tracing::error!(event = "twin", peer = %by, "another process runs under this node's name: nothing is signed for now");
-                    }
-                    Doubt::Slept => {
-                        tracing::warn!(
-                            event = "slept",
-                            "time went on for others while this process stood still: peers are asked which own head is the newest"
-                        );
-                    }
-                    Doubt::SignedElsewhere { by } => {
-                        tracing::error!(event = "signed_elsewhere", peer = %by, "a newer own head was signed elsewhere: it is taken over before anything more is signed");
-                    }
-                    Doubt::AskedAgain => {
-                        tracing::info!(
-                            event = "twin_looked_for",
-                            "peers are asked whether another process still runs under this node's name"
-                        );
-                    }
-                }
-                self.doubt_own_line(false);
+            Output::CaughtUp => {
+                self.is_caught_up.send_replace(true);
             }
             Output::Witnessed {
                 publisher, bytes, ..
@@ -115,6 +100,17 @@ impl Driver {
             Output::Offence { peer, offence } => self.offended(peer, offence),
             Output::Notice(notice) => self.notice(notice),
         }
+    }
+
+    fn store_catalog(
+        &mut self,
+        delta: Box<Delta>,
+        input: impl FnOnce(StoreOutcome) -> Input<PeerId> + Send + 'static,
+    ) {
+        let (reply, outcome) = oneshot::channel();
+        let stored = outcome.map(|outcome| input(outcome.unwrap_or(StoreOutcome::Failed)));
+        self.storing.push(stored.boxed());
+        self.store(StoreJob::Catalog { delta, reply });
     }
 
     /// Sends a response. A large one to a guest needs a slot, and is cut off if that is evicted.
@@ -154,32 +150,12 @@ impl Driver {
         behaviour.gossip_verdict(&told.message, &told.carrier, told.acceptance);
     }
 
-    /// Replaces the changes that gossip still offers by their heads. A peer that has just subscribed may
-    /// be an older node, which would ask for a change and then blame us for it.
-    pub(super) fn withdraw_changes(&mut self, peer: &PeerId) {
-        for message in self.verdicts.withdraw_changes(self.clocks.waiting.now()) {
-            // A second verdict takes a message out of gossipsub's cache.
-            self.swarm
-                .behaviour_mut()
-                .gossip_verdict(&message, peer, MessageAcceptance::Ignore);
-        }
-    }
-
-    pub(super) fn announce(&mut self, topic: Topic, bytes: Vec<u8>) {
-        let change = copy_of_change(topic, &bytes);
-        let topic = match topic {
-            Topic::Heads => self.topics.heads(),
-            Topic::Proofs => self.topics.proofs(),
-        };
-        let message = message_id(&topic.hash(), &bytes);
+    fn announce(&mut self, bytes: Vec<u8>) {
+        let message = message_id(&self.topic.hash(), &bytes);
         if let Some(told) = self.verdicts.announced(&message) {
             return self.tell_gossip(&told);
         }
-        if let Some(change) = change {
-            self.verdicts
-                .change_sent(self.clocks.waiting.now(), message.clone(), change);
-        }
-        let announced = self.swarm.behaviour_mut().announce(topic, bytes);
+        let announced = self.swarm.behaviour_mut().announce(&self.topic, bytes);
         if announced != Announced::Sent {
             tracing::debug!(?announced, "not gossiped; reconciling will bring it");
             // What gossip knows it has passed on already, but for a verdict that came too late.
@@ -191,8 +167,8 @@ impl Driver {
         }
     }
 
-    fn request(&mut self, peer: PeerId, request: RequestId, bytes: Vec<u8>, over: Over) {
-        match self.swarm.behaviour_mut().streams.open_over(peer, over) {
+    fn request(&mut self, peer: PeerId, request: RequestId, bytes: Vec<u8>) {
+        match self.swarm.behaviour_mut().streams.open(peer) {
             Ok(id) => {
                 self.opening.insert(id, (request, bytes));
             }
@@ -269,21 +245,11 @@ impl Driver {
                     .arrivals
                     .heard(publisher, place, self.clocks.wall.now());
             }
-            Notice::Equivocation {
-                peer,
+            Notice::Conflict {
                 publisher,
-                place,
+                position,
             } => {
-                tracing::error!(event = "equivocation", %peer, %publisher, epoch = place.epoch, seq = place.seq, "a publisher contradicted itself");
-                NetworkEvent::Equivocation { publisher, place }
-            }
-            Notice::Voided { publisher, place } => {
-                tracing::warn!(event = "head_voided", %publisher, epoch = place.epoch, seq = place.seq, "a head that is held does not count any more: its key was revoked, its epoch closed, or its branch lost");
-                return;
-            }
-            Notice::HeardTwice { peer } => {
-                tracing::warn!(event = "heard_twice", %peer, "a node is heard as two processes; both are told");
-                return;
+                return tracing::warn!(event = "conflict", %publisher, epoch = position.epoch, seq = position.seq, "a publisher signed two heads with one number");
             }
             Notice::Replicated { publisher, seq } => NetworkEvent::Replicated { publisher, seq },
         };

@@ -4,7 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use kreisnetz_identity::Timestamp;
+use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_protocol::NodeOwners;
 use libp2p::{Multiaddr, PeerId};
 
 use super::Clocks;
@@ -22,18 +23,55 @@ struct Facts {
     version: Option<String>,
     round_trip: Option<Duration>,
     compared: Option<(usize, usize, Timestamp)>,
+    /// A peer that has banned this node completes the handshake too, and then closes.
+    has_answered: bool,
 }
 
 /// Facts of connected peers; bounded by the limits of connections.
 #[derive(Debug, Default)]
 pub(super) struct PeerTable {
     connected: BTreeMap<PeerId, Facts>,
+    own: Option<PublisherId>,
+    /// The nodes of other members. Anybody can be a guest, so only these count for the health checks.
+    members: BTreeSet<PeerId>,
+    /// The last comparison with one of `members`.
     reconciled_at: Option<Timestamp>,
-    /// When the number of connected peers last fell to each number.
+    /// When the number of connected `members` last fell to each number.
     fell_to: BTreeMap<usize, Duration>,
 }
 
 impl PeerTable {
+    pub(super) fn new(own: Option<PublisherId>, owners: &NodeOwners<PeerId>) -> Self {
+        let mut table = Self {
+            own,
+            ..Self::default()
+        };
+        table.set_owners(owners, Duration::ZERO);
+        table
+    }
+
+    pub(super) fn set_owners(&mut self, owners: &NodeOwners<PeerId>, now: Duration) {
+        let before = self.connected_members().count();
+        let is_of_other = |peer: &&PeerId| owners.of(peer).any(|id| Some(*id) != self.own);
+        self.members = owners.peers().filter(is_of_other).copied().collect();
+        self.note_fall(before, now);
+        // A member's node is a guest until its catalog has arrived.
+        let compared = self.connected_members().filter_map(|facts| facts.compared);
+        self.reconciled_at = self.reconciled_at.max(compared.map(|(.., at)| at).max());
+    }
+
+    fn connected_members(&self) -> impl Iterator<Item = &Facts> {
+        self.connected
+            .iter()
+            .filter(|(peer, facts)| facts.has_answered && self.members.contains(peer))
+            .map(|(_, facts)| facts)
+    }
+
+    fn note_fall(&mut self, before: usize, now: Duration) {
+        let counts = self.connected_members().count()..before;
+        self.fell_to.extend(counts.map(|count| (count, now)));
+    }
+
     /// Returns the remote address of a connected peer.
     pub(super) fn address(&self, peer: &PeerId) -> Option<&Multiaddr> {
         self.connected.get(peer).map(|facts| &facts.address)
@@ -55,20 +93,21 @@ impl PeerTable {
                 version: None,
                 round_trip: None,
                 compared: None,
+                has_answered: false,
             },
         );
     }
 
     pub(super) fn disconnected(&mut self, peer: &PeerId, now: Duration) {
-        if self.connected.remove(peer).is_some() {
-            self.fell_to.insert(self.connected.len(), now);
-        }
+        let before = self.connected_members().count();
+        self.connected.remove(peer);
+        self.note_fall(before, now);
     }
 
-    /// Returns since when there are few peers, `now` being the time since the start.
+    /// Returns since when few members' nodes are connected, `now` being the time since the start.
     pub(super) fn company(&self, now: Duration) -> Company {
         Company::new(
-            self.connected.len(),
+            self.connected_members().count(),
             now,
             self.fell_to
                 .iter()
@@ -80,19 +119,24 @@ impl PeerTable {
     pub(super) fn identified(&mut self, peer: PeerId, agent: &str) {
         if let Some(facts) = self.connected.get_mut(&peer) {
             facts.version = version_in(agent).map(str::to_owned);
+            facts.has_answered = true;
         }
     }
 
     pub(super) fn pinged(&mut self, peer: PeerId, round_trip: Duration) {
         if let Some(facts) = self.connected.get_mut(&peer) {
             facts.round_trip = Some(round_trip);
+            facts.has_answered = true;
         }
     }
 
     pub(super) fn reconciled(&mut self, peer: PeerId, behind: usize, ahead: usize, now: Timestamp) {
-        self.reconciled_at = Some(now);
+        if self.members.contains(&peer) {
+            self.reconciled_at = Some(now);
+        }
         if let Some(facts) = self.connected.get_mut(&peer) {
             facts.compared = Some((behind, ahead, now));
+            facts.has_answered = true;
         }
     }
 
@@ -164,5 +208,36 @@ impl PeerTable {
             reconciled_at: facts.and_then(|facts| facts.compared).map(|(_, _, at)| at),
             points: behaviour.limits.points(&peer),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kreisnetz_identity::Digest;
+
+    use super::*;
+    use crate::test_peers::{COESFELD, UELZEN, peer};
+
+    #[test]
+    fn only_other_members_that_answer_count() {
+        let [own, other] = [b"a", b"b"].map(|name| PublisherId::from(Digest::of(name)));
+        let (member, sibling, guest) = (peer(COESFELD), peer(UELZEN), PeerId::random());
+        let owners = [(member, other), (sibling, own)].into_iter().collect();
+        let mut table = PeerTable::new(Some(own), &owners);
+        let (at, now) = (Duration::from_secs, Timestamp::from_seconds(1));
+        for peer in [member, sibling, guest] {
+            table.connected(peer, Direction::Outbound, Multiaddr::empty(), now);
+        }
+        table.reconciled(sibling, 0, 0, now);
+        table.reconciled(guest, 0, 0, now);
+        table.disconnected(&member, at(40));
+        assert_eq!(table.company(at(50)).fewer_than(1), Some(at(50)));
+        assert_eq!(table.reconciled_at(), None);
+
+        table.set_owners(&[(guest, other)].into_iter().collect(), at(60));
+        assert_eq!(table.company(at(70)).fewer_than(1), None);
+        assert_eq!(table.reconciled_at(), Some(now));
+        table.set_owners(&owners, at(80));
+        assert_eq!(table.company(at(90)).fewer_than(1), Some(at(10)));
     }
 }

@@ -8,7 +8,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
-use kreisnetz_protocol::{Announcement, Reason, Topic, Verdict};
+use kreisnetz_protocol::{Reason, Verdict};
 use libp2p::PeerId;
 use libp2p::gossipsub::{MessageAcceptance, MessageId};
 
@@ -17,12 +17,6 @@ use crate::translate;
 
 /// gossipsub forgets a message after so many heartbeats of a second; this is a little less.
 const HELD_MAX: Duration = Duration::from_secs(VERDICT_HEARTBEATS as u64 - 3);
-
-/// gossipsub offers a message for three heartbeats, which a busy machine stretches.
-const OFFERED_MAX: Duration = Duration::from_secs(10);
-/// The head of a withdrawn change waits this long. An earlier one would overtake the change elsewhere,
-/// and make nodes pull.
-const REPLACED_AFTER: Duration = Duration::from_secs(1);
 
 /// Messages remembered at most, of either sort.
 const MESSAGES_MAX: usize = 1_024;
@@ -45,33 +39,17 @@ struct Held {
 /// Messages whose verdict is awaited, and messages whose verdict is held back.
 #[derive(Debug, Default)]
 pub(super) struct Verdicts {
-    /// Each with its bytes, if it is a change.
-    awaited: BTreeMap<u64, (MessageId, Option<Vec<u8>>)>,
+    /// The flag marks a bare head. Only those are announced again once they are stored.
+    awaited: BTreeMap<u64, (MessageId, bool)>,
     held: VecDeque<Held>,
     /// Messages whose verdict was held back in vain: gossip will not take them again.
     lapsed: VecDeque<MessageId>,
-    /// Changes that gossip may still offer to peers; bounded by the rate of heads of each member.
-    changes: VecDeque<(Duration, MessageId, Vec<u8>)>,
-    /// The heads of withdrawn changes, with when they are announced.
-    replacements: Vec<(Duration, Vec<u8>)>,
-}
-
-/// Copies a message that may carry a change. It is inflated only if it has to be withdrawn.
-pub(super) fn copy_of_change(topic: Topic, bytes: &[u8]) -> Option<Vec<u8>> {
-    (topic == Topic::Heads && !Announcement::is_head(bytes)).then(|| bytes.to_vec())
-}
-
-fn head_of_change(bytes: &[u8]) -> Option<Vec<u8>> {
-    match Announcement::decode(bytes) {
-        Ok(Announcement::Change(change)) => Some(change.head().to_vec()),
-        _ => None,
-    }
 }
 
 impl Verdicts {
     /// The engine was asked about a message.
-    pub(super) fn asked(&mut self, token: u64, message: MessageId, change: Option<Vec<u8>>) {
-        self.awaited.insert(token, (message, change));
+    pub(super) fn asked(&mut self, token: u64, message: MessageId, is_head: bool) {
+        self.awaited.insert(token, (message, is_head));
         if self.awaited.len() > MESSAGES_MAX {
             self.awaited.pop_first();
         }
@@ -85,13 +63,9 @@ impl Verdicts {
         carrier: PeerId,
         verdict: Verdict,
     ) -> Option<Told> {
-        let (message, change) = self.awaited.remove(&token)?;
-        if let Some(change) = change {
-            if verdict == Verdict::Accept {
-                self.change_sent(now, message.clone(), change);
-            }
-        } else if verdict == Verdict::Ignore(Reason::NeedIdentity) && self.held.len() < MESSAGES_MAX
-        {
+        let (message, is_head) = self.awaited.remove(&token)?;
+        let needs_identity = verdict == Verdict::Ignore(Reason::NeedIdentity);
+        if is_head && needs_identity && self.held.len() < MESSAGES_MAX {
             self.held.push_back(Held {
                 message,
                 carrier,
@@ -118,39 +92,6 @@ impl Verdicts {
             carrier,
             acceptance: MessageAcceptance::Accept,
         })
-    }
-
-    /// Notes a message with a change that gossip has been told to send.
-    pub(super) fn change_sent(&mut self, now: Duration, message: MessageId, change: Vec<u8>) {
-        self.forget_old_changes(now);
-        self.changes.push_back((now, message, change));
-    }
-
-    /// Takes the changes that gossip may still offer. Their heads are to be announced instead.
-    pub(super) fn withdraw_changes(&mut self, now: Duration) -> Vec<MessageId> {
-        self.forget_old_changes(now);
-        let due = now + REPLACED_AFTER;
-        let heads = self
-            .changes
-            .iter()
-            .filter_map(|(.., change)| head_of_change(change));
-        self.replacements.extend(heads.map(|head| (due, head)));
-        self.changes
-            .drain(..)
-            .map(|(_, message, _)| message)
-            .collect()
-    }
-
-    /// Takes the heads that are to be announced now in place of their changes.
-    pub(super) fn take_replacements(&mut self, now: Duration) -> Vec<Vec<u8>> {
-        self.replacements
-            .extract_if(.., |(due, _)| *due <= now)
-            .map(|(_, head)| head)
-            .collect()
-    }
-
-    fn forget_old_changes(&mut self, now: Duration) {
-        self.changes.retain(|(sent, ..)| now <= *sent + OFFERED_MAX);
     }
 
     /// Says whether a message came by gossip and was not passed on, since its verdict came too
@@ -204,7 +145,7 @@ mod tests {
     #[test]
     fn a_verdict_is_passed_on_at_once_and_once() {
         let mut verdicts = Verdicts::default();
-        verdicts.asked(1, message(1), None);
+        verdicts.asked(1, message(1), true);
         let told = verdicts
             .judged(
                 at(0),
@@ -225,7 +166,7 @@ mod tests {
     #[test]
     fn a_head_of_a_new_publisher_is_passed_on_when_it_is_stored_in_time() {
         let mut verdicts = Verdicts::default();
-        verdicts.asked(1, message(1), None);
+        verdicts.asked(1, message(1), true);
         assert!(verdicts.judged(at(0), 1, peer(UELZEN), NEW_HERE).is_none());
         assert!(verdicts.announced(&message(2)).is_none());
         let told = verdicts.announced(&message(1)).unwrap();
@@ -237,7 +178,7 @@ mod tests {
     fn what_takes_too_long_is_ignored_as_the_engine_said() {
         let mut verdicts = Verdicts::default();
         for (number, time) in [(1, 0), (2, 30)] {
-            verdicts.asked(u64::from(number), message(number), None);
+            verdicts.asked(u64::from(number), message(number), true);
             assert!(
                 verdicts
                     .judged(at(time), u64::from(number), peer(UELZEN), NEW_HERE)

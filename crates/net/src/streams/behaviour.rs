@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use std::task::{Context, Poll};
 
-use kreisnetz_protocol::Over;
 use libp2p::core::Endpoint;
 use libp2p::core::transport::PortUse;
 use libp2p::swarm::behaviour::{ConnectionClosed, ConnectionEstablished};
@@ -22,7 +21,7 @@ use crate::traffic::Traffic;
 #[derive(Debug, Default)]
 pub struct Streams {
     dialect: Dialect,
-    /// Established connections of each peer, oldest first.
+    /// Established connections of each peer. The last was established or used by the peer last.
     connections: BTreeMap<PeerId, Vec<ConnectionId>>,
     /// Held by each open stream of a connected peer.
     used: BTreeMap<PeerId, Arc<()>>,
@@ -45,33 +44,16 @@ impl Streams {
         }
     }
 
-    /// Asks for a stream to a connected peer, on its newest connection: an older one
-    /// may be dead without knowing it. The answer is
+    /// Asks for a stream to a connected peer, on the connection that it established or used last:
+    /// another may be dead, or lead to a clone with the same peer id. The answer is
     /// [`StreamEvent::Opened`] or [`StreamEvent::OpenFailed`] with the id returned here.
     ///
     /// # Errors
     ///
     /// [`OpenError::NotConnected`], [`OpenError::TooMany`].
     pub fn open(&mut self, peer: PeerId) -> Result<OpenId, OpenError> {
-        self.open_over(peer, Over::Newest)
-    }
-
-    /// As [`Self::open`], on the connection that is asked for.
-    ///
-    /// # Errors
-    ///
-    /// As [`Self::open`].
-    pub fn open_over(&mut self, peer: PeerId, over: Over) -> Result<OpenId, OpenError> {
-        let connections = self
-            .connections
-            .get(&peer)
-            .map(Vec::as_slice)
-            .unwrap_or_default();
-        let connection = match over {
-            Over::Newest => connections.last(),
-            Over::Oldest => connections.first(),
-        };
-        let connection = *connection.ok_or(OpenError::NotConnected)?;
+        let newest = self.connections.get(&peer).and_then(|all| all.last());
+        let connection = *newest.ok_or(OpenError::NotConnected)?;
         let under_way = self
             .opening
             .values()
@@ -195,11 +177,14 @@ impl NetworkBehaviour for Streams {
     fn on_connection_handler_event(
         &mut self,
         peer: PeerId,
-        _connection: ConnectionId,
+        connection: ConnectionId,
         event: THandlerOutEvent<Self>,
     ) {
         let event = match event {
             HandlerEvent::Arrived(mut stream) => {
+                if let Some(connections) = self.connections.get_mut(&peer) {
+                    connections.sort_by_key(|other| *other == connection);
+                }
                 stream._used = Some(Arc::clone(self.used.entry(peer).or_default()));
                 StreamEvent::Arrived { peer, stream }
             }

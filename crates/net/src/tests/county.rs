@@ -1,19 +1,18 @@
 //! A county with keys, a store in memory and a running network task.
 
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use kreisnetz_catalog::{
-    Admission, Author, Change, Delta, Head, HeadClaims, Leaf, NetworkFile, Position, Revision,
-    Since, VerifiedUpdate, parse_head, seen_root, sign_head, verify_standing_head,
+    Admission, Change, Delta, Head, Leaf, LeafTree, NetworkFile, Ranked, Revision, Since,
+    VerifiedUpdate, seen_root,
 };
 use kreisnetz_identity::{
-    Ags, Class, Delegation, Digest, Event, IdentityLog, Inception, NetworkId, PublisherId, RootSet,
-    SecretKey, Signed, Term, Timestamp, Verified, sign_event,
+    Class, Digest, FIRST_EPOCH, Identity, NetworkId, PublisherId, SecretKey, Signer, Timestamp,
+    Verified,
 };
 use kreisnetz_protocol::{
     Answer, Config, DeltaFrames, Knowledge, NodeOwners, Reading, SmallDelta, StoreOutcome,
@@ -32,7 +31,7 @@ use crate::frames::FrameError;
 use crate::handle::{NetworkEvent, NetworkHandle};
 use crate::memory::NetworkMemory;
 use crate::peer_address::Contact;
-use crate::storing::{NoFiles, Source, StoreJob};
+use crate::storing::{Examined, NoFiles, Source, StoreJob};
 
 /// The wall clock at which every test begins.
 const START: Timestamp = Timestamp::from_seconds(1_795_000_000);
@@ -43,16 +42,14 @@ const FOUNDERS: [&str; 4] = ["Uelzen", "Coesfeld", "Heidekreis", "Rostock"];
 #[derive(Debug, Default)]
 struct Shelf {
     held: BTreeMap<PublisherId, (Verified<Head>, Vec<Leaf>)>,
-    identities: BTreeMap<PublisherId, IdentityLog>,
+    identities: BTreeMap<PublisherId, Arc<Identity>>,
     entries: BTreeMap<Digest, Vec<u8>>,
-    /// What was said of the own line: doubted, or confirmed.
-    doubted: Vec<bool>,
 }
 
 impl Shelf {
     fn store(&mut self, delta: Delta) -> StoreOutcome {
         let held = match self.held.get(&delta.head.publisher) {
-            Some((head, _)) if head.position() >= delta.head.position() => {
+            Some((head, _)) if head.rank() >= delta.head.rank() => {
                 return StoreOutcome::Superseded;
             }
             Some((_, leaves)) => leaves.clone(),
@@ -108,7 +105,7 @@ impl Source for SharedShelf {
         let frames = match reading {
             Reading::Delta { publisher, since } => self.0.lock().unwrap().frames(&publisher, since),
             Reading::Batch(readings) => Answer::batch(readings, |_, _| None),
-            Reading::Heads { .. } | Reading::Witness { .. } => Answer::absent(),
+            Reading::Loser { .. } | Reading::Witness { .. } => Answer::absent(),
         };
         async move {
             for frame in frames {
@@ -131,16 +128,11 @@ impl SharedShelf {
                 tokio::time::sleep(Duration::from_millis(20)).await;
                 let mut shelf = shelf.0.lock().unwrap();
                 match job {
-                    StoreJob::Identity { log } => drop(
-                        shelf
-                            .identities
-                            .insert(log.publisher(), IdentityLog::clone(&log)),
-                    ),
-                    StoreJob::Proof { .. } => {}
-                    StoreJob::Examine { reply, .. } => drop(reply.send(None)),
-                    StoreJob::OwnLineConfirmed => shelf.doubted.push(false),
-                    StoreJob::ForgetIdentity { .. } => {}
-                    StoreJob::OwnLineDoubted => shelf.doubted.push(true),
+                    StoreJob::Identity { identity } => {
+                        shelf.identities.insert(identity.publisher(), identity);
+                    }
+                    StoreJob::Conflict { .. } | StoreJob::ForgetIdentity { .. } => {}
+                    StoreJob::Examine { reply, .. } => drop(reply.send(Examined::default())),
                     StoreJob::Catalog { delta, reply } => drop(reply.send(shelf.store(*delta))),
                 }
             }
@@ -152,13 +144,10 @@ impl SharedShelf {
 /// A county whose network task runs.
 pub(super) struct County {
     name: &'static str,
-    log: IdentityLog,
-    signing: SecretKey,
+    signer: Signer,
     shelf: SharedShelf,
     pub(super) handle: NetworkHandle,
     pub(super) events: broadcast::Receiver<NetworkEvent>,
-    /// Seconds by which the machine's clock was set on.
-    slept: Arc<AtomicU64>,
     stop: CancellationToken,
     running: JoinHandle<Result<NetworkMemory, DriverEnded>>,
 }
@@ -180,29 +169,23 @@ impl County {
         contacts: Vec<Contact>,
         memory: NetworkMemory,
     ) -> Self {
-        let (log, signing) = identity(name);
+        let signer = signer(name);
         let shelf = SharedShelf::default();
         let since = std::time::Instant::now();
-        let slept = Arc::new(AtomicU64::new(0));
-        let set_on = Arc::clone(&slept);
         let mut drawn = 0;
         let settings = DriverSettings {
             network: settings(name, &[listen]),
             engine: Config::new(
                 network(),
-                Some(log.publisher()),
-                log.publisher().as_bytes()[0].into(),
+                Some(signer.delegation().clone()),
+                signer.publisher().as_bytes()[0].into(),
             ),
             admission: Arc::new(admission()),
             owners: NodeOwners::default(),
-            knowledge: Knowledge::new(log.network(), [Arc::new(log.clone())], [], []),
+            knowledge: Knowledge::new(network(), [Arc::clone(signer.identity())], [], []),
             contacts: BTreeMap::from([(AddressSource::NetworkFile, contacts)]),
             memory,
-            wall: Clock::new(move || {
-                Duration::from_secs(START.as_seconds() + set_on.load(Ordering::Relaxed))
-                    + since.elapsed()
-            }),
-            pulse: crate::pulse::Pulse::silent(),
+            wall: Clock::new(move || Duration::from_secs(START.as_seconds()) + since.elapsed()),
             entropy: Box::new(move || {
                 drawn += 1;
                 drawn
@@ -217,38 +200,17 @@ impl County {
         let running = tokio::spawn(driver.run(stop.clone()));
         Self {
             name,
-            log,
-            signing,
+            signer,
             shelf,
             handle,
             events,
-            slept,
             stop,
             running,
         }
     }
 
-    /// Sets the machine's clock on, as after a sleep.
-    pub(super) fn sleep(&self, seconds: u64) {
-        self.slept.fetch_add(seconds, Ordering::Relaxed);
-    }
-
-    pub(super) fn has_doubted(&self) -> bool {
-        self.shelf.0.lock().unwrap().doubted.contains(&true)
-    }
-
-    /// Waits until the storage side was told to doubt the own line.
-    pub(super) async fn doubts(&self) {
-        let doubted = async {
-            while !self.has_doubted() {
-                tokio::time::sleep(Duration::from_millis(10)).await;
-            }
-        };
-        timeout(PATIENCE, doubted).await.unwrap();
-    }
-
     pub(super) fn publisher(&self) -> PublisherId {
-        self.log.publisher()
+        self.signer.publisher()
     }
 
     /// Returns where the county is to be reached.
@@ -288,42 +250,16 @@ impl County {
             Some((head, leaves)) => (Some(head.clone()), leaves.clone()),
             None => (None, Vec::new()),
         };
-        let seq = prev.as_ref().map_or(0, |head| head.seq) + 1;
+        let held = LeafTree::new(&held);
         let changes = slugs.iter().map(|slug| put(slug, bytes)).collect();
-        let revision = Revision::of(&held, changes, seq, 0).unwrap();
+        let revision = Revision::after(prev.as_ref(), &held, changes, 0).unwrap();
         let others: Vec<_> = others
             .iter()
             .filter(|item| item.publisher != own)
             .cloned()
             .collect();
-        let head = Head::new(HeadClaims {
-            position: Position { epoch: 1, seq },
-            prev: prev.as_ref().map(Verified::digest),
-            revision: revision.summary(),
-            issued: START,
-            expires: START.plus(30 * 86_400),
-            seen_root: seen_root(&others),
-            identity: Author::from(&self.log),
-        });
-        let head = verify_standing_head(
-            parse_head(&sign_head(&head, &self.signing)).unwrap(),
-            &self.log,
-        )
-        .unwrap();
-        let since = if seq == 1 {
-            Since::Nothing
-        } else {
-            Since::Held(seq - 1)
-        };
-        let (mut leaves, entries) = revision.into_delta_parts();
-        leaves.sort();
-        let delta = Delta {
-            head,
-            since,
-            leaves,
-            entries,
-        };
-        let update = delta.verify(&held, |_| None).unwrap();
+        let update = revision.sign(&self.signer, START, seen_root(&others), &held, |_| None);
+        let update = update.unwrap();
         shelf.keep(&update);
         update
     }
@@ -416,12 +352,7 @@ fn network_file() -> NetworkFile {
         .map(|name| {
             format!(
                 "[[founder]]\npublisher = \"{}\"\n",
-                hex::encode(
-                    identity_in(name, network_without_founders())
-                        .0
-                        .publisher()
-                        .as_bytes()
-                )
+                hex::encode(signer(name).publisher().as_bytes())
             )
         })
         .collect();
@@ -436,15 +367,11 @@ fn network_without_founders() -> NetworkId {
     NetworkId::derive("driver-tests", &[7; 16])
 }
 
-fn admission() -> Admission {
+pub(super) fn admission() -> Admission {
     Admission::of(&network_file())
 }
 
-fn identity(name: &str) -> (IdentityLog, SecretKey) {
-    identity_in(name, network_without_founders())
-}
-
-fn identity_in(name: &str, network: NetworkId) -> (IdentityLog, SecretKey) {
+fn signer(name: &str) -> Signer {
     let number = FOUNDERS
         .iter()
         .position(|founder| *founder == name)
@@ -454,38 +381,10 @@ fn identity_in(name: &str, network: NetworkId) -> (IdentityLog, SecretKey) {
         seed[..8].copy_from_slice(&(number as u64).to_be_bytes());
         SecretKey::from_seed(&seed)
     };
-    let (roots, next, signing) = ([key(1), key(2), key(3)], [key(4), key(5), key(6)], key(7));
-    let set = RootSet::new(
-        roots.iter().map(SecretKey::public),
-        2,
-        next.iter().map(SecretKey::public),
-        2,
-    );
-    let ags: Ags = format!("03{number:03}").parse().unwrap();
-    let inception = Inception::new(
-        Class::County,
-        Some(ags),
-        name.to_owned(),
-        network,
-        START,
-        set,
-    );
-    let signed = sign_event(
-        &Event::Inception(Box::new(inception)),
-        &roots.iter().collect::<Vec<_>>(),
-    );
-    let mut log = IdentityLog::begin(Signed::parse(&signed).unwrap(), network).unwrap();
-    let term = Term {
-        not_before: START,
-        not_after: START.plus(180 * 86_400),
-    };
-    let delegation = Delegation::new(&log, signing.public(), 1, term, START);
-    let signed = sign_event(
-        &Event::Delegation(Box::new(delegation)),
-        &[&roots[0], &roots[1], &signing],
-    );
-    log.extend(Signed::parse(&signed).unwrap()).unwrap();
-    (log, signing)
+    let (root, ags) = (key(1), format!("03{number:03}").parse().ok());
+    let network = network_without_founders();
+    let identity = Identity::create(network, Class::County, ags, name, &[&root], 1).unwrap();
+    Signer::delegate(Arc::new(identity), &[&root], key(2), FIRST_EPOCH).unwrap()
 }
 
 fn put(slug: &str, bytes: usize) -> Change {

@@ -2,13 +2,12 @@
 
 use std::time::Duration;
 
-use kreisnetz_catalog::parse_head;
-use libp2p::gossipsub;
+use futures::FutureExt;
 use libp2p::swarm::SwarmEvent;
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout};
 
 use super::county::County;
-use super::town::{Node, PATIENCE, peer_of, run_for, topics, until};
+use super::town::{Node, PATIENCE, peer_of, run_for, topic, until};
 use crate::behaviour::Event;
 use crate::frames;
 use crate::handle::{Link, NetworkEvent};
@@ -193,7 +192,16 @@ async fn peers_and_status_tell_how_it_stands() {
     assert_eq!(peers[0].compared, Some((0, 0)));
     let status = coesfeld.handle.status().await.unwrap();
     assert_eq!((status.connected, status.known, status.lag), (1, 1, 0));
-    assert!(status.reconciled_at.is_some());
+    assert_eq!(
+        (status.reconciled_at, status.company.connected()),
+        (None, 0)
+    );
+    let owners = [(peer_of("Uelzen"), uelzen.publisher())].into_iter();
+    let admission = std::sync::Arc::new(super::county::admission());
+    let told = coesfeld.handle.set_admission(admission, owners.collect());
+    told.await.unwrap();
+    let status = coesfeld.handle.status().await.unwrap();
+    assert!(status.reconciled_at.is_some() && status.company.connected() == 1);
     assert_eq!(coesfeld.handle.reconcile_now().await.unwrap(), 1);
 
     coesfeld.handle.refuse(peer_of("Uelzen")).await.unwrap();
@@ -314,7 +322,7 @@ async fn forged_heads_are_refused_and_not_relayed() {
         hostile
             .swarm
             .behaviour_mut()
-            .announce(topics().heads(), forgery.to_vec());
+            .announce(&topic(), forgery.to_vec());
     }
     run_for(
         &mut [&mut hostile],
@@ -334,63 +342,26 @@ async fn forged_heads_are_refused_and_not_relayed() {
 }
 
 #[tokio::test]
-async fn a_machine_that_slept_doubts_its_own_line_and_one_that_runs_does_not() {
+async fn catching_up_needs_a_peer() {
     let uelzen = County::start("Uelzen", Vec::new());
-    uelzen.sleep(50);
-    tokio::time::sleep(Duration::from_secs(2)).await;
-    assert!(
-        !uelzen.has_doubted(),
-        "a minute is a correction of the clock"
-    );
-    uelzen.sleep(24 * 60 * 60);
-    uelzen.doubts().await;
-    uelzen.stop().await;
+    uelzen.publish(&["kuubu"], 300).await;
+    let contact = uelzen.contact().await;
+    assert!(uelzen.handle.caught_up().now_or_never().is_none());
+    let coesfeld = County::start("Coesfeld", vec![contact]);
+    for county in [&coesfeld, &uelzen] {
+        let caught_up = timeout(PATIENCE, county.handle.caught_up()).await;
+        assert_eq!(caught_up, Ok(Ok(())));
+    }
 }
 
-/// Returns two counties between which a change has just travelled with its announcement.
-async fn after_a_small_change() -> (County, County) {
+#[tokio::test]
+async fn a_small_change_comes_by_gossip() {
     let uelzen = County::start("Uelzen", Vec::new());
     uelzen.publish(&["kuubu"], 300).await;
     let mut coesfeld = County::start("Coesfeld", vec![uelzen.contact().await]);
     coesfeld.replicated(uelzen.publisher(), 1).await;
     uelzen.publish(&["mobil"], 2_400).await;
     coesfeld.replicated(uelzen.publisher(), 2).await;
-    (uelzen, coesfeld)
-}
-
-#[tokio::test]
-async fn a_small_change_comes_by_gossip() {
-    let (_uelzen, coesfeld) = after_a_small_change().await;
     let traffic = coesfeld.handle.status().await.unwrap().traffic;
     assert!(traffic.stream_in < 2_400, "it was pulled: {traffic:?}");
-}
-
-/// Gossip offers its last messages only to peers outside the mesh, so there are more than it has
-/// room for.
-#[tokio::test]
-async fn older_nodes_that_connect_right_after_a_change_get_its_head_instead() {
-    let mut older: Vec<Node> = (0..16)
-        .map(|number| Node::tcp(&format!("Kreis {number}")))
-        .collect();
-    let (uelzen, _coesfeld) = after_a_small_change().await;
-    let contact = uelzen.contact().await;
-    for node in &mut older {
-        node.dial(contact.peer(), &contact.addresses()[0]);
-    }
-    let mut older: Vec<&mut Node> = older.iter_mut().collect();
-    let mut hear = |_, _: &mut Node, event| {
-        let SwarmEvent::Behaviour(Event::Gossip(event)) = event else {
-            return None;
-        };
-        let gossipsub::Event::Message { message, .. } = *event else {
-            return None;
-        };
-        let head = parse_head(&message.data).expect("an older node reads only heads");
-        (head.claims().seq == 2).then_some(())
-    };
-    until(&mut older, &mut hear).await;
-    run_for(&mut older, Duration::from_secs(3), |number, node, event| {
-        hear(number, node, event);
-    })
-    .await;
 }

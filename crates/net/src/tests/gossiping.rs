@@ -5,9 +5,8 @@ use std::time::Duration;
 use libp2p::gossipsub::{self, IdentTopic, MessageAcceptance};
 use libp2p::swarm::SwarmEvent;
 
-use super::town::{Node, connect, run_for, settings, topics, until};
+use super::town::{Node, connect, run_for, settings, topic, until};
 use crate::behaviour::{Announced, Event};
-use crate::gossip::Topics;
 
 fn gossip(event: SwarmEvent<Event>) -> Option<gossipsub::Event> {
     match event {
@@ -30,8 +29,7 @@ async fn subscribed(first: &mut Node, second: &mut Node) -> gossipsub::TopicHash
 #[tokio::test]
 async fn a_subscription_to_a_foreign_topic_is_filtered() {
     let mut foreign = settings("Hostile", &["/ip4/127.0.0.1/tcp/0"]);
-    // Its second topic is ours, its first is not; it subscribes the first.
-    foreign.topics = Topics::new("kreisnetz/1/ffffffffffffffff/heads", "unused");
+    foreign.topic = IdentTopic::new("kreisnetz/1/ffffffffffffffff/heads");
     let mut hostile = Node::new(foreign);
     let mut uelzen = Node::tcp("Uelzen");
     connect(&mut uelzen, &mut hostile).await;
@@ -64,7 +62,7 @@ async fn a_head_is_relayed_only_after_the_verdict() {
         &mut [&mut uelzen, &mut coesfeld, &mut heidekreis],
         |_, _, event| {
             if let Some(gossipsub::Event::Subscribed { topic, .. }) = gossip(event)
-                && topic == topics().heads().hash()
+                && topic == super::town::topic().hash()
             {
                 known += 1;
             }
@@ -72,7 +70,7 @@ async fn a_head_is_relayed_only_after_the_verdict() {
         },
     )
     .await;
-    let heads = topics().heads().clone();
+    let heads = topic();
     let sent = uelzen
         .swarm
         .behaviour_mut()
@@ -120,7 +118,7 @@ async fn two_forgeries_graylist_whoever_passes_them_on() {
     let (mut uelzen, mut hostile) = (Node::tcp("Uelzen"), Node::tcp("Hostile"));
     connect(&mut uelzen, &mut hostile).await;
     subscribed(&mut hostile, &mut uelzen).await;
-    let heads = topics().heads().clone();
+    let heads = topic();
     for forgery in [b"forged 1", b"forged 2"] {
         let sent = hostile
             .swarm
@@ -172,7 +170,7 @@ async fn a_message_beyond_its_size_is_not_sent() {
     let (mut uelzen, mut coesfeld) = (Node::tcp("Uelzen"), Node::tcp("Coesfeld"));
     connect(&mut uelzen, &mut coesfeld).await;
     subscribed(&mut uelzen, &mut coesfeld).await;
-    let heads = topics().heads().clone();
+    let heads = topic();
     let behaviour = uelzen.swarm.behaviour_mut();
     assert_eq!(behaviour.announce(&heads, vec![0; 4096]), Announced::Unfit);
     assert_eq!(behaviour.announce(&heads, vec![0; 2048]), Announced::Sent);

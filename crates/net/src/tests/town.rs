@@ -12,7 +12,7 @@ use libp2p::{Multiaddr, PeerId, Swarm};
 use tokio::time::timeout;
 
 use crate::behaviour::{Behaviour, Event};
-use crate::gossip::Topics;
+use crate::gossip::Topic;
 use crate::limits::MEMORY_BYTES_MAX;
 use crate::listening::Listeners;
 use crate::proxy::Proxy;
@@ -49,16 +49,13 @@ pub(super) fn settings(county: &str, listen: &[&str]) -> NetworkSettings {
         // The tests share one process with others that seal keys, each of which takes as much as
         // the limit.
         memory_bytes_max: 16 * MEMORY_BYTES_MAX,
-        topics: topics(),
+        topic: topic(),
     }
 }
 
-/// The topics of the tests' network.
-pub(super) fn topics() -> Topics {
-    Topics::new(
-        "kreisnetz/1/0123456789abcdef/heads",
-        "kreisnetz/1/0123456789abcdef/proofs",
-    )
+/// The topic of the tests' network.
+pub(super) fn topic() -> Topic {
+    Topic::new("kreisnetz/1/0123456789abcdef/heads")
 }
 
 impl Node {

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_identity::Digest;
-use kreisnetz_store::{Guard, GuardState, Store};
+use kreisnetz_store::Store;
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};
 
 use crate::disk::{Image, Machine};
-use crate::persons::{assert_whole, incarnation, network, put, slug, uelzen, withdraw};
+use crate::persons::{assert_whole, network, put, slug, uelzen, withdraw};
 
 /// Heads that were told to the outside, by number: none of these numbers may ever stand for another
 /// head.
@@ -18,7 +18,7 @@ const PUBLICATIONS: u64 = 12;
 const IMAGES: u64 = 200;
 
 /// Publishes, withdraws every third entry again, and says so outside.
-fn run(machine: &Machine, store: &mut Store, guard: &mut Guard) -> Told {
+fn run(machine: &Machine, store: &mut Store) -> Told {
     let mut told = Told::new();
     for number in 1..=PUBLICATIONS {
         let mut changes = vec![put(
@@ -28,37 +28,28 @@ fn run(machine: &Machine, store: &mut Store, guard: &mut Guard) -> Told {
         if number > 1 && number.is_multiple_of(3) {
             changes.push(withdraw(&format!("dienst-{}", number - 1)));
         }
-        let published = uelzen().publish(store, guard, changes).unwrap();
-        told.insert(published.head.seq, published.head.digest());
-        machine.acknowledge(published.head.seq);
+        let published = uelzen().publish(store, changes).unwrap();
+        told.insert(published.seq, published.digest());
+        machine.acknowledge(published.seq);
     }
     told
 }
 
 /// A machine on which a home was made and closed, so that cuts hit publications and not its making.
-fn home() -> [Vec<u8>; 2] {
+fn home() -> Vec<u8> {
     let machine = Machine::default();
-    let mut store = Store::create_in(machine.store(), network(), incarnation()).unwrap();
-    store.set_own(&uelzen().id()).unwrap();
-    drop((
-        store,
-        Guard::create_in(machine.guard(), incarnation()).unwrap(),
-    ));
-    machine.files()
+    drop(Store::create_in(machine.store(), network()).unwrap());
+    machine.file()
 }
 
-fn open(machine: &Machine) -> (Store, Guard) {
-    let store = Store::open_in(machine.store()).expect("the store opens after a cut");
-    let mut guard = Guard::open_in(machine.guard(), store.reader(), &uelzen().id())
-        .expect("the guard opens after a cut");
-    guard.confirm();
-    (store, guard)
+fn open(machine: &Machine) -> Store {
+    Store::open_in(machine.store()).expect("the store opens after a cut")
 }
 
 /// What must hold after any cut: nothing acknowledged is lost, all is whole, and the next number is
 /// a new one.
 fn assert_recovered(image: &Image, told: &Told, seed: &str) {
-    let (mut store, mut guard) = open(&image.machine);
+    let mut store = open(&image.machine);
     let county = uelzen();
     let seq = assert_whole(store.reader(), &county.id());
     assert!(
@@ -66,16 +57,10 @@ fn assert_recovered(image: &Image, told: &Told, seed: &str) {
         "{seed}: {} was acknowledged, {seq} is there",
         image.acknowledged
     );
-    assert_ne!(guard.state(), GuardState::Orphan, "{seed}");
     let before = store.reader().head(&county.id()).unwrap();
-    let published = county
-        .publish(
-            &mut store,
-            &mut guard,
-            vec![put("nach-dem-ausfall", "wieder da")],
-        )
+    let head = county
+        .publish(&mut store, vec![put("nach-dem-ausfall", "wieder da")])
         .unwrap();
-    let head = published.head;
     assert!(
         head.seq > seq && head.seq > image.acknowledged,
         "{seed}: a number was used twice"
@@ -110,9 +95,9 @@ fn assert_recovered(image: &Image, told: &Told, seed: &str) {
 #[test]
 fn after_a_power_cut_nothing_acknowledged_is_lost_and_no_number_is_used_twice() {
     let start = home();
-    let machine = Machine::with_files(start.clone());
-    let (mut store, mut guard) = open(&machine);
-    let told = run(&machine, &mut store, &mut guard);
+    let machine = Machine::with_file(start.clone());
+    let mut store = open(&machine);
+    let told = run(&machine, &mut store);
     for seed in 0..IMAGES {
         let mut random = ChaCha8Rng::seed_from_u64(seed);
         let steps = random.next_u64() as usize % (machine.steps() + 1);
@@ -128,19 +113,18 @@ fn after_a_power_cut_nothing_acknowledged_is_lost_and_no_number_is_used_twice() 
 #[test]
 fn a_second_power_cut_during_the_repair_loses_nothing_either() {
     let start = home();
-    let machine = Machine::with_files(start.clone());
-    let (mut store, mut guard) = open(&machine);
-    let told = run(&machine, &mut store, &mut guard);
+    let machine = Machine::with_file(start.clone());
+    let mut store = open(&machine);
+    let told = run(&machine, &mut store);
     for seed in 0..IMAGES / 2 {
         let mut random = ChaCha8Rng::seed_from_u64(1_000 + seed);
         let steps = random.next_u64() as usize % (machine.steps() + 1);
         let first = machine.cut(&start, steps, &mut random);
-        let files = first.machine.files();
-        let (mut store, mut guard) = open(&first.machine);
+        let files = first.machine.file();
+        let mut store = open(&first.machine);
         let between = uelzen()
-            .publish(&mut store, &mut guard, vec![put("dazwischen", "bestätigt")])
-            .unwrap()
-            .head;
+            .publish(&mut store, vec![put("dazwischen", "bestätigt")])
+            .unwrap();
         first.machine.acknowledge(between.seq);
         // Heads of the first life that nobody was told of may be there or not; only what was told
         // binds.

@@ -2,22 +2,21 @@
 
 use std::path::Path;
 
-use kreisnetz_catalog::{Position, Revision, Since, sign_head};
-use kreisnetz_identity::Digest;
-use kreisnetz_store::{Guard, GuardState, ReadError, Reader, Store};
+use kreisnetz_catalog::{Head, Since};
+use kreisnetz_identity::{Digest, cose};
+use kreisnetz_store::{ReadError, Reader, Store};
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};
 
 use crate::disk::Machine;
-use crate::persons::{County, coesfeld, entry, incarnation, network, put, uelzen};
+use crate::persons::{County, NOW, coesfeld, entry, network, put, uelzen};
 
 const FLIPS: u64 = 150;
 
-fn filled() -> [Vec<u8>; 2] {
+fn filled() -> Vec<u8> {
     let machine = Machine::default();
-    let mut store = Store::create_in(machine.store(), network(), incarnation()).unwrap();
-    let mut guard = Guard::create_in(machine.guard(), incarnation()).unwrap();
-    store.put_events(&coesfeld().log).unwrap();
+    let mut store = Store::create_in(machine.store(), network()).unwrap();
+    store.put_identity(coesfeld().identity()).unwrap();
     let changes = (0..8)
         .map(|number| put(&format!("radweg-{number}"), &"Coesfeld ".repeat(100)))
         .collect();
@@ -26,13 +25,12 @@ fn filled() -> [Vec<u8>; 2] {
         uelzen()
             .publish(
                 &mut store,
-                &mut guard,
                 vec![put(&format!("dienst-{number}"), &"Uelzen ".repeat(300))],
             )
             .unwrap();
     }
-    drop((store, guard));
-    machine.files()
+    drop(store);
+    machine.file()
 }
 
 /// Everything that can be read of a county.
@@ -41,7 +39,6 @@ struct All {
     head: Vec<u8>,
     leaves: Vec<kreisnetz_catalog::Leaf>,
     entries: Vec<Vec<u8>>,
-    events: usize,
 }
 
 fn read_all(reader: &Reader, county: &County) -> Result<Option<All>, ReadError> {
@@ -50,14 +47,10 @@ fn read_all(reader: &Reader, county: &County) -> Result<Option<All>, ReadError> 
     };
     let (head, leaves) = (serving.head().bytes().to_vec(), serving.leaves().to_vec());
     let entries = serving.collect::<Result<_, _>>()?;
-    let events = reader
-        .identity(&county.id())?
-        .map_or(0, |log| log.events().len());
     Ok(Some(All {
         head,
         leaves,
         entries,
-        events,
     }))
 }
 
@@ -70,13 +63,13 @@ fn flip(file: &mut [u8], random: &mut ChaCha8Rng) -> usize {
 #[test]
 fn a_flipped_bit_in_the_store_is_noticed_or_changes_nothing() {
     let files = filled();
-    let store = Store::open_in(Machine::with_files(files.clone()).store()).unwrap();
+    let store = Store::open_in(Machine::with_file(files.clone()).store()).unwrap();
     let before = [uelzen(), coesfeld()].map(|county| read_all(store.reader(), &county).unwrap());
     let mut noticed = 0;
     for seed in 0..FLIPS {
         let mut damaged = files.clone();
-        let place = flip(&mut damaged[0], &mut ChaCha8Rng::seed_from_u64(seed));
-        let Ok(store) = Store::open_in(Machine::with_files(damaged).store()) else {
+        let place = flip(&mut damaged, &mut ChaCha8Rng::seed_from_u64(seed));
+        let Ok(store) = Store::open_in(Machine::with_file(damaged).store()) else {
             noticed += 1;
             continue;
         };
@@ -111,14 +104,14 @@ fn overwrite<K: redb::Key + 'static>(path: &Path, table: &str, key: K::SelfType<
 fn an_entry_with_other_bytes_than_its_digest_is_not_given_out() {
     let home = tempfile::tempdir().unwrap();
     let path = home.path().join("store.redb");
-    let mut store = Store::create(&path, network(), incarnation()).unwrap();
-    store.put_events(&coesfeld().log).unwrap();
+    let mut store = Store::create(&path, network()).unwrap();
+    store.put_identity(coesfeld().identity()).unwrap();
     store
         .put(&coesfeld().whole(&[], vec![put("radweg", "Karte")], 1, &[]))
         .unwrap();
     drop(store);
     let digest = Digest::of(&entry("radweg", "Karte"));
-    overwrite::<u64>(&path, "entries_2", 0, &entry("radweg", "Karta"));
+    overwrite::<u64>(&path, "entries_1", 0, &entry("radweg", "Karta"));
     let store = Store::open(&path).unwrap();
     assert!(matches!(
         store.reader().entry(&digest),
@@ -140,27 +133,16 @@ fn an_entry_with_other_bytes_than_its_digest_is_not_given_out() {
 fn a_head_that_its_publisher_did_not_sign_is_not_given_out() {
     let home = tempfile::tempdir().unwrap();
     let path = home.path().join("store.redb");
-    let mut store = Store::create(&path, network(), incarnation()).unwrap();
+    let mut store = Store::create(&path, network()).unwrap();
     let [uelzen, coesfeld] = [uelzen(), coesfeld()];
-    store.put_events(&uelzen.log).unwrap();
-    store.put_events(&coesfeld.log).unwrap();
+    store.put_identity(uelzen.identity()).unwrap();
+    store.put_identity(coesfeld.identity()).unwrap();
     store
         .put(&coesfeld.whole(&[], vec![put("radweg", "Karte")], 1, &[]))
         .unwrap();
     drop(store);
     let other = uelzen.whole(&[], vec![put("radweg", "Karte")], 1, &[]);
-    let stranger = County {
-        log: coesfeld.log.clone(),
-        key: uelzen.key,
-    };
-    let forged = sign_head(
-        &stranger.head(
-            Position { epoch: 1, seq: 9 },
-            None,
-            &Revision::of(&[], Vec::new(), 9, 0).unwrap(),
-        ),
-        &stranger.key,
-    );
+    let forged = cose::sign1(&Head::first(&coesfeld.signer, NOW), uelzen.signer.key());
     for head in [other.head().bytes(), &forged] {
         overwrite::<&[u8; 32]>(&path, "heads_1", coesfeld.id().as_bytes(), head);
         let store = Store::open(&path).unwrap();
@@ -172,27 +154,5 @@ fn a_head_that_its_publisher_did_not_sign_is_not_given_out() {
             store.reader().delta(&coesfeld.id(), Since::Nothing),
             Err(ReadError::Damaged(_))
         ));
-    }
-}
-
-#[test]
-fn a_flipped_bit_in_the_guard_never_frees_a_number() {
-    let files = filled();
-    for seed in 0..FLIPS {
-        let mut damaged = files.clone();
-        let place = flip(&mut damaged[1], &mut ChaCha8Rng::seed_from_u64(seed));
-        let machine = Machine::with_files(damaged);
-        let store = Store::open_in(machine.store()).unwrap();
-        let Ok(mut guard) = Guard::open_in(machine.guard(), store.reader(), &uelzen().id()) else {
-            continue;
-        };
-        guard.confirm();
-        if guard.state() != GuardState::Orphan {
-            assert_eq!(
-                guard.next_position(1).unwrap().position.seq,
-                5,
-                "seed {seed}: the bit at {place} changed the next number"
-            );
-        }
     }
 }

@@ -1,4 +1,4 @@
-//! A machine with two files on a disk that keeps a journal of every write, so that it can be cut
+//! A machine with one file on a disk that keeps a journal of every write, so that it can be cut
 //! off at any moment.
 //!
 //! After a power cut only what was flushed is sure; of the rest any part may be there, down to
@@ -21,7 +21,7 @@ pub(crate) struct Machine(Arc<Mutex<State>>);
 
 #[derive(Debug, Default)]
 struct State {
-    files: [Vec<u8>; 2],
+    file: Vec<u8>,
     journal: Vec<Step>,
     failure: Failure,
 }
@@ -29,17 +29,13 @@ struct State {
 #[derive(Clone, Debug)]
 enum Step {
     Write {
-        file: usize,
         offset: u64,
         data: Vec<u8>,
     },
     Length {
-        file: usize,
         length: u64,
     },
-    Sync {
-        file: usize,
-    },
+    Sync,
     /// Not of the disk: the outside was told so much.
     Acknowledged(u64),
 }
@@ -55,7 +51,7 @@ pub(crate) enum Failure {
     OnceAfter(u64),
 }
 
-/// The state of both files after a cut, and what was acknowledged before it.
+/// The state of the file after a cut, and what was acknowledged before it.
 pub(crate) struct Image {
     pub(crate) machine: Machine,
     pub(crate) acknowledged: u64,
@@ -64,33 +60,24 @@ pub(crate) struct Image {
 #[derive(Debug)]
 pub(crate) struct Disk {
     machine: Machine,
-    file: usize,
 }
 
 impl Machine {
     pub(crate) fn store(&self) -> Disk {
         Disk {
             machine: self.clone(),
-            file: 0,
         }
     }
 
-    pub(crate) fn guard(&self) -> Disk {
-        Disk {
-            machine: self.clone(),
-            file: 1,
-        }
-    }
-
-    pub(crate) fn with_files(files: [Vec<u8>; 2]) -> Self {
+    pub(crate) fn with_file(file: Vec<u8>) -> Self {
         Self(Arc::new(Mutex::new(State {
-            files,
+            file,
             ..State::default()
         })))
     }
 
-    pub(crate) fn files(&self) -> [Vec<u8>; 2] {
-        self.0.lock().unwrap().files.clone()
+    pub(crate) fn file(&self) -> Vec<u8> {
+        self.0.lock().unwrap().file.clone()
     }
 
     pub(crate) fn acknowledge(&self, number: u64) {
@@ -109,30 +96,25 @@ impl Machine {
         self.0.lock().unwrap().journal.len()
     }
 
-    /// The power goes after so many steps since `start`, the state of both files when the journal
+    /// The power goes after so many steps since `start`, the state of the file when the journal
     /// began.
-    pub(crate) fn cut(&self, start: &[Vec<u8>; 2], steps: usize, random: &mut ChaCha8Rng) -> Image {
-        let mut durable = start.clone();
-        let mut pending: [Vec<Step>; 2] = Default::default();
+    pub(crate) fn cut(&self, start: &[u8], steps: usize, random: &mut ChaCha8Rng) -> Image {
+        let mut durable = start.to_vec();
+        let mut pending = Vec::new();
         let mut acknowledged = 0;
-        for step in &self.0.lock().unwrap().journal[..steps] {
+        let state = self.0.lock().unwrap();
+        for step in &state.journal[..steps] {
             match step {
                 Step::Acknowledged(number) => acknowledged = *number,
-                Step::Sync { file } => pending[*file]
-                    .drain(..)
-                    .for_each(|step| apply(&mut durable[*file], &step)),
-                Step::Write { file, .. } | Step::Length { file, .. } => {
-                    pending[*file].push(step.clone())
-                }
+                Step::Sync => pending.drain(..).for_each(|step| apply(&mut durable, step)),
+                Step::Write { .. } | Step::Length { .. } => pending.push(step),
             }
         }
-        for (file, steps) in pending.iter().enumerate() {
-            steps
-                .iter()
-                .for_each(|step| apply_some(&mut durable[file], step, random));
+        for step in pending {
+            apply_some(&mut durable, step, random);
         }
         Image {
-            machine: Self::with_files(durable),
+            machine: Self::with_file(durable),
             acknowledged,
         }
     }
@@ -149,9 +131,7 @@ impl State {
             }
             Failure::FullAfter(left) | Failure::OnceAfter(left) => *left -= 1,
         }
-        if let Step::Write { file, .. } | Step::Length { file, .. } = &step {
-            apply(&mut self.files[*file], &step);
-        }
+        apply(&mut self.file, &step);
         self.journal.push(step);
         Ok(())
     }
@@ -159,13 +139,14 @@ impl State {
 
 impl StorageBackend for Disk {
     fn len(&self) -> io::Result<u64> {
-        Ok(self.machine.0.lock().unwrap().files[self.file].len() as u64)
+        Ok(self.machine.0.lock().unwrap().file.len() as u64)
     }
 
     fn read(&self, offset: u64, out: &mut [u8]) -> io::Result<()> {
         let state = self.machine.0.lock().unwrap();
         let start = usize::try_from(offset).unwrap();
-        let bytes = state.files[self.file]
+        let bytes = state
+            .file
             .get(start..start + out.len())
             .ok_or(ErrorKind::UnexpectedEof)?;
         out.copy_from_slice(bytes);
@@ -173,23 +154,15 @@ impl StorageBackend for Disk {
     }
 
     fn set_len(&self, length: u64) -> io::Result<()> {
-        self.machine.0.lock().unwrap().step(Step::Length {
-            file: self.file,
-            length,
-        })
+        self.machine.0.lock().unwrap().step(Step::Length { length })
     }
 
     fn sync_data(&self) -> io::Result<()> {
-        self.machine
-            .0
-            .lock()
-            .unwrap()
-            .step(Step::Sync { file: self.file })
+        self.machine.0.lock().unwrap().step(Step::Sync)
     }
 
     fn write(&self, offset: u64, data: &[u8]) -> io::Result<()> {
         self.machine.0.lock().unwrap().step(Step::Write {
-            file: self.file,
             offset,
             data: data.to_vec(),
         })
@@ -198,17 +171,15 @@ impl StorageBackend for Disk {
 
 fn apply(file: &mut Vec<u8>, step: &Step) {
     match step {
-        Step::Write { offset, data, .. } => {
-            overwrite(file, usize::try_from(*offset).unwrap(), data)
-        }
-        Step::Length { length, .. } => file.resize(usize::try_from(*length).unwrap(), 0),
-        Step::Sync { .. } | Step::Acknowledged(_) => {}
+        Step::Write { offset, data } => overwrite(file, usize::try_from(*offset).unwrap(), data),
+        Step::Length { length } => file.resize(usize::try_from(*length).unwrap(), 0),
+        Step::Sync | Step::Acknowledged(_) => {}
     }
 }
 
 /// Keeps each page of an unflushed write, loses it, or tears it.
 fn apply_some(file: &mut Vec<u8>, step: &Step, random: &mut ChaCha8Rng) {
-    let Step::Write { offset, data, .. } = step else {
+    let Step::Write { offset, data } = step else {
         if random.next_u32().is_multiple_of(2) {
             apply(file, step);
         }

@@ -4,56 +4,60 @@ use std::collections::BTreeMap;
 
 use kreisnetz_catalog::{FrontierItem, Position, Sight, Witness, seen_root};
 use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_store::{Guard, OWN_FRONTIERS_MAX, Store};
+use kreisnetz_store::{OWN_FRONTIERS_MAX, Store};
 use proptest::prelude::*;
 
-use crate::persons::{NOW, coesfeld, guard, incarnation, network, put, store_of, uelzen};
+use crate::persons::{NOW, coesfeld, network, put, store_of, uelzen};
 
 fn item(publisher: u8, seq: u64) -> FrontierItem {
     FrontierItem {
         publisher: PublisherId::from_bytes([publisher; 32]),
-        position: Position { epoch: 1, seq },
-        head: Digest::of(&[publisher, u8::try_from(seq % 251).unwrap()]),
-        unnamed_events: Digest::default(),
+        rank: (
+            1,
+            seq,
+            Digest::of(&[publisher, u8::try_from(seq % 251).unwrap()]),
+        )
+            .into(),
+        conflict: None,
     }
 }
 
-fn home() -> (Store, Guard) {
-    let mut store = store_of(&[]);
-    store.set_own(&uelzen().id()).unwrap();
-    (store, guard())
+const fn at(seq: u64) -> Position {
+    Position { epoch: 1, seq }
 }
 
-fn sees(store: &mut Store, guard: &mut Guard, seen: Vec<FrontierItem>) -> u64 {
+fn sees(store: &mut Store, seen: Vec<FrontierItem>) -> u64 {
     uelzen()
-        .publish_seeing(store, guard, Vec::new(), NOW, seen)
+        .publish_at(store, Vec::new(), NOW, seen)
         .unwrap()
-        .head
         .seq
 }
 
 #[test]
 fn only_the_last_frontiers_are_kept() {
-    let (mut store, mut guard) = home();
+    let mut store = store_of(&[]);
     for seq in 1..=OWN_FRONTIERS_MAX + 3 {
-        sees(&mut store, &mut guard, vec![item(1, 1), item(2, seq)]);
+        sees(&mut store, vec![item(1, 1), item(2, seq)]);
     }
     let reader = store.reader();
-    assert_eq!(reader.own_frontier(3).unwrap(), None);
+    assert_eq!(reader.own_frontier(at(3)).unwrap(), None);
     assert_eq!(
-        reader.own_frontier(4).unwrap(),
+        reader.own_frontier(at(4)).unwrap(),
         Some(vec![item(1, 1), item(2, 4)])
     );
     assert_eq!(
-        reader.own_frontier(OWN_FRONTIERS_MAX + 3).unwrap(),
+        reader.own_frontier(at(OWN_FRONTIERS_MAX + 3)).unwrap(),
         Some(vec![item(1, 1), item(2, OWN_FRONTIERS_MAX + 3)])
     );
-    assert_eq!(reader.own_frontier(OWN_FRONTIERS_MAX + 4).unwrap(), None);
+    assert_eq!(
+        reader.own_frontier(at(OWN_FRONTIERS_MAX + 4)).unwrap(),
+        None
+    );
 }
 
 #[test]
 fn a_witness_is_the_word_of_the_newest_own_head_and_since_when_that_of_the_first() {
-    let (mut store, mut guard) = home();
+    let mut store = store_of(&[]);
     for seen in [
         vec![item(1, 5)],
         vec![item(1, 6)],
@@ -61,7 +65,7 @@ fn a_witness_is_the_word_of_the_newest_own_head_and_since_when_that_of_the_first
         vec![item(2, 1)],
         vec![item(1, 6), item(2, 2)],
     ] {
-        sees(&mut store, &mut guard, seen);
+        sees(&mut store, seen);
     }
     let (reader, subject) = (store.reader(), PublisherId::from_bytes([1; 32]));
     let newest = reader.witness(&subject).unwrap().unwrap();
@@ -76,7 +80,7 @@ fn a_witness_is_the_word_of_the_newest_own_head_and_since_when_that_of_the_first
         [since(4), since(5), since(6), since(7)],
         [Some(1), Some(1), Some(2), None]
     );
-    assert!(Witness::verify(&newest.encode(), &uelzen().log).is_ok());
+    assert!(Witness::verify(&newest.encode(), uelzen().identity()).is_ok());
     assert!(
         reader
             .witness(&PublisherId::from_bytes([3; 32]))
@@ -87,13 +91,13 @@ fn a_witness_is_the_word_of_the_newest_own_head_and_since_when_that_of_the_first
 
 #[test]
 fn an_own_head_witnesses_a_head_that_is_really_held() {
-    let (mut store, mut guard) = home();
-    store.put_events(&coesfeld().log).unwrap();
+    let mut store = store_of(&[]);
+    store.put_identity(coesfeld().identity()).unwrap();
     let head = coesfeld().whole(&[], vec![put("kuubu", "1")], 1, &[]);
     store.put(&head).unwrap();
     let head = head.head().clone();
-    let seen = FrontierItem::of(&head, &coesfeld().log);
-    sees(&mut store, &mut guard, vec![seen]);
+    let seen = FrontierItem::of(&head);
+    sees(&mut store, vec![seen]);
     assert_eq!(
         store
             .reader()
@@ -106,54 +110,12 @@ fn an_own_head_witnesses_a_head_that_is_really_held() {
 }
 
 #[test]
-fn a_store_of_the_first_layout_gets_its_tables_and_loses_nothing() {
-    let home = tempfile::tempdir().unwrap();
-    let path = home.path().join("store.redb");
-    let mut store = Store::create(&path, network(), incarnation()).unwrap();
-    store.set_own(&uelzen().id()).unwrap();
-    let mut guard = guard();
-    sees(&mut store, &mut guard, vec![item(1, 1)]);
-    drop(store);
-    let database = redb::Database::open(&path).unwrap();
-    let transaction = database.begin_write().unwrap();
-    for table in [
-        "own_frontiers_1",
-        "own_frontier_base_1",
-        "own_frontier_changes_1",
-        "witnesses_1",
-    ] {
-        let named = transaction
-            .list_tables()
-            .unwrap()
-            .find(|handle| redb::TableHandle::name(handle) == table)
-            .unwrap();
-        assert!(transaction.delete_table(named).unwrap(), "{table}");
-    }
-    let meta = redb::TableDefinition::<&str, &[u8]>::new("meta_1");
-    transaction
-        .open_table(meta)
-        .unwrap()
-        .insert("format", 1_u64.to_be_bytes().as_slice())
-        .unwrap();
-    transaction.commit().unwrap();
-    drop(database);
-    let mut store = Store::open(&path).unwrap();
-    assert_eq!(store.reader().head(&uelzen().id()).unwrap().unwrap().seq, 1);
-    assert_eq!(store.reader().own_frontier(1).unwrap(), None);
-    sees(&mut store, &mut guard, vec![item(1, 2)]);
-    assert_eq!(
-        store.reader().own_frontier(2).unwrap(),
-        Some(vec![item(1, 2)])
-    );
-}
-
-#[test]
 fn a_frontier_with_a_changed_item_is_found_damaged() {
     let home = tempfile::tempdir().unwrap();
     let path = home.path().join("store.redb");
-    let mut store = Store::create(&path, network(), incarnation()).unwrap();
+    let mut store = Store::create(&path, network()).unwrap();
     store.set_own(&uelzen().id()).unwrap();
-    sees(&mut store, &mut guard(), vec![item(1, 1)]);
+    sees(&mut store, vec![item(1, 1)]);
     drop(store);
     let database = redb::Database::open(&path).unwrap();
     let transaction = database.begin_write().unwrap();
@@ -169,7 +131,7 @@ fn a_frontier_with_a_changed_item_is_found_damaged() {
     transaction.commit().unwrap();
     drop(database);
     let store = Store::open(&path).unwrap();
-    assert!(store.reader().own_frontier(1).is_err());
+    assert!(store.reader().own_frontier(at(1)).is_err());
     assert!(
         store
             .reader()
@@ -185,22 +147,21 @@ proptest! {
     fn every_kept_frontier_gives_the_seen_root_of_its_head(
         steps in proptest::collection::vec(proptest::collection::btree_map(0_u8..12, 1_u64..4, 0..12), 1..90),
     ) {
-        let (mut store, mut guard) = home();
+        let mut store = store_of(&[]);
         let mut told: BTreeMap<u64, Vec<FrontierItem>> = BTreeMap::new();
         for step in &steps {
             let seen: Vec<_> = step.iter().map(|(publisher, seq)| item(*publisher, *seq)).collect();
-            told.insert(sees(&mut store, &mut guard, seen.clone()), seen);
+            told.insert(sees(&mut store, seen.clone()), seen);
         }
         let reader = store.reader();
-        let log = reader.identity(&uelzen().id()).unwrap().unwrap();
         let oldest = (told.len() as u64).saturating_sub(OWN_FRONTIERS_MAX);
         for (seq, seen) in told {
-            let kept = reader.own_frontier(seq).unwrap();
+            let kept = reader.own_frontier(at(seq)).unwrap();
             prop_assert_eq!(kept.as_ref(), (seq > oldest).then_some(&seen), "of {}", seq);
         }
-        for bytes in reader.history(&log.publisher(), usize::try_from(OWN_FRONTIERS_MAX).unwrap()).unwrap() {
+        for bytes in reader.history(&uelzen().id(), usize::try_from(OWN_FRONTIERS_MAX).unwrap()).unwrap() {
             let head = kreisnetz_catalog::parse_head(&bytes).unwrap();
-            let kept = reader.own_frontier(head.claims().seq).unwrap().unwrap();
+            let kept = reader.own_frontier(at(head.claims().seq)).unwrap().unwrap();
             prop_assert_eq!(seen_root(&kept), head.claims().seen_root);
         }
     }

@@ -3,7 +3,7 @@
 use jiff::civil::date;
 use kreisnetz_catalog::admission::Holds;
 use kreisnetz_identity::{NetworkId, PublisherId};
-use kreisnetz_store::{Incarnation, Reader, Store};
+use kreisnetz_store::{Reader, Store};
 
 fn publisher(number: u8) -> PublisherId {
     PublisherId::from_bytes([number; 32])
@@ -13,12 +13,7 @@ fn publisher(number: u8) -> PublisherId {
 fn the_holds_of_the_last_run_are_there_after_a_restart() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("store.redb");
-    let mut store = Store::create(
-        &path,
-        NetworkId::derive("holds", &[1; 16]),
-        Incarnation::from_bytes([1; 16]),
-    )
-    .unwrap();
+    let mut store = Store::create(&path, NetworkId::derive("holds", &[1; 16])).unwrap();
     assert_eq!(
         store.reader().holds().unwrap(),
         Holds::default(),

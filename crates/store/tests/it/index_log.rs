@@ -104,3 +104,21 @@ fn full_catalog(county: &County, seq: u64) -> kreisnetz_catalog::VerifiedUpdate 
         .collect();
     county.whole(&[], changes, seq, &[])
 }
+
+#[test]
+fn a_new_epoch_logs_no_rev_for_unchanged_entries() {
+    let uelzen = uelzen();
+    let mut store = store_of(&[&uelzen]);
+    let entries = |text| vec![put("kuubu", "Nachnutzung"), put("radweg", text)];
+    store
+        .put(&uelzen.whole(&[], entries("Karte"), 2, &[]))
+        .unwrap();
+    let held = store.reader().leaves(&uelzen.id()).unwrap();
+    let recovered = uelzen.in_epoch(2).whole(&held, entries("Plan"), 1, &[]);
+    store.put(&recovered).unwrap();
+    let Changes::Since(changes) = store.reader().changes_since(2, 100).unwrap() else {
+        panic!("the log reaches back")
+    };
+    let revs: Vec<_> = changes.iter().map(|change| change.rev).collect();
+    assert_eq!(revs, [None, Some(1)]);
+}

@@ -1,15 +1,14 @@
-//! The store and the signer guard, through crashes, full disks and flipped bits.
+//! The store, through crashes, full disks and flipped bits.
 
 #![allow(clippy::unwrap_used)]
 
 mod crash;
 mod damage;
 mod disk;
-mod equivocation;
 mod files;
+mod forks;
 mod frontiers;
 mod full_disk;
-mod guard;
 mod holds;
 mod index_log;
 mod kept;

@@ -1,76 +1,72 @@
-//! The order in which heads arrive does not matter.
+//! The catalog is a function of the set of heads, not of their order of arrival.
 
-use kreisnetz_catalog::{Change, VerifiedUpdate};
-use kreisnetz_store::{PutError, Refusal};
+use std::collections::BTreeSet;
+
+use kreisnetz_catalog::{Leaf, VerifiedUpdate};
+use kreisnetz_identity::Timestamp;
+use kreisnetz_store::{LOSER_SECONDS, PutError, Refusal};
 use proptest::prelude::*;
+use proptest::sample::select;
 
-use crate::persons::{County, assert_whole, coesfeld, entry, put, store_of, uelzen, withdraw};
+use crate::persons::{assert_whole, coesfeld, put, store_of, uelzen, withdraw_for};
 
-/// A line of catalogs, each made from the one before by putting or withdrawing one of five
-/// services.
-fn line(county: &County, steps: &[(u8, bool)]) -> Vec<VerifiedUpdate> {
-    let mut known = Vec::new();
-    let mut updates: Vec<VerifiedUpdate> = Vec::new();
-    for (number, (service, is_put)) in (1..).zip(steps) {
-        let held = updates
-            .last()
-            .map(|update| update.leaves().to_vec())
-            .unwrap_or_default();
-        let name = format!("dienst-{service}");
-        let is_live = held
-            .iter()
-            .any(|leaf| leaf.slug().as_str() == name && leaf.entry().is_some());
-        let change: Vec<Change> = match (is_put, is_live) {
-            (true, _) => vec![put(&name, &number.to_string())],
-            (false, true) => vec![withdraw(&name)],
-            (false, false) => Vec::new(),
-        };
-        known.push(entry(&name, &number.to_string()));
-        updates.push(county.whole(&held, change, number, &known));
-    }
-    updates
+/// Catalogs of two counties with few epochs, numbers and slugs, so that they often collide.
+fn update() -> impl Strategy<Value = VerifiedUpdate> {
+    let leaves =
+        proptest::collection::btree_map(0_u8..4, select(&["a", "b", "mistake", "recall"]), 0..4);
+    (any::<bool>(), 1_u8..4, select(&[1, 2, 3, u64::MAX]), leaves).prop_map(
+        |(is_uelzen, epoch, seq, leaves)| {
+            let changes = leaves.into_iter().map(|(number, text)| match text {
+                "a" | "b" => put(&format!("dienst-{number}"), text),
+                reason => withdraw_for(&format!("dienst-{number}"), reason),
+            });
+            let county = if is_uelzen { uelzen() } else { coesfeld() };
+            county
+                .in_epoch(epoch)
+                .whole(&[], changes.collect(), seq, &[])
+        },
+    )
 }
 
-fn lines() -> impl Strategy<Value = Vec<(bool, u64)>> {
-    Just(
-        (1..=8)
-            .flat_map(|number| [(true, number), (false, number)])
-            .collect::<Vec<_>>(),
-    )
-    .prop_shuffle()
+fn deliveries() -> impl Strategy<Value = (Vec<VerifiedUpdate>, Vec<usize>)> {
+    proptest::collection::vec(update(), 1..16).prop_flat_map(|updates| {
+        let all = 0..updates.len();
+        let duplicates = proptest::collection::vec(all.clone(), 0..8);
+        let order = duplicates.prop_map(move |more| all.clone().chain(more).collect::<Vec<_>>());
+        (Just(updates), order.prop_shuffle())
+    })
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(24))]
+    #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn any_order_of_valid_updates_ends_at_the_highest_heads(
-        steps in proptest::collection::vec((0_u8..5, any::<bool>()), 8),
-        order in lines(),
-    ) {
+    fn any_order_gives_the_same_catalog((updates, order) in deliveries()) {
         let counties = [uelzen(), coesfeld()];
-        let updates = counties.each_ref().map(|county| line(county, &steps));
         let mut store = store_of(&counties.each_ref());
-        let mut highest = [0, 0];
-        for (is_first, number) in order {
-            let place = usize::from(!is_first);
-            let update = &updates[place][number as usize - 1];
-            let outcome = store.put(update);
-            if number > highest[place] {
-                outcome.unwrap();
-                highest[place] = number;
-            } else {
-                let is_superseded = matches!(outcome, Err(PutError::Refused(Refusal::Superseded { held })) if held.seq == highest[place]);
-                prop_assert!(is_superseded);
-            }
-            for (county, highest) in counties.iter().zip(highest) {
-                prop_assert_eq!(assert_whole(store.reader(), &county.id()), highest);
-            }
+        for index in order {
+            let outcome = store.put(&updates[index]);
+            let is_expected = matches!(outcome, Ok(_) | Err(PutError::Refused(Refusal::Superseded { .. })));
+            prop_assert!(is_expected, "{:?}", outcome);
         }
-        // Both counties published the same bytes: each is stored once, and gone when nobody lists
-        // it.
-        let named: std::collections::BTreeSet<_> =
-            updates.iter().flat_map(|line| line[7].leaves()).filter_map(|leaf| leaf.entry()).collect();
-        prop_assert_eq!(store.reader().figures().unwrap().entries, named.len() as u64);
+        let mut listed = BTreeSet::new();
+        for county in &counties {
+            let own = updates.iter().filter(|update| update.head().publisher == county.id());
+            let highest = own.max_by_key(|update| (update.head().epoch, update.head().seq, update.head().digest()));
+            let leaves = highest.map_or(&[][..], VerifiedUpdate::leaves);
+            let head = store.reader().head(&county.id()).unwrap();
+            prop_assert_eq!(head.as_ref(), highest.map(VerifiedUpdate::head));
+            prop_assert_eq!(store.reader().leaves(&county.id()).unwrap(), leaves);
+            assert_whole(store.reader(), &county.id());
+            listed.extend(leaves.iter().filter_map(Leaf::entry).map(|(digest, _)| digest));
+        }
+        prop_assert_eq!(store.reader().figures().unwrap().entries, listed.len() as u64);
+        // Once the losers have expired, nothing is left of the other heads.
+        for now in [0, LOSER_SECONDS] {
+            store.expire_losers(Timestamp::from_seconds(now)).unwrap();
+        }
+        for digest in updates.iter().flat_map(|update| update.entries().keys()) {
+            prop_assert_eq!(store.reader().has_entry(digest).unwrap(), listed.contains(digest));
+        }
     }
 }

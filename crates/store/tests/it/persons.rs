@@ -1,19 +1,18 @@
 //! Counties with their keys, always the same, and catalogs that they signed.
 
-use std::collections::BTreeSet;
+use std::cell::Cell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use kreisnetz_catalog::{
-    Author, Change, Delta, FrontierItem, Head, HeadClaims, Leaf, Position, Revision, Since,
-    VerifiedUpdate, parse_head, sign_head, verify_standing_head,
+    Change, Delta, FrontierItem, Head, Leaf, Since, VerifiedUpdate, merkle_root, parse_head,
+    verify_head,
 };
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{
-    Class, Delegation, Digest, Event, IdentityLog, Inception, NetworkId, PublisherId, RootSet,
-    SecretKey, Signed, Term, Timestamp, sign_event,
+    Class, Digest, Identity, NetworkId, PublisherId, SecretKey, Signer, Timestamp, Verified, cose,
 };
-use kreisnetz_store::{
-    Guard, Incarnation, Publication, PublishError, Published, Reader, Store, publish,
-};
+use kreisnetz_store::{Publication, PublishError, Reader, Serving, Store, publish};
 use redb::backends::InMemoryBackend;
 use serde::Serialize;
 
@@ -21,16 +20,14 @@ pub(crate) const NOW: Timestamp = Timestamp::from_seconds(1_795_000_000);
 pub(crate) const DAY: u64 = 86_400;
 
 pub(crate) struct County {
-    pub(crate) log: IdentityLog,
-    pub(crate) key: SecretKey,
+    pub(crate) signer: Signer,
+    root: SecretKey,
+    /// Digest of the last head from [`County::whole`].
+    last: Cell<Digest>,
 }
 
 pub(crate) fn network() -> NetworkId {
     NetworkId::derive("kreisnetz", &[0x42; 16])
-}
-
-pub(crate) fn incarnation() -> Incarnation {
-    Incarnation::from_bytes([9; 16])
 }
 
 pub(crate) fn uelzen() -> County {
@@ -41,41 +38,31 @@ pub(crate) fn coesfeld() -> County {
     county(20, "05558", "Kreis Coesfeld")
 }
 
-pub(crate) fn county(first_seed: u8, ags: &str, name: &str) -> County {
-    let [root, next, key] =
-        [0, 1, 2].map(|number| SecretKey::from_seed(&[first_seed + number; 32]));
-    let set = RootSet::new([root.public()], 1, [next.public()], 1);
-    let inception = Inception::new(
-        Class::County,
-        Some(ags.parse().unwrap()),
-        name.into(),
+pub(crate) fn county(seed: u8, ags: &str, name: &str) -> County {
+    let [root, key] = [seed, seed + 1].map(|seed| SecretKey::from_seed(&[seed; 32]));
+    let identity = Identity::create(
         network(),
-        NOW,
-        set,
+        Class::County,
+        ags.parse().ok(),
+        name,
+        &[&root],
+        1,
     );
-    let inception = sign_event(&Event::Inception(Box::new(inception)), &[&root]);
-    let mut log = IdentityLog::begin(Signed::parse(&inception).unwrap(), network()).unwrap();
-    let term = Term {
-        not_before: NOW,
-        not_after: NOW.plus(180 * DAY),
-    };
-    let delegation = Delegation::new(&log, key.public(), 1, term, NOW);
-    let delegation = sign_event(&Event::Delegation(Box::new(delegation)), &[&root, &key]);
-    log.extend(Signed::parse(&delegation).unwrap()).unwrap();
-    County { log, key }
+    let signer = Signer::delegate(Arc::new(identity.unwrap()), &[&root], key, 1).unwrap();
+    County {
+        signer,
+        root,
+        last: Cell::default(),
+    }
 }
 
 /// The store of a new home, in memory, which knows these counties.
 pub(crate) fn store_of(counties: &[&County]) -> Store {
-    let mut store = Store::create_in(InMemoryBackend::new(), network(), incarnation()).unwrap();
+    let mut store = Store::create_in(InMemoryBackend::new(), network()).unwrap();
     for county in counties {
-        store.put_events(&county.log).unwrap();
+        store.put_identity(county.identity()).unwrap();
     }
     store
-}
-
-pub(crate) fn guard() -> Guard {
-    Guard::create_in(InMemoryBackend::new(), incarnation()).unwrap()
 }
 
 pub(crate) fn slug(text: &str) -> Slug {
@@ -91,9 +78,13 @@ pub(crate) fn put(name: &str, text: &str) -> Change {
 }
 
 pub(crate) fn withdraw(name: &str) -> Change {
+    withdraw_for(name, "mistake")
+}
+
+pub(crate) fn withdraw_for(name: &str, reason: &str) -> Change {
     Change::Withdraw {
         slug: slug(name),
-        reason: "mistake".into(),
+        reason: reason.into(),
     }
 }
 
@@ -115,11 +106,41 @@ pub(crate) fn entry(slug: &str, text: &str) -> Vec<u8> {
 
 impl County {
     pub(crate) fn id(&self) -> PublisherId {
-        self.log.publisher()
+        self.signer.publisher()
     }
 
-    /// The next catalog after `held`, of the number `seq`, as another node verified it; all of it
-    /// is sent.
+    pub(crate) fn identity(&self) -> &Identity {
+        self.signer.identity()
+    }
+
+    /// Returns the same county with a new signing key.
+    pub(crate) fn in_epoch(self, epoch: u8) -> Self {
+        let key = SecretKey::from_seed(&[!epoch; 32]);
+        let signer = Signer::delegate(
+            self.signer.identity().clone(),
+            &[&self.root],
+            key,
+            epoch.into(),
+        );
+        Self {
+            signer: signer.unwrap(),
+            ..self
+        }
+    }
+
+    /// Signs a head with any fields.
+    pub(crate) fn sign(&self, edit: impl FnOnce(&mut Head)) -> Verified<Head> {
+        let mut head = Head::first(&self.signer, NOW);
+        edit(&mut head);
+        verify_head(
+            parse_head(&cose::sign1(&head, self.signer.key())).unwrap(),
+            self.identity(),
+        )
+        .unwrap()
+    }
+
+    /// The catalog after `held`, with any number, as another node verified it. `known` has the
+    /// entries of `held`.
     pub(crate) fn whole(
         &self,
         held: &[Leaf],
@@ -127,25 +148,36 @@ impl County {
         seq: u64,
         known: &[Vec<u8>],
     ) -> VerifiedUpdate {
-        let revision = Revision::of(held, changes, seq, 0).unwrap();
-        let prev = (seq > 1).then(|| Digest::of(&seq.to_be_bytes()));
-        let head = self.head(Position { epoch: 1, seq }, prev, &revision);
-        let leaves = revision.leaves().to_vec();
-        let (_, new) = revision.into_delta_parts();
-        let named: BTreeSet<Digest> = leaves
+        let mut by_slug: BTreeMap<Slug, Leaf> = held
             .iter()
-            .filter_map(Leaf::entry)
-            .map(|(digest, _)| digest)
+            .map(|leaf| (leaf.slug().clone(), leaf.clone()))
             .collect();
-        let entries = known
-            .iter()
-            .chain(&new)
-            .filter(|bytes| named.contains(&Digest::of(bytes)))
-            .cloned()
-            .collect();
-        let head =
-            verify_standing_head(parse_head(&sign_head(&head, &self.key)).unwrap(), &self.log)
-                .unwrap();
+        let mut entries = known.to_vec();
+        for change in changes {
+            let leaf = match change {
+                Change::Put { slug, kind, entry } => {
+                    entries.push(entry.clone());
+                    Leaf::live(slug, kind, seq, &entry)
+                }
+                Change::Withdraw { slug, reason } => {
+                    Leaf::withdrawn(slug, "service".into(), seq, reason)
+                }
+            };
+            by_slug.insert(leaf.slug().clone(), leaf);
+        }
+        let leaves: Vec<Leaf> = by_slug.into_values().collect();
+        let live = || leaves.iter().filter_map(Leaf::entry);
+        let named: BTreeSet<Digest> = live().map(|(digest, _)| digest).collect();
+        entries.retain(|bytes| named.contains(&Digest::of(bytes)));
+        let head = self.sign(|head| {
+            (head.seq, head.prev) = (seq, (seq > 1).then(|| self.last.get()));
+            (head.root, head.count) = (
+                merkle_root(leaves.iter().map(Leaf::encode)),
+                leaves.len() as u64,
+            );
+            head.bytes = live().map(|(_, length)| length).sum();
+        });
+        self.last.set(head.digest());
         Delta {
             head,
             since: Since::Nothing,
@@ -156,63 +188,31 @@ impl County {
         .unwrap()
     }
 
-    pub(crate) fn head(
-        &self,
-        position: Position,
-        prev: Option<Digest>,
-        revision: &Revision,
-    ) -> Head {
-        Head::new(HeadClaims {
-            position,
-            prev,
-            revision: revision.summary(),
-            issued: NOW,
-            expires: NOW.plus(30 * DAY),
-            seen_root: Digest::default(),
-            identity: Author::from(&self.log),
-        })
-    }
-
     pub(crate) fn publish(
         &self,
         store: &mut Store,
-        guard: &mut Guard,
         changes: Vec<Change>,
-    ) -> Result<Published, PublishError> {
-        self.publish_at(store, guard, changes, NOW)
+    ) -> Result<Verified<Head>, PublishError> {
+        self.publish_at(store, changes, NOW, Vec::new())
     }
 
     pub(crate) fn publish_at(
         &self,
         store: &mut Store,
-        guard: &mut Guard,
-        changes: Vec<Change>,
-        issued: Timestamp,
-    ) -> Result<Published, PublishError> {
-        self.publish_seeing(store, guard, changes, issued, Vec::new())
-    }
-
-    pub(crate) fn publish_seeing(
-        &self,
-        store: &mut Store,
-        guard: &mut Guard,
         changes: Vec<Change>,
         issued: Timestamp,
         seen: Vec<FrontierItem>,
-    ) -> Result<Published, PublishError> {
-        let (identity, key) = (&self.log, &self.key);
-        publish(
+    ) -> Result<Verified<Head>, PublishError> {
+        let update = publish(
             store,
-            guard,
+            &self.signer,
             Publication {
-                identity,
-                key,
                 changes,
                 issued,
-                expires: issued.plus(30 * DAY),
                 seen,
             },
-        )
+        )?;
+        Ok(update.head().clone())
     }
 }
 
@@ -222,17 +222,18 @@ pub(crate) fn assert_whole(reader: &Reader, publisher: &PublisherId) -> u64 {
     let Some(serving) = reader.delta(publisher, Since::Nothing).unwrap() else {
         return 0;
     };
-    let head = serving.head().clone();
-    let leaves = serving.leaves().to_vec();
-    let entries: Vec<Vec<u8>> = serving.map(Result::unwrap).collect();
-    let seq = head.seq;
+    let update = delta(serving).verify(&[], |_| None);
+    update
+        .expect("the stored catalog is that of its head")
+        .head()
+        .seq
+}
+
+pub(crate) fn delta(serving: Serving) -> Delta {
     Delta {
-        head,
+        head: serving.head().clone(),
         since: Since::Nothing,
-        leaves,
-        entries,
+        leaves: serving.leaves().to_vec(),
+        entries: serving.map(Result::unwrap).collect(),
     }
-    .verify(&[], |_| None)
-    .expect("the stored catalog is that of its head");
-    seq
 }

@@ -1,126 +1,90 @@
-//! Publishing as a whole: what is refused burns nothing that matters, and tombstones go in their
-//! time.
+//! Signing the own catalog.
 
 use kreisnetz_catalog::{Change, RevisionError};
-use kreisnetz_store::{Applied, PublishError};
+use kreisnetz_store::{PublishError, Store};
 
 use crate::persons::{
-    County, DAY, NOW, assert_whole, coesfeld, guard, put, slug, store_of, uelzen, withdraw,
+    DAY, NOW, assert_whole, entry, put, slug, store_of, uelzen, withdraw, withdraw_for,
 };
 
 #[test]
-fn a_publication_brings_its_own_identity_into_the_store() {
-    let (mut store, mut guard) = (store_of(&[]), guard());
-    let published = uelzen()
-        .publish(&mut store, &mut guard, vec![put("kuubu", "1")])
-        .unwrap();
-    assert_eq!(
-        published.applied,
-        Applied::Newer {
-            sequence: 1,
-            changed: 1
-        }
-    );
-    assert_eq!(assert_whole(store.reader(), &uelzen().id()), 1);
-}
-
-#[test]
-fn a_renewal_without_changes_makes_a_new_head_over_the_same_root() {
-    let (mut store, mut guard) = (store_of(&[]), guard());
+fn renewal_keeps_the_root() {
+    let mut store = store_of(&[]);
     let first = uelzen()
-        .publish(&mut store, &mut guard, vec![put("kuubu", "1")])
-        .unwrap()
-        .head;
-    let renewed = uelzen()
-        .publish_at(&mut store, &mut guard, Vec::new(), NOW.plus(7 * DAY))
+        .publish(&mut store, vec![put("kuubu", "1")])
         .unwrap();
-    assert_eq!((renewed.head.seq, renewed.head.root), (2, first.root));
+    let renewed = uelzen()
+        .publish_at(&mut store, Vec::new(), NOW.plus(3_650 * DAY), Vec::new())
+        .unwrap();
     assert_eq!(
-        renewed.applied,
-        Applied::Newer {
-            sequence: 1,
-            changed: 0
-        }
+        (renewed.seq, renewed.prev, renewed.root),
+        (2, Some(first.digest()), first.root)
     );
-}
-
-#[test]
-fn a_change_that_cannot_be_made_takes_no_number() {
-    let (mut store, mut guard) = (store_of(&[]), guard());
-    let refused = uelzen().publish(&mut store, &mut guard, vec![withdraw("kuubu")]);
-    assert!(matches!(
-        refused,
-        Err(PublishError::Revision(RevisionError::NotThere(_)))
-    ));
-    assert_eq!(guard.next_position(1).unwrap().position.seq, 1);
-}
-
-#[test]
-fn an_entry_that_is_not_what_its_leaf_says_is_refused_and_the_next_one_goes_through() {
-    let (mut store, mut guard) = (store_of(&[]), guard());
-    let false_bytes = Change::Put {
-        slug: slug("kuubu"),
-        kind: "service".into(),
-        entry: crate::persons::entry("radweg", "Karte"),
-    };
-    assert!(matches!(
-        uelzen().publish(&mut store, &mut guard, vec![false_bytes]),
-        Err(PublishError::Catalog(_))
-    ));
-    let head = uelzen()
-        .publish(&mut store, &mut guard, vec![put("kuubu", "1")])
-        .unwrap()
-        .head;
-    assert_eq!(head.seq, 2, "the first number is burned");
     assert_eq!(assert_whole(store.reader(), &uelzen().id()), 2);
 }
 
 #[test]
-fn a_key_that_is_not_delegated_signs_nothing() {
-    let (mut store, mut guard) = (store_of(&[]), guard());
-    let stranger = County {
-        log: uelzen().log,
-        key: coesfeld().key,
-    };
+fn refused_change_takes_no_number() {
+    let mut store = store_of(&[]);
+    let refused = uelzen().publish(&mut store, vec![withdraw("kuubu")]);
     assert!(matches!(
-        stranger.publish(&mut store, &mut guard, Vec::new()),
-        Err(PublishError::OtherKey)
+        refused,
+        Err(PublishError::Revision(RevisionError::NotThere(_)))
     ));
-    let late = uelzen().publish_at(&mut store, &mut guard, Vec::new(), NOW.plus(181 * DAY));
-    assert!(matches!(late, Err(PublishError::NotDelegated(_))));
-    assert_eq!(guard.next_position(1).unwrap().position.seq, 1);
+    let mislabelled = Change::Put {
+        slug: slug("kuubu"),
+        kind: "service".into(),
+        entry: entry("radweg", "Karte"),
+    };
+    let refused = uelzen().publish(&mut store, vec![mislabelled]);
+    assert!(matches!(
+        refused,
+        Err(PublishError::Revision(RevisionError::Catalog(_)))
+    ));
+    assert_eq!(
+        uelzen()
+            .publish(&mut store, vec![put("kuubu", "1")])
+            .unwrap()
+            .seq,
+        1
+    );
 }
 
 #[test]
-fn a_tombstone_stays_for_180_days_and_then_goes() {
-    let county = uelzen();
-    let (mut store, mut guard) = (store_of(&[]), guard());
-    store.set_own(&county.id()).unwrap();
+fn only_ordinary_tombstones_are_purged_after_180_days() {
+    let (county, mut store) = (uelzen(), store_of(&[]));
+    let reasons = ["legal", "mistake", "personal-data", "recall"];
+    county
+        .publish(&mut store, reasons.map(|name| put(name, "1")).into())
+        .unwrap();
     county
         .publish(
             &mut store,
-            &mut guard,
-            vec![put("kuubu", "1"), put("radweg", "2")],
+            reasons.map(|name| withdraw_for(name, name)).into(),
         )
         .unwrap();
-    county
-        .publish(&mut store, &mut guard, vec![withdraw("kuubu")])
-        .unwrap();
-    let tombstone =
-        |store: &kreisnetz_store::Store| store.reader().leaf(&county.id(), &slug("kuubu")).unwrap();
-    county
-        .publish_at(&mut store, &mut guard, Vec::new(), NOW.plus(180 * DAY - 1))
-        .unwrap();
-    assert!(tombstone(&store).is_some(), "a second too early");
-    let head = county
-        .publish_at(&mut store, &mut guard, Vec::new(), NOW.plus(180 * DAY))
-        .unwrap()
-        .head;
-    assert_eq!(tombstone(&store), None);
-    assert_eq!(head.purge_floor, 2);
+    county.publish(&mut store, Vec::new()).unwrap();
+    let renew = |store: &mut Store, age| {
+        let head = county
+            .publish_at(store, Vec::new(), NOW.plus(age), Vec::new())
+            .unwrap();
+        (head.count, head.purge_floor)
+    };
+    assert_eq!(renew(&mut store, 180 * DAY - 1), (4, 0));
+    assert_eq!(renew(&mut store, 180 * DAY), (3, 2));
+    assert_eq!(renew(&mut store, 3_650 * DAY), (3, 2));
     assert_eq!(
-        assert_whole(store.reader(), &county.id()),
-        4,
-        "the live entry is still there"
+        store.reader().leaf(&county.id(), &slug("mistake")).unwrap(),
+        None
     );
+    assert_whole(store.reader(), &county.id());
+}
+
+#[test]
+fn withdrawal_can_become_a_recall_but_not_the_reverse() {
+    let mut store = store_of(&[]);
+    let mut publish = |change| uelzen().publish(&mut store, vec![change]).is_ok();
+    assert!(publish(put("kuubu", "1")) && publish(withdraw("kuubu")));
+    assert!(publish(withdraw_for("kuubu", "recall")));
+    assert!(!publish(withdraw_for("kuubu", "recall")) && !publish(withdraw("kuubu")));
 }

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_catalog::{Delta, Leaf, Since, parse_head, verify_standing_head};
-use kreisnetz_identity::{Digest, IdentityLog};
+use kreisnetz_catalog::{Delta, Leaf, Since, parse_head};
+use kreisnetz_identity::Digest;
 use kreisnetz_store::{Applied, HISTORY_HEADS_MAX, PutError, Refusal, Store};
 
 use crate::persons::{
-    assert_whole, coesfeld, county, entry, network, put, slug, store_of, uelzen, withdraw,
+    assert_whole, coesfeld, county, entry, put, slug, store_of, uelzen, withdraw,
 };
 
 #[test]
@@ -24,7 +24,8 @@ fn what_was_put_is_read_back_as_it_was_signed() {
         store.put(&update).unwrap(),
         Applied::Newer {
             sequence: 2,
-            changed: 2
+            changed: 2,
+            has_loser: false
         }
     );
     let reader = store.reader();
@@ -41,8 +42,8 @@ fn what_was_put_is_read_back_as_it_was_signed() {
         Some(entry("kuubu", "Nachnutzung"))
     );
     assert_eq!(
-        reader.identity(&uelzen.id()).unwrap().unwrap().tip(),
-        uelzen.log.tip()
+        reader.identity(&uelzen.id()).unwrap().unwrap(),
+        *uelzen.identity()
     );
     assert_eq!(assert_whole(reader, &uelzen.id()), 1);
     let figures = reader.figures().unwrap();
@@ -65,24 +66,6 @@ fn the_same_head_again_changes_nothing() {
     store.put(&update).unwrap();
     assert_eq!(store.put(&update).unwrap(), Applied::Held);
     assert_eq!(store.reader().sequence().unwrap(), 1);
-}
-
-#[test]
-fn another_head_at_a_held_place_is_a_conflict_and_comes_with_the_first_one() {
-    let uelzen = uelzen();
-    let mut store = store_of(&[&uelzen]);
-    let first = uelzen.whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
-    store.put(&first).unwrap();
-    let second = store.put(&uelzen.whole(&[], vec![put("kuubu", "anders")], 1, &[]));
-    let expected = first.head().bytes();
-    assert!(
-        matches!(second, Err(PutError::Refused(Refusal::Conflict { held })) if held == expected)
-    );
-    assert_eq!(
-        store.reader().head(&uelzen.id()).unwrap().unwrap().bytes(),
-        expected,
-        "nothing was written"
-    );
 }
 
 #[test]
@@ -150,8 +133,7 @@ fn an_update_that_counts_on_bytes_which_went_meanwhile_is_refused_as_a_whole() {
     let first = counties[0].whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
     store.put(&first).unwrap();
     let whole = counties[1].whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
-    let head =
-        verify_standing_head(parse_head(whole.head().bytes()).unwrap(), &counties[1].log).unwrap();
+    let head = whole.head().clone();
     let without_bytes = Delta {
         head,
         since: Since::Nothing,
@@ -353,85 +335,6 @@ fn of_others_the_last_64_heads_are_kept_and_of_oneself_all() {
 }
 
 #[test]
-fn a_longer_log_adds_its_events_and_a_shorter_one_takes_none_away() {
-    let uelzen = uelzen();
-    let begun =
-        IdentityLog::read([uelzen.log.events().next().unwrap().bytes()], network()).unwrap();
-    let mut store = store_of(&[]);
-    assert_eq!(store.put_events(&begun).unwrap(), 1);
-    assert_eq!(store.put_events(&uelzen.log).unwrap(), 1);
-    assert_eq!(store.put_events(&begun).unwrap(), 0);
-    assert_eq!(
-        store
-            .reader()
-            .identity(&uelzen.id())
-            .unwrap()
-            .unwrap()
-            .length(),
-        2
-    );
-}
-
-/// Uelzen's identity with another delegation in place of its own.
-fn rival_of(uelzen: &crate::persons::County) -> IdentityLog {
-    use kreisnetz_identity::{Delegation, Event, SecretKey, Signed, Term, sign_event};
-
-    let mut other =
-        IdentityLog::read([uelzen.log.events().next().unwrap().bytes()], network()).unwrap();
-    let (root, signer) = (
-        SecretKey::from_seed(&[10; 32]),
-        SecretKey::from_seed(&[99; 32]),
-    );
-    let term = Term {
-        not_before: crate::persons::NOW,
-        not_after: crate::persons::NOW.plus(crate::persons::DAY),
-    };
-    let delegation = Delegation::new(&other, signer.public(), 1, term, crate::persons::NOW);
-    let signed = sign_event(&Event::Delegation(Box::new(delegation)), &[&root, &signer]);
-    other.extend(Signed::parse(&signed).unwrap()).unwrap();
-    other
-}
-
-#[test]
-fn events_are_a_set_in_whatever_order_they_come_with_the_earliest_moment_of_each() {
-    let uelzen = uelzen();
-    let (mut store, mut other) = (store_of(&[&uelzen]), rival_of(&uelzen));
-    let (first, later) = (crate::persons::NOW, crate::persons::NOW.plus(60));
-    other.mark_seen(&other.tip(), later);
-    assert_eq!(
-        store.put_events(&other).unwrap(),
-        1,
-        "both stories are kept"
-    );
-    let read = || store.reader().identity(&uelzen.id()).unwrap().unwrap();
-    let log = read();
-    assert_eq!(
-        (log.length(), log.first_seen(&other.tip())),
-        (3, Some(later))
-    );
-    assert!(
-        log.frozen().is_some_and(|frozen| frozen.rivals.len() == 2),
-        "nobody knows which is in force"
-    );
-    other.mark_seen(&other.tip(), first);
-    assert_eq!(
-        store.put_events(&other).unwrap(),
-        1,
-        "an earlier moment counts"
-    );
-    assert_eq!(store.put_events(&other).unwrap(), 0);
-    assert_eq!(
-        store
-            .reader()
-            .identity(&uelzen.id())
-            .unwrap()
-            .unwrap()
-            .first_seen(&other.tip()),
-        Some(first)
-    );
-}
-
-#[test]
 fn what_is_remembered_of_peers_is_replaced_by_name() {
     let mut store = store_of(&[]);
     store.remember("anchors", b"Coesfeld").unwrap();
@@ -441,93 +344,6 @@ fn what_is_remembered_of_peers_is_replaced_by_name() {
         b"Uelzen"
     );
     assert_eq!(store.reader().memory("standing").unwrap(), None);
-}
-
-#[test]
-fn several_identities_are_stored_at_once_and_a_fork_costs_the_others_nothing() {
-    let (uelzen, coesfeld) = (uelzen(), coesfeld());
-    let mut store = store_of(&[&uelzen]);
-    let forked = county(100, "03360", "Uelzen");
-    let begun = IdentityLog::read(
-        uelzen.log.events().take(1).map(|event| event.bytes()),
-        network(),
-    )
-    .unwrap();
-    let mut group = store.group().unwrap();
-    let outcomes = [&begun, &coesfeld.log, &coesfeld.log, &forked.log]
-        .map(|log| group.put_events(log).unwrap());
-    group.commit().unwrap();
-    assert_eq!(
-        outcomes,
-        [0, 2, 0, 2],
-        "another first event is another publisher"
-    );
-    assert_eq!(store.reader().publishers().unwrap().len(), 3);
-    assert_eq!(
-        store
-            .reader()
-            .identity(&uelzen.id())
-            .unwrap()
-            .unwrap()
-            .length(),
-        2,
-        "a shorter log takes nothing away"
-    );
-}
-
-#[test]
-fn an_older_catalog_takes_the_place_of_one_that_a_revocation_voided_and_of_no_other() {
-    use kreisnetz_identity::{
-        Event, HeadRef, Revocation, RevocationReason, SecretKey, Signed, sign_event,
-    };
-
-    let mut uelzen = uelzen();
-    let mut store = store_of(&[&uelzen]);
-    let first = uelzen.whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
-    let stolen = uelzen.whole(
-        first.leaves(),
-        vec![put("falsch", "Vom Dieb")],
-        2,
-        &[entry("kuubu", "Nachnutzung")],
-    );
-    store.put(&stolen).unwrap();
-    assert!(
-        matches!(
-            store.put(&first),
-            Err(PutError::Refused(Refusal::Superseded { .. }))
-        ),
-        "a head never goes back by itself"
-    );
-
-    let last_good = HeadRef {
-        epoch: 1,
-        seq: 1,
-        head: first.head().digest(),
-    };
-    let revocation = Revocation::new(
-        &uelzen.log,
-        uelzen.key.public(),
-        Some(last_good),
-        RevocationReason::Stolen,
-        crate::persons::NOW,
-    );
-    let signed = sign_event(
-        &Event::Revocation(Box::new(revocation)),
-        &[&SecretKey::from_seed(&[10; 32])],
-    );
-    uelzen.log.extend(Signed::parse(&signed).unwrap()).unwrap();
-    store.put_events(&uelzen.log).unwrap();
-    assert_eq!(
-        store.reader().head(&uelzen.id()).unwrap().unwrap().seq,
-        2,
-        "what is held can still be read"
-    );
-    assert!(matches!(store.put(&first).unwrap(), Applied::Newer { .. }));
-    assert_eq!(assert_whole(store.reader(), &uelzen.id()), 1);
-    assert_eq!(
-        store.reader().leaf(&uelzen.id(), &slug("falsch")).unwrap(),
-        None
-    );
 }
 
 #[test]

@@ -1,10 +1,7 @@
 //! Witnesses that other counties gave: the newest of each is kept, and no more than there is room
 //! for.
 
-use kreisnetz_catalog::{
-    Author, FrontierItem, Head, HeadClaims, Position, Revision, VerifiedWitness, parse_head,
-    seen_root, sign_head, verify_standing_head,
-};
+use kreisnetz_catalog::{FrontierItem, VerifiedWitness, seen_root};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_store::WitnessKept;
 
@@ -16,21 +13,11 @@ const UELZEN: PublisherId = PublisherId::from_bytes([7; 32]);
 fn word(by: &County, seq: u64, day: u64) -> VerifiedWitness {
     let item = FrontierItem {
         publisher: UELZEN,
-        position: Position { epoch: 1, seq },
-        head: Digest::of(&seq.to_be_bytes()),
-        unnamed_events: Digest::default(),
+        rank: (1, seq, Digest::of(&seq.to_be_bytes())).into(),
+        conflict: None,
     };
-    let head = Head::new(HeadClaims {
-        position: Position { epoch: 1, seq: 1 },
-        prev: None,
-        revision: Revision::of(&[], Vec::new(), 1, 0).unwrap().summary(),
-        issued: NOW.plus(day * DAY),
-        expires: NOW.plus((day + 30) * DAY),
-        seen_root: seen_root(&[item]),
-        identity: Author::from(&by.log),
-    });
     let head =
-        verify_standing_head(parse_head(&sign_head(&head, &by.key)).unwrap(), &by.log).unwrap();
+        by.sign(|head| (head.issued, head.seen_root) = (NOW.plus(day * DAY), seen_root(&[item])));
     VerifiedWitness::of(head, &[item], &UELZEN).unwrap()
 }
 
@@ -79,14 +66,14 @@ fn when_there_are_too_many_the_witness_of_the_oldest_head_goes() {
         .map(|number| county(10, "03360", &format!("Kreis {number}")))
         .collect();
     for (county, seq) in counties[..512].iter().zip(2..) {
-        store.put_events(&county.log).unwrap();
+        store.put_identity(county.identity()).unwrap();
         assert_eq!(
             store.keep_witness(&word(county, seq, 1)).unwrap(),
             WitnessKept::New
         );
     }
     for county in &counties[512..] {
-        store.put_events(&county.log).unwrap();
+        store.put_identity(county.identity()).unwrap();
     }
     assert_eq!(
         store.keep_witness(&word(&counties[512], 1, 1)).unwrap(),

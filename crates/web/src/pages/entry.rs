@@ -8,7 +8,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{args, day_of, size};
 use kreisnetz_api::wording::text::{capital, joined, line, quoted};
 use kreisnetz_api::wording::{self, findings, labels};
-use kreisnetz_api::{Admission, Answer, Freshness, InboxKind, PublisherRequest, ShowData};
+use kreisnetz_api::{Admission, Answer, Freshness, InboxKind, ShowData};
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, REL, STATE};
 use kreisnetz_identity::PublisherId;
 
@@ -100,21 +100,11 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let is_offered = entry.is_adoptable()
         && entry.publisher.admission != Admission::Own
         && matches!(entry.freshness, Freshness::Current | Freshness::Stale);
-    // Only these can be frozen, and asking verifies the publisher's whole history.
-    let conflict = match entry.publisher.admission {
-        Admission::Frozen | Admission::Own => {
-            let request = PublisherRequest {
-                county: entry.publisher.id.clone(),
-            };
-            super::publisher::warning(ui, &ui.source.publisher(&request)?.data)
-        }
-        _ => None,
-    };
     let id: PublisherId = entry.publisher.id.parse().map_err(Failure::internal)?;
     Response::html(&Page {
         ui,
         data,
-        notices: notices(ui, &answer, conflict),
+        notices: notices(ui, &answer),
         kicker: joined(kinds.into_iter().chain(topics), " · "),
         publisher: Link::new(full_name(&entry.publisher), ui.publisher_href(&entry.publisher)),
         meta: meta.into_iter().flatten().collect(),
@@ -128,7 +118,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         files_summary: entry.files.filter(|files| files.count > 0).map(|files| ui.text("web-files", &args!["count" => files.count, "size" => size(language, files.bytes)])),
         files: files(ui, data),
         links: links(ui, data),
-        signature: ui.text("web-signature", &args!["name" => &entry.publisher.name, "day" => day_of(language, data.signed.issued), "seq" => data.signed.seq]),
+        signature: ui.text("web-signature", &args!["name" => &entry.publisher.name, "day" => day_of(language, data.signed.issued), "seq" => data.signed.seq.to_string()]),
         check_digits: id.check_digits().to_string(),
     })
 }
@@ -142,18 +132,14 @@ fn proof_name(reference: &str) -> String {
     format!("{}.proof", segments(reference).replace('/', "-"))
 }
 
-fn notices(ui: &Ui<'_>, answer: &Answer<ShowData>, about_publisher: Option<String>) -> Vec<Notice> {
+fn notices(ui: &Ui<'_>, answer: &Answer<ShowData>) -> Vec<Notice> {
     let (data, entry) = (&answer.data, &answer.data.entry);
     let mut notices = Vec::new();
     let mut add = |level, text, link| notices.push(Notice { level, text, link });
     match entry.freshness {
         Freshness::Withdrawn => add("bad", ui.say("web-recalled"), None),
-        Freshness::Frozen => add("bad", capital(&ui.say("show-frozen")), None),
         Freshness::Stale => add("warn", capital(&ui.say("show-stale")), None),
         Freshness::Current => {}
-    }
-    if let Some(text) = about_publisher.filter(|_| entry.freshness != Freshness::Frozen) {
-        add("warn", text, None);
     }
     for warning in answer.warnings.iter().take(3) {
         match (warning.slug.as_str(), &warning.place) {

@@ -36,9 +36,7 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
             (ErrorCode::NoHolder | ErrorCode::FilesIncomplete, _) => (503, "unreachable"),
             (ErrorCode::NodeBusy, _) => (503, "slow"),
             (ErrorCode::Quota | ErrorCode::DiskFull, _) => (507, "space"),
-            (ErrorCode::HashMismatch | ErrorCode::EncodingInvalid | ErrorCode::Frozen, _) => {
-                (422, "refused")
-            }
+            (ErrorCode::HashMismatch | ErrorCode::EncodingInvalid, _) => (422, "refused"),
             (_, status) => {
                 return Ok(Response {
                     status,

@@ -19,7 +19,6 @@ const DETAILED_MAX: usize = 10;
 #[template(path = "news.html")]
 struct Page<'a> {
     ui: &'a Ui<'a>,
-    key_ending: Option<String>,
     urgent: Vec<Message>,
     other: Vec<Message>,
     omitted: usize,
@@ -67,7 +66,7 @@ impl Message {
             at: item.at,
             day: day_of(ui.language, item.at),
             label: ui.say(&format!("web-news-label-{what}")),
-            is_recall: item.what == InboxKind::Recall,
+            is_recall: matches!(item.what, InboxKind::Recall | InboxKind::FilesUnconfirmed),
             title: title.as_ref().map_or_else(|| item.reference.clone(), line),
             href: ui.entry_href(&item.reference),
             text: ui.text(&format!("web-news-text-{what}"), &args),
@@ -89,13 +88,8 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         }
         urgent.push(message);
     }
-    let key_ending = ui
-        .overview
-        .key_ends
-        .map(|at| ui.fill("web-news-key", day_of(ui.language, at)));
     Response::html(&Page {
         ui,
-        key_ending,
         urgent,
         other,
         omitted: ui.overview.news.len().saturating_sub(MESSAGES_MAX),

@@ -4,10 +4,8 @@ use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, day, day_of};
 use kreisnetz_api::wording::text::{capital, joined, line, listed};
-use kreisnetz_api::wording::{labels, related};
-use kreisnetz_api::{
-    Admission, FrozenCause, PublisherData, PublisherRequest, SearchRequest, ShowData,
-};
+use kreisnetz_api::wording::{heads, labels, related};
+use kreisnetz_api::{Admission, PublisherData, PublisherRequest, SearchRequest, ShowData};
 
 use crate::exchange::Response;
 use crate::links::Link;
@@ -95,7 +93,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
             String::new(),
         ));
     }
-    let signed = data.heads.iter().map(|head| head.issued).max();
+    let signed = data.heads.first().map(|head| head.issued);
     figures.push(figure(
         offered.total,
         "web-entries",
@@ -125,7 +123,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
                 line(profile.entry.summary.as_ref()?),
             ))
         }),
-        warning: warning(ui, &data),
+        warning: conflict_notice(ui, &data),
         figures,
         lists: [
             ("web-county-offers", &offered),
@@ -149,16 +147,10 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
     })
 }
 
-/// Says why an earlier state of the publisher's catalog is shown, if that is so.
-pub(super) fn warning(ui: &Ui<'_>, data: &PublisherData) -> Option<String> {
-    data.frozen.as_ref().map(|frozen| {
-        let key = if frozen.cause == FrozenCause::Heads {
-            "web-conflict"
-        } else {
-            "web-frozen"
-        };
-        ui.fill(key, &data.publisher.name)
-    })
+fn conflict_notice(ui: &Ui<'_>, data: &PublisherData) -> Option<String> {
+    let seq = data.conflict.as_ref()?.seq.to_string();
+    let args = args!["name" => &data.publisher.name, "seq" => seq];
+    Some(ui.text("publisher-conflict", &args))
 }
 
 fn details(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec<Detail> {
@@ -180,6 +172,9 @@ fn details(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec
             profile.contact.as_ref()?,
         ))
     });
+    let conflict = (data.conflict.iter().flat_map(|conflict| &conflict.heads))
+        .zip(["publisher-conflict-lower", "publisher-conflict-higher"])
+        .map(|(head, key)| Detail::new(ui.say(key), [heads::conflicting(ui.language, head)]));
     contact
         .into_iter()
         .chain([
@@ -190,6 +185,7 @@ fn details(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec
                 [data.check_digits.clone(), ui.say("web-check-digits-use")],
             ),
         ])
+        .chain(conflict)
         .collect()
 }
 

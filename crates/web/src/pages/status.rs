@@ -3,7 +3,8 @@
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{ago, day_of};
-use kreisnetz_api::{Level, StatusRequest};
+use kreisnetz_api::wording::heads;
+use kreisnetz_api::{ForeignHeads, Level, StatusRequest};
 
 use crate::exchange::Response;
 use crate::table::{Detail, Figure};
@@ -14,6 +15,8 @@ use crate::ui::Ui;
 struct Page<'a> {
     ui: &'a Ui<'a>,
     verdict: String,
+    alarm: Option<String>,
+    foreign_heads: Vec<Detail>,
     figures: Vec<Figure>,
     details: Vec<Detail>,
 }
@@ -36,9 +39,16 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         (ui.number(ui.overview.entries), "web-entries"),
         (compared, "web-status-compared"),
     ];
+    let alarm = match (status.keys.moved, status.keys.foreign_heads.count) {
+        (true, _) => Some(ui.say("web-status-moved")),
+        (false, 1..) => Some(ui.say("web-status-foreign")),
+        (false, 0) => None,
+    };
     Response::html(&Page {
         ui,
         verdict: ui.fill("web-status-verdict", failed.len()),
+        alarm,
+        foreign_heads: foreign_heads(ui, &status.keys.foreign_heads),
         figures: figures
             .map(|(value, key)| Figure {
                 value,
@@ -50,11 +60,22 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             Detail::new(ui.say("web-status-checks"), failed),
             Detail::new(ui.say("web-status-network"), [status.network.name]),
             Detail::new(
-                ui.say("web-status-valid"),
-                status.catalog.expires.map(|at| day_of(ui.language, at)),
+                ui.say("web-status-signed"),
+                status.catalog.issued.map(|at| day_of(ui.language, at)),
             ),
+            Detail::new(ui.say("web-check-digits"), [status.keys.check_digits]),
             Detail::new(ui.say("web-status-version"), [status.version]),
             Detail::new(ui.say("heading-contact"), ui.feedback()),
         ],
     })
+}
+
+fn foreign_heads(ui: &Ui<'_>, foreign: &ForeignHeads) -> Vec<Detail> {
+    let listed = foreign.listed.iter().map(|head| {
+        let (title, lines) = heads::foreign(ui.language, head, foreign.unsaved);
+        Detail::new(title, lines)
+    });
+    let unlisted = heads::unlisted(ui.language, foreign)
+        .map(|line| Detail::new(ui.say("status-foreign"), [line]));
+    listed.chain(unlisted).collect()
 }

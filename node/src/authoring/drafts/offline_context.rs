@@ -17,7 +17,7 @@ use super::DraftsFolder;
 use crate::authoring::{DraftContext, FileLister, View};
 use crate::derived::{MembershipView, derive};
 use crate::home::read_text;
-use crate::home::store::{ask_store, open_reader, own_log_of};
+use crate::home::store::{ask_store, open_reader, own_identity_of};
 use crate::network::founding::FILE_BYTES_MAX;
 use crate::storage::membership_of;
 
@@ -133,7 +133,7 @@ pub(super) fn ask_bench<T>(
 
 fn context(place: &DraftsFolder<'_>) -> Result<DraftContext, Failure> {
     let reader = open_reader(&place.home())?;
-    let own = own_log_of(&reader)?.publisher();
+    let own = own_identity_of(&reader)?.publisher();
     let derived = derive(&reader)?;
     let known = derived
         .publisher(&own)
@@ -150,7 +150,11 @@ fn context(place: &DraftsFolder<'_>) -> Result<DraftContext, Failure> {
         Some(network) => membership_of(own, &network, Policy::default(), (&derived, &reader), day)?,
         None => MembershipView::alone(own),
     };
-    let next = known.head.as_ref().map_or(0, |head| head.seq) + 1;
+    let next = known
+        .head
+        .as_ref()
+        .map_or(0, |head| head.seq)
+        .saturating_add(1);
     let view = View {
         derived: std::sync::Arc::new(derived),
         membership: std::sync::Arc::new(membership),

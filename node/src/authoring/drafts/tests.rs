@@ -13,8 +13,7 @@ use tempfile::TempDir;
 
 use super::*;
 use crate::config::{Sources, load};
-use crate::init::{InitRequest, init_with};
-use crate::system::entropy::Entropy;
+use crate::init::test_home;
 
 const PUBLICCODE: &str = "publiccodeYmlVersion: '0.5'\nname: Kuubu Portal\nlegal: {license: EUPL-1.2}\nlogo: logo.svg\nmaintenance:\n  \
                           type: internal\n  contacts:\n  - {name: Erika Muster, email: erika.muster@uelzen.example}\n";
@@ -35,29 +34,13 @@ fn uelzen() -> County {
         "name = \"testnet\"\nsalt = \"00112233445566778899aabbccddeeff\"\n",
     )
     .unwrap();
-    let request = InitRequest {
-        home: folder.path().join("home"),
-        county: "03360".to_owned(),
-        name: None,
-        partner: None,
-        root_keys: crate::keys::SetShape::default(),
-        contact: "digital@uelzen.example".to_owned(),
-        keys: crate::keys::NewKeyFolders::together(folder.path().join("stick")),
-        network: Some(folder.path().join("given.toml")),
-        proxy: "none".to_owned(),
-        from: Vec::new(),
-        boot_folder: None,
-        dry_run: false,
-    };
-    init_with(
-        &request,
-        clock(),
-        |whose| Ok(Entropy::of_seed(b"9", whose)),
-        &mut crate::keys::Nobody,
-    )
-    .unwrap();
+    test_home(
+        folder.path(),
+        "03360",
+        Some(&folder.path().join("given.toml")),
+    );
     let place = crate::config::HomeLocation {
-        home: request.home.clone(),
+        home: folder.path().join("home"),
         named: true,
     };
     let loaded = load(Sources {

@@ -3,7 +3,6 @@
 use futures::FutureExt;
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::{Digest, Verified};
-use kreisnetz_protocol::{ClockDifference, OwnLineWait};
 use tokio::sync::mpsc;
 
 use super::*;
@@ -31,15 +30,9 @@ impl Announce for Recorder {
         0
     }
 
-    async fn clock_difference(&self) -> Option<ClockDifference> {
-        None
+    async fn is_connected(&self) -> bool {
+        false
     }
-
-    async fn own_line_wait(&self) -> Option<OwnLineWait> {
-        None
-    }
-
-    async fn state_own_line(&self) {}
 }
 
 #[tokio::test]
@@ -56,7 +49,7 @@ async fn cancelled_request_still_announces_its_head() {
     );
     let order = PublishOrder {
         changes: Vec::new(),
-        based_on: authoring.sources.view().position(),
+        based_on: authoring.sources.view().rank(),
     };
     let _polled_once = authoring.sign(order).now_or_never();
     drop(authoring);

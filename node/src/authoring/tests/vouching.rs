@@ -39,18 +39,18 @@ fn id(place: &Place) -> PublisherId {
 /// Tells one county who others are.
 async fn introduce(others: &[Place], to: &Place) {
     for other in others.iter().filter(|other| id(other) != id(to)) {
-        let log = other
+        let identity = other
             .authoring
             .sources
             .view()
             .derived
             .publisher(&id(other))
             .unwrap()
-            .log
+            .identity
             .clone();
         to.authoring
             .storage
-            .put_identity(log)
+            .put_identity(identity)
             .await
             .unwrap()
             .unwrap();
@@ -298,19 +298,19 @@ async fn the_thirteenth_vouch_of_a_year_is_refused_before_it_is_signed() {
 async fn a_vouch_for_oneself_or_somebody_unknown_is_refused_and_a_plan_signs_nothing() {
     let town = network_founded_by(1, ["uelzen", "luechow-dannenberg", "coesfeld"]);
     let [uelzen, luechow, coesfeld] = &town;
-    let log = luechow
+    let identity = luechow
         .authoring
         .sources
         .view()
         .derived
         .publisher(&id(luechow))
         .unwrap()
-        .log
+        .identity
         .clone();
     uelzen
         .authoring
         .storage
-        .put_identity(log)
+        .put_identity(identity)
         .await
         .unwrap()
         .unwrap();

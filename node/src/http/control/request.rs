@@ -2,8 +2,8 @@
 
 use axum::body::Bytes;
 use axum::http::{HeaderMap, Uri, header};
-use kreisnetz_api::Query;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Expected, Query};
 use serde::de::DeserializeOwned;
 
 use super::idempotency::KEY_BYTES_MAX;
@@ -42,16 +42,13 @@ pub(super) fn idempotency_key(headers: &HeaderMap) -> Result<Option<String>, Fai
 }
 
 /// Reads `If-Match: "<epoch>.<seq>"`, which is `--expect`.
-pub(super) fn expected(headers: &HeaderMap) -> Result<Option<u64>, Failure> {
+pub(super) fn expected(headers: &HeaderMap) -> Result<Option<Expected>, Failure> {
     let Some(value) = headers.get(header::IF_MATCH) else {
         return Ok(None);
     };
-    let seq = value
-        .to_str()
-        .ok()
-        .and_then(|text| text.trim_matches('"').split_once('.'))
-        .and_then(|(_, seq)| seq.parse().ok());
-    seq.map(Some).ok_or_else(|| {
+    let text = value.to_str().ok();
+    let expected = text.and_then(|text| text.trim_matches('"').parse().ok());
+    expected.map(Some).ok_or_else(|| {
         Failure::new(ErrorCode::Usage)
             .detail("header")
             .with("header", "If-Match")
@@ -63,5 +60,23 @@ pub(super) fn reference((county, slug): (String, String)) -> String {
         slug
     } else {
         format!("{county}/{slug}")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn if_match_keeps_the_epoch() {
+        let parse = |text| {
+            let header = (header::IF_MATCH, header::HeaderValue::from_static(text));
+            expected(&HeaderMap::from_iter([header])).ok()
+        };
+        assert_eq!(
+            parse("\"7.2\""),
+            Some(Some(Expected::Position { epoch: 7, seq: 2 }))
+        );
+        assert_eq!(parse("\"x.2\""), None);
     }
 }

@@ -10,9 +10,9 @@ use axum::middleware::{self, Next};
 use axum::routing::{get, post};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    AdoptRequest, Answer, CatalogueRequest, DialRequest, EventsRequest, ExportRequest,
-    ImportRequest, PubliccodeRequest, PublishRequest, ReadRequest, Source, TrustRequest,
-    VersionData, VouchRequest, WithdrawRequest,
+    AcknowledgeRequest, AdoptRequest, Answer, CatalogueRequest, DialRequest, EventsRequest,
+    ExportRequest, ImportRequest, PubliccodeRequest, PublishRequest, ReadRequest, Source,
+    TrustRequest, VersionData, VouchRequest, WithdrawRequest,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -40,6 +40,7 @@ pub(super) fn all<S: Service>(shared: Arc<Shared<S>>, places: Places) -> Router 
             post(publish::<S>).layer(DefaultBodyLimit::max(DRAFTS_BYTES_MAX)),
         )
         .route("/v1/withdraw", post(withdraw::<S>))
+        .route("/v1/acknowledge", post(acknowledge::<S>))
         .route("/v1/adopt", post(adopt::<S>))
         .route("/v1/vouch", post(vouch::<S>))
         .route("/v1/trust", post(set_trust::<S>))
@@ -79,10 +80,7 @@ fn questions<S: Service>(service: Arc<S>) -> Router<Arc<Shared<S>>> {
         .route("/v1/events", get(changes::<S>))
         .route("/v1/export", get(export::<S>))
         .route("/v1/export/dcat", get(catalogue::<S>))
-        .route(
-            "/v1/publishers/{county}/equivocations",
-            get(equivocations::<S>),
-        )
+        .route("/v1/publishers/{county}/conflict", get(conflict::<S>))
         .route("/v1/entries/{county}/{slug}/proof", get(proof::<S>))
         .route(
             "/v1/entries/{county}/{slug}/publiccode",
@@ -98,7 +96,7 @@ fn questions<S: Service>(service: Arc<S>) -> Router<Arc<Shared<S>>> {
         )
         .route("/v1/publishers/{county}/head", get(head::<S>))
         .route("/v1/publishers/{county}/leaves", get(leaves::<S>))
-        .route("/v1/publishers/{county}/events", get(events::<S>))
+        .route("/v1/publishers/{county}/inception", get(inception::<S>))
         .route("/v1/bytes/{digest}", get(bytes::<S>))
 }
 
@@ -179,15 +177,6 @@ async fn changes<S: Service>(State(shared): Owned<S>, uri: Uri) -> Reply {
     }
 }
 
-async fn equivocations<S: Service>(State(shared): Owned<S>, Path(county): Path<String>) -> Reply {
-    reply::cbor(
-        shared
-            .service
-            .signed_bytes(county, SignedBytes::Equivocations)
-            .await,
-    )
-}
-
 async fn proof<S: Service>(State(shared): Owned<S>, Path(place): Path<(String, String)>) -> Reply {
     reply::cbor(shared.service.proof(reference(place)).await)
 }
@@ -247,11 +236,20 @@ async fn leaves<S: Service>(State(shared): Owned<S>, Path(county): Path<String>)
     )
 }
 
-async fn events<S: Service>(State(shared): Owned<S>, Path(county): Path<String>) -> Reply {
+async fn inception<S: Service>(State(shared): Owned<S>, Path(county): Path<String>) -> Reply {
     reply::cbor(
         shared
             .service
-            .signed_bytes(county, SignedBytes::Events)
+            .signed_bytes(county, SignedBytes::Inception)
+            .await,
+    )
+}
+
+async fn conflict<S: Service>(State(shared): Owned<S>, Path(county): Path<String>) -> Reply {
+    reply::cbor(
+        shared
+            .service
+            .signed_bytes(county, SignedBytes::Conflict)
             .await,
     )
 }
@@ -321,6 +319,13 @@ async fn vouch<S: Service>(State(shared): Owned<S>, headers: HeaderMap, body: By
         }
     };
     written(&shared, "vouch", &headers, &body, make).await
+}
+
+async fn acknowledge<S: Service>(State(shared): Owned<S>, body: Bytes) -> Reply {
+    match read::<AcknowledgeRequest>(&body) {
+        Ok(request) => reply::json(shared.service.acknowledge(request).await),
+        Err(failure) => reply::failed(&failure),
+    }
 }
 
 async fn set_trust<S: Service>(State(shared): Owned<S>, body: Bytes) -> Reply {

@@ -10,12 +10,12 @@ use crate::derived::KnownPublisher;
 /// Returns the names of an entry's publisher, Land, kind, topics, audience, licence and programmes.
 pub(super) fn of(publisher: &KnownPublisher, entry: &Entry, programmes: &[Entry]) -> String {
     let (name, slug) = (publisher.name(), publisher.slug());
-    let ags = publisher.log.ags().map(|ags| ags.to_string());
+    let ags = publisher.identity.ags().map(|ags| ags.to_string());
     let mut labels = vec![&*name, &slug];
     labels.extend(ags.as_deref());
     if let Some(county) = publisher.county() {
         labels.extend([county.land(), land_abbreviation(county.land_code())]);
-        labels.extend((publisher.log.class() == Class::County).then(|| county.designation()));
+        labels.extend((publisher.identity.class() == Class::County).then(|| county.designation()));
     }
     labels.extend(
         entry

@@ -1,6 +1,6 @@
 //! Who can found a network, and what its file says afterwards.
 
-use kreisnetz_identity::{RootSet, SecretKey, Signed, Timestamp, sign_event};
+use kreisnetz_identity::SecretKey;
 
 use super::*;
 
@@ -21,43 +21,20 @@ fn identity(
     ags: Option<&str>,
     name: &str,
     seed: u8,
-) -> IdentityLog {
-    let keys: Vec<SecretKey> = (0..3)
-        .map(|place| SecretKey::from_seed(&[seed.wrapping_mul(7).wrapping_add(place); 32]))
-        .collect();
-    let next: Vec<_> = (0..3)
-        .map(|place| {
-            SecretKey::from_seed(&[seed.wrapping_mul(7).wrapping_add(100 + place); 32]).public()
-        })
-        .collect();
-    let set = RootSet::new(
-        keys.iter().map(SecretKey::public).collect::<Vec<_>>(),
-        2,
-        next,
-        2,
-    );
+) -> Identity {
+    let key = SecretKey::from_seed(&[seed; 32]);
     let ags = ags.map(|ags| ags.parse().unwrap());
-    let inception = kreisnetz_identity::Inception::new(
-        class,
-        ags,
-        name.to_owned(),
-        network.file.id(),
-        Timestamp::from_seconds(1_795_439_111),
-        set,
-    );
-    let event = kreisnetz_identity::Event::Inception(Box::new(inception));
-    let bytes = sign_event(&event, &keys.iter().collect::<Vec<_>>());
-    IdentityLog::begin(Signed::parse(&bytes).unwrap(), network.file.id()).unwrap()
+    Identity::create(network.file.id(), class, ags, name, &[&key], 1).unwrap()
 }
 
-fn county_of(network: &NetworkFileText, ags: &str, seed: u8) -> IdentityLog {
+fn county_of(network: &NetworkFileText, ags: &str, seed: u8) -> Identity {
     identity(network, Class::County, Some(ags), "Wie er sich nennt", seed)
 }
 
 #[test]
 fn three_counties_of_two_laender_found_a_network_and_its_digits_are_those_of_all_of_them() {
     let network = begun_with(1);
-    let logs = [
+    let founders = [
         county_of(&network, "05558", 1),
         county_of(&network, "03360", 2),
         county_of(&network, "03354", 3),
@@ -66,7 +43,7 @@ fn three_counties_of_two_laender_found_a_network_and_its_digits_are_those_of_all
     let address = format!("/ip4/198.51.100.7/udp/4480/quic-v1/p2p/{peer}");
     let founded = add_founders(
         &network,
-        &logs,
+        &founders,
         &[
             format!("uelzen={address}"),
             format!("05558=/dns4/kn.coesfeld.example/tcp/4480/p2p/{peer}"),
@@ -99,14 +76,17 @@ fn three_counties_of_two_laender_found_a_network_and_its_digits_are_those_of_all
 #[test]
 fn who_brings_the_identities_in_another_order_gets_the_same_file() {
     let network = begun_with(1);
-    let mut logs = vec![
+    let mut founders = vec![
         county_of(&network, "05558", 1),
         county_of(&network, "03360", 2),
         county_of(&network, "03354", 3),
     ];
-    let first = add_founders(&network, &logs, &[]).unwrap();
-    logs.reverse();
-    assert_eq!(add_founders(&network, &logs, &[]).unwrap().text, first.text);
+    let first = add_founders(&network, &founders, &[]).unwrap();
+    founders.reverse();
+    assert_eq!(
+        add_founders(&network, &founders, &[]).unwrap().text,
+        first.text
+    );
 }
 
 #[test]
@@ -132,11 +112,11 @@ fn fewer_than_a_quorum_of_two_laender_found_nothing() {
         );
     }
     // A partner founds with them, but is none of the three.
-    let mut logs = of(&["05558", "03360"]);
-    logs.push(identity(&network, Class::Partner, None, "Zweckverband", 9));
-    assert!(add_founders(&network, &logs, &[]).is_err());
-    logs.push(county_of(&network, "03354", 4));
-    let founded = add_founders(&network, &logs, &[]).unwrap();
+    let mut founders = of(&["05558", "03360"]);
+    founders.push(identity(&network, Class::Partner, None, "Zweckverband", 9));
+    assert!(add_founders(&network, &founders, &[]).is_err());
+    founders.push(county_of(&network, "03354", 4));
+    let founded = add_founders(&network, &founders, &[]).unwrap();
     assert_eq!(founded.file.founders().last().unwrap().ags, None);
     assert!(founded.text.contains("# Zweckverband\n"));
 }
@@ -175,7 +155,7 @@ fn two_identities_of_one_county_and_one_of_another_network_are_refused() {
 #[test]
 fn an_address_belongs_to_a_founder_and_names_its_peer() {
     let network = begun_with(1);
-    let logs = [
+    let founders = [
         county_of(&network, "05558", 1),
         county_of(&network, "03360", 2),
         county_of(&network, "03354", 3),
@@ -187,7 +167,7 @@ fn an_address_belongs_to_a_founder_and_names_its_peer() {
         &format!("loerrach=/ip4/198.51.100.7/tcp/4480/p2p/{peer}"),
     ] {
         assert_eq!(
-            add_founders(&network, &logs, &[wrong.to_owned()])
+            add_founders(&network, &founders, &[wrong.to_owned()])
                 .unwrap_err()
                 .slug(),
             ErrorCode::Usage,

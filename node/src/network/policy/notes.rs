@@ -5,10 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Span;
 use jiff::civil::Date;
-use kreisnetz_api::{PendingData, PendingNote, PendingStanding, TrustData};
+use kreisnetz_api::{PendingData, PendingNote, TrustData};
 
-/// Days after which a request is no longer shown that nobody answered and nobody vouched for.
-const UNANSWERED_DAYS: i64 = 90;
 /// Days for which a request is put off.
 const LATER_DAYS: i64 = 30;
 
@@ -37,8 +35,7 @@ impl Notes {
             .map(Into::into);
     }
 
-    /// Takes out of a list what was put off or ignored, and what nobody answered for long; counted
-    /// they are all the same.
+    /// Removes postponed and ignored requests from a list, and counts them.
     pub fn sift(&self, data: &mut PendingData, own: &str, today: Date) {
         let before = data.items.len();
         data.items
@@ -47,9 +44,7 @@ impl Notes {
     }
 
     fn is_hidden(&self, item: &PendingNote, today: Date) -> bool {
-        self.ignored.contains(&item.id)
-            || self.later.get(&item.id).is_some_and(|day| *day > today)
-            || is_stale(item, today)
+        self.ignored.contains(&item.id) || self.later.get(&item.id).is_some_and(|day| *day > today)
     }
 }
 
@@ -58,56 +53,38 @@ pub(super) fn later(today: Date) -> Date {
     today.saturating_add(Span::new().days(LATER_DAYS))
 }
 
-fn is_stale(item: &PendingNote, today: Date) -> bool {
-    let is_open = item.standing == PendingStanding::Pending && item.vouchers.is_empty();
-    let last_day = item.first_seen.map(|seen| {
-        seen.date()
-            .saturating_add(Span::new().days(UNANSWERED_DAYS))
-    });
-    is_open && last_day.is_some_and(|last| last < today)
-}
-
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
 
-    fn row(id: &str, seen: &str) -> PendingNote {
+    fn row(id: &str) -> PendingNote {
         serde_json::from_value(serde_json::json!({
-            "id": id, "publisher": null, "check_digits": "", "standing": "pending", "since": null, "first_seen": seen, "held_by": null,
+            "id": id, "publisher": null, "check_digits": "", "standing": "pending", "since": null, "held_by": null,
             "vouchers": [], "lacks": [], "next": null,
         }))
         .unwrap()
     }
 
     #[test]
-    fn a_request_is_shown_until_it_is_put_off_or_nobody_has_answered_it_for_ninety_days() {
+    fn hides_ignored_and_postponed_requests() {
         let notes = Notes {
             ignored: ["ignored".to_owned()].into(),
             later: [("later".to_owned(), "2026-12-24".parse().unwrap())].into(),
             ..Notes::default()
         };
         let left = |today: &str| {
-            let rows = ["new", "ignored", "later"].map(|id| row(id, "2026-11-01"));
             let mut data = PendingData {
-                items: rows
-                    .into_iter()
-                    .chain([row("own", "2020-01-01"), row("old", "2026-08-29")])
-                    .collect(),
+                items: ["new", "ignored", "later", "own"].map(row).into(),
                 hidden: 0,
             };
             notes.sift(&mut data, "own", today.parse().unwrap());
-            assert_eq!(data.items.len() as u64 + data.hidden, 5);
+            assert_eq!(data.items.len() as u64 + data.hidden, 4);
             data.items
                 .into_iter()
                 .map(|item| item.id)
                 .collect::<Vec<_>>()
         };
-        assert_eq!(
-            left("2026-11-27"),
-            ["new", "own", "old"],
-            "on the ninetieth day it is still there"
-        );
         assert_eq!(left("2026-11-28"), ["new", "own"]);
         assert_eq!(left("2026-12-24"), ["new", "later", "own"]);
         assert_eq!(

@@ -212,11 +212,6 @@ fn the_material_of_a_training_can_be_fetched_where_its_asset_is() {
         "{turtle}"
     );
     assert!(turtle.contains("licenses/cc-by/4.0"), "{turtle}");
-    world.contradict(UELZEN);
-    assert!(
-        export(&world, of("de3")).contains(":ehrenamt>"),
-        "what Uelzen's catalog lacks for now takes nothing from another one"
-    );
 }
 
 #[test]

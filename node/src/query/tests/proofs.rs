@@ -6,7 +6,9 @@ use kreisnetz_catalog::{Change, Proof, ProvenClaim, Sight};
 use kreisnetz_store::WitnessKept;
 
 use super::world::{COESFELD, DAY, DUELMEN, LUECHOW, START, UELZEN, World};
+use crate::config::Config;
 use crate::query::proof_report;
+use crate::service::StoppedNode;
 use crate::storage::{WitnessTaken, keep_witness};
 
 /// The node of Coesfeld in a network of three, which holds kuubu of Uelzen.
@@ -89,12 +91,12 @@ fn the_word_of_a_stranger_of_oneself_and_about_a_stranger_is_not_kept() {
 }
 
 #[test]
-fn a_word_that_does_not_hold_blames_its_bringer_and_an_unknown_identity_is_asked_for() {
+fn an_invalid_witness_is_blamed_and_an_unknown_one_ignored() {
     let mut world = world();
     let mut elsewhere = super::proofs::world();
     let good = elsewhere.word(LUECHOW, UELZEN, 2).encode();
     let unknown = brought(&mut world, &good);
-    assert_eq!(unknown, WitnessTaken::NeedsIdentity(world.id(LUECHOW)));
+    assert_eq!(unknown, WitnessTaken::Irrelevant);
     world.word(LUECHOW, UELZEN, 2);
     let mut bad = good.clone();
     *bad.last_mut().unwrap() ^= 1;
@@ -160,11 +162,9 @@ fn a_file_is_valid_with_the_right_digits_and_invalid_with_those_of_another() {
     let catalogs = world.catalogs(9);
     let bytes = catalogs.proof("uelzen/kuubu").unwrap();
     let digits = |ags| world.id(ags).check_digits().to_string().replace(' ', "");
-    let now = START.plus(9 * DAY);
-    let verify =
-        |digits: Option<&str>, now| proof_report::verify("kuubu.proof", &bytes, digits, now, "de");
+    let verify = |digits: Option<&str>| proof_report::verify("kuubu.proof", &bytes, digits, "de");
     let compared = |digits: Option<&str>| {
-        let file = verify(digits, now);
+        let file = verify(digits);
         (file.state, file.digits)
     };
     assert_eq!(compared(None), (FileState::Valid, DigitsState::Unchecked));
@@ -177,21 +177,28 @@ fn a_file_is_valid_with_the_right_digits_and_invalid_with_those_of_another() {
         compared(Some(others.as_str())),
         (FileState::Invalid, DigitsState::Different)
     );
-    let shown = verify(None, now).shown.unwrap();
-    assert_eq!(
-        (
-            shown.reference.as_str(),
-            shown.publisher.slug.as_str(),
-            shown.signed.expired
-        ),
-        ("uelzen/kuubu", "uelzen", false)
-    );
-    assert!(
-        verify(None, START.plus(31 * DAY))
-            .shown
-            .unwrap()
-            .signed
-            .expired,
-        "its time is up, it still holds"
-    );
+    assert_eq!(verify(None).shown.unwrap().reference, "uelzen/kuubu");
+}
+
+#[tokio::test]
+async fn signatures_of_replaced_keys_are_marked_and_not_counted() {
+    let mut world = world();
+    let word = world.word(LUECHOW, UELZEN, 2);
+    brought(&mut world, &word.encode());
+    let bytes = world.catalogs(9).proof("uelzen/kuubu").unwrap();
+    let superseded = async |world: &World| {
+        let (_kept, home) = world.killed();
+        let node = StoppedNode::open(&home, world.network.clone(), &Config::default(), START);
+        let mut shown = proof_report::verify("x", &bytes, None, "en").shown.unwrap();
+        crate::service::mark_superseded(&mut shown, &node.unwrap())
+            .await
+            .unwrap();
+        (shown.signed.superseded, shown.witnesses[0].superseded)
+    };
+    assert_eq!(superseded(&world).await, (false, false));
+    world.recover(LUECHOW, 3);
+    assert_eq!(superseded(&world).await, (false, true));
+    assert_eq!(witnesses(&world), Some(0));
+    world.recover(UELZEN, 3);
+    assert_eq!(superseded(&world).await, (true, true));
 }

@@ -171,8 +171,8 @@ fn show_gives_the_entry_its_fields_and_the_head_that_signs_it() {
     assert_eq!(data.body["software"]["platforms"], json!(["web"]));
     assert_eq!(data.links[0].url.as_untrusted(), "https://kuubu.example");
     assert_eq!(
-        (data.signed.epoch, data.signed.seq, data.signed.expires),
-        (1, 1, at(30))
+        (data.signed.epoch, data.signed.seq, data.signed.issued),
+        (1, 1, at(0))
     );
     assert_eq!(data.versions[0].version, Some(Foreign::from("2.1.0")));
     for reference in [
@@ -539,7 +539,7 @@ fn own_adoptions_tell_what_they_cost_and_that_a_newer_version_is_there() {
 }
 
 #[test]
-fn an_entry_whose_head_has_run_out_is_stale_and_hidden_until_asked_for() {
+fn entries_of_a_silent_publisher_are_stale_and_hidden() {
     let world = World::with_kuubu();
     let late = world.catalogs(31);
     assert_eq!(
@@ -646,14 +646,9 @@ fn the_bytes_of_a_catalog_give_the_root_of_its_head() {
         merkle_root(leaves.iter().map(Leaf::encode)),
         head.claims().root
     );
-    let events: Vec<serde_bytes::ByteBuf> =
-        kreisnetz_canonical::decode(&catalogs.events_cbor("uelzen").unwrap(), 65_536).unwrap();
-    let log = kreisnetz_identity::IdentityLog::read(
-        events.iter().map(|event| event.as_slice()),
-        world.network.id(),
-    )
-    .unwrap();
-    assert_eq!(log.publisher(), world.id(UELZEN));
+    let inception = catalogs.signed_bytes("uelzen", crate::query::SignedBytes::Inception);
+    let identity = kreisnetz_identity::Identity::verify(&inception.unwrap(), world.network.id());
+    assert_eq!(identity.unwrap().publisher(), world.id(UELZEN));
     let entry = leaves.iter().find_map(Leaf::entry).unwrap().0;
     assert_eq!(
         kreisnetz_identity::Digest::of(&catalogs.entry_bytes(&entry).unwrap()),

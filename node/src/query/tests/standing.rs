@@ -3,8 +3,7 @@
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Level, NodeState, OwnHead, PeersRequest, SearchRequest, Source, StatusData, StatusRequest,
-    Unreached,
+    Level, NodeState, PeersRequest, SearchRequest, Source, StatusData, StatusRequest, Unreached,
 };
 use kreisnetz_catalog::admission::Policy;
 
@@ -19,13 +18,12 @@ use crate::service::{Reading as _, StoppedNode};
 pub(super) const VIEW: NetworkView = NetworkView {
     uptime_seconds: 3600,
     connected: 2,
+    connected_members: 2,
     known: 5,
     lonely_seconds: 0,
     unreached: Vec::new(),
     proxy: None,
     held_by: Some(2),
-    own_head: OwnHead::Confirmed,
-    own_line: None,
     reconciled_at: Some(START),
     clock: None,
     traffic: kreisnetz_api::TrafficStatus {
@@ -37,7 +35,6 @@ pub(super) const VIEW: NetworkView = NetworkView {
     },
     failed: Vec::new(),
     lost_files: Vec::new(),
-    signing_key: None,
     space: Space::Plenty,
     changed_settings: Some(ChangedSettings {
         to_reload: Vec::new(),
@@ -103,6 +100,7 @@ fn a_node_with_peers_is_ready_and_one_without_them_for_long_is_not() {
 
     let lonely = NetworkView {
         connected: 0,
+        connected_members: 0,
         lonely_seconds: 120,
         ..VIEW
     };
@@ -115,14 +113,6 @@ fn a_node_with_peers_is_ready_and_one_without_them_for_long_is_not() {
         })
         .state,
         NodeState::Ready
-    );
-    assert_eq!(
-        status_of(NetworkView {
-            own_head: OwnHead::Conflict,
-            ..VIEW
-        })
-        .state,
-        NodeState::NotReady
     );
 }
 
@@ -141,6 +131,7 @@ fn a_county_that_reaches_nobody_is_told_why_and_what_helps() {
     let told = |unreached: &[Unreached], proxy: Option<&str>| {
         let alone = NetworkView {
             connected: 0,
+            connected_members: 0,
             lonely_seconds: 120,
             unreached: unreached.to_vec(),
             proxy: proxy.map(str::to_owned),
@@ -173,8 +164,8 @@ fn a_county_that_reaches_nobody_is_told_why_and_what_helps() {
 }
 
 #[test]
-fn lag_and_the_end_of_the_key_are_warned_of() {
-    let world = World::with_kuubu();
+fn warns_of_lag_and_silence() {
+    let mut world = World::with_kuubu();
     let late = status(&world, &world.catalogs(2), Some(&VIEW));
     assert_eq!(
         (late.state, warnings(&late)),
@@ -184,11 +175,10 @@ fn lag_and_the_end_of_the_key_are_warned_of() {
         reconciled_at: Some(START.plus(days * DAY)),
         ..VIEW
     };
-    assert_eq!(
-        warnings(&status(&world, &world.catalogs(121), Some(&fresh(121)))),
-        ["key_expiring"]
-    );
-    assert!(warnings(&status(&world, &world.catalogs(119), Some(&fresh(119)))).is_empty());
+    world.publish(COESFELD, Vec::new());
+    let after = |days| status(&world, &world.catalogs(days), Some(&fresh(days)));
+    assert!(warnings(&after(30)).is_empty());
+    assert_eq!(warnings(&after(31)), ["silent"]);
 }
 
 #[test]
@@ -395,23 +385,16 @@ async fn the_command_line_asks_a_stopped_home_as_it_asks_a_node() {
 }
 
 #[test]
-fn a_node_with_another_key_than_the_delegated_one_and_without_its_files_is_not_ready() {
+fn lost_files_and_a_missing_key_are_errors() {
     let world = World::with_kuubu();
-    let other = kreisnetz_identity::SecretKey::from_seed(&[99; 32]).public();
-    let told =
-        |view: NetworkView| warnings(&status(&world, &world.catalogs(0), Some(&view))).join(" ");
+    let view = NetworkView {
+        lost_files: vec!["store.redb".to_owned()],
+        ..VIEW
+    };
+    std::fs::remove_dir_all(world.home().keys()).unwrap();
+    let status = status(&world, &world.catalogs(0), Some(&view));
     assert_eq!(
-        told(NetworkView {
-            signing_key: Some(other),
-            ..VIEW
-        }),
-        "key_other"
-    );
-    assert_eq!(
-        told(NetworkView {
-            lost_files: vec!["store.redb".to_owned()],
-            ..VIEW
-        }),
-        "files_lost"
+        (status.state, warnings(&status)),
+        (NodeState::NotReady, vec!["files_lost", "key_missing"])
     );
 }

@@ -1,21 +1,19 @@
 //! A few publishers with their keys, and one node's store of their catalogs.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 use std::sync::Arc;
 
 use kreisnetz_api::{Answer, Moment, SearchData, SearchRequest, Source};
 use kreisnetz_catalog::{
-    Author, Change, Delta, Equivocation, Founder, FrontierItem, Head, HeadClaims, NetworkFile,
-    Position, Revision, Since, VerifiedWitness, parse_head, seen_root, sign_head,
-    verify_standing_head,
+    Change, Conflict, Delta, Founder, FrontierItem, Head, LeafTree, NetworkFile, Revision, Since,
+    VerifiedUpdate, VerifiedWitness, parse_head, seen_root, verify_head,
 };
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_identity::{
-    Ags, Class, Delegation, Digest, Event, IdentityLog, Inception, PublisherId, Revocation,
-    RevocationReason, RootSet, SecretKey, Signed, Term, Timestamp, sign_event,
+    Ags, Class, Digest, FIRST_EPOCH, Identity, PublisherId, SecretKey, Signer, Timestamp, Verified,
+    cose, next_epoch,
 };
-use kreisnetz_store::{Incarnation, Store};
+use kreisnetz_store::{Publication, Store};
 use tempfile::TempDir;
 
 use crate::derived::{MembershipView, derive};
@@ -49,7 +47,7 @@ pub(super) struct World {
     pub(super) store: Store,
     pub(super) network: NetworkFile,
     own: &'static str,
-    publishers: BTreeMap<&'static str, (IdentityLog, SecretKey)>,
+    publishers: BTreeMap<&'static str, Signer>,
 }
 
 impl World {
@@ -64,26 +62,21 @@ impl World {
             .chain(founders)
             .copied()
         {
-            publishers.insert(ags, identity(ags, &bare));
+            publishers.insert(ags, signer(ags, &bare));
         }
         let founder = |ags: &&str| Founder {
             ags: None,
-            publisher: publishers[ags].0.publisher(),
+            publisher: publishers[ags].publisher(),
             addresses: Vec::new(),
         };
         let network = with_founders(&bare, founders.iter().map(founder).collect());
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
-        let mut store = Store::create(
-            &home.store(),
-            network.id(),
-            Incarnation::from_bytes([7; 16]),
-        )
-        .unwrap();
-        store.put_events(&publishers[own].0).unwrap();
-        store.set_own(&publishers[own].0.publisher()).unwrap();
+        let mut store = Store::create(&home.store(), network.id()).unwrap();
+        store.put_identity(publishers[own].identity()).unwrap();
+        store.set_own(&publishers[own].publisher()).unwrap();
         std::fs::create_dir_all(home.keys()).unwrap();
-        std::fs::write(home.signing_key(), "").unwrap();
+        home.write_signer(&publishers[own]).unwrap();
         Self {
             folder,
             store,
@@ -105,48 +98,77 @@ impl World {
     }
 
     pub(super) fn id(&self, ags: &str) -> PublisherId {
-        self.publishers[ags].0.publisher()
+        self.publishers[ags].publisher()
     }
 
-    /// Signs a next head with these changes, a day after the one before, and stores it as if it had
-    /// been pulled.
+    /// Signs and stores the next head with these changes, a day after the one before.
     pub(super) fn publish(&mut self, ags: &str, changes: Vec<Change>) {
-        let (log, key) = &self.publishers[ags];
-        self.store.put_events(log).unwrap();
-        let held = self.store.reader().leaves(&log.publisher()).unwrap();
-        let before = self.store.reader().head(&log.publisher()).unwrap();
-        let seq = before.as_ref().map_or(0, |head| head.seq) + 1;
-        let revision = Revision::of(&held, changes, seq, 0).unwrap();
-        let issued = START.plus((seq - 1) * DAY);
-        let head = Head::new(HeadClaims {
-            position: Position { epoch: 1, seq },
-            prev: before.map(|head| head.digest()),
-            revision: revision.summary(),
-            issued,
-            expires: issued.plus(30 * DAY),
-            seen_root: seen_root(&[]),
-            identity: Author::from(log),
-        });
-        let head = verify_standing_head(parse_head(&sign_head(&head, key)).unwrap(), log).unwrap();
-        let since = if seq == 1 {
-            Since::Nothing
-        } else {
-            Since::Held(seq - 1)
-        };
-        let (mut leaves, entries) = revision.into_delta_parts();
-        leaves.sort();
-        let update = Delta {
-            head,
-            since,
-            leaves,
-            entries,
-        }
-        .verify(&held, |_| None)
-        .unwrap();
-        self.store.put(&update).unwrap();
+        let issued = self.head(ags).map_or(START, |head| head.issued.plus(DAY));
+        self.publish_at(ags, changes, issued);
+    }
+
+    pub(super) fn publish_at(&mut self, ags: &str, changes: Vec<Change>, issued: Timestamp) {
+        let signer = &self.publishers[ags];
         if ags == self.own {
+            let seen = Vec::new();
+            let publication = Publication {
+                changes,
+                issued,
+                seen,
+            };
+            kreisnetz_store::publish(&mut self.store, signer, publication).unwrap();
             self.keep_adopted();
+        } else {
+            self.store.put_identity(signer.identity()).unwrap();
+            let update = self.sign_next(ags, changes, issued);
+            self.store.put(&update).unwrap();
         }
+    }
+
+    fn head(&self, ags: &str) -> Option<Verified<Head>> {
+        self.store.reader().head(&self.id(ags)).unwrap()
+    }
+
+    fn leaves(&self, ags: &str) -> LeafTree {
+        LeafTree::new(&self.store.reader().leaves(&self.id(ags)).unwrap())
+    }
+
+    fn sign_next(&self, ags: &str, changes: Vec<Change>, issued: Timestamp) -> VerifiedUpdate {
+        let revision = Revision::after(self.head(ags).as_ref(), &self.leaves(ags), changes, 0);
+        self.sign(ags, revision.unwrap(), issued)
+    }
+
+    fn sign(&self, ags: &str, revision: Revision, issued: Timestamp) -> VerifiedUpdate {
+        let entry = |digest: &Digest| self.store.reader().entry(digest).unwrap();
+        let (signer, held) = (&self.publishers[ags], self.leaves(ags));
+        revision
+            .sign(signer, issued, seen_root(&[]), &held, entry)
+            .unwrap()
+    }
+
+    /// Receives an own head that was signed elsewhere with the current key.
+    pub(super) fn steal(&mut self, changes: Vec<Change>, issued: Timestamp) {
+        let update = self.sign_next(self.own, changes, issued);
+        let delta = Delta {
+            head: update.head().clone(),
+            since: Since::Nothing,
+            leaves: update.leaves().to_vec(),
+            entries: update.entries().values().cloned().collect(),
+        };
+        let signer = &self.publishers[self.own];
+        kreisnetz_store::repair(&mut self.store, signer, delta, START, Vec::new()).unwrap();
+    }
+
+    /// Stores the unchanged catalog under a new epoch. The key in the home stays the old one.
+    pub(super) fn recover(&mut self, ags: &'static str, days: u64) {
+        let (old, now) = (&self.publishers[ags], START.plus(days * DAY));
+        let epoch = next_epoch(now, Some(old.epoch()));
+        let identity = Arc::clone(old.identity());
+        let signer = Signer::delegate(identity, &[&key_of(ags, 1)], key_of(ags, 3), epoch);
+        self.publishers.insert(ags, signer.unwrap());
+        let revision = Revision::first_of_epoch(self.leaves(ags).leaves(), Vec::new());
+        let update = self.sign(ags, revision.unwrap(), now);
+        self.store.put(&update).unwrap();
     }
 
     /// Keeps what the own adoptions name, as the storage thread does.
@@ -178,76 +200,24 @@ impl World {
             .unwrap();
     }
 
-    /// Signs a second head for the place of the newest one, as a cloned machine would, and keeps
-    /// the proof.
-    pub(super) fn contradict(&mut self, ags: &str) -> Equivocation {
-        let (log, key) = &self.publishers[ags];
-        let newest = self.store.reader().head(&log.publisher()).unwrap().unwrap();
+    /// Signs a second head with the number of the newest one, and stores the conflict.
+    pub(super) fn fork(&mut self, ags: &str) -> Conflict {
+        let newest = self.head(ags).unwrap();
         let mut rival = Head::clone(&newest);
         rival.seen_root = Digest::of(b"elsewhere");
-        let rival =
-            verify_standing_head(parse_head(&sign_head(&rival, key)).unwrap(), log).unwrap();
-        let proof = self.store.reader().contradiction(&rival).unwrap().unwrap();
-        self.store
-            .put_equivocation(&proof, newest.issued.plus(DAY))
-            .unwrap();
-        proof
+        let conflict = Conflict::of(&newest, &signed(&rival, &self.publishers[ags])).unwrap();
+        assert!(self.store.put_conflict(&conflict).unwrap());
+        conflict
     }
 
-    /// Opens an epoch whose root event resolves both heads of a proof.
-    pub(super) fn resolve(&mut self, ags: &'static str, proof: &Equivocation) {
-        let (log, key) = self.publishers.get_mut(ags).unwrap();
-        let term = Term {
-            not_before: START,
-            not_after: START.plus(180 * DAY),
-        };
-        let mut delegation = Delegation::new(log, key.public(), proof.epoch() + 1, term, START);
-        delegation.resolves = proof.heads().iter().map(|head| head.digest()).collect();
-        let signed = sign_event(
-            &Event::Delegation(Box::new(delegation)),
-            &[&key_of(ags, 1), &key_of(ags, 2), key],
-        );
-        log.extend(Signed::parse(&signed).unwrap()).unwrap();
-        self.store.put_events(log).unwrap();
-    }
-
-    /// Revokes the signing key, so that no head of it stands.
-    pub(super) fn revoke(&mut self, ags: &'static str) {
-        let (log, key) = self.publishers.get_mut(ags).unwrap();
-        let revocation = Revocation::new(log, key.public(), None, RevocationReason::Stolen, START);
-        let signed = sign_event(
-            &Event::Revocation(Box::new(revocation)),
-            &[&key_of(ags, 1), &key_of(ags, 2)],
-        );
-        log.extend(Signed::parse(&signed).unwrap()).unwrap();
-        self.store.put_events(log).unwrap();
-    }
-
-    /// Signs a head of one publisher that saw the newest of another, stores its identity alone, and
-    /// returns its word.
+    /// Returns a witness of another publisher's newest head, and stores only the witness's identity.
     pub(super) fn word(&mut self, ags: &str, about: &str, days: u64) -> VerifiedWitness {
-        let (log, key) = &self.publishers[ags];
-        self.store.put_events(log).unwrap();
-        let subject = &self.publishers[about].0;
-        let newest = self
-            .store
-            .reader()
-            .head(&subject.publisher())
-            .unwrap()
-            .unwrap();
-        let item = FrontierItem::of(&newest, subject);
-        let issued = START.plus(days * DAY);
-        let head = Head::new(HeadClaims {
-            position: Position { epoch: 1, seq: 1 },
-            prev: None,
-            revision: Revision::of(&[], Vec::new(), 1, 0).unwrap().summary(),
-            issued,
-            expires: issued.plus(30 * DAY),
-            seen_root: seen_root(&[item]),
-            identity: Author::from(log),
-        });
-        let head = verify_standing_head(parse_head(&sign_head(&head, key)).unwrap(), log).unwrap();
-        VerifiedWitness::of(head, &[item], &subject.publisher()).unwrap()
+        let signer = &self.publishers[ags];
+        self.store.put_identity(signer.identity()).unwrap();
+        let item = FrontierItem::of(&self.head(about).unwrap());
+        let mut head = Head::first(signer, START.plus(days * DAY));
+        head.seen_root = seen_root(&[item]);
+        VerifiedWitness::of(signed(&head, signer), &[item], &item.publisher).unwrap()
     }
 
     /// Returns the reference to an entry as it is now.
@@ -300,10 +270,8 @@ impl World {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         std::fs::create_dir_all(home.keys()).unwrap();
-        let files: [fn(&Home) -> PathBuf; 2] = [Home::store, Home::signing_key];
-        for file in files {
-            std::fs::copy(file(&self.home()), file(&home)).unwrap();
-        }
+        std::fs::copy(self.home().store(), home.store()).unwrap();
+        home.write_signer(&self.publishers[self.own]).unwrap();
         (folder, home)
     }
 }
@@ -351,15 +319,13 @@ fn key_of(ags: &str, purpose: u8) -> SecretKey {
     SecretKey::from_seed(&seed)
 }
 
-fn identity(ags: &str, network: &NetworkFile) -> (IdentityLog, SecretKey) {
-    let key = |purpose: u8| key_of(ags, purpose);
-    let (roots, next, signing) = ([key(1), key(2), key(3)], [key(4), key(5), key(6)], key(7));
-    let set = RootSet::new(
-        roots.iter().map(SecretKey::public),
-        2,
-        next.iter().map(SecretKey::public),
-        2,
-    );
+fn signed(head: &Head, signer: &Signer) -> Verified<Head> {
+    let head = parse_head(&cose::sign1(head, signer.key())).unwrap();
+    verify_head(head, signer.identity()).unwrap()
+}
+
+fn signer(ags: &str, network: &NetworkFile) -> Signer {
+    let (root, key) = (key_of(ags, 1), key_of(ags, 2));
     let name = match ags {
         SUDERBURG => format!("=evil\"><script>\u{202e}{}", "W".repeat(150)),
         _ => format!("Probe {}", ags.trim_end_matches('b')),
@@ -370,21 +336,6 @@ fn identity(ags: &str, network: &NetworkFile) -> (IdentityLog, SecretKey) {
     } else {
         Class::County
     };
-    let inception = Inception::new(class, Some(ags), name, network.id(), START, set);
-    let signed = sign_event(
-        &Event::Inception(Box::new(inception)),
-        &roots.iter().collect::<Vec<_>>(),
-    );
-    let mut log = IdentityLog::begin(Signed::parse(&signed).unwrap(), network.id()).unwrap();
-    let term = Term {
-        not_before: START,
-        not_after: START.plus(180 * DAY),
-    };
-    let delegation = Delegation::new(&log, signing.public(), 1, term, START);
-    let signed = sign_event(
-        &Event::Delegation(Box::new(delegation)),
-        &[&roots[0], &roots[1], &signing],
-    );
-    log.extend(Signed::parse(&signed).unwrap()).unwrap();
-    (log, signing)
+    let identity = Identity::create(network.id(), class, Some(ags), &name, &[&root], 1).unwrap();
+    Signer::delegate(Arc::new(identity), &[&root], key, FIRST_EPOCH).unwrap()
 }

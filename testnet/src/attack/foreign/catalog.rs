@@ -83,7 +83,7 @@ impl Catalog {
         let (publisher, otherwise) = (publisher.clone(), sync::holds_nothing(target));
         Arc::new(move |kind, body| match kind {
             sync::IDENTITY if body.as_bytes().is_some_and(|id| *id == publisher.id) => {
-                sync::identity(&publisher.events)
+                sync::identity(&publisher.inception)
             }
             sync::DELTA
                 if body

@@ -12,7 +12,6 @@ use super::{Id, Stream};
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Topic {
     Heads,
-    Proofs,
     /// A topic that no node subscribes to.
     Foreign,
 }
@@ -20,29 +19,23 @@ pub(crate) enum Topic {
 /// The sending half of gossip with one node.
 pub(crate) struct Gossip {
     stream: Stream,
-    topics: [String; 2],
+    topic: String,
 }
 
 impl Gossip {
-    /// Opens the stream and subscribes to both topics.
+    /// Opens the stream and subscribes to the topic of heads.
     ///
     /// # Errors
     ///
     /// No stream is to be had.
     pub(crate) async fn join(connection: &Connection, network: &Id) -> io::Result<Self> {
-        let topics = ["heads", "proofs"]
-            .map(|topic| format!("kreisnetz/1/{}/{topic}", hex::encode(&network[..8])));
         let mut gossip = Self {
             stream: connection.stream(GOSSIP).await?,
-            topics,
+            topic: format!("kreisnetz/1/{}/heads", hex::encode(&network[..8])),
         };
         // `RPC.subscriptions`: `SubOpts { subscribe: true, topic_id }`.
-        let subscriptions: Vec<u8> = gossip
-            .topics
-            .iter()
-            .flat_map(|topic| field(1, &[&[0x08, 1][..], &field(2, topic.as_bytes())].concat()))
-            .collect();
-        gossip.send(&subscriptions).await?;
+        let options = [&[0x08, 1][..], &field(2, gossip.topic.as_bytes())].concat();
+        gossip.send(&field(1, &options)).await?;
         Ok(gossip)
     }
 
@@ -52,8 +45,10 @@ impl Gossip {
     ///
     /// The node ended the stream.
     pub(crate) async fn publish(&mut self, topic: Topic, messages: &[Vec<u8>]) -> io::Result<()> {
-        let topic = self.topics.get(topic as usize);
-        let topic = topic.map_or("foreign", String::as_str).as_bytes();
+        let topic = match topic {
+            Topic::Heads => self.topic.as_bytes(),
+            Topic::Foreign => b"foreign",
+        };
         // `RPC.publish`: `Message { data, topic }`, without sender, number or signature.
         let packet: Vec<u8> = messages
             .iter()

@@ -1,5 +1,5 @@
 //! Introduces a publisher that is not a member: its node announces a head, and is then asked for
-//! the identity log.
+//! the inception.
 
 use std::io;
 use std::sync::Arc;
@@ -15,10 +15,10 @@ use super::{Connection, Publisher, Target, Visitor};
 
 /// For the node to ask for what was announced.
 const ASKED_WITHIN: Duration = Duration::from_secs(3);
-/// For it to read the last log.
+/// For it to read the last inception.
 const READ_WITHIN: Duration = Duration::from_millis(100);
 
-/// Announces a head of each publisher, and stays until the node has asked for all their logs or
+/// Announces a head of each publisher, and stays until the node has asked for all their inceptions or
 /// asks no more. Returns how many it asked for. The number of the heads has to be another one each
 /// time, for nobody looks at a head twice.
 ///
@@ -51,7 +51,7 @@ pub(crate) async fn introduce(
     Ok(asked.load(Ordering::Relaxed))
 }
 
-/// Returns the answers of a node that holds nothing but the identity logs of these publishers, and
+/// Returns the answers of a node that holds nothing but the inceptions of these publishers, and
 /// counts how many are asked for.
 fn knows(target: &Target, publishers: &[Publisher], asked: &Arc<AtomicU64>) -> Answers {
     let (publishers, asked, otherwise) = (
@@ -67,6 +67,6 @@ fn knows(target: &Target, publishers: &[Publisher], asked: &Arc<AtomicU64>) -> A
             return otherwise(kind, body);
         };
         asked.fetch_add(1, Ordering::Relaxed);
-        sync::identity(&publisher.events)
+        sync::identity(&publisher.inception)
     })
 }

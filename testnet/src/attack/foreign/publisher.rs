@@ -1,31 +1,26 @@
-//! A publisher with its identity log and signed heads: COSE (RFC 9052) around deterministic CBOR,
+//! A publisher with its inception, delegation and heads: COSE (RFC 9052) around deterministic CBOR,
 //! signed with Ed25519.
 
+use std::sync::LazyLock;
 use std::time::{Duration, SystemTime};
 
 use ciborium::Value;
-use ed25519_dalek::{Signer, SigningKey};
+use ed25519_dalek::{Signer, SigningKey, VerifyingKey};
 
 use super::{Id, cbor};
 
-const DAY: u64 = 24 * 60 * 60;
 /// COSE's number for Ed25519 (RFC 9864).
 const ED25519: i64 = -19;
 /// Protected header of a head: `{1: -19}`.
 const HEAD_HEADER: [u8; 3] = [0xa1, 0x01, 0x32];
 
-/// A partner of a network whose keys follow from its name.
+/// A publisher in its first epoch.
 #[derive(Clone, Debug)]
 pub(crate) struct Publisher {
     pub(crate) id: Id,
-    /// The identity log as signed: the inception, then delegations.
-    pub(crate) events: Vec<Vec<u8>>,
+    pub(crate) inception: Vec<u8>,
+    delegation: Vec<u8>,
     network: Id,
-    /// The last delegation, which heads name, and its place in the log.
-    tip: Id,
-    place: u64,
-    epoch: u64,
-    root: SigningKey,
     signer: SigningKey,
 }
 
@@ -49,113 +44,49 @@ impl Summary {
 }
 
 impl Publisher {
-    /// Makes the identity and delegates to a first signing key.
+    /// Creates a partner whose keys follow from its name.
     pub(crate) fn new(network: Id, name: &str) -> Self {
-        let mut publisher = Self::inception(network, name);
-        publisher.delegate(&format!("{name}: signer"));
-        publisher
-    }
-
-    /// Makes an identity that has delegated to nobody yet.
-    pub(crate) fn inception(network: Id, name: &str) -> Self {
-        let (root, next) = (key(&format!("{name}: root")), key(&format!("{name}: next")));
-        let commitment = cbor::sha256(&cbor::encode(&Value::Array(vec![
-            ED25519.into(),
-            cbor::bytes(next.verifying_key()),
-        ])));
+        let root = key(&format!("{name}: root"));
+        let keys = vec![cbor::bytes(root.verifying_key())];
         let inception = cbor::map([
             ("v", 1.into()),
-            ("n", 0.into()),
-            ("kind", "inception".into()),
             ("class", "partner".into()),
             ("name", name.into()),
-            ("created", now().into()),
             ("network", cbor::bytes(network)),
-            (
-                "keys",
-                Value::Array(vec![cbor::bytes(root.verifying_key())]),
-            ),
+            ("keys", Value::Array(keys)),
             ("threshold", 1.into()),
-            ("next", Value::Array(vec![cbor::bytes(commitment)])),
-            ("next_threshold", 1.into()),
         ]);
-        let inception = signed_event(&inception, &[&root]);
-        let id = cbor::sha256(&inception);
+        let inception = sign("kreisnetz/inception/1", &inception, &[&root]);
+        let publisher = Self::posing_as(network, cbor::sha256(&inception), name);
         Self {
-            id,
-            events: vec![inception],
-            network,
-            tip: id,
-            place: 0,
-            epoch: 1,
-            signer: root.clone(),
-            root,
+            inception,
+            ..publisher
         }
     }
 
-    /// Delegates to the signing key of this name, from now on.
-    pub(crate) fn delegate(&mut self, signer: &str) {
-        self.signer = key(signer);
-        let event = self.delegation(0, &[]);
-        (self.tip, self.place) = (cbor::sha256(&event), self.place + 1);
-        self.events.push(event);
+    /// Delegates in the name of `id`, with the keys that follow from `name`.
+    pub(crate) fn posing_as(network: Id, id: Id, name: &str) -> Self {
+        let [root, signer] = ["root", "signer"].map(|role| key(&format!("{name}: {role}")));
+        let payload = delegation(&id, &signer.verifying_key());
+        let delegation = sign("kreisnetz/delegation/1", &payload, &[&root, &signer]);
+        Self::with_key(network, id, delegation, signer)
     }
 
-    /// Revokes the present signing key and all that it ever signed, and goes on with another one in
-    /// a new epoch.
-    pub(crate) fn begin_anew(&mut self, signer: &str) {
-        let event = cbor::map([
-            ("v", 1.into()),
-            ("n", (self.place + 1).into()),
-            ("kind", "revocation".into()),
-            ("key", cbor::bytes(self.signer.verifying_key())),
-            ("prev", cbor::bytes(self.tip)),
-            ("reason", "stolen".into()),
-            ("created", now().into()),
-            ("network", cbor::bytes(self.network)),
-            ("publisher", cbor::bytes(self.id)),
-        ]);
-        self.events.push(signed_event(&event, &[&self.root]));
-        self.epoch += 1;
-        self.delegate(signer);
-    }
-
-    /// Returns a further delegation to the present signing key, with signatures of others that
-    /// nobody asked for. Each number gives another one.
-    pub(crate) fn delegation(&self, number: u64, others: &[SigningKey]) -> Vec<u8> {
-        let event = cbor::map([
-            ("v", 1.into()),
-            ("n", (self.place + 1).into()),
-            ("kind", "delegation".into()),
-            ("prev", cbor::bytes(self.tip)),
-            ("epoch", self.epoch.into()),
-            ("level", 1.into()),
-            ("signer", cbor::bytes(self.signer.verifying_key())),
-            ("created", now().into()),
-            ("network", cbor::bytes(self.network)),
-            ("publisher", cbor::bytes(self.id)),
-            ("not_before", (now() - DAY).into()),
-            ("not_after", (now() + 90 * DAY + number).into()),
-        ]);
-        let needed = if self.signer == self.root {
-            vec![&self.root]
-        } else {
-            vec![&self.root, &self.signer]
-        };
-        signed_event(
-            &event,
-            &needed.into_iter().chain(others).collect::<Vec<_>>(),
-        )
+    /// Uses an existing delegation and its key. The inception is left empty.
+    pub(crate) fn with_key(network: Id, id: Id, delegation: Vec<u8>, signer: SigningKey) -> Self {
+        Self {
+            id,
+            inception: Vec::new(),
+            delegation,
+            network,
+            signer,
+        }
     }
 
     /// Signs a head of this number.
     pub(crate) fn head(&self, seq: u64, prev: Option<Id>, catalog: Summary) -> Vec<u8> {
-        let payload = cbor::encode(&head(
-            (&self.network, &self.id, &self.tip),
-            (self.epoch, seq),
-            prev,
-            catalog,
-        ));
+        let author = (&self.network, &self.id, self.delegation.as_slice());
+        let payload = cbor::encode(&head(author, seq, prev, catalog));
         let structure = Value::Array(vec![
             "Signature1".into(),
             cbor::bytes(HEAD_HEADER),
@@ -167,34 +98,45 @@ impl Publisher {
             &self.signer.sign(&cbor::encode(&structure)).to_bytes(),
         )
     }
+
+    /// Signs two heads with one `seq` above 1, and returns them as a conflict.
+    pub(crate) fn conflict(&self, seq: u64) -> Vec<u8> {
+        let mut heads = [1, 2].map(|prev| self.head(seq, Some([prev; 32]), Summary::empty()));
+        heads.sort_by_key(|head| cbor::sha256(head));
+        cbor::encode(&Value::Array(heads.map(Value::Bytes).into()))
+    }
 }
 
-/// Returns a head of a publisher that does not exist: well-formed, and each number gives another
-/// one.
+/// Returns a well-formed head of a publisher that does not exist; each number gives another one.
+/// Nothing is really signed, so that a flood costs the attacker little.
 pub(crate) fn invented_head(network: &Id, number: u64) -> Vec<u8> {
+    static KEY: LazyLock<VerifyingKey> = LazyLock::new(|| key("invented").verifying_key());
     let publisher = cbor::sha256(&number.to_be_bytes());
-    forged_head(network, &publisher, &publisher, number)
+    let payload = cbor::encode(&delegation(&publisher, &KEY));
+    let delegation = cose_sign(&payload, vec![(cosigner_header(&KEY), [7; 64]); 2]);
+    forged_head(network, &publisher, &delegation, number)
 }
 
-/// Returns a head of a publisher that did not sign it; each number gives another one.
-pub(crate) fn forged_head(network: &Id, publisher: &Id, tip: &Id, number: u64) -> Vec<u8> {
+/// Returns a head with an invalid signature; each number gives another one.
+pub(crate) fn forged_head(network: &Id, publisher: &Id, delegation: &[u8], number: u64) -> Vec<u8> {
     let mark = cbor::sha256(&number.to_be_bytes());
-    let catalog = Summary {
-        root: mark,
-        ..Summary::empty()
-    };
-    let payload = cbor::encode(&head(
-        (network, publisher, tip),
-        (1, 1_000),
-        Some(mark),
-        catalog,
-    ));
+    let author = (network, publisher, delegation);
+    let payload = cbor::encode(&head(author, 1_000, Some(mark), Summary::empty()));
     signed_head(&payload, &[mark, mark].concat())
 }
 
+fn delegation(publisher: &Id, signer: &VerifyingKey) -> Value {
+    cbor::map([
+        ("v", 1.into()),
+        ("epoch", 1.into()),
+        ("signer", cbor::bytes(signer)),
+        ("publisher", cbor::bytes(publisher)),
+    ])
+}
+
 fn head(
-    (network, publisher, tip): (&Id, &Id, &Id),
-    (epoch, seq): (u64, u64),
+    (network, publisher, delegation): (&Id, &Id, &[u8]),
+    seq: u64,
     prev: Option<Id>,
     catalog: Summary,
 ) -> Value {
@@ -204,14 +146,13 @@ fn head(
         ("root", cbor::bytes(catalog.root)),
         ("bytes", catalog.bytes.into()),
         ("count", catalog.count.into()),
-        ("epoch", epoch.into()),
+        ("epoch", 1.into()),
         ("issued", now().into()),
-        ("expires", (now() + 20 * DAY).into()),
         ("network", cbor::bytes(network)),
         ("publisher", cbor::bytes(publisher)),
         ("seen_root", cbor::bytes(cbor::sha256(&[]))),
+        ("delegation", cbor::bytes(delegation)),
         ("purge_floor", 0.into()),
-        ("identity_tip", cbor::bytes(tip)),
     ];
     cbor::map(
         fields
@@ -231,41 +172,51 @@ fn signed_head(payload: &[u8], signature: &[u8]) -> Vec<u8> {
     cbor::encode(&Value::Tag(18, Box::new(Value::Array(parts))))
 }
 
-/// `COSE_Sign`, its signatures in the order of the keys.
-fn signed_event(event: &Value, signers: &[&SigningKey]) -> Vec<u8> {
-    let payload = cbor::encode(event);
+/// Signs with several keys, in the order of their public keys.
+fn sign(domain: &str, payload: &Value, signers: &[&SigningKey]) -> Vec<u8> {
+    let payload = cbor::encode(payload);
     let mut signers = signers.to_vec();
     signers.sort_by_key(|signer| signer.verifying_key().to_bytes());
     let signatures = signers.into_iter().map(|signer| {
-        let header = cbor::encode(&Value::Map(vec![
-            (1.into(), ED25519.into()),
-            (4.into(), cbor::bytes(signer.verifying_key())),
-        ]));
-        let parts = [
+        let header = cosigner_header(&signer.verifying_key());
+        let structure = Value::Array(vec![
             "Signature".into(),
             cbor::bytes([]),
             cbor::bytes(&header),
-            cbor::bytes("kreisnetz/identity/1"),
+            cbor::bytes(domain),
             cbor::bytes(&payload),
-        ];
-        let signature = signer.sign(&cbor::encode(&Value::Array(parts.to_vec())));
+        ]);
+        (header, signer.sign(&cbor::encode(&structure)).to_bytes())
+    });
+    cose_sign(&payload, signatures.collect())
+}
+
+fn cosigner_header(key: &VerifyingKey) -> Vec<u8> {
+    cbor::encode(&Value::Map(vec![
+        (1.into(), ED25519.into()),
+        (4.into(), cbor::bytes(key)),
+    ]))
+}
+
+/// Encodes a `COSE_Sign` from pairs of protected header and signature.
+fn cose_sign(payload: &[u8], signatures: Vec<(Vec<u8>, [u8; 64])>) -> Vec<u8> {
+    let signatures = signatures.into_iter().map(|(header, signature)| {
         Value::Array(vec![
-            cbor::bytes(header),
+            Value::Bytes(header),
             Value::Map(Vec::new()),
-            cbor::bytes(signature.to_bytes()),
+            cbor::bytes(signature),
         ])
     });
     let parts = vec![
         cbor::bytes([]),
         Value::Map(Vec::new()),
-        cbor::bytes(&payload),
+        cbor::bytes(payload),
         Value::Array(signatures.collect()),
     ];
     cbor::encode(&Value::Tag(98, Box::new(Value::Array(parts))))
 }
 
-/// Returns the key of a name.
-pub(crate) fn key(name: &str) -> SigningKey {
+fn key(name: &str) -> SigningKey {
     SigningKey::from_bytes(&cbor::sha256(name.as_bytes()))
 }
 
@@ -279,39 +230,38 @@ fn now() -> u64 {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use kreisnetz_catalog::{parse_head, verify_standing_head};
-    use kreisnetz_identity::{IdentityLog, NetworkId};
+    use kreisnetz_catalog::{Conflict, HeadRefused, parse_head, verify_head};
+    use kreisnetz_identity::{DelegationError, Identity, NetworkId};
 
     use super::*;
 
+    const NETWORK: Id = [7; 32];
+
+    fn mallory() -> (Publisher, Identity) {
+        let publisher = Publisher::new(NETWORK, "Mallory");
+        let identity = Identity::verify(&publisher.inception, NetworkId::from_bytes(NETWORK));
+        (publisher, identity.unwrap())
+    }
+
     #[test]
-    fn a_node_reads_the_identity_and_believes_the_head() {
-        let network = [7; 32];
-        let mut publisher = Publisher::new(network, "Mallory");
-        publisher.delegate("second key");
-        let log = IdentityLog::read(
-            publisher.events.iter().map(Vec::as_slice),
-            NetworkId::from_bytes(network),
-        )
-        .unwrap();
+    fn heads_and_conflicts_verify() {
+        let (publisher, identity) = mallory();
+        let head = publisher.head(1, None, Summary::empty());
+        verify_head(parse_head(&head).unwrap(), &identity).unwrap();
+        Conflict::verify(&publisher.conflict(2), &identity).unwrap();
+    }
+
+    #[test]
+    fn forgeries_fail_at_the_intended_signature() {
+        let (publisher, identity) = mallory();
+        let error = |head: &[u8]| verify_head(parse_head(head).unwrap(), &identity).unwrap_err();
+        let impostor = Publisher::posing_as(NETWORK, publisher.id, "impostor");
         assert_eq!(
-            (log.publisher().as_bytes(), log.length()),
-            (&publisher.id, 3)
+            error(&impostor.head(1, None, Summary::empty())),
+            HeadRefused::Delegation(DelegationError::Signatures)
         );
-        let first = publisher.head(1, None, Summary::empty());
-        verify_standing_head(parse_head(&first).unwrap(), &log).unwrap();
-        publisher.begin_anew("third key");
-        let log = IdentityLog::read(
-            publisher.events.iter().map(Vec::as_slice),
-            NetworkId::from_bytes(network),
-        )
-        .unwrap();
-        let second = publisher.head(2, Some(cbor::sha256(&first)), Summary::empty());
-        verify_standing_head(parse_head(&second).unwrap(), &log).unwrap();
-        assert!(
-            verify_standing_head(parse_head(&first).unwrap(), &log).is_err(),
-            "its key is revoked"
-        );
+        let forged = forged_head(&NETWORK, &publisher.id, &publisher.delegation, 1);
+        assert_eq!(error(&forged), HeadRefused::Signature);
     }
 
     #[test]

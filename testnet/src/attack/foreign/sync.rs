@@ -21,16 +21,13 @@ pub(crate) const LEAVES: u64 = 4;
 pub(crate) const ENTRIES: u64 = 5;
 pub(crate) const ABSENT: u64 = 6;
 pub(crate) const END: u64 = 8;
+pub(crate) const OFFER: u64 = 11;
+pub(crate) const CONFLICT: u64 = 12;
 pub(crate) const DIAL_BACK: u64 = 16;
 
 /// Not sent: stands in an answer for a pause just below the time after which a node gives up.
 pub(crate) const PAUSE: Vec<u8> = Vec::new();
 
-/// Bit of a greeting's features: whoever is greeted was heard as two processes.
-pub(crate) const HEARD_TWICE: u64 = 1;
-
-/// Events of an identity log in one frame at most.
-const EVENTS_PER_FRAME: usize = 30;
 /// Bytes of a frame at most.
 const FRAME_BYTES_MAX: usize = 256 * 1024;
 
@@ -50,39 +47,21 @@ pub(crate) fn end() -> Vec<u8> {
     message(END, Value::Array(Vec::new()))
 }
 
-/// Returns a greeting, which is a request and an answer alike: `[network, features, fingerprint,
-/// count, run]`.
-pub(crate) fn greeting(network: &Id, features: u64, run: u64) -> Vec<u8> {
+/// Returns a handshake, which is both request and response: `[network, fingerprint, count]`.
+pub(crate) fn greeting(network: &Id) -> Vec<u8> {
     let prefix = network
         .iter()
         .take(8)
         .fold(0, |prefix: u64, byte| prefix << 8 | u64::from(*byte));
     message(
         HELLO,
-        Value::Array(vec![
-            prefix.into(),
-            features.into(),
-            cbor::bytes([0; 16]),
-            0.into(),
-            run.into(),
-        ]),
+        Value::Array(vec![prefix.into(), cbor::bytes([0; 16]), 0.into()]),
     )
 }
 
-/// Returns the answer that carries an identity log.
-pub(crate) fn identity(events: &[Vec<u8>]) -> Frames {
-    let frame = |events: &[Vec<u8>]| {
-        message(
-            IDENTITY,
-            Value::Array(events.iter().map(cbor::bytes).collect()),
-        )
-    };
-    let frames: Vec<Vec<u8>> = events
-        .chunks(EVENTS_PER_FRAME)
-        .map(frame)
-        .chain([end()])
-        .collect();
-    Box::new(frames.into_iter())
+/// Returns the response that carries an inception.
+pub(crate) fn identity(inception: &[u8]) -> Frames {
+    Box::new(std::iter::once(message(IDENTITY, cbor::bytes(inception))))
 }
 
 /// Returns the answers of a node that has just been set up: it greets back and holds nothing.
@@ -90,7 +69,7 @@ pub(crate) fn holds_nothing(target: &Target) -> Answers {
     let network = target.network;
     Arc::new(move |kind, _| {
         let first = match kind {
-            HELLO => greeting(&network, 0, 0),
+            HELLO => greeting(&network),
             FRONTIER => message(FRONTIER, Value::Array(Vec::new())),
             _ => return Box::new(std::iter::once(message(ABSENT, Value::Array(Vec::new())))),
         };
@@ -105,19 +84,19 @@ pub(crate) fn claim_newer_heads(publishers: &[Id]) -> Frames {
     frontier(
         publishers
             .iter()
-            .map(|publisher| (*publisher, 1_000, [9; 32])),
+            .map(|publisher| (*publisher, 1_000, [9; 32], None)),
     )
 }
 
-/// Returns a frontier of `(publisher, seq, digest of the head)` in the first epoch.
-pub(crate) fn frontier(heads: impl IntoIterator<Item = (Id, u64, Id)>) -> Frames {
-    let items = heads.into_iter().map(|(publisher, seq, digest)| {
+/// Returns a frontier of `(publisher, seq, head digest, conflict id)` in the first epoch.
+pub(crate) fn frontier(heads: impl IntoIterator<Item = (Id, u64, Id, Option<Id>)>) -> Frames {
+    let items = heads.into_iter().map(|(publisher, seq, digest, conflict)| {
         Value::Array(vec![
             cbor::bytes(publisher),
             1.into(),
             seq.into(),
             cbor::bytes(digest),
-            cbor::bytes(cbor::sha256(&[0x80])),
+            Value::Array(conflict.iter().map(cbor::bytes).collect()),
         ])
     });
     Box::new([message(FRONTIER, Value::Array(items.collect())), end()].into_iter())

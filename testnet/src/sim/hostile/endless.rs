@@ -1,5 +1,6 @@
 //! Answers that never end: a frame now and then, each in time, none the last (B14, L2).
 
+use kreisnetz_identity::PublisherId;
 use kreisnetz_protocol::{Request, Response};
 
 use super::{Misdeed, Reply, Stage};
@@ -17,25 +18,22 @@ pub(super) struct Endless;
 
 impl Misdeed for Endless {
     fn answer(&mut self, stage: &mut Stage<'_>, _peer: NodeId, request: &Request) -> Option<Reply> {
-        let frames = match request {
-            Request::Delta { publisher, .. } => {
-                let head = stage
-                    .store
-                    .catalog(stage.cast.number(publisher)?)?
-                    .head
-                    .bytes()
-                    .to_vec();
-                let drops = (0..FRAMES).map(|_| Response::Leaves(Vec::new()).encode());
-                [Response::Head { head, since: 0 }.encode()]
-                    .into_iter()
-                    .chain(drops)
-                    .collect()
-            }
-            Request::Frontier => (0..FRAMES)
-                .map(|_| Response::Frontier(Vec::new()).encode())
-                .collect(),
-            _ => return None,
-        };
-        Some(Reply { frames, pace: PACE })
+        match request {
+            Request::Delta { publisher, .. } => stall(stage, publisher),
+            Request::Frontier => Some(Reply {
+                frames: vec![Response::Frontier(Vec::new()).encode(); FRAMES],
+                pace: PACE,
+            }),
+            _ => None,
+        }
     }
+}
+
+/// Sends the held head of a publisher, and then empty frames.
+pub(super) fn stall(stage: &Stage<'_>, publisher: &PublisherId) -> Option<Reply> {
+    let held = stage.store.catalog(stage.cast.number(publisher)?)?;
+    let head = held.head.bytes().to_vec();
+    let mut frames = vec![Response::Head { head, since: 0 }.encode()];
+    frames.resize(1 + FRAMES, Response::Leaves(Vec::new()).encode());
+    Some(Reply { frames, pace: PACE })
 }

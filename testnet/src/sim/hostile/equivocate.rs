@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_catalog::{Position, Since, seen_root};
+use kreisnetz_catalog::{Since, seen_root};
 use kreisnetz_protocol::Request;
 
 use super::{Act, Misdeed, Reply, Stage};
@@ -66,10 +66,6 @@ impl Stories {
             let Some(before) = before else { return };
             let title = ["die eine Fassung", "die andere Fassung"][number];
             let draft = Draft {
-                position: Position {
-                    epoch: 1,
-                    seq: before.head.seq + 1,
-                },
                 changes: before
                     .leaves
                     .first()
@@ -79,7 +75,9 @@ impl Stories {
                 issued: moment(stage.now, 0).wall,
                 seen_root: seen_root([]),
             };
-            if let Ok(held) = SignedCatalog::sign(stage.cast.part(stage.me), Some(before), draft) {
+            if let Ok(held) =
+                SignedCatalog::sign(&stage.cast.part(stage.me).signer, Some(before), draft)
+            {
                 story.push(held);
             }
         }
@@ -114,11 +112,12 @@ impl Misdeed for Stories {
         let held = self
             .newest(peer)
             .filter(|held| held.head.publisher == *publisher)?;
-        let is_beyond = since.is_some_and(|since| since.seq >= held.head.seq);
-        if is_beyond {
+        if *since >= Some(held.rank()) {
             return None;
         }
-        let since = since.map_or(Since::Nothing, |since| Since::Held(since.seq));
+        let since = since
+            .filter(|since| since.seq < held.head.seq)
+            .map_or(Since::Nothing, |since| Since::Held(since.seq));
         let answer = stage.library.serve(held, since);
         Some(Reply::at_once(
             answer.frames.iter().map(|frame| frame.to_vec()).collect(),

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Position, seen_root};
+use kreisnetz_catalog::seen_root;
 use kreisnetz_identity::NetworkId;
 use kreisnetz_protocol::{Hello, Request};
 
@@ -42,13 +42,12 @@ impl Foreign {
             self.elsewhere = Cast::founding("elsewhere", 1).ok();
         }
         let draft = Draft {
-            position: Position { epoch: 1, seq: 1 },
             changes: entries::first(1),
             issued: moment(stage.now, 0).wall,
             seen_root: seen_root([]),
         };
         let part = self.elsewhere.as_ref()?.part(NodeId(0));
-        SignedCatalog::sign(part, None, draft)
+        SignedCatalog::sign(&part.signer, None, draft)
             .ok()
             .map(|held| held.head.bytes().to_vec())
     }
@@ -59,10 +58,8 @@ fn greeting(stage: &Stage<'_>) -> Vec<u8> {
     let count = stage.cast.len() as u64;
     Request::Hello(Hello {
         network,
-        features: 0,
         fingerprint: kreisnetz_catalog::fingerprint([]),
         count,
-        run: 1,
     })
     .encode()
 }

@@ -1,6 +1,6 @@
 //! A list of heads that there are not (B37): whoever believes it asks for them again and again.
 
-use kreisnetz_catalog::{FrontierItem, Position};
+use kreisnetz_catalog::FrontierItem;
 use kreisnetz_identity::Digest;
 use kreisnetz_protocol::{Answer, Request, Response};
 
@@ -49,17 +49,10 @@ impl Misdeed for LyingFrontier {
 fn lies(stage: &Stage<'_>) -> Vec<FrontierItem> {
     let lie = |node: NodeId| {
         let held = stage.store.catalog(node)?;
-        let truth = FrontierItem::of(&held.head, &stage.cast.part(node).log);
-        let position = Position {
-            epoch: 1,
-            seq: held.head.seq + AHEAD,
-        };
-        let head = Digest::of(&held.head.digest().as_bytes()[1..]);
-        Some(FrontierItem {
-            position,
-            head,
-            ..truth
-        })
+        let mut item = FrontierItem::of(&held.head);
+        item.rank.seq += AHEAD;
+        item.rank.digest = Digest::of(&held.head.digest().as_bytes()[1..]);
+        Some(item)
     };
     let mut lies: Vec<FrontierItem> = stage.cast.all().filter_map(lie).collect();
     lies.sort_by_key(|item| item.publisher);
@@ -71,9 +64,7 @@ fn hello(stage: &Stage<'_>) -> kreisnetz_protocol::Hello {
     let items = lies(stage);
     kreisnetz_protocol::Hello {
         network,
-        features: 0,
         fingerprint: kreisnetz_catalog::fingerprint(&items),
         count: items.len() as u64,
-        run: 1,
     }
 }

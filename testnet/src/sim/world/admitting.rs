@@ -43,7 +43,7 @@ impl World {
             .collect();
         for node in &real {
             let mut trust = Trust::new(&self.cast.file);
-            trust.learn(&self.cast.part(*node).log);
+            trust.learn(&self.cast.part(*node).identity);
             self.node_mut(*node).trust = Some(trust);
         }
         let newcomers = real.get(vouching.founders..).unwrap_or_default();
@@ -61,10 +61,10 @@ impl World {
         };
         let author = cast.part(publisher);
         let vouches = held.vouches(&author.writer());
-        if !trust.knows(&author.log.publisher()) {
-            trust.learn(&author.log);
+        if !trust.knows(&author.identity.publisher()) {
+            trust.learn(&author.identity);
         }
-        trust.take(author.log.publisher(), vouches);
+        trust.take(author.identity.publisher(), vouches);
         let named = vouches
             .iter()
             .filter(|vouch| !trust.knows(&vouch.publisher()))
@@ -72,7 +72,7 @@ impl World {
         let unknown: Vec<NodeId> = named.collect();
         unknown
             .iter()
-            .for_each(|named| trust.learn(&cast.part(*named).log));
+            .for_each(|named| trust.learn(&cast.part(*named).identity));
         if !std::mem::replace(&mut trust.is_planned, true) {
             self.plan(self.now + HOUR, Event::Admit { node });
         }
@@ -80,8 +80,8 @@ impl World {
             self.node_mut(node).store.keep_identity(named);
             self.tell(
                 node,
-                Input::IdentityExtended {
-                    log: Arc::clone(&cast.part(named).log),
+                Input::IdentityAdded {
+                    identity: Arc::clone(&cast.part(named).identity),
                 },
             );
         }
@@ -171,8 +171,10 @@ impl World {
             return;
         };
         for author in authors {
-            let log = &self.cast.part(author).log;
-            if let Some(what) = bounds::over_budget(log, &trust.counted(&log.publisher(), today)) {
+            let identity = &self.cast.part(author).identity;
+            if let Some(what) =
+                bounds::over_budget(identity, &trust.counted(&identity.publisher(), today))
+            {
                 self.checker
                     .violated(Invariant::Budget, place(&self.cast, node, self.now), what);
             }

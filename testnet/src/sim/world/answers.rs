@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use kreisnetz_protocol::limits::FRAME_BYTES_MAX;
-use kreisnetz_protocol::{Failure, Input, Over, Request, RequestId, StreamToken};
+use kreisnetz_protocol::{Failure, Input, Request, RequestId, StreamToken};
 
 use super::{Stream, World, place};
 use crate::sim::cast::NodeId;
@@ -19,22 +19,13 @@ const BREAK_NOTICED: Micros = 500 * MILLISECOND;
 
 impl World {
     /// Sends a request of an engine.
-    pub(super) fn ask(
-        &mut self,
-        node: NodeId,
-        peer: NodeId,
-        request: RequestId,
-        bytes: &[u8],
-        over: Over,
-    ) {
-        if Self::is_stranger(peer) {
-            return self.ask_stranger(node, peer, request, bytes);
+    pub(super) fn ask(&mut self, node: NodeId, peer: NodeId, request: RequestId, bytes: &[u8]) {
+        let decoded = Request::decode(bytes);
+        let is_pull = matches!(decoded, Ok(Request::Delta { .. } | Request::Batch(_)));
+        if is_pull || matches!(decoded, Ok(Request::Loser { .. })) {
+            self.note_activity(node, "pulled a catalog");
         }
-        let is_pull = matches!(
-            Request::decode(bytes),
-            Ok(Request::Delta { .. } | Request::Batch(_))
-        );
-        let peer = self.process_of(node, peer, over);
+        let peer = self.process_of(node, peer).unwrap_or(peer.node());
         let run = self.node(node).run;
         self.node_mut(node)
             .open
@@ -94,7 +85,7 @@ impl World {
             self.tell(
                 to,
                 Input::Requested {
-                    peer: self.cast.original(from),
+                    peer: self.node(from).peer_id,
                     stream,
                     request: bytes.to_vec(),
                 },
@@ -242,7 +233,12 @@ impl World {
 
 fn kind(request: &[u8]) -> Kind {
     match Request::decode(request) {
-        Ok(Request::Delta { .. } | Request::Batch(_) | Request::Identity { .. }) => Kind::Pull,
+        Ok(
+            Request::Delta { .. }
+            | Request::Batch(_)
+            | Request::Identity { .. }
+            | Request::Loser { .. },
+        ) => Kind::Pull,
         _ => Kind::Reconcile,
     }
 }

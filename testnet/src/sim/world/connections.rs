@@ -3,13 +3,13 @@
 
 use std::sync::Arc;
 
-use kreisnetz_protocol::{Input, OwnLineStart};
+use kreisnetz_protocol::{Config, Engine, Failure, Input};
 
 use super::World;
 use crate::sim::cast::NodeId;
-use crate::sim::clock::{MILLISECOND, Micros, SECOND};
-use crate::sim::engine;
+use crate::sim::clock::{MILLISECOND, Micros, SECOND, moment};
 use crate::sim::event::Event;
+use crate::sim::trust::Trust;
 
 /// Peers that a node knows when it first starts.
 const BOOTSTRAP: usize = 3;
@@ -31,7 +31,7 @@ impl World {
             }
             self.dial_anchors(node);
         }
-        if self.node(node).store.catalog(node).is_none() {
+        if self.needs_first_head(node) {
             self.plan(
                 self.now + SECOND,
                 Event::Publish {
@@ -46,40 +46,26 @@ impl World {
 
     /// Makes the engine of a node that starts.
     pub(super) fn start(&mut self, node: NodeId) {
-        let asks = self.scenario.sets_back();
-        #[cfg(test)]
-        let asks = asks && self.fault != Some(super::Fault::AsksNobody);
-        let is_continued = self.node(node).noted == Some(self.node(node).store.reserved());
-        // Who never signed anything since its identity was made in this boot has nothing to be
-        // confirmed.
-        self.node_mut(node).confirmed =
-            !asks || is_continued && self.node(node).store.reserved() == 0;
-        // Whoever set the home back, the machine gives no number again that it has noted.
-        if let Some(noted) = self.node(node).noted {
-            self.node_mut(node).store.follow(noted);
+        let seed = self.chance.starts.number();
+        let state = self.node(node);
+        let own = state.signer.as_ref().map(|own| own.delegation().clone());
+        let mut config = Config::new(self.cast.network, own, seed);
+        config.reconcile_every_ms = self.scenario.reconcile_every_s * 1_000;
+        config.check = self.check.clone();
+        if let Some(bytes) = self.scenario.intake_bytes_per_day {
+            config.intake_bytes_per_day = bytes;
         }
-        let own_line = match (asks, is_continued) {
-            (false, _) => OwnLineStart::Settled,
-            (true, true) => OwnLineStart::Continued,
-            (true, false) => OwnLineStart::Unknown,
-        };
-        let run = engine::Run {
-            seed: self.chance.starts.number(),
-            name: self.name_of_run(),
-            check: Arc::clone(&self.check),
-            reconcile_every_ms: self.scenario.reconcile_every_s * 1_000,
-            own_line,
-            now: self.now,
-            skew: self.node(node).skew,
-            admission: Arc::clone(
-                self.node(node)
-                    .trust
-                    .as_ref()
-                    .map_or(&self.cast.admission, |trust| trust.admission()),
-            ),
-        };
-        self.node_mut(node).engine =
-            Some(engine::start(&self.cast, &self.node(node).store, node, run));
+        let admission = state.trust.as_ref().map(Trust::admission);
+        let admission = Arc::clone(admission.unwrap_or(&self.cast.admission));
+        let (knowledge, now) = (
+            state.store.knowledge(&self.cast),
+            moment(self.now, state.skew),
+        );
+        let mut engine = Engine::new(config, admission, knowledge, Vec::new(), now);
+        let (owners, heads) = (self.owners_known_to(node), state.store.losers());
+        engine.handle(now, Input::OwnersChanged { owners });
+        engine.handle(now, Input::Losers { heads });
+        self.node_mut(node).engine = Some(engine);
         self.plan_deadline(node);
         self.follow_publisher(node);
         self.open_doors(node);
@@ -88,13 +74,8 @@ impl World {
         self.plan(self.now + wait, Event::Seek { node, run });
     }
 
-    /// Returns what greetings call a process: a number that no other has.
-    pub(super) fn name_of_run(&mut self) -> u64 {
-        #[cfg(test)]
-        if self.fault == Some(super::Fault::NamesNoRun) {
-            return 0;
-        }
-        self.chance.starts.number()
+    pub(super) fn needs_first_head(&self, node: NodeId) -> bool {
+        !self.scenario.synced && self.node(node).store.catalog(node).is_none()
     }
 
     /// One earlier node, so that the graph hangs together, and others from anywhere.
@@ -118,6 +99,9 @@ impl World {
     /// Whoever tells two stories sees to it that both are heard: by neighbours, and by both ends of
     /// the network. By chance alone, one seed of some hundred would leave it connected to one side.
     fn audiences(&self, node: NodeId) -> Vec<NodeId> {
+        if self.cast.is_guest(node) {
+            return self.honest().collect();
+        }
         let name = self.cast.name(node);
         if !self
             .scenario
@@ -142,11 +126,14 @@ impl World {
     }
 
     pub(super) fn dial(&mut self, node: NodeId, peer: NodeId, run: u32) {
-        let is_itself = self.cast.original(node) == self.cast.original(peer);
-        if is_itself || !self.is_running(node, run) || self.node(node).connections.contains(&peer) {
+        let peer_id = self.node(peer).peer_id;
+        if peer_id == self.node(node).peer_id
+            || !self.is_running(node, run)
+            || self.process_of(node, peer_id).is_some()
+        {
             return;
         }
-        if self.node(node).reputation.refuses(peer, self.now) {
+        if self.node(node).reputation.refuses(peer_id, self.now) {
             self.node_mut(node).anchors.remove(&peer);
         } else if self.may_connect(node, peer) {
             self.node_mut(node)
@@ -176,7 +163,10 @@ impl World {
             let peer = NodeId::of(self.chance.peers.below(self.nodes.len() as u64) as usize);
             if peer != node
                 && self.node(node).store.catalog(peer).is_some()
-                && !self.node(node).reputation.refuses(peer, self.now)
+                && !self
+                    .node(node)
+                    .reputation
+                    .refuses(self.node(peer).peer_id, self.now)
             {
                 if anchors < self.scenario.links.anchors {
                     self.node_mut(node).anchors.entry(peer).or_insert(0);
@@ -190,7 +180,8 @@ impl World {
 
     pub(super) fn may_connect(&self, from: NodeId, to: NodeId) -> bool {
         let (a, b) = (self.node(from), self.node(to));
-        let refused = a.reputation.refuses(to, self.now) || b.reputation.refuses(from, self.now);
+        let refused =
+            a.reputation.refuses(b.peer_id, self.now) || b.reputation.refuses(a.peer_id, self.now);
         b.is_up()
             && !refused
             && b.connections.len() < CONNECTIONS_MAX
@@ -198,29 +189,47 @@ impl World {
             && !self.is_cut(to, from)
     }
 
+    /// Opens a connection. As in the real driver it replaces an older one with the same peer id,
+    /// and the engine that accepts it is not notified of that.
     pub(super) fn connect(&mut self, from: NodeId, to: NodeId) {
-        let (was_known, knew) = (self.is_connected(from, to), self.is_connected(to, from));
+        let (dialler, listener) = (self.node(from).peer_id, self.node(to).peer_id);
+        let replaced = self.process_of(to, dialler);
+        if replaced == Some(from) {
+            return;
+        }
         self.node_mut(from).connections.insert(to);
         self.node_mut(to).connections.insert(from);
-        self.graft_if_short(from, to);
-        if !was_known {
-            self.tell(
-                from,
-                Input::Connected {
-                    peer: self.cast.original(to),
-                    outbound: true,
-                },
-            );
+        if let Some(replaced) = replaced {
+            self.disconnect(to, replaced);
         }
-        if !knew {
+        self.graft_if_short(from, to);
+        self.note_met(from, to);
+        self.note_met(to, from);
+        self.tell(
+            from,
+            Input::Connected {
+                peer: listener,
+                outbound: true,
+            },
+        );
+        if replaced.is_none() {
             self.tell(
                 to,
                 Input::Connected {
-                    peer: self.cast.original(from),
+                    peer: dialler,
                     outbound: false,
                 },
             );
         }
+    }
+
+    /// Returns the process with this peer id that a node is connected to.
+    pub(super) fn process_of(&self, node: NodeId, peer_id: NodeId) -> Option<NodeId> {
+        let connections = &self.node(node).connections;
+        let copies = self.cast.copies().map(|(copy, _)| copy);
+        std::iter::once(peer_id.node())
+            .chain(copies)
+            .find(|other| connections.contains(other) && self.node(*other).peer_id == peer_id)
     }
 
     /// Ends a connection on both sides; the side that chose the other dials again.
@@ -229,15 +238,17 @@ impl World {
             if !self.node_mut(node).connections.remove(&peer) {
                 continue;
             }
-            self.node_mut(node).open.retain(|_, open| open.peer != peer);
+            let open = &mut self.node_mut(node).open;
+            let broken: Vec<_> = open.extract_if(.., |_, open| open.peer == peer).collect();
             self.prune(node, peer);
-            if !self.is_connected(node, peer) {
-                self.tell(
-                    node,
-                    Input::Disconnected {
-                        peer: self.cast.original(peer),
-                    },
-                );
+            let peer_id = self.node(peer).peer_id;
+            if self.process_of(node, peer_id).is_some() {
+                for (request, _) in broken {
+                    let failure = Failure::Broken;
+                    self.tell(node, Input::Failed { request, failure });
+                }
+            } else {
+                self.tell(node, Input::Disconnected { peer: peer_id });
             }
             if !self.notices_loss(node, peer) {
                 self.replace(node, peer);
@@ -251,7 +262,12 @@ impl World {
         }
         let run = self.node(node).run;
         if self.node(node).anchors.contains_key(&peer) {
-            let wait = self.chance.peers.between((SECOND, 2 * SECOND));
+            // The real dialler backs off if its connections are replaced again and again.
+            let other = self.process_of(peer, self.node(node).peer_id);
+            let wait = match other.filter(|other| *other != node) {
+                Some(_) => self.chance.peers.between(REDIAL),
+                None => self.chance.peers.between((SECOND, 2 * SECOND)),
+            };
             self.plan(self.now + wait, Event::Dial { node, peer, run });
         }
         if self.node(node).connections.len() < CONNECTIONS_LOW {
@@ -282,9 +298,10 @@ impl World {
     /// Says whether nothing gets from one node to another. Hostile nodes have lines of their own on
     /// both sides.
     pub(super) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+        let leaves = |island: [NodeId; 2]| island.contains(&from) != island.contains(&to);
         !self.node(from).is_suspect
             && !self.node(to).is_suspect
-            && self.cuts.iter().any(|cut| cut.stops(from, to))
+            && (self.island.is_some_and(leaves) || self.cuts.iter().any(|cut| cut.stops(from, to)))
     }
 
     pub(super) fn is_running(&self, node: NodeId, run: u32) -> bool {

@@ -1,98 +1,54 @@
-//! Copies a machine while its node runs, so that two processes share one home, one guard and one
-//! transport key.
-//!
-//! Engines name peers by that key, so to them both are one peer; a stream reaches the one that was
-//! connected last, unless it is asked for over the oldest connection.
-
-use kreisnetz_protocol::Over;
+//! Copies a machine while its node runs, so that two processes share a signing key and a peer id.
 
 use super::World;
 use crate::sim::cast::NodeId;
 use crate::sim::clock::SECOND;
+use crate::sim::dice::Dice;
 use crate::sim::event::Event;
 use crate::sim::node::Node;
 
-/// Numbers of the changes that a copy publishes; no other change has one as high.
-const BY_COPY: u64 = 1 << 40;
-
 impl World {
-    /// Plans the copies of the scenario, and that both want to publish at the same moments.
-    pub(super) fn plan_copies(&mut self) {
+    pub(super) fn plan_copies(&mut self, dice: &mut Dice) {
         let plans = self.scenario.copies.clone();
         let pairs: Vec<(NodeId, NodeId)> = self.cast.copies().collect();
         for (plan, (copy, original)) in plans.into_iter().zip(pairs) {
             self.plan(plan.at_s * SECOND, Event::Copy { copy });
-            let away = self.scenario.until();
-            self.plan(
-                plan.until_s * SECOND,
-                Event::Stop {
-                    node: copy,
-                    away,
-                    crash: false,
-                },
-            );
-            for number in 1..=plan.publications {
-                let at = plan.at_s * SECOND
-                    + (plan.until_s - plan.at_s) * SECOND / (plan.publications + 1) * number;
-                for (node, number) in [(original, BY_COPY + number), (copy, 2 * BY_COPY + number)] {
-                    self.plan(
-                        at,
-                        Event::Publish {
-                            node,
-                            number,
-                            measured: false,
-                        },
-                    );
-                }
+            if let Some(until_s) = plan.until_s {
+                self.plan(until_s * SECOND, Event::Retire { copy });
+            }
+            for _ in 0..plan.publications {
+                let at = plan.at_s * SECOND + dice.below(plan.over_s * SECOND);
+                let node = if dice.below(2) == 0 { original } else { copy };
+                self.plan_change(at, node);
             }
         }
     }
 
-    /// Starts a copy on what its original holds now; it knows the same peers.
+    /// Starts a copy on the current state of its original. It dials the original's peers.
     pub(super) fn copy(&mut self, copy: NodeId) {
-        let original = self.cast.original(copy);
-        let source = self.node(original);
-        let anchors = source.anchors.keys().map(|peer| (*peer, 0)).collect();
+        let source = self.node(self.cast.original(copy));
+        let is_thief = self.scenario.theft.is_some();
+        let peers = source.anchors.keys().chain(&source.connections);
+        let store = source.store.clone();
         let node = Node {
-            anchors,
-            ..Node::new(source.store.clone(), source.skew, source.kbit, false)
+            anchors: peers.map(|peer| (*peer, 0)).collect(),
+            signer: source.signer.clone().filter(|_| !is_thief),
+            ..Node::new(source.peer_id, store, source.skew, source.kbit, is_thief)
         };
-        debug_assert_eq!(
-            self.nodes.len(),
-            copy.index(),
-            "copies are planned in the order of their numbers"
-        );
+        debug_assert_eq!(self.nodes.len(), copy.index(), "copies start in order");
         self.nodes.push(node);
         self.start(copy);
         self.dial_anchors(copy);
         self.agreement.disturbed(self.now);
     }
 
-    /// Says whether a node is connected to any process of a peer.
-    pub(super) fn is_connected(&self, node: NodeId, peer: NodeId) -> bool {
-        self.processes(node, peer).next().is_some()
-    }
-
-    /// Returns which process of a peer a stream reaches: the original has the older connection.
-    pub(super) fn process_of(&self, node: NodeId, peer: NodeId, over: Over) -> NodeId {
-        let mut processes = self.processes(node, peer);
-        let process = match over {
-            Over::Oldest => processes.next(),
-            Over::Newest => processes.last(),
-        };
-        process.unwrap_or(peer)
-    }
-
-    fn processes(&self, node: NodeId, peer: NodeId) -> impl Iterator<Item = NodeId> + '_ {
-        let original = self.cast.original(peer);
-        let copies = self
-            .cast
-            .copies()
-            .filter(move |(_, of)| *of == original)
-            .map(|(copy, _)| copy);
-        let connections = &self.node(node).connections;
-        std::iter::once(original)
-            .chain(copies)
-            .filter(|process| connections.contains(process))
+    /// Shuts a copy down, as soon as that does not destroy the only replica of its catalog.
+    pub(super) fn retire(&mut self, copy: NodeId) {
+        if self.is_replicated(copy) {
+            self.end(copy);
+            self.agreement.disturbed(self.now);
+        } else {
+            self.plan(self.now + SECOND, Event::Retire { copy });
+        }
     }
 }

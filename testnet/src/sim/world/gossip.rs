@@ -8,7 +8,7 @@
 
 use kreisnetz_catalog::parse_head;
 use kreisnetz_protocol::limits::DECLINED_ABOVE_BYTES;
-use kreisnetz_protocol::{Input, Topic, Verdict};
+use kreisnetz_protocol::{Input, Verdict};
 
 use super::World;
 use crate::sim::cast::NodeId;
@@ -26,10 +26,9 @@ const DECLINED_MAX: usize = 64;
 
 impl World {
     /// Sends a message of one's own to all peers, unless it was seen before.
-    pub(super) fn announce(&mut self, node: NodeId, topic: Topic, bytes: &[u8]) {
-        let message = self.messages.number(topic, bytes);
-        if topic == Topic::Heads
-            && !self.announces.contains_key(&message)
+    pub(super) fn announce(&mut self, node: NodeId, bytes: &[u8]) {
+        let message = self.messages.number(bytes);
+        if !self.announces.contains_key(&message)
             && let Ok(head) = parse_head(self.messages.message(message).signed())
             && let Some(publisher) = self.cast.number(&head.claims().publisher)
         {
@@ -64,12 +63,11 @@ impl World {
         if heard.bytes.len() > DECLINED_ABOVE_BYTES {
             self.decline(to, from, message);
         }
-        self.overhears(to, heard.topic, heard.signed());
+        self.overhears(to, heard.signed());
         self.tell(
             to,
             Input::Gossip {
-                peer: self.cast.original(from),
-                topic: heard.topic,
+                peer: self.node(from).peer_id,
                 token,
                 bytes: heard.bytes.to_vec(),
             },
@@ -127,7 +125,7 @@ impl World {
             return;
         }
         let padding = passed.change.map_or(0, |change| self.padding(&change));
-        let wire = gossip_bytes(passed.topic, passed.bytes.len()) + padding;
+        let wire = gossip_bytes(passed.bytes.len()) + padding;
         let now = self.now;
         let sent = self.node_mut(from).send(now, wire);
         self.node_mut(from).ledger.sent.add(Kind::Gossip, wire);

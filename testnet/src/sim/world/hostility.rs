@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_protocol::{Request, StreamToken, Topic};
+use kreisnetz_protocol::{Request, StreamToken};
 
 use super::World;
 use crate::sim::cast::NodeId;
@@ -26,7 +26,10 @@ impl World {
     }
 
     pub(super) fn act(&mut self, node: NodeId) {
-        if self.node(node).misdeed.is_none() {
+        self.maybe_change_peer_id(node);
+        if self.node(node).misdeed.is_none() && self.node(node).signer.is_none() {
+            self.node_mut(node).misdeed = Some(Box::new(self.forger()));
+        } else if self.node(node).misdeed.is_none() {
             let scenario = Arc::clone(&self.scenario);
             let name = self.cast.name(node);
             let mode = scenario
@@ -48,7 +51,7 @@ impl World {
     fn commit_act(&mut self, node: NodeId, act: Act) {
         match act {
             Act::Gossip { to, bytes } => {
-                let message = self.messages.number(Topic::Heads, &bytes);
+                let message = self.messages.number(&bytes);
                 self.pass(node, to, message);
             }
             Act::Request { to, bytes } => self.send_request(node, to, Asker::Nobody, &bytes),
@@ -56,10 +59,8 @@ impl World {
     }
 
     /// Lets a hostile node see what it hears.
-    pub(super) fn overhears(&mut self, node: NodeId, topic: Topic, bytes: &[u8]) {
-        if topic == Topic::Heads
-            && let Some(misdeed) = self.node_mut(node).misdeed.as_mut()
-        {
+    pub(super) fn overhears(&mut self, node: NodeId, bytes: &[u8]) {
+        if let Some(misdeed) = self.node_mut(node).misdeed.as_mut() {
             misdeed.hears(bytes);
         }
     }
@@ -112,6 +113,7 @@ impl World {
             store: &me.store,
             peers,
             library: &mut self.library,
+            check: &self.check,
             dice: &mut self.chance.hostile,
         };
         let done = does(misdeed.as_mut(), &mut stage);

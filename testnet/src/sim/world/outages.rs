@@ -2,14 +2,13 @@
 
 use super::{World, place};
 use crate::sim::cast::NodeId;
-use crate::sim::clock::Micros;
+use crate::sim::clock::{Micros, SECOND};
 use crate::sim::event::Event;
 
 /// Steps after which a node that is to crash has crashed, at most.
 const FUSE_MAX: u64 = 60;
-/// Numbers of the changes that machines publish when they were set back; no other change has one as
-/// high.
-const AFTER_RESTORE: u64 = 1 << 32;
+/// Maximum number of changes that a county publishes right after a restore.
+const AFTER_RESTORE_MAX: u64 = 3;
 
 impl World {
     pub(super) fn stop(&mut self, node: NodeId, away: Micros, crash: bool) {
@@ -39,7 +38,7 @@ impl World {
         true
     }
 
-    fn end(&mut self, node: NodeId) {
+    pub(super) fn end(&mut self, node: NodeId) {
         self.node_mut(node).stop();
         self.count_company(node);
         for peer in self.node(node).connections.clone() {
@@ -68,10 +67,7 @@ impl World {
         self.checker
             .engine_follows_store(place(&self.cast, node, self.now), &self.nodes[node.index()]);
         self.dial_anchors(node);
-        if is_restored {
-            self.admit_strangers(node);
-        }
-        if self.node(node).store.catalog(node).is_none() {
+        if self.needs_first_head(node) {
             self.plan(
                 self.now,
                 Event::Publish {
@@ -82,16 +78,11 @@ impl World {
             );
         }
         if is_restored {
-            // It wants to publish at once: the worst moment.
-            let number = AFTER_RESTORE + u64::from(self.node(node).run);
-            self.plan(
-                self.now,
-                Event::Publish {
-                    node,
-                    number,
-                    measured: false,
-                },
-            );
+            // Some of these come before the first comparison with a peer.
+            for _ in 0..self.chance.images.between((0, AFTER_RESTORE_MAX)) {
+                let at = self.now + self.chance.images.below(2 * SECOND);
+                self.plan_change(at, node);
+            }
         }
         self.agreement.disturbed(self.now);
     }

@@ -1,20 +1,19 @@
 //! Carries out the outputs of engines.
 
-use kreisnetz_catalog::{BadCatalog, Delta, Equivocation, Head, Since};
-use kreisnetz_identity::{PublisherId, Verified};
+use kreisnetz_catalog::Since;
+use kreisnetz_identity::PublisherId;
 use kreisnetz_protocol::limits::BATCH_CATALOG_BYTES_MAX;
 use kreisnetz_protocol::{
-    Answer, BatchReading, Input, Notice, Output, Reading, SmallDelta, StoreOutcome, StreamToken,
-    Verdict,
+    Answer, BatchReading, Notice, Output, Reading, SmallDelta, StreamToken, Verdict,
 };
 
 use super::{World, place};
 use crate::sim::cast::NodeId;
-use crate::sim::clock::{MILLISECOND, Micros};
+use crate::sim::clock::MILLISECOND;
 use crate::sim::event::Event;
 use crate::sim::library::shared;
+use crate::sim::node::Node;
 use crate::sim::signed_catalog::SignedCatalog;
-use crate::sim::store::Kept;
 
 pub(super) const fn is_rejection(output: &Output<NodeId>) -> bool {
     matches!(
@@ -34,32 +33,35 @@ impl World {
     pub(super) fn perform(&mut self, node: NodeId, output: Output<NodeId>) {
         match output {
             Output::Judge { token, verdict, .. } => self.judged(node, token, verdict),
-            Output::Announce { topic, bytes } => self.announce(node, topic, &bytes),
+            Output::Announce { bytes } => self.announce(node, &bytes),
             Output::Connect { peer } => {
-                let run = self.node(node).run;
+                let (peer, run) = (peer.node(), self.node(node).run);
                 self.plan(self.now + MILLISECOND, Event::Dial { node, peer, run });
             }
             Output::Request {
                 peer,
                 request,
                 bytes,
-                over,
-            } => self.ask(node, peer, request, &bytes, over),
+            } => self.ask(node, peer, request, &bytes),
             Output::Cancel { request } => drop(self.node_mut(node).open.remove(&request)),
             Output::Respond { stream, frames } => self.respond(node, stream, frames),
             Output::Serve { stream, reading } => self.serve(node, stream, reading),
             Output::DialBack { stream, .. } => self.respond(node, stream, Answer::absent()),
-            Output::StoreIdentity { log } => {
-                if let Some(publisher) = self.cast.number(&log.publisher()) {
+            Output::StoreIdentity { identity } => {
+                if let Some(publisher) = self.cast.number(&identity.publisher()) {
                     self.node_mut(node).store.keep_identity(publisher);
                 }
                 if let Some(trust) = self.node_mut(node).trust.as_mut() {
-                    trust.learn(&log);
+                    trust.learn(&identity);
                 }
             }
             // Whoever is known here stays so.
             Output::ForgetIdentity { .. } => {}
-            Output::StoreProof { proof } => self.node_mut(node).store.keep_proof(*proof),
+            Output::StoreConflict { conflict } => {
+                if let Some(publisher) = self.cast.number(&conflict.publisher()) {
+                    self.node_mut(node).store.put_conflict(publisher, *conflict);
+                }
+            }
             Output::Examine { peer, head } => {
                 let at = self.when_durable(node);
                 self.plan(
@@ -79,22 +81,17 @@ impl World {
             Output::Offence { peer, offence } => {
                 self.offended(node, peer, offence.points, offence.reason.code())
             }
-            Output::OwnLineConfirmed => {
-                let node = self.node_mut(node);
-                (node.confirmed, node.noted) = (true, Some(node.store.reserved()));
+            Output::Merge { delta } => {
+                let (at, run) = (self.when_durable(node), self.node(node).run);
+                self.plan(at, Event::Merge { node, run, delta });
             }
-            Output::OwnLineDoubted { .. } => {
-                self.node_mut(node).confirmed = false;
-                let run = self.name_of_run();
-                self.tell(
-                    node,
-                    Input::OwnLineDoubted {
-                        run,
-                        is_recent: false,
-                    },
-                );
+            Output::Notice(Notice::MuchChanged { .. }) => {
+                self.counts.intakes_used_up += u64::from(!self.node(node).is_suspect);
             }
-            Output::Notice(_) | Output::Witnessed { .. } | Output::WitnessesGathered { .. } => {}
+            Output::CaughtUp
+            | Output::Notice(_)
+            | Output::Witnessed { .. }
+            | Output::WitnessesGathered { .. } => {}
         }
     }
 
@@ -104,38 +101,16 @@ impl World {
             Reading::Delta { publisher, since } => {
                 self.serve_delta(node, stream, &publisher, since)
             }
-            Reading::Heads { publisher, from } => {
-                let kept = self
-                    .cast
-                    .number(&publisher)
-                    .into_iter()
-                    .flat_map(|publisher| self.node(node).store.heads(publisher));
-                let heads = kept
-                    .filter(|head| head.position() >= from)
-                    .map(|head| head.bytes().to_vec())
-                    .collect();
-                self.respond(node, stream, Answer::heads(heads));
-            }
+            Reading::Loser { head, .. } => match self.node(node).store.loser(&head).cloned() {
+                Some(loser) => {
+                    let answer = self.library.serve(&loser, Since::Nothing);
+                    self.answer_catalog(node, stream, &answer);
+                }
+                None => self.respond(node, stream, Answer::absent()),
+            },
             // Witnesses are for people who ask for a proof; nobody asks in this world.
             Reading::Witness { .. } => self.respond(node, stream, Answer::witness(None)),
         }
-    }
-
-    /// The store has compared a head with those that it keeps.
-    pub(super) fn examined(&mut self, node: NodeId, run: u32, peer: NodeId, head: &Verified<Head>) {
-        if !self.is_running(node, run) {
-            return;
-        }
-        let kept = self
-            .cast
-            .number(&head.publisher)
-            .into_iter()
-            .flat_map(|publisher| self.node(node).store.heads(publisher));
-        let proof = kept
-            .cloned()
-            .find_map(|kept| Equivocation::of(kept, head.clone()).ok())
-            .map(Box::new);
-        self.tell(node, Input::Examined { peer, proof });
     }
 
     fn serve_batch(&mut self, node: NodeId, stream: StreamToken, readings: Vec<BatchReading>) {
@@ -200,98 +175,6 @@ impl World {
         }
     }
 
-    /// Returns when the one thread of a node's store has made durable what is given to it now.
-    pub(super) fn when_durable(&mut self, node: NodeId) -> Micros {
-        let takes = self.chance.stores.between(self.scenario.links.store());
-        let node = &mut self.nodes[node.index()];
-        node.disk_free = node.disk_free.max(self.now) + takes;
-        node.disk_free
-    }
-
-    /// A transaction ends: the catalog is verified and durable, or it is refused.
-    pub(super) fn commit(&mut self, node: NodeId, run: u32, delta: Delta) {
-        if !self.is_running(node, run) {
-            return;
-        }
-        let publisher = delta.head.publisher;
-        let outcome = match self.cast.number(&publisher) {
-            Some(number) => self.store(node, number, delta),
-            None => StoreOutcome::BadCatalog,
-        };
-        if !self.burns_down(node) {
-            self.tell(node, Input::Stored { publisher, outcome });
-        }
-    }
-
-    fn store(&mut self, node: NodeId, publisher: NodeId, delta: Delta) -> StoreOutcome {
-        let before = self.node(node).store.catalog(publisher).cloned();
-        if before
-            .as_ref()
-            .is_some_and(|before| before.position() >= delta.head.position())
-        {
-            return StoreOutcome::Superseded;
-        }
-        match self.library.apply(delta, before.as_ref()) {
-            Ok(held) => {
-                let position = held.position();
-                self.checker.moves_on(
-                    place(&self.cast, node, self.now),
-                    publisher,
-                    before.map(|before| before.position()),
-                    position,
-                );
-                let head = Verified::clone(&held.head);
-                if publisher == self.cast.original(node) {
-                    // The guard first, then the catalog, as in a real node.
-                    self.node_mut(node).store.follow(position.seq);
-                    self.node_mut(node).confirmed = false;
-                }
-                self.keep(node, publisher, held);
-                StoreOutcome::Stored(head)
-            }
-            Err(BadCatalog::Root) => StoreOutcome::RootMismatch,
-            Err(_) => StoreOutcome::BadCatalog,
-        }
-    }
-
-    /// Makes a catalog durable on a node, and counts what that means for all.
-    pub(super) fn keep(
-        &mut self,
-        node: NodeId,
-        publisher: NodeId,
-        held: std::sync::Arc<SignedCatalog>,
-    ) {
-        let (before, position) = (self.node(node).store.position(publisher), held.position());
-        let is_durable = self
-            .node_mut(node)
-            .store
-            .keep(publisher, std::sync::Arc::clone(&held))
-            == Kept::Durable;
-        if is_durable {
-            self.read_vouches(node, publisher, &held);
-        }
-        if is_durable && !self.node(node).is_suspect && !self.cast.is_copy(node) {
-            if !self.cast.is_false(publisher) {
-                self.agreement.stored(node, publisher, position, self.now);
-            }
-            if let Some(recall) = self
-                .recall
-                .as_mut()
-                .filter(|recall| recall.publisher == publisher)
-            {
-                recall.stored(node, position.seq, self.now);
-            }
-            if publisher != self.cast.original(node) {
-                self.propagation.stored(
-                    publisher,
-                    before.map_or(0, |before| before.seq),
-                    position.seq,
-                    self.now,
-                );
-            }
-        }
-    }
-
     pub(super) fn offended(
         &mut self,
         node: NodeId,
@@ -299,7 +182,8 @@ impl World {
         points: u32,
         reason: &'static str,
     ) {
-        if Self::is_stranger(peer) {
+        // Guests and thieves ban nobody.
+        if self.node(node).signer.is_none() {
             return;
         }
         if !self.node(node).is_suspect {
@@ -307,10 +191,16 @@ impl World {
         }
         let now = self.now;
         if self.node_mut(node).reputation.offended(peer, points, now) {
-            let is_suspect = self.node(peer).is_suspect || self.node(node).is_suspect;
-            self.checker
-                .blames(place(&self.cast, node, self.now), peer, is_suspect, reason);
-            self.disconnect(node, peer);
+            // A thief can get the peer id that it has stolen banned.
+            let is_abused = |other: &Node| other.is_suspect && other.peer_id == peer;
+            let is_suspect = self.node(node).is_suspect
+                || self.node(peer.node()).is_suspect
+                || self.nodes[self.cast.len()..].iter().any(is_abused);
+            let place = place(&self.cast, node, self.now);
+            self.checker.blames(place, peer.node(), is_suspect, reason);
+            if let Some(process) = self.process_of(node, peer) {
+                self.disconnect(node, process);
+            }
         }
     }
 }

@@ -1,42 +1,48 @@
-//! Publishes as a node does: reserves a number, signs the head, stores the catalog, acknowledges
-//! and announces it.
+//! Publishes as a node does: the store signs and commits in one transaction, then the change is
+//! acknowledged and announced.
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Position, Since, seen_root};
-use kreisnetz_identity::Verified;
+use kreisnetz_catalog::{Since, seen_root};
+use kreisnetz_identity::{Digest, Verified};
 use kreisnetz_protocol::Input;
 use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 
+use super::World;
 use super::admitting::VOUCHING;
 use super::recalling::RECALL;
-use super::{World, place};
 use crate::sim::cast::NodeId;
-use crate::sim::clock::{MILLISECOND, Micros, moment};
+use crate::sim::clock::{Micros, SECOND, moment};
 use crate::sim::dice::Dice;
 use crate::sim::entries;
 use crate::sim::event::Event;
 use crate::sim::signed_catalog::{Draft, SignedCatalog};
 
-/// How long a publication waits while another of the same county is being signed.
-const WAIT: Micros = 100 * MILLISECOND;
+/// Delay of a change whose county has no catalog yet.
+const WAIT: Micros = SECOND;
+/// First number of the changes that [`World::plan_change`] adds to those of the scenario.
+const ADDITIONAL: u64 = 1 << 32;
 
 impl World {
+    /// Plans a change that differs from all others.
+    pub(super) fn plan_change(&mut self, at: Micros, node: NodeId) {
+        let (number, measured) = (ADDITIONAL + self.next_token(), false);
+        self.plan(
+            at,
+            Event::Publish {
+                node,
+                number,
+                measured,
+            },
+        );
+    }
+
     pub(super) fn publish(&mut self, node: NodeId, number: u64, measured: bool) {
+        let county = self.cast.original(node);
         if !self.node(node).is_up() {
             self.unpublished += u64::from(number > 0);
-            return;
-        }
-        if self.node(node).signing
-            || !self.node(node).confirmed
-            || (number > 0
-                && self
-                    .node(node)
-                    .store
-                    .catalog(self.cast.original(node))
-                    .is_none())
-        {
-            return self.plan(
+        } else if number > 0 && self.node(node).store.catalog(county).is_none() {
+            self.plan(
                 self.now + WAIT,
                 Event::Publish {
                     node,
@@ -44,113 +50,105 @@ impl World {
                     measured,
                 },
             );
-        }
-        #[cfg(test)]
-        if self.fault == Some(super::Fault::SignsFromBackup) {
-            self.node_mut(node).store.restore_backup(node);
-        }
-        let seq = self.node_mut(node).store.reserve();
-        if self.burns_down(node) {
-            return;
-        }
-        self.node_mut(node).noted = Some(seq);
-        let before = self
-            .node(node)
-            .store
-            .catalog(self.cast.original(node))
-            .cloned();
-        let given = if number == VOUCHING {
-            std::mem::take(&mut self.node_mut(node).drafts)
         } else {
-            Vec::new()
-        };
-        let mut draft = self.draft(node, number, seq);
-        draft.changes.extend(given);
-        match SignedCatalog::sign(self.cast.part(node), before.as_deref(), draft) {
-            Ok(held) => {
-                self.node_mut(node).signing = true;
-                let (at, run) = (self.when_durable(node), self.node(node).run);
-                self.plan(
-                    at,
-                    Event::Sealed {
-                        node,
-                        run,
-                        held: Box::new(held),
-                        measured,
-                    },
-                );
-            }
-            Err(_) => self.unpublished += 1,
+            let (at, run) = (self.when_durable(node), self.node(node).run);
+            self.plan(
+                at,
+                Event::Sealed {
+                    node,
+                    run,
+                    number,
+                    measured,
+                },
+            );
         }
     }
 
     /// Returns what is to be signed; which change it is depends on seed, county and number alone.
-    fn draft(&self, node: NodeId, number: u64, seq: u64) -> Draft {
+    fn draft(&mut self, node: NodeId, number: u64, held: Option<&SignedCatalog>) -> Draft {
         let name = self.cast.name(node);
         let mut dice = Dice::of(self.seed, &format!("{name} {number}"));
-        let held = self.node(node).store.catalog(self.cast.original(node));
         let changes = match held {
             None => entries::first(self.scenario.entries),
-            Some(_) if number == VOUCHING => Vec::new(),
+            Some(_) if number == VOUCHING => std::mem::take(&mut self.node_mut(node).drafts),
             Some(held) if number == RECALL => entries::recall(&held.leaves).into_iter().collect(),
             Some(held) => {
                 let title = entries::title(number, self.scenario.entry_bytes);
-                entries::change(&held.leaves, &mut dice, &title)
+                entries::change(&held.leaves, &mut dice, &title, self.scenario.recalls)
                     .into_iter()
                     .collect()
             }
         };
-        let own = self.cast.publisher(node);
-        let seen: Vec<_> = self
-            .node(node)
-            .engine
-            .iter()
-            .flat_map(|engine| engine.frontier().items())
-            .collect();
         Draft {
-            position: Position { epoch: 1, seq },
             changes,
             issued: moment(self.now, self.node(node).skew).wall,
-            seen_root: seen_root(seen.into_iter().filter(|item| item.publisher != own)),
+            seen_root: self.seen_root(node),
         }
     }
 
-    /// The catalog is durable: from here on the head may leave the process.
-    pub(super) fn sealed(&mut self, node: NodeId, run: u32, held: SignedCatalog, measured: bool) {
-        if !self.is_running(node, run) {
+    pub(super) fn seen_root(&self, node: NodeId) -> Digest {
+        let own = self.cast.publisher(node);
+        let engine = self.node(node).engine.iter();
+        let items = engine.flat_map(|engine| engine.frontier().items());
+        seen_root(items.filter(|item| item.publisher != own))
+    }
+
+    /// The transaction of a publication commits.
+    pub(super) fn sealed(&mut self, node: NodeId, run: u32, number: u64, measured: bool) {
+        let signer = self.node(node).signer.clone();
+        let Some(signer) = signer.filter(|_| self.is_running(node, run)) else {
             return;
-        }
-        self.node_mut(node).signing = false;
-        // A copy signs the line of the home that it is a copy of.
-        let line = self.cast.original(node);
-        let (head, position) = (Verified::clone(&held.head), held.position());
-        let is_recall = entries::is_recall(&held.leaves, position.seq);
-        if !self.node(node).is_suspect {
-            self.checker
-                .signs_one_payload(place(&self.cast, line, self.now), &head);
-        }
-        let held: Arc<SignedCatalog> = self.library.add(held);
-        if !self.cast.is_false(node) {
-            self.agreement.published(line, position, self.now);
-        }
+        };
+        let county = self.cast.original(node);
+        let before = self.node(node).store.catalog(county).cloned();
+        let draft = self.draft(node, number, before.as_deref());
+        let Ok(held) = SignedCatalog::sign(&signer, before.as_deref(), draft) else {
+            self.unpublished += 1;
+            return;
+        };
+        let held = self.keep_signed(node, held);
+        self.agreement.disturbed(self.now);
         if measured {
-            self.propagation.published(line, position.seq, self.now);
+            self.propagation.published(county, held.head.seq, self.now);
         }
-        let before = self.node(node).store.position(line);
-        let change = before.and_then(|before| {
-            self.small_delta(&held, Since::Held(before.seq), GOSSIP_MESSAGE_BYTES_MAX)
-        });
-        self.keep(node, line, held);
-        if self.burns_down(node) {
+        let has_crashed = self.burns_down(node);
+        if let Some(before) = before.as_ref().filter(|_| self.scenario.forks()) {
+            self.acknowledged
+                .published(county, &before.leaves, &held.leaves, !has_crashed);
+        } else if !has_crashed && !self.cast.is_false(county) {
+            self.checker.acknowledge(county, held.rank());
+        }
+        if has_crashed {
             return;
-        }
-        if !self.cast.is_false(node) {
-            self.checker.acknowledge(line, position);
         }
         self.take_image(node);
+        let change = before.and_then(|before| {
+            self.small_delta(
+                &held,
+                Since::Held(before.head.seq),
+                GOSSIP_MESSAGE_BYTES_MAX,
+            )
+        });
+        let head = Verified::clone(&held.head);
         self.tell(node, Input::Published { head, change });
-        if is_recall {
-            self.recall_signed(node, position.seq);
+        if number == RECALL {
+            self.recall_signed(node, held.head.seq);
         }
+    }
+
+    /// Stores a catalog that the node has just signed.
+    pub(super) fn keep_signed(
+        &mut self,
+        node: NodeId,
+        signed: SignedCatalog,
+    ) -> Arc<SignedCatalog> {
+        let (county, signed) = (self.cast.original(node), self.library.add(signed));
+        if !self.cast.is_false(county) {
+            self.agreement.signed(county, signed.rank());
+        }
+        self.note_activity(node, "signed a head");
+        self.node_mut(node).store.mark_merged(signed.head.digest());
+        self.keep(node, county, Arc::clone(&signed));
+        signed
     }
 }

@@ -105,8 +105,8 @@ impl World {
         let holds = self
             .node(to)
             .store
-            .position(publisher)
-            .is_some_and(|position| position.seq >= signed);
+            .rank(publisher)
+            .is_some_and(|rank| rank.seq >= signed);
         if holds
             && !self.node(to).is_suspect
             && let Some(recall) = self.recall.as_mut()

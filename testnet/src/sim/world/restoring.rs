@@ -1,160 +1,105 @@
-//! Sets machines back to an older state, in every way in which that can happen.
-
-use kreisnetz_protocol::{Hello, Input, Request, RequestId, Response};
+//! Restores machines from snapshots of any age.
 
 use super::World;
 use crate::sim::cast::NodeId;
-use crate::sim::clock::{MILLISECOND, Micros, SECOND};
-use crate::sim::event::{Asker, Event, Part};
-use crate::sim::ledger::{Kind, frame_bytes};
-use crate::sim::node::{Image, Open};
-use crate::sim::scenario::Restored;
+use crate::sim::clock::{Micros, SECOND};
+use crate::sim::event::Event;
+use crate::sim::scenario::RESTORED;
+use crate::sim::store::Store;
 
-/// Images that are kept of each machine; a later one takes the place of any.
+/// Snapshots kept of each machine; a later one replaces a random one.
 const IMAGES: usize = 6;
-/// Strangers that connect to a machine that was set back, and claim to hold nothing newer than it
-/// does.
-const STRANGERS: u32 = 8;
-/// The first stranger; strangers have no node in the world.
-const FIRST_STRANGER: u32 = u32::MAX - STRANGERS;
+/// Minimum and maximum number of changes that reach only one peer.
+const STRANDED_CHANGES: (u64, u64) = (1, 3);
+/// Minimum and maximum time for which that peer stays offline.
+const STRANDED_AWAY: (Micros, Micros) = (20 * SECOND, 120 * SECOND);
 
 impl World {
-    /// Ends a node that will start again from one of its images. What nobody else holds would be
-    /// lost with the machine, and no protocol brings it back: it is set back a little later then.
-    pub(super) fn set_back(&mut self, node: NodeId, away: Micros, how: Restored) {
-        if !self.node(node).is_up() || self.node(node).images.is_empty() {
-            return;
+    /// Cuts a node and one peer off from all others, lets the node publish, and then sets it back.
+    pub(super) fn strand(&mut self, node: NodeId, away: Micros) {
+        let peers = self.node(node).connections.iter().copied();
+        let peers: Vec<NodeId> = peers.filter(|peer| self.never_loses_data(*peer)).collect();
+        let peer = self.chance.images.pick(&peers).copied();
+        let Some(peer) = peer.filter(|_| self.island.is_none()) else {
+            return self.plan(self.now + SECOND, Event::Strand { node, away });
+        };
+        self.island = Some([node, peer]);
+        self.node_mut(node).anchors.insert(peer, 0);
+        for inside in [node, peer] {
+            for other in self.node(inside).connections.clone() {
+                if self.is_cut(inside, other) {
+                    self.disconnect(inside, other);
+                }
+            }
         }
-        let own = self.node(node).store.position(node);
-        if self.node(node).signing
-            || !self
-                .cast
-                .all()
-                .any(|other| other != node && self.node(other).store.position(node) == own)
-        {
-            return self.plan(self.now + SECOND, Event::SetBack { node, away, how });
+        for _ in 0..self.chance.images.between(STRANDED_CHANGES) {
+            self.plan_change(self.now, node);
         }
-        self.node_mut(node).set_back = Some(how);
-        self.stop(node, away, false);
-        debug_assert!(
-            !self.node(node).is_up(),
-            "it ends at once, and {:?} follows",
-            Event::Back { node }
-        );
+        self.plan(self.now + 2 * SECOND, Event::SetBack { node, away });
     }
 
-    /// Takes an image of a machine as it is now, where images are used.
+    /// Stops a node that will start again from a snapshot. No protocol can bring back a change that
+    /// never left the machine, so this waits until the catalog has a replica.
+    pub(super) fn set_back(&mut self, node: NodeId, away: Micros) {
+        if !self.node(node).is_up() || !self.is_replicated(node) {
+            return self.plan(self.now + SECOND, Event::SetBack { node, away });
+        }
+        self.node_mut(node).is_set_back = true;
+        self.stop(node, away, false);
+        if let Some([_, peer]) = self.island.take_if(|island| island[0] == node) {
+            let offline = away + self.chance.images.between(STRANDED_AWAY);
+            self.stop(peer, offline, false);
+        }
+    }
+
+    /// Whether a node's own catalog is also held by a node that never loses data.
+    pub(super) fn is_replicated(&self, node: NodeId) -> bool {
+        let county = self.cast.original(node);
+        let own = self.node(node).store.rank(county);
+        self.honest()
+            .any(|other| self.never_loses_data(other) && self.node(other).store.rank(county) == own)
+    }
+
+    fn never_loses_data(&self, node: NodeId) -> bool {
+        node.index() >= RESTORED && !self.cast.is_copy(node)
+    }
+
     pub(super) fn take_image(&mut self, node: NodeId) {
-        if !self.scenario.sets_back() {
+        if !self.scenario.forks() || node.index() >= RESTORED {
             return;
         }
-        let place = self.chance.images.below(IMAGES as u64) as usize;
+        let slot = self.chance.images.below(IMAGES as u64) as usize;
         let node = self.node_mut(node);
-        let image = Image {
-            store: node.store.clone(),
-            noted: node.noted,
-        };
-        match node.images.get_mut(place) {
+        let image = node.store.clone();
+        match node.images.get_mut(slot) {
             Some(old) => *old = image,
             None => node.images.push(image),
         }
     }
 
-    /// Puts an image in place of what a machine holds, if it is set back. Says whether it was.
+    /// Restores a snapshot if the node was set back. Returns whether it was.
     pub(super) fn restore(&mut self, node: NodeId) -> bool {
-        let Some(how) = self.node_mut(node).set_back.take() else {
+        if !std::mem::take(&mut self.node_mut(node).is_set_back) {
+            return false;
+        }
+        let images = &self.nodes[node.index()].images;
+        let Some(image) = self.chance.images.pick(images).cloned() else {
             return false;
         };
-        let drawn = self
-            .chance
-            .images
-            .below(self.node(node).images.len() as u64) as usize;
-        let image = self.node(node).images[drawn].clone();
-        self.node_mut(node).noted = match how {
-            Restored::Machine => None,
-            Restored::Folder => self.node(node).noted,
-            Restored::Elsewhere => image.noted,
-        };
-        self.restored += 1;
-        let lost = std::mem::replace(&mut self.node_mut(node).store, image.store);
-        for publisher in self.cast.all() {
-            let (before, after) = (
-                lost.position(publisher),
-                self.node(node).store.position(publisher),
-            );
-            if before == after {
-                continue;
-            }
-            if let Some(before) = before {
-                self.agreement.lost(publisher, before);
-            }
-            // An image may be newer than what the machine held: that had been set back itself.
-            if let Some(after) = after {
-                self.agreement.stored(node, publisher, after, self.now);
-            }
-        }
+        self.counts.restored += 1;
+        self.replace_store(node, image);
         true
     }
 
-    /// Lets strangers connect to every second machine that was set back.
-    pub(super) fn admit_strangers(&mut self, node: NodeId) {
-        if self.restored.is_multiple_of(2) {
-            for stranger in FIRST_STRANGER..FIRST_STRANGER + STRANGERS {
-                self.tell(
-                    node,
-                    Input::Connected {
-                        peer: NodeId(stranger),
-                        outbound: true,
-                    },
-                );
+    pub(super) fn replace_store(&mut self, node: NodeId, store: Store) {
+        let lost = std::mem::replace(&mut self.node_mut(node).store, store);
+        for publisher in self.cast.all() {
+            if let Some(before) = lost.rank(publisher) {
+                self.agreement.lost(publisher, before);
+            }
+            if let Some(after) = self.node(node).store.rank(publisher) {
+                self.agreement.stored(node, publisher, after, self.now);
             }
         }
-    }
-
-    pub(super) const fn is_stranger(peer: NodeId) -> bool {
-        peer.0 >= FIRST_STRANGER
-    }
-
-    /// A stranger answers a greeting with the asker's own fingerprint, and nothing else.
-    pub(super) fn ask_stranger(
-        &mut self,
-        node: NodeId,
-        stranger: NodeId,
-        request: RequestId,
-        bytes: &[u8],
-    ) {
-        let run = self.node(node).run;
-        self.node_mut(node).open.insert(
-            request,
-            Open {
-                peer: stranger,
-                is_pull: false,
-            },
-        );
-        let part = match Request::decode(bytes) {
-            Ok(Request::Hello(hello)) => {
-                let frame = Response::Hello(Hello {
-                    features: 0,
-                    run: stranger.0.into(),
-                    ..hello
-                })
-                .encode();
-                Part::Frame {
-                    wire: frame_bytes(frame.len()),
-                    bytes: frame.into(),
-                    is_last: true,
-                    kind: Kind::Reconcile,
-                }
-            }
-            _ => Part::Broken,
-        };
-        self.plan(
-            self.now + MILLISECOND,
-            Event::Frame {
-                to: node,
-                asker: Asker::Engine { request, run },
-                part,
-            },
-        );
     }
 }

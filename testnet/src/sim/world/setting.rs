@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Position, seen_root};
+use kreisnetz_catalog::{Rank, RevisionError, seen_root};
 
-use super::{Chance, World};
+use super::{Chance, Counts, World};
+use crate::sim::acknowledged::Acknowledged;
 use crate::sim::agreement::Agreement;
 use crate::sim::cast::{Cast, NodeId};
-use crate::sim::check::Once;
 use crate::sim::clock::{Micros, SECOND, START};
 use crate::sim::cut::Cut;
 use crate::sim::dice::Dice;
@@ -21,8 +21,8 @@ use crate::sim::messages::Messages;
 use crate::sim::node::Node;
 use crate::sim::propagation::Propagation;
 use crate::sim::queue::Queue;
-use crate::sim::scenario::Scenario;
-use crate::sim::signed_catalog::{Draft, SignError, SignedCatalog};
+use crate::sim::scenario::{RESTORED, Scenario};
+use crate::sim::signed_catalog::{Draft, SignedCatalog};
 use crate::sim::store::{InitialState, Store};
 use crate::sim::trace::Trace;
 
@@ -41,23 +41,22 @@ pub(crate) enum Side {
 ///
 /// # Errors
 ///
-/// [`SignError`], which would be a bug.
+/// [`RevisionError`], which would be a bug.
 pub(crate) fn initial_state(
     cast: &Cast,
     scenario: &Scenario,
-) -> Result<Arc<InitialState>, SignError> {
+) -> Result<Arc<InitialState>, RevisionError> {
     if !scenario.synced {
         return Ok(InitialState::new(cast, Vec::new()));
     }
     let draft = Draft {
-        position: Position { epoch: 1, seq: 1 },
         changes: entries::first(scenario.entries),
         issued: START,
         seen_root: seen_root([]),
     };
-    let signed = cast
-        .all()
-        .map(|node| SignedCatalog::sign(cast.part(node), None, draft.clone()).map(Arc::new));
+    let signed = cast.all().take(cast.real()).map(|node| {
+        SignedCatalog::sign(&cast.part(node).signer, None, draft.clone()).map(Arc::new)
+    });
     Ok(InitialState::new(cast, signed.collect::<Result<_, _>>()?))
 }
 
@@ -79,10 +78,10 @@ impl World {
             images: Dice::of(seed, "images"),
             hostile: Dice::of(seed, "hostile"),
         };
-        let positions: Vec<Position> = initial_state
+        let ranks: Vec<Rank> = initial_state
             .catalogs()
             .iter()
-            .map(|held| held.position())
+            .map(|held| held.rank())
             .collect();
         let nodes = nodes(scenario, cast, initial_state, seed);
         let honest = nodes.iter().filter(|node| !node.is_suspect).count();
@@ -93,7 +92,7 @@ impl World {
             now: 0,
             nodes,
             library: Library::default(),
-            agreement: Agreement::new(cast.len(), cast.real(), honest, &positions),
+            agreement: Agreement::new(cast.len(), cast.real(), honest, &ranks),
             checker: Checker::default(),
             propagation: Propagation::default(),
             trace: Trace::default(),
@@ -103,7 +102,10 @@ impl World {
             compromised: BTreeSet::new(),
             false_members: 0,
             company: Company::default(),
-            restored: 0,
+            counts: Counts::default(),
+            acknowledged: Acknowledged::default(),
+            last_activity: None,
+            island: None,
             unpublished: 0,
             queue: Queue::new(),
             messages: Messages::default(),
@@ -112,7 +114,7 @@ impl World {
             streams: BTreeMap::new(),
             next_token: 0,
             cuts: Vec::new(),
-            check: Once::shared(),
+            check: Arc::default(),
             chance,
             side,
             #[cfg(test)]
@@ -152,7 +154,12 @@ impl World {
         self.plan_recall();
         self.plan_vouching(&mut dice);
         self.plan_sybils();
-        self.plan_copies();
+        self.plan_copies(&mut dice);
+        self.plan_forgers(&mut dice);
+        self.empty_newcomers(&mut dice);
+        for node in self.cast.all() {
+            self.take_image(node);
+        }
         if side == Side::Hostile {
             self.arm(&scenario);
         }
@@ -202,24 +209,21 @@ impl World {
                 let at = outages.from_s * SECOND + dice.below(outages.over_s * SECOND);
                 let away = dice.between((outages.away_s.0 * SECOND, outages.away_s.1 * SECOND));
                 let open = scenario.firewalls.filter(|_| outages.open);
-                let some = open.map_or(&honest[..], |firewalls| &honest[..firewalls.open]);
-                if let Some(node) = dice.pick(some).copied() {
-                    // The neighbour in the cast: two counties of one data centre.
-                    let beside = honest
-                        .iter()
-                        .find(|other| other.0 > node.0 && outages.pairs);
-                    for node in [Some(&node), beside].into_iter().flatten().copied() {
-                        let event = match outages.restored {
-                            Some(how) => Event::SetBack { node, away, how },
-                            None => Event::Stop {
-                                node,
-                                away,
-                                crash: outages.crash,
-                            },
-                        };
-                        self.plan(at, event);
-                    }
-                }
+                let first = match open {
+                    Some(firewalls) => firewalls.open,
+                    None if outages.restored => RESTORED,
+                    None => honest.len(),
+                };
+                let Some(node) = dice.pick(&honest[..first]).copied() else {
+                    continue;
+                };
+                let crash = outages.crash;
+                let event = match (outages.restored, outages.stranded) {
+                    (true, true) => Event::Strand { node, away },
+                    (true, false) => Event::SetBack { node, away },
+                    (false, _) => Event::Stop { node, away, crash },
+                };
+                self.plan(at, event);
             }
         }
     }
@@ -258,12 +262,11 @@ fn nodes(
             .iter()
             .any(|hostile| hostile.node == cast.name(id));
         let is_suspect = is_armed || is_compromised || cast.is_false(id);
-        Node::new(
-            Store::new(Arc::clone(initial_state), id),
-            skew,
-            kbit,
-            is_suspect,
-        )
+        let store = Store::new(Arc::clone(initial_state), id);
+        Node {
+            signer: (!cast.is_guest(id)).then(|| Arc::clone(&cast.part(id).signer)),
+            ..Node::new(id, store, skew, kbit, is_suspect)
+        }
     };
     cast.all().map(node).collect()
 }

@@ -58,7 +58,7 @@ impl World {
         for (place, author) in sybils
             .iter()
             .enumerate()
-            .filter(|(_, author)| cast.part(**author).log.class() != Class::Partner)
+            .filter(|(_, author)| cast.part(**author).identity.class() != Class::Partner)
         {
             let others: Vec<NodeId> = sybils
                 .iter()

@@ -12,11 +12,17 @@ impl World {
         let catalogs: Vec<_> = self.library.all().cloned().collect();
         for held in catalogs {
             let publisher = self.cast.number(&held.head.publisher).unwrap_or(NodeId(0));
-            self.checker
-                .verifies_again(place(&self.cast, publisher, self.now), &held);
+            self.checker.verifies_again(
+                place(&self.cast, publisher, self.now),
+                &held,
+                &*self.check,
+            );
         }
-        if self.scenario.hold.proven && self.side == Side::Hostile {
-            self.check_proofs();
+        if self.scenario.hold.conflict_shown && self.side == Side::Hostile {
+            self.check_conflicts();
+        }
+        if self.scenario.forks() {
+            self.check_changes();
         }
         let promises = self.scenario.hold.converged_s.is_some();
         for node in self.honest().collect::<Vec<_>>() {
@@ -30,38 +36,45 @@ impl World {
         }
     }
 
-    /// I6: where somebody contradicted itself, every honest node holds the same proofs of it.
-    fn check_proofs(&mut self) {
-        let hostile = self
-            .scenario
-            .hostile
-            .iter()
-            .filter(|hostile| hostile.mode.contradicts_itself());
-        let accused: Vec<NodeId> = hostile
-            .filter_map(|hostile| self.cast.by_name(&hostile.node))
-            .collect();
-        for accused in accused {
-            let publisher = self.cast.publisher(accused);
-            let all: Vec<_> = self
+    /// I1 after forks: each running process of a county has the catalog of the others, and no
+    /// acknowledged change is missing from it.
+    fn check_changes(&mut self) {
+        let running = (0..self.nodes.len()).map(NodeId::of);
+        for node in running.filter(|node| self.nodes[node.index()].is_up()) {
+            let county = self.cast.original(node);
+            let Some(last) = self.nodes[node.index()].store.catalog(county) else {
+                continue;
+            };
+            let place = place(&self.cast, node, self.now);
+            if let Some((invariant, leaf)) = self.acknowledged.first_lost(county, &last.leaves) {
+                let what = format!("{leaf:?} is not in head {}", last.head.seq);
+                self.checker.violated(invariant, place, what);
+            }
+            let store = |node: NodeId| &self.nodes[node.index()].store;
+            let differs = |other: &NodeId| store(node).rank(*other) != store(county).rank(*other);
+            if let Some(other) = self.cast.all().find(differs) {
+                let name = self.cast.name(other);
+                let what = format!("the copy and its original hold different heads of {name}");
+                self.checker.violated(Invariant::Acknowledged, place, what);
+            }
+        }
+    }
+
+    /// I6: all honest nodes hold the same conflict of a publisher that signed one.
+    fn check_conflicts(&mut self) {
+        let hostile = self.scenario.hostile.iter();
+        let hostile = hostile.filter(|hostile| hostile.mode.contradicts_itself());
+        for publisher in hostile.filter_map(|hostile| self.cast.by_name(&hostile.node)) {
+            let conflict = |node: NodeId| self.node(node).store.conflict(publisher);
+            let first = self.honest().next().and_then(conflict);
+            let differing = self
                 .honest()
-                .map(|node| (node, self.node(node).store.proofs_of(&publisher)))
-                .collect();
-            let first = all
-                .first()
-                .map(|(_, proofs)| proofs.clone())
-                .unwrap_or_default();
-            let differing = all
-                .iter()
-                .find(|(_, proofs)| first.is_empty() || *proofs != first)
-                .map(|(node, _)| *node);
+                .find(|node| first.is_none() || conflict(*node) != first);
             if let Some(node) = differing {
-                let counts: Vec<usize> = all.iter().map(|(_, proofs)| proofs.len()).collect();
-                let what = format!(
-                    "it holds other proofs against {} than the first, or none; all hold {counts:?}",
-                    self.cast.name(accused)
-                );
-                self.checker
-                    .violated(Invariant::Proven, place(&self.cast, node, self.now), what);
+                let name = self.cast.name(publisher);
+                let what = format!("it holds no conflict of {name}, or not that of the first node");
+                let place = place(&self.cast, node, self.now);
+                self.checker.violated(Invariant::ConflictShown, place, what);
             }
         }
     }

@@ -1,5 +1,5 @@
-// Greets a node, pulls and verifies a catalog, and waits for its next head. It was written from docs/protocol.md alone, by somebody who
-// had not seen the node's code. Prints a line of JSON for each step.
+// Greets a node, pulls and verifies a catalog, and waits for its next head. It uses only what docs/protocol.md describes. Prints a line
+// of JSON for each step.
 //
 //   node client.js ADDRESS NETWORK PUBLISHER        the ids in hexadecimal
 
@@ -12,11 +12,11 @@ import { tcp } from '@libp2p/tcp'
 import { tls } from '@libp2p/tls'
 import { multiaddr } from '@multiformats/multiaddr'
 import { createLibp2p } from 'libp2p'
-import { checkCatalog, digest, encode, hex, isNewer, read, readHead, readLog } from './verify.js'
+import { applyChange, checkCatalog, digest, encode, hex, isHigher, read, readAnnouncement, readHead, readIdentity } from './verify.js'
 
 const GREETING = 0
 const CATALOG = 2
-const LOG = 3
+const IDENTITY = 3
 const LEAVES = 4
 const ENTRIES = 5
 const ABSENT = 6
@@ -56,7 +56,7 @@ async function ask (connection, type, body) {
   const frames = [...split(Buffer.concat(chunks))]
   const [last, value] = frames.at(-1) ?? []
   if (last === BUSY) return sleep(value).then(() => ask(connection, type, body))
-  if (last !== END && last !== ABSENT) throw new Error('answer was cut off')
+  if (![END, ABSENT, IDENTITY].includes(last)) throw new Error('answer was cut off')
   return frames
 }
 
@@ -93,32 +93,34 @@ async function run (address, network, publisher) {
   tell('pinged', { milliseconds: await node.services.ping.ping(connection.remotePeer) })
 
   const number = BigInt(`0x${prefix}`)
-  const [[type, greeting]] = await ask(connection, GREETING, [number, 0, Buffer.alloc(16), 0, 0])
+  const [[type, greeting]] = await ask(connection, GREETING, [number, Buffer.alloc(16), 0])
   const sameNetwork = type === GREETING && BigInt(greeting[0]) === number
-  tell('greeted', { sameNetwork, publishers: sameNetwork ? greeting[3] : 0 })
+  tell('greeted', { sameNetwork, publishers: sameNetwork ? greeting[2] : 0 })
 
-  const askLog = async () => readLog(bodies(await ask(connection, LOG, publisher), LOG).flat(), publisher, network)
-  const log = await askLog()
-  const catalog = await ask(connection, CATALOG, [publisher, []])
-  const [[signed] = []] = bodies(catalog, CATALOG)
+  const [inception] = bodies(await ask(connection, IDENTITY, publisher), IDENTITY)
+  if (!inception) throw new Error('node does not know the publisher')
+  const identity = readIdentity(inception, publisher, network)
+  const frames = await ask(connection, CATALOG, [publisher, []])
+  const [[signed] = []] = bodies(frames, CATALOG)
   if (!signed) throw new Error('node does not hold the catalog')
-  const head = readHead(signed, log)
-  const leaves = bodies(catalog, LEAVES).flat()
-  const entries = bodies(catalog, ENTRIES).flat()
+  const head = readHead(signed, identity)
+  const leaves = bodies(frames, LEAVES).flat()
+  const entries = bodies(frames, ENTRIES).flat()
   checkCatalog(head, leaves, entries)
   tell('verified', { head: hex(signed), seq: head.seq, leaves: leaves.length, entries: entries.length, signer: hex(head.signer) })
 
   const { pubsub } = node.services
   // Gossipsub relays what a validator accepts. This client vouches for nothing and ignores all
-  pubsub.topicValidators.set(topic, async (peer, { data }) => {
+  pubsub.topicValidators.set(topic, (peer, { data }) => {
     try {
-      const { publisher: author } = read(read(data).value[2])
-      if (hex(author) === hex(publisher)) {
-        // The head may name an event that is newer than the log
-        const log = await askLog()
-        const next = readHead(data, log)
-        if (!log.isFrozen && isNewer(next, head) && next.expires > Date.now() / 1000 - 3600) {
-          tell('received', { head: hex(data) })
+      const { signed, change } = readAnnouncement(data) ?? {}
+      if (signed && hex(read(read(signed).value[2]).publisher) === hex(publisher)) {
+        const next = readHead(signed, identity)
+        if (isHigher(next, head)) {
+          // A change to another head than the one held is only a hint, like a bare head
+          const catalog = change && next.prev && hex(next.prev) === head.id && applyChange({ leaves, entries }, next, change)
+          if (catalog) checkCatalog(next, catalog.leaves, catalog.entries)
+          tell('received', { head: hex(signed), entries: catalog ? catalog.entries.length : null })
           process.exit()
         }
       }

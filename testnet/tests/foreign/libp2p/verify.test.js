@@ -1,14 +1,15 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { checkCatalog, digest, encode, hex, isSigned, networkId, read, readHead, readLog } from './verify.js'
+import { applyChange, checkCatalog, digest, encode, hex, isHigher, isSigned, networkId, read, readHead, readIdentity } from './verify.js'
 
 const golden = name => readFileSync(new URL(`../../../../crates/${name}`, import.meta.url), 'utf8')
 const bytes = text => Buffer.from(text, 'hex')
 const vector = name => bytes(golden(`catalog/tests/golden/${name}.hex`).trim())
-const { network, now, logs } = JSON.parse(golden('catalog/tests/golden/logs.json'))
+const { network, inception, valid, invalid } = JSON.parse(golden('catalog/tests/golden/heads.json'))
 
-const open = ({ publisher, events }) => readLog(events.map(bytes), bytes(publisher), bytes(network), now)
+const open = inception => readIdentity(inception, digest(inception), bytes(network))
+const identity = open(bytes(inception))
 
 test('the network has its id', () => assert.equal(hex(networkId('kreisnetz', '42'.repeat(16))), network))
 
@@ -16,27 +17,25 @@ for (const { name, key, message, signature, holds } of JSON.parse(golden('identi
   test(`signature: ${name}`, () => assert.equal(isSigned(bytes(message), bytes(key), bytes(signature)), holds))
 }
 
-for (const log of logs) {
-  test(`identity log: ${log.name}`, () => {
-    if (log.refused) return assert.throws(() => open(log))
-    const { chain, known, isFrozen, ...identity } = open(log)
-    const { epoch, delegation } = chain.at(-1).after
-    assert.equal(known.get(log.tip), chain.at(-1))
-    assert.deepEqual([epoch, delegation ? hex(delegation.signer) : null, isFrozen], [log.epoch, log.signer, log.frozen])
-    log.heads.forEach(({ bytes: head, stands }, i) => {
-      const judge = () => readHead(bytes(head), { chain, known, ...identity }, now)
-      stands ? judge() : assert.throws(judge, `head ${i + 1}`)
-    })
-  })
+test('valid heads verify and are in the order of their ranks', () => {
+  const heads = valid.map(({ head }) => readHead(bytes(head), identity))
+  heads.forEach((a, i) => heads.forEach((b, j) => assert.equal(isHigher(a, b), i > j, `${i} against ${j}`)))
+})
+
+for (const { name, head } of invalid) {
+  test(`invalid head: ${name}`, () => assert.throws(() => readHead(bytes(head), identity)))
 }
+
+test('an inception with three root keys verifies', () => {
+  assert.equal(open(bytes(golden('identity/tests/golden/inception-2-of-3.hex').trim())).threshold, 2)
+})
 
 // The catalog of the example in protocol.md
 const entries = [['kuubu', 'kuubu'], ['landraeume', 'LandRäume']].map(([slug, title]) => encode({ v: 1, kind: 'asset', slug, title }))
 const leaves = entries.map(entry => encode([read(entry).slug, 'asset', 1, digest(entry), entry.length]))
-const log = open(logs[0])
 
 function verify ({ head, leaves, entries }) {
-  const signed = readHead(head, log, now)
+  const signed = readHead(head, identity)
   checkCatalog(signed, leaves.map(read), entries)
   return signed
 }
@@ -48,8 +47,15 @@ test('a catalog verifies, and so does the next one', () => {
   assert.equal(hex(second.prev), first.id)
 })
 
-function * flips (bytes, step = 1) {
-  for (let bit = 0; bit < bytes.length * 8; bit += step) {
+test('a change gives the next catalog, and a recall is never purged', () => {
+  const head = readHead(vector('head-2'), identity)
+  const change = { since: 1, leaves: [read(vector('tombstone'))], entries: [] }
+  const next = applyChange({ leaves: leaves.map(read), entries }, { ...head, purge_floor: 2 }, change)
+  checkCatalog(head, next.leaves, next.entries)
+})
+
+function * flips (bytes) {
+  for (let bit = 0; bit < bytes.length * 8; bit++) {
     const flipped = Buffer.from(bytes)
     flipped[bit >> 3] ^= 1 << (bit & 7)
     yield flipped
@@ -66,11 +72,6 @@ test('one flipped bit in a catalog is refused', () => {
   }
 })
 
-test('one flipped bit in an identity log is refused', () => {
-  for (const log of logs.filter(log => !log.refused)) {
-    log.events.forEach((event, i) => {
-      // Some of the bits; all of them take minutes
-      for (const flipped of flips(bytes(event), 211)) assert.throws(() => open({ ...log, events: log.events.with(i, hex(flipped)) }), log.name)
-    })
-  }
+test('one flipped bit in an inception is refused', () => {
+  for (const flipped of flips(bytes(inception))) assert.throws(() => open(flipped))
 })

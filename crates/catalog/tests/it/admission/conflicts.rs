@@ -1,8 +1,7 @@
 //! One active identity per AGS; a node that knew one keeps it.
 
 use jiff::ToSpan;
-use kreisnetz_catalog::admission::{Identity, Membership, Reason};
-use kreisnetz_identity::Class;
+use kreisnetz_catalog::admission::{Membership, Reason};
 
 use super::net::{Net, SPRING, ags_of};
 use crate::support::id_of;
@@ -122,22 +121,6 @@ fn a_hold_whose_identity_fell_is_dropped_and_the_other_takes_its_place_at_once()
         net.on(day).of("stade"),
         Membership::Conflict,
         "whoever fell stands behind whoever is held"
-    );
-}
-
-#[test]
-fn a_succession_frees_the_key() {
-    let mut net = two_of_stade();
-    let day = SPRING.saturating_add(10.days());
-    assert!(net.on(day).has("stade"));
-    net.identity(
-        "stade",
-        Identity::new(Class::County, ags_of("stade")).succeeded(),
-    );
-    let view = net.on(day);
-    assert_eq!(
-        (view.of("stade"), view.of("stade-2")),
-        (Membership::Succeeded, Membership::Admitted)
     );
 }
 

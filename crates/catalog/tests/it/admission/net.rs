@@ -7,7 +7,7 @@ use jiff::ToSpan;
 use jiff::civil::{Date, date};
 use kreisnetz_catalog::NetworkFile;
 use kreisnetz_catalog::admission::{
-    Admission, Holds, Identity, Membership, Policy, Reason, Register,
+    Admission, Holds, Membership, Policy, Profile, Reason, Register,
 };
 use kreisnetz_entries::{Vouch, county};
 use kreisnetz_identity::{Ags, Class, Digest, PublisherId};
@@ -32,7 +32,7 @@ pub(crate) const SPRING: Date = date(2027, 3, 1);
 pub(crate) struct Net {
     pub(crate) register: Register,
     pub(crate) holds: Holds,
-    identities: BTreeMap<PublisherId, Identity>,
+    identities: BTreeMap<PublisherId, Profile>,
     vouches: BTreeMap<PublisherId, Vec<Vouch>>,
 }
 
@@ -61,26 +61,26 @@ impl Net {
 
     /// The identity of a county of the official list becomes known.
     pub(crate) fn county(&mut self, name: &str) {
-        self.identity(name, Identity::new(Class::County, ags_of(name)));
+        self.identity(name, Profile::new(Class::County, ags_of(name)));
     }
 
     /// An identity that claims to be this county becomes known, under another name.
     pub(crate) fn impostor(&mut self, name: &str, claimed: &str) {
-        self.identity(name, Identity::new(Class::County, ags_of(claimed)));
+        self.identity(name, Profile::new(Class::County, ags_of(claimed)));
     }
 
     pub(crate) fn municipality(&mut self, name: &str, ags: &str) {
         self.identity(
             name,
-            Identity::new(Class::Municipality, Some(ags.parse().unwrap())),
+            Profile::new(Class::Municipality, Some(ags.parse().unwrap())),
         );
     }
 
     pub(crate) fn partner(&mut self, name: &str) {
-        self.identity(name, Identity::new(Class::Partner, None));
+        self.identity(name, Profile::new(Class::Partner, None));
     }
 
-    pub(crate) fn identity(&mut self, name: &str, identity: Identity) {
+    pub(crate) fn identity(&mut self, name: &str, identity: Profile) {
         self.identities.insert(id_of(name), identity);
         self.register.set_identity(id_of(name), identity);
     }

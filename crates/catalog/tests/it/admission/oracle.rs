@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::ToSpan;
 use jiff::civil::Date;
-use kreisnetz_catalog::admission::{Counting, Identity, Membership, Outcome, Reason};
+use kreisnetz_catalog::admission::{Counting, Membership, Outcome, Profile, Reason};
 use kreisnetz_entries::Vouch;
 use kreisnetz_identity::{Ags, Class, PublisherId};
 use proptest::prelude::{ProptestConfig, Strategy, prop_assert_eq, proptest};
@@ -63,7 +63,7 @@ fn counted(case: &Case) -> Vec<(PublisherId, Vouch)> {
             .identities
             .get(&author)
             .filter(|author| author.class() == Class::County)
-            .and_then(Identity::ags);
+            .and_then(Profile::ags);
         if vouch.class() == Class::Municipality
             && county.is_some()
             && vouch.ags().map(|ags| ags.county()) == county
@@ -91,13 +91,13 @@ fn rule(case: &Case, publisher: PublisherId, vouchers: &[PublisherId]) -> bool {
     let Some(claims) = of(&publisher) else {
         return false;
     };
-    let identities: Vec<Identity> = vouchers.iter().filter_map(of).collect();
+    let identities: Vec<Profile> = vouchers.iter().filter_map(of).collect();
     let counties = identities
         .iter()
         .filter(|voucher| voucher.class() == Class::County);
     if claims.class() == Class::Municipality {
         let own = claims.ags().map(|ags| ags.county());
-        let is_own = |voucher: &&Identity| voucher.class() == Class::County && voucher.ags() == own;
+        let is_own = |voucher: &&Profile| voucher.class() == Class::County && voucher.ags() == own;
         let others = identities
             .iter()
             .filter(|voucher| !is_own(voucher) && voucher.class() != Class::Partner);
@@ -116,7 +116,7 @@ fn is_asked_for(case: &Case, publisher: PublisherId, voucher: PublisherId) -> bo
     let class = |id: PublisherId| {
         case.identities
             .get(&id)
-            .map_or(Class::Partner, Identity::class)
+            .map_or(Class::Partner, Profile::class)
     };
     match class(publisher) {
         Class::Municipality => class(voucher) != Class::Partner,
@@ -148,13 +148,12 @@ fn once(case: &Case, holds: &BTreeMap<Ags, PublisherId>) -> Found {
             }
             Item::Member(id) => {
                 let claims = case.identities.get(&id).copied();
-                let is_succeeded = claims.is_some_and(|claims| claims.is_succeeded());
-                if found.members.contains_key(&id) || case.policy.blocks(&id) || is_succeeded {
+                if found.members.contains_key(&id) || case.policy.blocks(&id) {
                     continue;
                 }
                 if let Some(ags) = claims.and_then(|claims| claims.ags()) {
                     let other = found.members.keys().find(|other| {
-                        case.identities.get(other).and_then(Identity::ags) == Some(ags)
+                        case.identities.get(other).and_then(Profile::ags) == Some(ags)
                     });
                     let held = holds.get(&ags).filter(|holder| **holder != id);
                     if let Some(with) = held.or(other) {
@@ -180,7 +179,7 @@ fn once(case: &Case, holds: &BTreeMap<Ags, PublisherId>) -> Found {
 
 fn admit(case: &Case) -> Found {
     let claims = |ags: Ags, holder: PublisherId| {
-        case.identities.get(&holder).and_then(Identity::ags) == Some(ags)
+        case.identities.get(&holder).and_then(Profile::ags) == Some(ags)
     };
     let mut holds: BTreeMap<Ags, PublisherId> = case
         .holds
@@ -268,7 +267,6 @@ fn the_cases_drawn_by_chance_come_to_every_end() {
     let others = [
         Membership::Lapsed,
         Membership::Conflict,
-        Membership::Succeeded,
         Membership::Blocked,
     ];
     for membership in all.into_iter().chain(others) {

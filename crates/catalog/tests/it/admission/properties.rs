@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::ToSpan;
 use jiff::civil::date;
-use kreisnetz_catalog::admission::{Admission, Counting, Identity, Membership, Register};
+use kreisnetz_catalog::admission::{Admission, Counting, Membership, Profile, Register};
 use kreisnetz_entries::Vouch;
 use kreisnetz_identity::{Class, Digest, PublisherId};
 use proptest::prelude::{Just, Strategy, any, prop, prop_assert, prop_assert_eq, proptest};
@@ -40,7 +40,7 @@ fn are_disjoint(admission: &Admission, member: PublisherId, chains: &[Vec<Publis
 
 /// What becomes known.
 enum Step {
-    Identity(PublisherId),
+    Profile(PublisherId),
     Vouch(usize),
 }
 
@@ -93,7 +93,7 @@ proptest! {
         taken_back in any::<prop::sample::Index>(),
     ) {
         // One identity or vouch after the other becomes known; in the end one vouch is taken back.
-        let mut steps: Vec<Step> = case.identities.keys().map(|id| Step::Identity(*id)).collect();
+        let mut steps: Vec<Step> = case.identities.keys().map(|id| Step::Profile(*id)).collect();
         steps.extend((0..case.vouches.len()).map(Step::Vouch));
         let founders: Vec<_> = case.founders.iter().map(|id| (*id, case.identities[id].ags())).collect();
         let mut register = Register::new(&network(&founders));
@@ -105,7 +105,7 @@ proptest! {
                 break;
             }
             match steps.swap_remove(at.index(steps.len())) {
-                Step::Identity(id) => register.set_identity(id, case.identities[&id]),
+                Step::Profile(id) => register.set_identity(id, case.identities[&id]),
                 Step::Vouch(place) => {
                     known.push(place);
                     tell(&mut register, &case, &known, case.vouches[place].0);
@@ -153,7 +153,7 @@ proptest! {
         let given: Vec<Vouch> = vouches.iter().enumerate().map(|(number, (day, length))| {
             let publisher = random::id(number);
             let ags = format!("0335{}", number % 10).parse().ok();
-            register.set_identity(publisher, Identity::new(Class::County, ags));
+            register.set_identity(publisher, Profile::new(Class::County, ags));
             let issued = begin.saturating_add(day.days());
             let digest = Digest::of(&number.to_be_bytes());
             Vouch::new(publisher, Class::County, ags, issued, issued.saturating_add(length.days()), digest)

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use jiff::ToSpan;
 use jiff::civil::{Date, date};
-use kreisnetz_catalog::admission::{Holds, Identity, Outcome, Policy, Register};
+use kreisnetz_catalog::admission::{Holds, Outcome, Policy, Profile, Register};
 use kreisnetz_entries::Vouch;
 use kreisnetz_identity::{Class, Digest, PublisherId};
 use proptest::prelude::{Just, Strategy, any, prop};
@@ -25,7 +25,7 @@ const BEGIN: Date = date(2026, 6, 1);
 #[derive(Clone, Debug)]
 pub(crate) struct Case {
     pub(crate) founders: Vec<PublisherId>,
-    pub(crate) identities: BTreeMap<PublisherId, Identity>,
+    pub(crate) identities: BTreeMap<PublisherId, Profile>,
     pub(crate) vouches: Vec<(PublisherId, Vouch)>,
     pub(crate) policy: Policy,
     pub(crate) holds: Holds,
@@ -77,17 +77,17 @@ pub(crate) fn id(number: usize) -> PublisherId {
     id_of(&format!("publisher {number}"))
 }
 
-pub(crate) fn claims(number: usize) -> Identity {
+pub(crate) fn claims(number: usize) -> Profile {
     match number {
-        0..10 => Identity::new(
+        0..10 => Profile::new(
             Class::County,
             COUNTIES[number % COUNTIES.len()].parse().ok(),
         ),
-        10..14 => Identity::new(
+        10..14 => Profile::new(
             Class::Municipality,
             MUNICIPALITIES[number - 10].parse().ok(),
         ),
-        _ => Identity::new(Class::Partner, None),
+        _ => Profile::new(Class::Partner, None),
     }
 }
 
@@ -137,7 +137,7 @@ fn drawn() -> impl Strategy<Value = Drawn> {
 pub(crate) fn case() -> impl Strategy<Value = Case> {
     let founders = prop::sample::subsequence((0..7).collect::<Vec<_>>(), 2..=5);
     let policy = (publishers(1), publishers(1), 3..5_usize);
-    let past = (publishers(4), publishers(2), publishers(1));
+    let past = (publishers(4), publishers(2));
     (
         founders,
         prop::collection::vec(drawn(), 0..200),
@@ -147,16 +147,9 @@ pub(crate) fn case() -> impl Strategy<Value = Case> {
         any::<u16>(),
     )
         .prop_map(
-            |(
-                founders,
-                vouches,
-                (allow, block, quorum),
-                (held, lapsed, succeeded),
-                today,
-                unknown,
-            )| Case {
+            |(founders, vouches, (allow, block, quorum), (held, lapsed), today, unknown)| Case {
                 founders: founders.into_iter().map(id).collect(),
-                identities: identities(&succeeded, unknown),
+                identities: identities(unknown),
                 vouches: vouches.into_iter().map(vouch).collect(),
                 policy: Policy::default()
                     .allowing(allow.into_iter().map(id))
@@ -172,20 +165,9 @@ pub(crate) fn case() -> impl Strategy<Value = Case> {
         )
 }
 
-/// All claims; one of the last ones may be succeeded or not known.
-fn identities(succeeded: &[usize], unknown: u16) -> BTreeMap<PublisherId, Identity> {
+/// All claims; one of the last ones may be unknown.
+fn identities(unknown: u16) -> BTreeMap<PublisherId, Profile> {
     let unknown = usize::from(unknown) % 64;
     let known = (0..PUBLISHERS).filter(|number| *number != unknown || *number < 7);
-    known
-        .map(|number| {
-            (
-                id(number),
-                if succeeded.contains(&number) {
-                    claims(number).succeeded()
-                } else {
-                    claims(number)
-                },
-            )
-        })
-        .collect()
+    known.map(|number| (id(number), claims(number))).collect()
 }

@@ -9,6 +9,7 @@ use crate::render::screen::Screen;
 
 fn adoption(reference: &str, state: &str) -> AdoptionItem {
     AdoptionItem {
+        files_unconfirmed: false,
         reference: reference.into(),
         adoption_ref: "luechow-dannenberg/nachnutzung".into(),
         publisher: county("uelzen", "Uelzen", "03360"),

@@ -85,7 +85,6 @@ fn kuubu(language: Language) -> Answer<ShowData> {
         prev: None,
         root: "2".repeat(64),
         issued: super::moment("2026-11-11T09:00:00Z"),
-        expires: super::moment("2026-12-16T09:00:00Z"),
         witnesses: Some(38),
     };
     answer(ShowData {

@@ -1,10 +1,11 @@
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Answer, BackupStatus, CatalogStatus, Check, Inbox, KeysStatus, Level, Members, Network,
-    NodeState, OwnHead, PeerCounts, Replica, Source, StatusData, StoreStatus,
+    Answer, BackupStatus, CatalogStatus, Check, ForeignHead, ForeignHeads, Inbox, KeysStatus,
+    Level, Members, Network, NodeState, PeerCounts, Replica, Source, StatusData, StoreStatus,
 };
 
 use super::{answer, county, moment, same, screen};
+use crate::render::monitoring::{self, Monitor};
 use crate::render::screen::Screen;
 use crate::render::status;
 
@@ -37,9 +38,8 @@ fn degraded() -> Answer<StatusData> {
             epoch: 1,
             seq: 17,
             entries: 12,
-            expires: Some(moment("2026-12-16T09:00:00Z")),
+            issued: Some(moment("2026-11-16T09:00:00Z")),
             held_by: Some(9),
-            own_head: OwnHead::Confirmed,
         },
         replica: Replica {
             publishers: 41,
@@ -52,12 +52,12 @@ fn degraded() -> Answer<StatusData> {
             admitted: 41,
             pending: 0,
             conflict: 0,
-            frozen: 0,
         },
         inbox: Inbox { unread: None },
         proposals: Some(0),
         keys: KeysStatus {
-            delegation_expires: None,
+            check_digits: "4821 0937 5520 1184 7702 3361 9048 2275".into(),
+            ..KeysStatus::default()
         },
         store: StoreStatus {
             format: 1,
@@ -87,8 +87,9 @@ fn the_state_is_told_in_both_languages() {
         &status::text(&degraded(), &screen(Language::English)),
         "\
 degraded   Lüchow-Dannenberg (03354)   kreisnetz 1.0.0, up 3 days
+  Digits    4821 0937 5520 1184 7702 3361 9048 2275
   Network   9 peers
-  Catalog   epoch 1, seq 17, 12 entries, valid until 16 Dec 2026
+  Catalog   epoch 1, seq 17, 12 entries, signed on 16 Nov 2026
   Current   on 9 other nodes
   Replica   1,284 entries of 41 publishers, reconciled 42 s ago
   Members   41 admitted, 0 pending
@@ -101,11 +102,12 @@ Health
         &status::text(&degraded(), &screen(Language::German)),
         "\
 eingeschränkt   Lüchow-Dannenberg (03354)   kreisnetz 1.0.0, seit 3 Tagen
-  Netz        9 Knoten verbunden
-  Katalog     Epoche 1, Nr. 17, 12 Einträge, gültig bis 16.12.2026
-  Aktuell     auf 9 anderen Knoten
-  Bestand     1\u{a0}284 Einträge von 41 Anbietern, abgeglichen vor 42 s
-  Mitglieder  41 aufgenommen, 0 im Aufnahmeverfahren
+  Prüfziffern  4821 0937 5520 1184 7702 3361 9048 2275
+  Netz         9 Knoten verbunden
+  Katalog      Epoche 1, Nr. 17, 12 Einträge, signiert am 16.11.2026
+  Aktuell      auf 9 anderen Knoten
+  Bestand      1\u{a0}284 Einträge von 41 Anbietern, abgeglichen vor 42 s
+  Mitglieder   41 aufgenommen, 0 im Aufnahmeverfahren
 Prüfungen
   ! lag: last compared 9 days ago → kreisnetz peers
   ✗ from_tomorrow: told
@@ -126,8 +128,9 @@ fn a_screen_reader_hears_words_in_place_of_signs() {
 Status: eingeschränkt
 Kreis: Lüchow-Dannenberg (03354)
 Programm: kreisnetz 1.0.0, seit 3 Tagen
+Prüfziffern: 4821 0937 5520 1184 7702 3361 9048 2275
 Netz: 9 Knoten verbunden
-Katalog: Epoche 1, Nr. 17, 12 Einträge, gültig bis 16.12.2026
+Katalog: Epoche 1, Nr. 17, 12 Einträge, signiert am 16.11.2026
 Aktuell: auf 9 anderen Knoten
 Bestand: 1\u{a0}284 Einträge von 41 Anbietern, abgeglichen vor 42 s
 Mitglieder: 41 aufgenommen, 0 im Aufnahmeverfahren
@@ -167,4 +170,81 @@ fn colour_is_used_only_where_it_may_be() {
     );
     assert!(coloured.contains("\u{1b}[33m!\u{1b}[0m lag"), "{coloured}");
     assert!(!status::text(&degraded(), &screen(Language::English)).contains('\u{1b}'));
+}
+
+fn alarmed() -> Answer<StatusData> {
+    let merged = ForeignHead {
+        epoch: 1,
+        seq: 18,
+        digest: "4".repeat(64),
+        issued: moment("2026-11-21T12:00:00Z"),
+        seen: moment("2026-11-22T12:00:00Z"),
+        merged: true,
+        skipped: 0,
+        changed: vec!["kuubu".into(), "falle".into()],
+        changed_count: 5,
+        withdrawn: Vec::new(),
+        recalled: vec!["falle".into()],
+        lost: vec!["kuubu".into()],
+        lost_count: 1,
+    };
+    let withheld = ForeignHead {
+        seq: u64::MAX,
+        merged: false,
+        changed: Vec::new(),
+        changed_count: 0,
+        lost: Vec::new(),
+        lost_count: 0,
+        ..merged.clone()
+    };
+    let mut answer = degraded();
+    answer.data.keys.foreign_heads = ForeignHeads {
+        count: 40,
+        listed: vec![merged, withheld],
+        unsaved: 0,
+    };
+    answer.data.checks = vec![Check {
+        id: "foreign_head".into(),
+        level: Level::Warning,
+        message: "stolen?".into(),
+        hint: Some("otherwise: kreisnetz acknowledge".into()),
+    }];
+    answer
+}
+
+#[test]
+fn foreign_heads_are_listed_with_their_changes() {
+    let text = status::text(&alarmed(), &screen(Language::English));
+    let expected = "\
+Heads signed elsewhere
+  epoch 1, seq 18, dated 21 Nov 2026, seen on 22 Nov 2026
+    foreign changes, now published: kuubu, falle (RECALLED) and 3 more
+    superseded versions, saved under conflicts/: kuubu
+  epoch 1, seq 18446744073709551615, dated 21 Nov 2026, seen on 22 Nov 2026
+    its catalog has not been merged; what it changes is unknown
+  not listed, between the first 16 and the last 16: 38
+Health
+";
+    assert!(text.contains(expected), "{text}");
+}
+
+#[test]
+fn unsaved_entries_are_not_reported_as_saved() {
+    let mut answer = alarmed();
+    answer.data.keys.foreign_heads.unsaved = 1;
+    let text = status::text(&answer, &screen(Language::English));
+    assert!(text.contains("not all saved"), "{text}");
+}
+
+#[test]
+fn monitoring_reports_foreign_heads() {
+    let (line, code) = monitoring::line(Monitor::Nagios, Ok(&alarmed().data), Language::English);
+    assert_eq!(code, 1);
+    for expected in [
+        "kreisnetz acknowledge",
+        "published: kuubu",
+        "foreign_heads=40",
+    ] {
+        assert!(line.contains(expected), "{line}");
+    }
 }

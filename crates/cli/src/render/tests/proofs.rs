@@ -22,6 +22,8 @@ fn witness(name: &str, ags: &str, issued: &str) -> ShownWitness {
     ShownWitness {
         publisher: publisher("x", name, ags),
         issued: moment(issued),
+        key_epoch: 1,
+        superseded: false,
         epoch: 1,
         seq: 21,
     }
@@ -45,8 +47,7 @@ fn shown() -> Shown {
             head: "2".repeat(64),
             root: "3".repeat(64),
             issued: moment("2026-11-11T09:00:00Z"),
-            expires: moment("2026-12-11T09:00:00Z"),
-            expired: false,
+            superseded: false,
         },
         witnesses: vec![
             witness("Lörrach", "08336", "2026-11-14T09:00:00Z"),
@@ -98,7 +99,6 @@ fn a_proof_says_what_holds_who_had_seen_it_since_when_and_what_it_does_not_show(
   on 11 Nov 2026, seq 21
   Entry      kuubu · 2.4.0 · asset
   SHA-256    1111111111111111111111111111111111111111111111111111111111111111
-  Valid      until 11 Dec 2026
   Witnessed  by 2 other counties, the first on 12 Nov 2026: Coesfeld (05558),
              Lörrach (08336)
   Digits     4821 0937 5520 1184 7702 3361 9048 2275: not compared; ask Uelzen
@@ -129,7 +129,7 @@ fn a_contradiction_and_a_fault_are_told_loudly() {
         &screen(Language::English),
     );
     assert!(
-        text.contains("✗ Another catalog with the number 21 was seen by Coesfeld (05558). Uelzen"),
+        text.contains("! Another catalog with the number 21 was seen by Coesfeld (05558)."),
         "{text}"
     );
     assert!(text.contains("the same as those given"), "{text}");
@@ -172,4 +172,16 @@ fn a_written_proof_names_its_file_and_how_to_check_it() {
         plan.ends_with("Nothing was written.\n") && !plan.contains("Next:"),
         "{plan}"
     );
+}
+
+#[test]
+fn replaced_keys_are_reported() {
+    let mut shown = shown();
+    (shown.signed.superseded, shown.witnesses[0].superseded) = (true, true);
+    let file = file(FileState::Valid, DigitsState::Same, Some(shown));
+    let text = proof::verified(&answer(verified(file)), &screen(Language::English));
+    assert!(text.starts_with("! kuubu.proof"), "{text}");
+    for expected in ["replaced the key of epoch 1", "forged: Lörrach (08336)\n"] {
+        assert!(text.contains(expected), "{text}");
+    }
 }

@@ -40,7 +40,6 @@ fn plan() -> Answer<PublishData> {
         head: None,
         root: "0".repeat(64),
         count: 5,
-        expires: None,
         changes: vec![
             change(
                 Operation::Add,
@@ -107,7 +106,7 @@ Would publish the catalog of Uelzen, seq 22 (now 21):
   ~ kuubu           asset    2.4.0 → 2.5.0  148 MB
   ! drafts/kuubu.toml:14: licence: \"EUPL\" is not allowed; did you mean
     \"EUPL-1.2\"?
-Nothing was written. To publish: kreisnetz publish ehrenamtskarte kuubu --expect 21
+Nothing was written. To publish: kreisnetz publish ehrenamtskarte kuubu --expect 1.21
 ",
     );
     same(
@@ -118,7 +117,7 @@ Vorschau: Katalog von Uelzen, Nr. 22 (bisher 21):
   ~ kuubu           Baustein  2.4.0 → 2.5.0  148 MB
   ! drafts/kuubu.toml:14: licence: „EUPL“ ist nicht erlaubt; meinten Sie
     „EUPL-1.2“?
-Es wurde nichts gespeichert. Weiter: kreisnetz veröffentlichen ehrenamtskarte kuubu --expect 21
+Es wurde nichts gespeichert. Weiter: kreisnetz veröffentlichen ehrenamtskarte kuubu --expect 1.21
 ",
     );
 }
@@ -143,6 +142,9 @@ fn what_was_published_is_told_with_its_holders_and_its_undo() {
 Undo: kreisnetz withdraw ehrenamtskarte --reason mistake
 ",
     );
+    done.data.held_by.clear();
+    let text = publish::text(&done, &screen(Language::English));
+    assert!(text.contains("No other node is known to hold"), "{text}");
     done.data.changes.clear();
     same(
         &publish::text(&done, &screen(Language::German)),
@@ -156,12 +158,14 @@ fn whoever_publishes_files_is_told_when_they_are_on_one_node_alone() {
     done.data.dry_run = false;
     done.data.changes.remove(0);
     done.data.problems.clear();
+    done.data.held_by = vec![county("coesfeld", "Coesfeld", "05558")];
     done.data.changes[0].files_held_by = Some(0);
     same(
         &publish::text(&done, &screen(Language::English)),
         "\
 ✓ Published the catalog of Uelzen, seq 22 (before 21):
   ~ kuubu  asset  2.4.0 → 2.5.0  148 MB
+✓ Held by 1 other node: coesfeld
 Only this node has the files of kuubu so far. Leave it running until others have
 fetched them. → kreisnetz show uelzen/kuubu
 ",
@@ -188,7 +192,9 @@ fn the_plan_of_a_withdrawal_does_not_say_publish() {
         "{text}"
     );
     assert!(
-        text.contains("To withdraw: kreisnetz withdraw ehrenamtskarte --reason CODE --expect 21\n"),
+        text.contains(
+            "To withdraw: kreisnetz withdraw ehrenamtskarte --reason CODE --expect 1.21\n"
+        ),
         "{text}"
     );
 }

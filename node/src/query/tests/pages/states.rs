@@ -1,10 +1,11 @@
 //! What the pages say when data are missing, old, recalled or in doubt.
 
+use kreisnetz_identity::Timestamp;
 use serde_json::json;
 
 use super::site::{LANGUAGES, Site, local_links};
 use crate::query::tests::entries::{adoption, asset, kuubu, tree, with_field};
-use crate::query::tests::world::{COESFELD, LUECHOW, UELZEN, World};
+use crate::query::tests::world::{COESFELD, LUECHOW, START, UELZEN, World};
 
 const KUUBU: &str = "/entries/uelzen/kuubu";
 
@@ -145,29 +146,49 @@ fn a_newer_version_than_ours_is_announced_with_what_changed() {
 }
 
 #[test]
-fn a_conflict_is_named_at_the_county_and_at_its_entries() {
+fn a_conflict_is_shown_on_the_publishers_page_only() {
     let mut world = World::with_kuubu();
-    world.publish(UELZEN, vec![asset("neues", "Ehrenamt neu gedacht", "1")]);
-    world.contradict(UELZEN);
+    let conflict = world.fork(UELZEN);
     let site = Site::new(&world, 1);
-    assert_no_dead_link(&site, "/entries/uelzen/neues");
-    for address in ["/publishers/uelzen", KUUBU] {
-        assert_says(
-            &site,
-            address,
-            [
-                "Uelzen hat zwei Kataloge unterschrieben",
-                "Uelzen signed two catalogs",
-            ],
-        );
+    let page = "/publishers/uelzen";
+    assert_says(
+        &site,
+        page,
+        ["Uelzen hat zwei Kataloge", "Uelzen signed two catalogs"],
+    );
+    for head in conflict.heads() {
+        assert_says(&site, page, [head.digest().to_string().as_str(); 2]);
     }
+    assert!(
+        !site
+            .page(KUUBU, "en")
+            .one("main")
+            .text
+            .contains("two catalogs")
+    );
 }
 
 #[test]
-fn a_revoked_key_leaves_no_dead_link() {
+fn the_status_page_lists_foreign_heads() {
     let mut world = adopted();
-    world.revoke(UELZEN);
-    assert_no_dead_link(&Site::new(&world, 1), "/");
+    world.steal(vec![asset("falle", "Falle", "1")], START);
+    let site = Site::new(&world, 1);
+    assert_says(
+        &site,
+        "/status",
+        ["jetzt veröffentlicht: falle", "now published: falle"],
+    );
+    assert_says(&site, "/status", ["kreisnetz recover"; 2]);
+}
+
+#[test]
+fn pages_survive_any_date_of_a_head() {
+    for seconds in [0, u64::MAX] {
+        let (mut world, issued) = (adopted(), Timestamp::from_seconds(seconds));
+        world.publish_at(UELZEN, vec![kuubu("2.2.0")], issued);
+        world.steal(vec![asset("falle", "Falle", "1")], issued);
+        assert_no_dead_link(&Site::new(&world, 1), "/");
+    }
 }
 
 #[test]

@@ -1,0 +1,101 @@
+//! A conflict: two heads of one publisher with the same epoch and number.
+//!
+//! A restored snapshot or a cloned machine causes one as easily as a thief does. It has no effect on
+//! the catalog, and is kept only to be shown.
+
+use std::cmp::Reverse;
+
+use kreisnetz_identity::{Digest, Identity, PublisherId, Verified};
+use serde_bytes::{ByteBuf, Bytes};
+
+use crate::{HEAD_BYTES_MAX, Head, HeadError, HeadRefused, Position, parse_head, verify_head};
+
+/// Maximum size of an encoded conflict.
+pub const CONFLICT_BYTES_MAX: usize = 2 * (HEAD_BYTES_MAX + 3) + 1;
+
+/// CBOR `[head, head]`: two signed heads with one position and different payloads, sorted by digest.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Conflict {
+    heads: [Verified<Head>; 2],
+}
+
+/// Error verifying a conflict.
+#[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
+pub enum ConflictError {
+    /// Not a sorted pair of heads with one position and different payloads.
+    #[error("not a pair of conflicting heads")]
+    Form,
+    /// A head is malformed.
+    #[error(transparent)]
+    Head(#[from] HeadError),
+    /// The publisher did not sign a head.
+    #[error(transparent)]
+    Refused(#[from] HeadRefused),
+}
+
+impl Conflict {
+    /// Returns the conflict between two heads, if there is one.
+    #[must_use]
+    pub fn of(a: &Verified<Head>, b: &Verified<Head>) -> Option<Self> {
+        let conflicts = a.publisher == b.publisher && a.position() == b.position() && **a != **b;
+        conflicts.then(|| {
+            let mut heads = [a.clone(), b.clone()];
+            heads.sort_by_key(Verified::digest);
+            Self { heads }
+        })
+    }
+
+    /// Verifies an encoded conflict of this publisher.
+    ///
+    /// # Errors
+    ///
+    /// [`ConflictError`].
+    pub fn verify(bytes: &[u8], identity: &Identity) -> Result<Self, ConflictError> {
+        let (first, second): (ByteBuf, ByteBuf) =
+            kreisnetz_canonical::decode(bytes, CONFLICT_BYTES_MAX)
+                .map_err(|_| ConflictError::Form)?;
+        let first = verify_head(parse_head(&first)?, identity)?;
+        let second = verify_head(parse_head(&second)?, identity)?;
+        Self::of(&first, &second)
+            .filter(|_| first.digest() < second.digest())
+            .ok_or(ConflictError::Form)
+    }
+
+    /// Whether this conflict replaces `other`. Nodes keep one for each publisher: the one at the
+    /// highest position, and of those the one with the lowest id.
+    #[must_use]
+    pub fn replaces(&self, other: &Self) -> bool {
+        (self.position(), Reverse(self.id())) > (other.position(), Reverse(other.id()))
+    }
+
+    /// Returns the encoded conflict.
+    #[must_use]
+    pub fn encode(&self) -> Vec<u8> {
+        let [a, b] = &self.heads;
+        kreisnetz_canonical::encode(&(Bytes::new(a.bytes()), Bytes::new(b.bytes())))
+    }
+
+    /// Returns the digest of the encoded conflict.
+    #[must_use]
+    pub fn id(&self) -> Digest {
+        Digest::of(&self.encode())
+    }
+
+    /// Returns the publisher of both heads.
+    #[must_use]
+    pub fn publisher(&self) -> PublisherId {
+        self.heads[0].publisher
+    }
+
+    /// Returns the position of both heads.
+    #[must_use]
+    pub fn position(&self) -> Position {
+        self.heads[0].position()
+    }
+
+    /// Returns the losing head, then the winning one.
+    #[must_use]
+    pub const fn heads(&self) -> &[Verified<Head>; 2] {
+        &self.heads
+    }
+}

@@ -1,0 +1,95 @@
+//! Detects and merges forks: two catalogs that were signed under one delegation, neither with
+//! knowledge of the other (docs/protocol.md, "Two heads with one number").
+
+use std::collections::BTreeMap;
+
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::Verified;
+
+use crate::{Content, Head, Leaf};
+
+/// The slug-by-slug merge of two catalogs. It does not depend on their order.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Merge {
+    /// The winning leaves with their original `rev`, sorted by slug. They may exceed the limits of a
+    /// catalog.
+    pub leaves: Vec<Leaf>,
+    /// The higher of the two purge floors.
+    pub purge_floor: u64,
+}
+
+impl Merge {
+    /// Merges two catalogs, each given as its head and all its leaves.
+    #[must_use]
+    pub fn of(a: (&Head, &[Leaf]), b: (&Head, &[Leaf])) -> Self {
+        let purge_floor = a.0.purge_floor.max(b.0.purge_floor);
+        let mut pairs: BTreeMap<&Slug, [Option<&Leaf>; 2]> = BTreeMap::new();
+        for (side, leaves) in [a.1, b.1].into_iter().enumerate() {
+            for leaf in leaves {
+                pairs.entry(leaf.slug()).or_default()[side] = Some(leaf);
+            }
+        }
+        // The side that lacks a leaf may have withdrawn it and purged the tombstone.
+        let survives =
+            |leaf: &Leaf, other: &Head| leaf.is_permanent() || leaf.rev() > other.purge_floor;
+        let winners = pairs.into_values().filter_map(|pair| match pair {
+            [Some(of_a), Some(of_b)] => {
+                Some(std::cmp::max_by_key(of_a, of_b, |leaf| precedence(leaf)))
+            }
+            [Some(of_a), None] => survives(of_a, b.0).then_some(of_a),
+            [None, Some(of_b)] => survives(of_b, a.0).then_some(of_b),
+            [None, None] => None,
+        });
+        let leaves = winners.filter(|leaf| !leaf.is_purged(purge_floor));
+        Self {
+            leaves: leaves.cloned().collect(),
+            purge_floor,
+        }
+    }
+}
+
+/// Of two leaves with one slug, the higher one wins. `Content` sorts tombstones above live entries,
+/// and live entries by digest.
+fn precedence(leaf: &Leaf) -> (bool, u64, &Content, &str) {
+    (leaf.is_permanent(), leaf.rev(), leaf.content(), leaf.kind())
+}
+
+/// Whether `winner`, the higher of two catalogs, may lack a change of `loser` because it does not
+/// descend from it. Leaves are sorted by slug.
+///
+/// The heads in between are not needed: a descendant has each leaf of its ancestor, or has changed
+/// it since. But a fork can overwrite a leaf just as well, so a change counts as inherited only if the
+/// other leaves look like those of a descendant. When in doubt this returns true; the publisher's
+/// node then recognises the loser as its own.
+#[must_use]
+pub fn is_fork(
+    (loser, loser_leaves): (&Verified<Head>, &[Leaf]),
+    (winner, winner_leaves): (&Head, &[Leaf]),
+) -> bool {
+    if !winner.is_under(&loser.delegation) || winner.prev == Some(loser.digest()) {
+        return false;
+    }
+    let is_sibling = winner.seq.saturating_sub(loser.seq) <= 1;
+    let is_kept = |leaf: &Leaf| {
+        find(winner_leaves, leaf).map_or(leaf.is_purged(winner.purge_floor), |other| other == leaf)
+    };
+    let last_rev = loser_leaves.iter().map(Leaf::rev).max();
+    let has_last_change = loser_leaves
+        .iter()
+        .any(|leaf| Some(leaf.rev()) == last_rev && is_kept(leaf));
+    let has_other_past = winner_leaves
+        .iter()
+        .any(|leaf| leaf.rev() <= loser.seq && find(loser_leaves, leaf) != Some(leaf));
+    let is_inherited = |leaf: &Leaf| match find(winner_leaves, leaf) {
+        Some(same) if same == leaf => true,
+        _ if is_sibling || leaf.is_permanent() => false,
+        Some(_) => has_last_change && !has_other_past,
+        None => leaf.is_purged(winner.purge_floor) || winner.purge_floor > loser.seq,
+    };
+    !loser_leaves.iter().all(is_inherited)
+}
+
+/// Returns the leaf with the same slug.
+fn find<'a>(leaves: &'a [Leaf], leaf: &Leaf) -> Option<&'a Leaf> {
+    leaves.get(leaves.binary_search_by_key(&leaf.slug(), Leaf::slug).ok()?)
+}

@@ -1,0 +1,100 @@
+//! Two heads with one number.
+
+use kreisnetz_catalog::{Conflict, ConflictError, HeadRefused, Ranked};
+use serde_bytes::Bytes;
+
+use crate::county::{County, coesfeld, put, uelzen};
+use crate::signed::assert_golden;
+
+/// Returns a copy of the county that has published one more head.
+fn branch(county: &County, title: &str) -> County {
+    let mut copy = county.clone();
+    copy.publish(vec![put("kuubu", title)], 0);
+    copy
+}
+
+fn conflict(county: &County, titles: [&str; 2]) -> Conflict {
+    let [a, b] = titles.map(|title| branch(county, title));
+    Conflict::of(a.head(), b.head()).unwrap()
+}
+
+fn pair(a: &[u8], b: &[u8]) -> Vec<u8> {
+    kreisnetz_canonical::encode(&(Bytes::new(a), Bytes::new(b)))
+}
+
+#[test]
+fn has_one_encoding_with_the_winner_last() {
+    let county = uelzen();
+    let found = conflict(&county, ["a", "b"]);
+    assert_eq!(found, conflict(&county, ["b", "a"]));
+    let [loser, winner] = found.heads();
+    assert!(loser.rank() < winner.rank());
+    assert_golden("conflict.hex", &found.encode());
+    assert_eq!(
+        Conflict::verify(&found.encode(), county.identity()),
+        Ok(found)
+    );
+}
+
+#[test]
+fn needs_one_publisher_and_position_and_two_payloads() {
+    let first = branch(&uelzen(), "a");
+    let mut recovered = first.clone();
+    recovered.recover(2, 8);
+    for other in [
+        first.clone(),
+        branch(&first, "b"),
+        recovered,
+        branch(&coesfeld(), "a"),
+    ] {
+        assert_eq!(Conflict::of(first.head(), other.head()), None);
+    }
+}
+
+#[test]
+fn two_delegations_of_one_epoch_conflict() {
+    let [a, b] = [8, 9].map(|seed| {
+        let mut county = uelzen();
+        county.recover(2, seed);
+        county
+    });
+    assert!(Conflict::of(a.head(), b.head()).is_some());
+}
+
+#[test]
+fn refuses_unsorted_repeated_and_forged_pairs() {
+    let county = uelzen();
+    let found = conflict(&county, ["a", "b"]);
+    let [loser, winner] = found.heads().each_ref().map(|head| head.bytes());
+    let verify = |bytes: &[u8]| Conflict::verify(bytes, county.identity()).err();
+    assert_eq!(verify(&pair(winner, loser)), Some(ConflictError::Form));
+    assert_eq!(verify(&pair(loser, loser)), Some(ConflictError::Form));
+    let mut forged = winner.to_vec();
+    *forged.last_mut().unwrap() ^= 1;
+    for bytes in [pair(loser, &forged), pair(&forged, loser)] {
+        assert_eq!(verify(&bytes), Some(HeadRefused::Signature.into()));
+    }
+    let foreign = conflict(&coesfeld(), ["a", "b"]).encode();
+    assert!(matches!(verify(&foreign), Some(ConflictError::Refused(_))));
+}
+
+#[test]
+fn the_highest_position_then_the_lowest_id_is_kept() {
+    let mut ties = [["a", "b"], ["a", "c"]].map(|titles| conflict(&uelzen(), titles));
+    ties.sort_by_key(Conflict::id);
+    let [lower_id, higher_id] = ties;
+    let mut county = branch(&branch(&uelzen(), "a"), "b");
+    let higher_seq = conflict(&county, ["a", "c"]);
+    county.recover(2, 8);
+    let ascending = [
+        higher_id,
+        lower_id,
+        higher_seq,
+        conflict(&county, ["a", "c"]),
+    ];
+    for (i, a) in ascending.iter().enumerate() {
+        for (j, b) in ascending.iter().enumerate() {
+            assert_eq!(a.replaces(b), i > j, "{i} against {j}");
+        }
+    }
+}

@@ -1,0 +1,224 @@
+//! Forks: their detection, their merge, and deltas across them.
+
+use kreisnetz_catalog::{BadCatalog, Leaf, Merge, Ranked, Revision, Since, is_fork, seen_root};
+use proptest::prelude::*;
+
+use crate::county::{CREATED, County, put, uelzen, withdraw};
+
+const SLUGS: [&str; 4] = ["a", "b", "c", "d"];
+
+/// One head. A withdrawal of an entry that is not live gives a head without a change.
+#[derive(Clone, Copy, Debug)]
+enum Step {
+    Put(&'static str, &'static str),
+    Withdraw(&'static str, &'static str),
+    Purge,
+}
+
+fn steps() -> impl Strategy<Value = Vec<Step>> {
+    let slug = || prop::sample::select(&SLUGS[..]);
+    let title = prop::sample::select(&["x", "y", "z"][..]);
+    let reason =
+        prop::sample::select(&["mistake", "obsolete", "recall", "legal", "personal-data"][..]);
+    let step = prop_oneof![
+        4 => (slug(), title).prop_map(|(slug, title)| Step::Put(slug, title)),
+        4 => (slug(), reason).prop_map(|(slug, reason)| Step::Withdraw(slug, reason)),
+        1 => Just(Step::Purge),
+    ];
+    prop::collection::vec(step, 0..7)
+}
+
+fn leaf<'a>(leaves: &'a [Leaf], slug: &str) -> Option<&'a Leaf> {
+    leaves.iter().find(|leaf| leaf.slug().as_str() == slug)
+}
+
+fn after(county: &County, steps: &[Step]) -> County {
+    let mut county = county.clone();
+    for step in steps {
+        let (seq, floor) = (county.head().seq, county.head().purge_floor);
+        let is_live = |slug| leaf(&county.leaves, slug).is_some_and(|leaf| leaf.entry().is_some());
+        let (changes, floor) = match *step {
+            Step::Put(slug, title) => (vec![put(slug, title)], floor),
+            Step::Withdraw(slug, reason) if is_live(slug) => (vec![withdraw(slug, reason)], floor),
+            Step::Withdraw(..) => (Vec::new(), floor),
+            Step::Purge => (Vec::new(), seq),
+        };
+        county.publish(changes, floor);
+    }
+    county
+}
+
+fn start() -> County {
+    let mut county = uelzen();
+    county.publish(vec![put("a", "x"), put("b", "x")], 0);
+    county
+}
+
+/// Returns two copies that went on from a common catalog, the lower one first.
+fn forked(common: &[Step], a: &[Step], b: &[Step]) -> [County; 2] {
+    let common = after(&start(), common);
+    let mut copies = [after(&common, a), after(&common, b)];
+    copies.sort_by_key(|copy| copy.head().rank());
+    copies
+}
+
+fn merge(a: &County, b: &County) -> Merge {
+    Merge::of((a.head(), &a.leaves), (b.head(), &b.leaves))
+}
+
+fn detects_fork(loser: &County, winner: &County) -> bool {
+    is_fork(
+        (loser.head(), &loser.leaves),
+        (winner.head(), &winner.leaves),
+    )
+}
+
+/// Repairs as the county's node does: it signs only if the higher catalog differs from the merge.
+fn repair(own: &County, foreign: &County, clock: u64) -> County {
+    let merged = merge(own, foreign);
+    let mut next = std::cmp::max_by_key(own, foreign, |copy| copy.head().rank()).clone();
+    if merged.leaves != next.leaves {
+        let entries = own.entries.values().chain(foreign.entries.values());
+        let revision = Revision::merged(next.head(), &merged, entries.cloned().collect());
+        next.sign(revision.unwrap(), CREATED.plus(clock), seen_root(&[]));
+    }
+    next
+}
+
+/// Returns the leaf of `a` after a merge of two copies, and in each copy.
+fn winner_of(first: &[Step], second: &[Step]) -> [Option<Leaf>; 3] {
+    let (first, second) = (after(&start(), first), after(&start(), second));
+    [
+        &merge(&first, &second).leaves,
+        &first.leaves,
+        &second.leaves,
+    ]
+    .map(|leaves| leaf(leaves, "a").cloned())
+}
+
+#[test]
+fn precedence_is_permanence_then_rev_then_withdrawal() {
+    let (edit, edit_again) = (Step::Put("a", "y"), Step::Put("a", "z"));
+    let (mistake, recall) = (
+        Step::Withdraw("a", "mistake"),
+        Step::Withdraw("a", "recall"),
+    );
+    let cases: [(&[Step], &[Step]); 4] = [
+        (&[recall], &[edit, edit_again]),
+        (&[recall], &[edit, mistake]),
+        (&[edit, edit_again], &[mistake]),
+        (&[mistake], &[edit]),
+    ];
+    for (winning, losing) in cases {
+        let [merged, winner, loser] = winner_of(winning, losing);
+        assert_ne!(winner, loser);
+        assert_eq!(merged, winner, "{winning:?} against {losing:?}");
+    }
+}
+
+#[test]
+fn the_higher_digest_wins_at_one_rev() {
+    let [merged, a, b] = winner_of(&[Step::Put("a", "y")], &[Step::Put("a", "z")]);
+    let digest = |leaf: Option<Leaf>| leaf.unwrap().entry().unwrap().0;
+    assert_eq!(digest(merged), digest(a).max(digest(b)));
+}
+
+#[test]
+fn a_purged_withdrawal_does_not_come_back() {
+    let [merged, purged, stale] = winner_of(&[Step::Withdraw("a", "mistake"), Step::Purge], &[]);
+    assert!(stale.is_some());
+    assert_eq!((merged, purged), (None, None));
+}
+
+#[test]
+fn a_higher_epoch_is_no_fork() {
+    let loser = after(&start(), &[Step::Withdraw("a", "recall")]);
+    let mut winner = start();
+    winner.recover(2, 8);
+    assert!(!detects_fork(&loser, &winner));
+}
+
+#[test]
+fn overwriting_the_only_change_does_not_hide_a_fork() {
+    let loser = after(&start(), &[Step::Put("a", "y")]);
+    let winner = after(
+        &start(),
+        &[
+            Step::Put("a", "u"),
+            Step::Put("a", "v"),
+            Step::Put("a", "w"),
+        ],
+    );
+    assert!(detects_fork(&loser, &winner));
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(256))]
+
+    #[test]
+    fn merge_is_commutative_and_idempotent(common in steps(), a in steps(), b in steps()) {
+        let [a, b] = forked(&common, &a, &b);
+        prop_assert_eq!(merge(&a, &b), merge(&b, &a));
+        prop_assert_eq!(&merge(&a, &a).leaves, &a.leaves);
+        let merged = repair(&a, &b, 1);
+        for side in [&a, &b] {
+            prop_assert_eq!(&merge(&merged, side).leaves, &merged.leaves);
+        }
+    }
+
+    #[test]
+    fn two_copies_come_to_rest(common in steps(), a in steps(), b in steps()) {
+        let [a, b] = forked(&common, &a, &b);
+        let (a, b) = (repair(&a, &b, 1), repair(&b, &a, 2));
+        let higher = a.head().rank().max(b.head().rank());
+        prop_assert_eq!(repair(&a, &b, 3).head().rank(), higher);
+        prop_assert_eq!(repair(&b, &a, 4).head().rank(), higher);
+        prop_assert!(a.delta(Since::Nothing).verify(&[], |_| None).is_ok());
+    }
+
+    #[test]
+    fn merge_keeps_revs_and_permanent_withdrawals(common in steps(), a in steps(), b in steps()) {
+        let [a, b] = forked(&common, &a, &b);
+        let merged = after(&repair(&a, &b, 1), &[Step::Purge]).leaves;
+        let sides = [a.leaves, b.leaves].concat();
+        prop_assert!(merged.iter().all(|leaf| sides.contains(leaf)));
+        for recalled in sides.iter().filter(|leaf| leaf.is_permanent()) {
+            prop_assert!(leaf(&merged, recalled.slug().as_str()).is_some_and(Leaf::is_permanent));
+        }
+    }
+
+    #[test]
+    fn a_descendant_is_no_fork(common in steps(), mut later in steps()) {
+        let ancestor = after(&start(), &common);
+        let is_recalled = |slug| leaf(&ancestor.leaves, slug).is_some_and(Leaf::is_permanent);
+        later.retain(|step| !matches!(step, Step::Put(slug, _) if is_recalled(*slug)));
+        let last = ancestor.leaves.iter().max_by_key(|leaf| leaf.rev()).map(|leaf| leaf.slug().as_str());
+        later.retain(|step| !matches!(step, Step::Put(slug, _) | Step::Withdraw(slug, _) if Some(*slug) == last));
+        prop_assert!(!detects_fork(&ancestor, &after(&ancestor, &later)));
+    }
+
+    #[test]
+    fn a_fork_is_detected_if_the_merge_adds_a_leaf(common in steps(), a in steps(), b in steps()) {
+        let [loser, winner] = forked(&common, &a, &b);
+        let is_child = winner.head().prev == Some(loser.head().digest());
+        let adds = merge(&loser, &winner).leaves.iter().any(|leaf| !winner.leaves.contains(leaf));
+        prop_assert!(is_child || !adds || detects_fork(&loser, &winner));
+    }
+
+    #[test]
+    fn an_honest_delta_fails_only_at_the_root(
+        common in steps(), a in steps(), b in steps(), recovered in prop::option::of(steps()),
+    ) {
+        let [held, mut sender] = forked(&common, &a, &b);
+        if let Some(steps) = recovered {
+            sender.recover(2, 8);
+            sender = after(&sender, &steps);
+        }
+        match sender.delta(Since::Held(held.head().seq)).verify(&held.leaves, |_| None) {
+            Ok(update) => prop_assert_eq!(update.leaves(), &sender.leaves),
+            Err(error) => prop_assert_eq!(error, BadCatalog::Root),
+        }
+        let whole = sender.delta(Since::Nothing).verify(&held.leaves, |_| None).unwrap();
+        prop_assert_eq!(whole.leaves(), &sender.leaves);
+    }
+}

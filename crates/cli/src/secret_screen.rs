@@ -1,0 +1,141 @@
+//! Shows and reads recovery keys on the alternate screen of `/dev/tty`.
+//!
+//! The standard streams may go into a log, and the normal screen keeps a scrollback.
+
+use std::fs::File;
+use std::io::{self, BufRead, BufReader, Write};
+use std::path::PathBuf;
+use std::time::Duration;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_identity::RecoveryKey;
+use kreisnetz_node::init::Custodian;
+use kreisnetz_node::sheet::{NewSheet, mistyped};
+use rustix::termios::{QueueSelector, tcflush, tcgetattr};
+use zeroize::Zeroizing;
+
+use crate::args::Global;
+use crate::interrupt;
+use crate::process::Process;
+use crate::prompts::TRIES_MAX;
+use crate::render::screen::Screen;
+
+/// Input during this time is discarded, so that a second Enter does not dismiss the sheet.
+const PAUSE: Duration = Duration::from_millis(500);
+
+pub(crate) struct SecretScreen {
+    /// `None` if nobody may be asked.
+    device: Option<PathBuf>,
+    has_alternate_screen: bool,
+    language: Language,
+}
+
+impl SecretScreen {
+    pub(crate) fn new(process: &Process<'_>, global: &Global, screen: &Screen) -> Self {
+        let is_capable = process.variable("TERM").is_some_and(|term| term != "dumb");
+        Self {
+            device: (!global.no_input && process.terminals.stdin).then(|| process.terminal.clone()),
+            has_alternate_screen: is_capable && !screen.accessible,
+            language: screen.language,
+        }
+    }
+
+    /// Asks for the key of the sheet with this number, and again after a typing error.
+    pub(crate) fn read_key(&self, number: usize) -> Result<RecoveryKey, Failure> {
+        let question = self
+            .language
+            .text("recover-key", &args!["number" => number]);
+        let mut terminal = self.open()?;
+        self.hidden(&mut terminal, |terminal| {
+            let mut tries = 1;
+            loop {
+                match terminal.ask(&question)?.parse().map_err(mistyped) {
+                    Err(failure) if tries < TRIES_MAX => {
+                        terminal.write(&format!("{}\n", failure.message(self.language)))?;
+                    }
+                    key => return Ok(key),
+                }
+                tries += 1;
+            }
+        })?
+    }
+
+    fn open(&self) -> Result<Terminal, Failure> {
+        let open = |device| File::options().read(true).write(true).open(device).ok();
+        // A regular file of this name would keep what is written.
+        let file = self
+            .device
+            .as_ref()
+            .and_then(open)
+            .filter(|file| tcgetattr(file).is_ok());
+        file.map(|file| Terminal(BufReader::new(file)))
+            .ok_or_else(|| {
+                Failure::new(ErrorCode::MissingInput)
+                    .with("flag", "--sheet")
+                    .hint("sheet")
+            })
+    }
+
+    /// Runs a dialogue on xterm's alternate screen (DECSET 1049), and erases it afterwards.
+    fn hidden<T>(
+        &self,
+        terminal: &mut Terminal,
+        dialogue: impl FnOnce(&mut Terminal) -> io::Result<T>,
+    ) -> Result<T, Failure> {
+        let (begin, end) = if self.has_alternate_screen {
+            ("\u{1b}[?1049h\u{1b}[H", "\u{1b}[2J\u{1b}[?1049l")
+        } else {
+            ("", "")
+        };
+        interrupt::shows_secret(self.has_alternate_screen);
+        let result = terminal.write(begin).and_then(|()| dialogue(terminal));
+        let ended = terminal.write(end);
+        interrupt::shows_secret(false);
+        ended.and(result).map_err(|_| ErrorCode::Declined.into())
+    }
+}
+
+impl Custodian for SecretScreen {
+    fn show(&mut self, sheet: &NewSheet<'_>) -> Result<(), Failure> {
+        let mut terminal = self.open()?;
+        for _ in 0..TRIES_MAX {
+            self.hidden(&mut terminal, |terminal| {
+                terminal.write(&sheet.for_screen())?;
+                std::thread::sleep(PAUSE);
+                tcflush(terminal.0.get_ref(), QueueSelector::IFlush)?;
+                terminal.ask(&format!("\n\n{}", self.language.say("init-copied")))
+            })?;
+            let group = usize::from(std::process::id().to_le_bytes()[0]) % RecoveryKey::GROUPS + 1;
+            let question = self.language.text("init-group", &args!["group" => group]);
+            let is_right = self.hidden(&mut terminal, |terminal| {
+                let is_right = sheet.key.has_group(group, &terminal.ask(&question)?);
+                if !is_right {
+                    terminal.ask(&self.language.say("init-group-wrong"))?;
+                }
+                Ok(is_right)
+            })?;
+            if is_right {
+                return Ok(());
+            }
+        }
+        Err(ErrorCode::Declined.into())
+    }
+}
+
+struct Terminal(BufReader<File>);
+
+impl Terminal {
+    fn ask(&mut self, question: &str) -> io::Result<Zeroizing<String>> {
+        self.write(&format!("{question} "))?;
+        let mut line = Zeroizing::new(String::with_capacity(128));
+        match self.0.read_line(&mut line)? {
+            0 => Err(io::ErrorKind::UnexpectedEof.into()),
+            _ => Ok(line),
+        }
+    }
+
+    fn write(&mut self, text: &str) -> io::Result<()> {
+        self.0.get_mut().write_all(text.as_bytes())
+    }
+}

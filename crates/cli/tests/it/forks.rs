@@ -1,0 +1,235 @@
+//! Two heads with one number: a restored snapshot, and a cloned machine.
+
+use std::fs;
+
+use kreisnetz_node::home::Home;
+use serde_json::Value;
+
+use crate::town::{Node, Town, wait_for};
+
+fn head(node: &Node) -> Value {
+    let mut head = node.publisher("uelzen")["heads"][0].take();
+    Value::from([head["seq"].take(), head["digest"].take()])
+}
+
+fn wait_same_head(nodes: &[&Node]) {
+    wait_for("the same head everywhere", || {
+        let first = head(nodes[0]);
+        nodes[1..].iter().all(|node| head(node) == first)
+    });
+}
+
+fn has_conflict_file(node: &Node, slug: &str, title: &str) -> bool {
+    let files = fs::read_dir(node.home.join("conflicts"))
+        .into_iter()
+        .flatten();
+    files.map(Result::unwrap).any(|file| {
+        file.file_name().to_str().unwrap().starts_with(slug)
+            && fs::read_to_string(file.path()).is_ok_and(|text| text.contains(title))
+    })
+}
+
+#[test]
+fn restored_snapshot_keeps_the_lost_recall() {
+    let mut town = Town::founded(3);
+    let [uelzen, luechow, coesfeld] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    uelzen.start();
+    uelzen.wait_ready();
+    uelzen.publish_service("raeume", "Räume");
+    uelzen.stop();
+    let snapshot = uelzen.snapshot();
+
+    uelzen.start();
+    uelzen.wait_ready();
+    uelzen.publish_service("lotse", "Erster Lotse");
+    uelzen.withdraw("raeume", "recall");
+    luechow.start();
+    luechow.wait_ready();
+    wait_same_head(&[uelzen, luechow]);
+    let lost = head(luechow);
+    luechow.stop();
+    uelzen.kill();
+
+    uelzen.restore(&snapshot);
+    uelzen.start();
+    uelzen.wait_ready();
+    uelzen.publish_service("lotse", "Zweiter Lotse");
+    let offline = uelzen.publish_service("raeume", "Räume und Säle");
+    assert_eq!(offline["seq_after"], lost[0], "the number is used twice");
+    coesfeld.start();
+    coesfeld.wait_ready();
+    coesfeld.wait_title("uelzen/raeume", "Räume und Säle");
+
+    luechow.start();
+    luechow.wait_ready();
+    wait_for("the losing entry", || {
+        has_conflict_file(uelzen, "raeume", "Räume und Säle")
+    });
+    wait_same_head(&[uelzen, luechow, coesfeld]);
+    let winner = uelzen.title("uelzen/lotse").unwrap();
+    let mut titles = ["Erster Lotse", "Zweiter Lotse"].into_iter();
+    let loser = titles.find(|title| *title != winner).unwrap();
+    wait_for(loser, || has_conflict_file(uelzen, "lotse", loser));
+    // The pair spreads by reconciliation, which a start brings forward.
+    for node in [&mut *uelzen, luechow, coesfeld] {
+        node.kill();
+        node.start();
+        node.wait_ready();
+        let shown = node.run(&["show", "uelzen/raeume", "--json"]);
+        assert!(shown.out.contains("\"recall\""), "{shown:?}");
+        wait_for("the pair of heads", || {
+            node.publisher("uelzen")["conflict"]["seq"] == lost[0]
+        });
+    }
+
+    uelzen
+        .run(&["acknowledge", "--json"])
+        .fails(2, "missing_input");
+    let preview = uelzen.run(&["acknowledge", "--dry-run"]).ok();
+    assert!(format!("{preview:?}").contains("raeume"), "{preview:?}");
+    assert!(uelzen.failing().contains(&"foreign_head".into()));
+    uelzen.run(&["acknowledge", "--yes"]).ok();
+    assert!(!uelzen.failing().contains(&"foreign_head".into()));
+
+    uelzen.publish_service("rufbus", "Rufbus");
+    assert_eq!(
+        uelzen.title("uelzen/raeume"),
+        None,
+        "the old draft undoes no recall"
+    );
+}
+
+#[test]
+fn running_clones_come_to_rest() {
+    let mut town = Town::founded(2);
+    town.nodes[0]
+        .run(&["config", "set", "replication.reconcile_every", "2s"])
+        .ok();
+    let mut clone = town.clone_of(0);
+    let [uelzen, neighbour] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    for (node, slug) in [(&mut *uelzen, "raeume"), (&mut clone, "lotse")] {
+        node.start();
+        node.wait_ready();
+        node.publish_service(slug, "Dienst");
+    }
+    neighbour.start();
+    neighbour.wait_ready();
+    let nodes = [&*uelzen, &clone, neighbour];
+    for node in nodes {
+        node.wait_title("uelzen/raeume", "Dienst");
+        node.wait_title("uelzen/lotse", "Dienst");
+    }
+    wait_same_head(&nodes);
+
+    // A copy that signed in reply to every foreign head would never hold this one.
+    let published = uelzen.publish_service("rufbus", "Rufbus");
+    clone.wait_title("uelzen/rufbus", "Rufbus");
+    for node in nodes {
+        assert_eq!(head(node)[1], published["head"]);
+    }
+    for node in [&*uelzen, &clone] {
+        assert!(node.failing().contains(&"foreign_head".into()));
+    }
+}
+
+/// Returns the peer id of a running node's only peer.
+fn only_peer(node: &Node) -> Value {
+    node.run(&["peers", "--json"]).ok().json()["data"]["items"][0]["peer_id"].take()
+}
+
+/// Makes a stopped node refuse a peer, as after an offence.
+fn ban(node: &Node, peer: &Value) {
+    let standing = serde_json::json!({
+        "peer": peer, "points": 0.0, "at_ms": 0, "refusals": 1, "refused_until_ms": u64::MAX,
+    });
+    let memory = serde_json::json!({"standing": [standing], "anchors": []}).to_string();
+    let database = redb::Database::open(Home::new(&node.home).store()).unwrap();
+    let transaction = database.begin_write().unwrap();
+    let table = redb::TableDefinition::<&str, &[u8]>::new("peer_memory_1");
+    let mut table = transaction.open_table(table).unwrap();
+    table.insert("network", memory.as_bytes()).unwrap();
+    drop(table);
+    transaction.commit().unwrap();
+}
+
+#[test]
+fn banned_node_raises_the_alarm() {
+    let mut town = Town::of(2);
+    let [uelzen, neighbour] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    uelzen.publish_service("raeume", "Räume");
+    uelzen.stop();
+    let snapshot = uelzen.snapshot();
+    uelzen.start();
+    uelzen.wait_ready();
+    for slug in ["lotse", "rufbus", "falle"] {
+        uelzen.publish_service(slug, "Dienst");
+    }
+    neighbour.wait_title("uelzen/falle", "Dienst");
+    let peer = only_peer(neighbour);
+    uelzen.stop();
+    neighbour.stop();
+    ban(neighbour, &peer);
+    uelzen.restore(&snapshot);
+    for node in [&mut *neighbour, &mut *uelzen] {
+        node.start();
+        node.wait_answers();
+    }
+
+    wait_for("the alarm", || {
+        uelzen.failing().contains(&"foreign_head".into())
+    });
+    let foreign = &uelzen.status()["keys"]["foreign_heads"]["listed"][0];
+    assert_eq!(foreign["merged"], false, "the ban keeps the catalog away");
+    assert_eq!(foreign["skipped"], 2);
+    for words in [&["status"][..], &["acknowledge", "--dry-run"]] {
+        let shown = uelzen.run(words);
+        assert!(shown.out.contains("never saw: 2"), "{shown:?}");
+    }
+}
+
+#[test]
+fn backup_during_alarm_warns_and_removes_nothing() {
+    let mut town = Town::of(2);
+    let [uelzen, neighbour] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    for (key, value) in [("backup.dir", "backups"), ("backup.keep", "1")] {
+        uelzen.run(&["config", "set", key, value]).ok();
+    }
+    uelzen.publish_service("raeume", "Räume");
+    uelzen.stop();
+    let snapshot = uelzen.snapshot();
+    uelzen.start();
+    uelzen.wait_ready();
+    uelzen.publish_service("falle", "Falle");
+    neighbour.wait_title("uelzen/falle", "Falle");
+    uelzen.stop();
+    uelzen.restore(&snapshot);
+    uelzen.start();
+    uelzen.wait_title("uelzen/falle", "Falle");
+    uelzen.stop();
+
+    let old = uelzen
+        .home
+        .join("backups/kreisnetz-uelzen-20200101T000000Z.tar");
+    fs::create_dir_all(old.parent().unwrap()).unwrap();
+    fs::write(&old, "from before the theft").unwrap();
+    let made = uelzen.run(&["backup", "create", "--json"]).ok().json();
+    assert!(made["warnings"].to_string().contains("backup_during_alarm"));
+    assert!(old.exists());
+
+    let (sheet, file) = (uelzen.sheet(), made["data"]["file"].as_str().unwrap());
+    let has_advice = |more: &[&str]| {
+        let words = ["recover", "--sheet", &sheet, "--offline", "--dry-run"];
+        let preview = uelzen.run(&[&words[..], more].concat()).ok();
+        preview.out.contains("If your key was stolen")
+    };
+    assert!(has_advice(&["--from", file]));
+    assert!(!has_advice(&[]), "the trusted catalog needs none");
+}

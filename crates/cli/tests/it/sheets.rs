@@ -1,0 +1,192 @@
+//! The recovery sheet: how `init` hands it out, and what `recover` accepts.
+
+use std::fs::{self, File};
+use std::os::unix::fs::PermissionsExt;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command};
+
+use kreisnetz_identity::RecoveryKey;
+use regex::Regex;
+
+use crate::own_machine::files_below;
+use crate::terminal::Terminal;
+use crate::town::{Node, Ran, Town, through};
+
+const LEAVE_ALTERNATE_SCREEN: &str = "\u{1b}[?1049l";
+
+/// Returns a county without a home, and its `init` without the flags for the sheet.
+fn county() -> (Town, Command) {
+    let town = Town::unfounded(1);
+    let network = town.folder().join("network.toml");
+    let text = "name = \"testnet\"\nsalt = \"00112233445566778899aabbccddeeff\"\n";
+    fs::write(&network, text).unwrap();
+    let init = town.nodes[0].init_command("03360", &network);
+    (town, init)
+}
+
+fn key_in(text: &str) -> String {
+    let groups = Regex::new("[0-9A-Z]{5}( [0-9A-Z]{5}){7}").unwrap();
+    let key = groups
+        .find(text)
+        .unwrap_or_else(|| panic!("no key: {text}"));
+    key.as_str().to_owned()
+}
+
+fn recover(node: &Node, sheets: &[&Path]) -> Ran {
+    let mut command = node.command(&["recover", "--offline", "--yes", "--no-input", "--json"]);
+    for sheet in sheets {
+        command.arg("--sheet").arg(sheet);
+    }
+    command.output().unwrap().into()
+}
+
+/// Starts a command in a terminal, with its stdout and stderr in the returned file.
+fn in_terminal(town: &Town, command: &Command) -> (Terminal, Child, PathBuf) {
+    let path = town.folder().join("output");
+    let log = File::create(&path).unwrap();
+    let (terminal, child) = Terminal::of(command, log.try_clone().unwrap().into(), log.into());
+    (terminal, child, path)
+}
+
+/// Asserts that no file contains the key: as text, as the seed of the root key, or as that in hex.
+fn assert_absent(key: &str, files: impl IntoIterator<Item = PathBuf>) {
+    let seed = key.parse::<RecoveryKey>().unwrap().root_key().seed();
+    let raw: String = seed.iter().map(|byte| format!("\\x{byte:02x}")).collect();
+    let forms = format!(
+        "(?-u){}|{}|{raw}",
+        key.replace(' ', ".?"),
+        hex::encode(&seed[..])
+    );
+    let forms = regex::bytes::Regex::new(&forms).unwrap();
+    for file in files {
+        assert!(
+            !forms.is_match(&fs::read(&file).unwrap()),
+            "{}",
+            file.display()
+        );
+    }
+}
+
+fn home_files(node: &Node) -> impl Iterator<Item = PathBuf> {
+    files_below(&node.home)
+        .into_iter()
+        .map(|file| node.home.join(file))
+}
+
+#[test]
+fn init_and_recover_in_a_terminal() {
+    let (town, init) = county();
+    let node = &town.nodes[0];
+    let (mut terminal, mut child, log) = in_terminal(&town, &init);
+    let key = key_in(&terminal.until("Written down?"));
+    let groups: Vec<&str> = key.split(' ').collect();
+    terminal.types("");
+    terminal.until("of the key:");
+    terminal.types("wrong");
+    terminal.until("That does not match");
+    terminal.types("");
+    assert_eq!(key_in(&terminal.until("Written down?")), key);
+    terminal.types("");
+    terminal.until(LEAVE_ALTERNATE_SCREEN);
+    let asked = terminal.until("of the key:");
+    let number: usize = asked.split(' ').rev().nth(3).unwrap().parse().unwrap();
+    assert!(
+        !node.home.join("store.redb").exists(),
+        "nothing is created before the check"
+    );
+    terminal.types(groups[number - 1]);
+    assert!(
+        child.wait().unwrap().success(),
+        "{:?}",
+        fs::read_to_string(&log)
+    );
+    assert_absent(&key, home_files(node).chain([log]));
+
+    let recover = node.command(&["recover", "--offline", "--yes"]);
+    let (mut terminal, mut child, log) = in_terminal(&town, &recover);
+    terminal.until("Recovery key");
+    terminal.types(&key.to_lowercase());
+    assert!(
+        child.wait().unwrap().success(),
+        "{:?}",
+        fs::read_to_string(&log)
+    );
+    assert!(node.status()["keys"]["epoch"].as_u64() > Some(1));
+    assert_absent(&key, home_files(node).chain([log]));
+}
+
+#[test]
+fn ctrl_c_clears_the_key_from_the_screen() {
+    let (town, init) = county();
+    let (mut terminal, mut child, _) = in_terminal(&town, &init);
+    terminal.until("Written down?");
+    terminal.interrupts();
+    terminal.until(LEAVE_ALTERNATE_SCREEN);
+    assert!(!child.wait().unwrap().success());
+    assert!(!town.nodes[0].home.join("store.redb").exists());
+}
+
+#[test]
+fn init_without_a_terminal_needs_a_sheet_file() {
+    let (town, init) = county();
+    let refused = Ran::from(through(&["setsid", "--wait"], &init).output().unwrap());
+    assert!(
+        refused.code == 2 && refused.err.contains("--sheet"),
+        "{refused:?}"
+    );
+    let network = town.folder().join("network.toml");
+    town.nodes[0].init("03360", &network).ok();
+}
+
+#[test]
+fn mistyped_and_foreign_sheets_are_refused() {
+    let town = Town::founded(2);
+    let node = &town.nodes[0];
+    let sheet = fs::read_to_string(node.sheet()).unwrap();
+    let mode = fs::metadata(node.sheet()).unwrap().permissions().mode();
+    assert_eq!(mode & 0o777, 0o600);
+    let key = key_in(&sheet);
+    assert_absent(&key, home_files(node));
+
+    // The first character of the fifth group.
+    let mut typo = key.clone();
+    typo.replace_range(24..25, if &key[24..25] == "7" { "8" } else { "7" });
+    let mistyped = town.folder().join("mistyped.txt");
+    fs::write(&mistyped, sheet.replace(&key, &typo)).unwrap();
+    let refused = recover(node, &[&mistyped]).fails(7, "import_invalid");
+    let message = refused["error"]["message"].as_str().unwrap();
+    assert!(message.to_lowercase().contains("group 5"), "{refused}");
+    assert!(!refused.to_string().contains(&key[..11]), "{refused}");
+
+    let foreign = recover(node, &[town.nodes[1].sheet().as_ref()]);
+    foreign.fails(5, "already_initialised");
+    let foreign_key = key_in(&fs::read_to_string(town.nodes[1].sheet()).unwrap());
+    fs::write(&mistyped, foreign_key).unwrap();
+    recover(node, &[&mistyped]).fails(20, "signature_invalid");
+    assert_eq!(node.status()["keys"]["epoch"], 1);
+}
+
+#[test]
+fn two_of_three_html_sheets_recover_a_deleted_home() {
+    let (town, mut init) = county();
+    let node = &town.nodes[0];
+    init.args(["--root-keys", "2/3", "--lang", "de", "--json", "--sheet"]);
+    let made = Ran::from(init.arg(town.folder().join("blatt.html")).output().unwrap());
+    let made = made.ok().json();
+    let [first, second, third] = [1, 2, 3].map(|n| town.folder().join(format!("blatt-{n}.html")));
+    let page = fs::read_to_string(&second).unwrap();
+    let digits = made["data"]["check_digits"].as_str().unwrap();
+    for part in ["<html", "Wiederherstellungsschlüssel", "Uelzen", digits] {
+        assert!(page.contains(part), "{part}: {page}");
+    }
+    fs::remove_dir_all(&node.home).unwrap();
+
+    recover(node, &[&second]).fails(24, "key_missing");
+    recover(node, &[&second, &second]).fails(24, "key_missing");
+    assert!(!node.home.join("store.redb").exists());
+    recover(node, &[&third, &first]).ok();
+    assert_eq!(
+        node.status()["publisher"]["id"],
+        made["data"]["publisher"]["id"]
+    );
+}

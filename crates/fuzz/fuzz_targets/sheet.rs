@@ -1,0 +1,13 @@
+//! Recovery sheets, and recovery keys as they are typed in.
+#![no_main]
+
+use kreisnetz_identity::RecoveryKey;
+use kreisnetz_node::sheet::Sheet;
+
+libfuzzer_sys::fuzz_target!(|text: &str| {
+    let _ = Sheet::parse("sheet.txt", text);
+    if let Ok(key) = text.parse::<RecoveryKey>() {
+        let again: RecoveryKey = key.to_text().parse().expect("a printed key parses");
+        assert_eq!(*again.to_text(), *key.to_text());
+    }
+});

@@ -1,0 +1,202 @@
+//! The delegation: the root keys authorise a signing key for one epoch.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+use serde_bytes::ByteBuf;
+
+use crate::cose::{self, CoseError};
+use crate::{Identity, PublicKey, PublisherId, SecretKey, Signed, Timestamp};
+
+/// Maximum size of a signed delegation. With one root key it has about 330 bytes.
+pub const DELEGATION_BYTES_MAX: usize = 800;
+/// Epoch of a new publisher.
+pub const FIRST_EPOCH: u64 = 1;
+const VERSION: u64 = 1;
+
+/// Payload of a delegation. Exactly [`Identity::threshold`] root keys and the signing key sign it as
+/// a `COSE_Sign` (RFC 9052 §4.1).
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Delegation {
+    v: u64,
+    /// Epoch of the heads that the key signs, at least 1.
+    pub epoch: u64,
+    /// The signing key, which is not a root key.
+    pub signer: PublicKey,
+    /// The publisher that delegates.
+    pub publisher: PublisherId,
+}
+
+impl cose::Payload for Delegation {
+    const DOMAIN: &'static str = "kreisnetz/delegation/1";
+    const BYTES_MAX: usize = DELEGATION_BYTES_MAX;
+}
+
+/// Error creating or verifying a delegation.
+#[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
+pub enum DelegationError {
+    /// Not a `COSE_Sign` with a delegation as its payload.
+    #[error(transparent)]
+    Cose(#[from] CoseError),
+    /// An unknown version, or epoch 0.
+    #[error("the version or the epoch of the delegation is invalid")]
+    Bounds,
+    /// The delegation names another publisher.
+    #[error("the delegation belongs to another publisher")]
+    Publisher,
+    /// The signers are not exactly the required keys, or a signature is invalid.
+    #[error("the delegation is not signed by the root keys and the signing key")]
+    Signatures,
+    /// The delegation names another key than the one given.
+    #[error("the delegation names another signing key")]
+    OtherKey,
+}
+
+impl Signed<Delegation> {
+    /// Parses a signed delegation without checking its signatures.
+    ///
+    /// # Errors
+    ///
+    /// [`DelegationError::Cose`] or [`DelegationError::Bounds`].
+    pub fn parse(bytes: &[u8]) -> Result<Self, DelegationError> {
+        let signed = cose::parse_sign::<Delegation>(bytes)?;
+        if signed.claims().v == VERSION && signed.claims().epoch >= FIRST_EPOCH {
+            Ok(signed)
+        } else {
+            Err(DelegationError::Bounds)
+        }
+    }
+
+    /// Verifies the signatures against the publisher's root keys.
+    ///
+    /// # Errors
+    ///
+    /// [`DelegationError::Publisher`] or [`DelegationError::Signatures`].
+    pub fn check(&self, identity: &Identity) -> Result<(), DelegationError> {
+        let Delegation {
+            signer, publisher, ..
+        } = self.claims();
+        if *publisher != identity.publisher() {
+            return Err(DelegationError::Publisher);
+        }
+        let is_root = |key: &PublicKey| identity.root_keys().contains(key);
+        cose::verify_sign(self, |keys| {
+            keys.len() == identity.threshold() + 1
+                && keys.contains(signer)
+                && keys.iter().all(|key| is_root(key) != (key == signer))
+        })
+        .map_err(|_| DelegationError::Signatures)
+    }
+}
+
+/// Inside a head, a delegation is a byte string.
+impl Serialize for Signed<Delegation> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_bytes(self.bytes())
+    }
+}
+
+impl<'de> Deserialize<'de> for Signed<Delegation> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Self::parse(&ByteBuf::deserialize(deserializer)?).map_err(de::Error::custom)
+    }
+}
+
+/// Returns the epoch for a new delegation. Using the clock lets a machine that knows no earlier
+/// epoch supersede all of them.
+#[must_use]
+pub fn next_epoch(now: Timestamp, highest_known: Option<u64>) -> u64 {
+    let highest = highest_known.unwrap_or(FIRST_EPOCH);
+    now.as_seconds().max(highest.saturating_add(1))
+}
+
+/// A signing key with its verified delegation: everything needed to sign heads.
+#[derive(Debug)]
+pub struct Signer {
+    identity: Arc<Identity>,
+    delegation: Signed<Delegation>,
+    key: SecretKey,
+}
+
+impl Signer {
+    /// Signs a delegation to `key`. Root keys beyond the threshold are not used.
+    ///
+    /// # Errors
+    ///
+    /// [`DelegationError::Signatures`] if too few of the keys are root keys of the identity;
+    /// [`DelegationError::Bounds`] for epoch 0.
+    pub fn delegate(
+        identity: Arc<Identity>,
+        root_keys: &[&SecretKey],
+        key: SecretKey,
+        epoch: u64,
+    ) -> Result<Self, DelegationError> {
+        let delegation = Delegation {
+            v: VERSION,
+            epoch,
+            signer: key.public(),
+            publisher: identity.publisher(),
+        };
+        let given: BTreeMap<PublicKey, &SecretKey> =
+            root_keys.iter().map(|key| (key.public(), *key)).collect();
+        let roots = identity.root_keys().iter();
+        let roots = roots.filter_map(|root| given.get(root).copied());
+        let keys: Vec<&SecretKey> = roots.take(identity.threshold()).chain([&key]).collect();
+        let bytes = cose::sign(&delegation, &keys);
+        Self::new(identity, &bytes, key)
+    }
+
+    /// Verifies a signed delegation and pairs it with its key.
+    ///
+    /// # Errors
+    ///
+    /// [`DelegationError`].
+    pub fn new(
+        identity: Arc<Identity>,
+        delegation: &[u8],
+        key: SecretKey,
+    ) -> Result<Self, DelegationError> {
+        let delegation = Signed::parse(delegation)?;
+        delegation.check(&identity)?;
+        if delegation.claims().signer != key.public() {
+            return Err(DelegationError::OtherKey);
+        }
+        Ok(Self {
+            identity,
+            delegation,
+            key,
+        })
+    }
+
+    /// Returns the identity that the key signs for.
+    #[must_use]
+    pub const fn identity(&self) -> &Arc<Identity> {
+        &self.identity
+    }
+
+    /// Returns the publisher that the key signs for.
+    #[must_use]
+    pub const fn publisher(&self) -> PublisherId {
+        self.delegation.claims().publisher
+    }
+
+    /// Returns the epoch of the delegation.
+    #[must_use]
+    pub const fn epoch(&self) -> u64 {
+        self.delegation.claims().epoch
+    }
+
+    /// Returns the signed delegation.
+    #[must_use]
+    pub const fn delegation(&self) -> &Signed<Delegation> {
+        &self.delegation
+    }
+
+    /// Returns the signing key.
+    #[must_use]
+    pub const fn key(&self) -> &SecretKey {
+        &self.key
+    }
+}

@@ -1,0 +1,210 @@
+//! The inception: the statement that creates a publisher and fixes its root keys.
+
+use serde::{Deserialize, Serialize};
+
+use crate::cose::{self, CoseError};
+use crate::{Ags, NetworkId, PublicKey, PublisherId, SecretKey, Verified};
+
+/// Maximum size of a signed inception.
+pub const INCEPTION_BYTES_MAX: usize = 2 * 1024;
+/// Maximum number of root keys. Every head carries signatures of these keys.
+pub const ROOT_KEYS_MAX: usize = 5;
+const NAME_BYTES_MAX: usize = 200;
+const VERSION: u64 = 1;
+
+/// Kind of publisher, as its inception claims and its vouchers confirm.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Class {
+    /// A rural county or an independent city, with an AGS of five digits.
+    County,
+    /// A municipality, with an AGS of eight digits.
+    Municipality,
+    /// A research institute, an association, a company; without an AGS.
+    Partner,
+}
+
+/// Payload of an inception, which all root keys sign as a `COSE_Sign` (RFC 9052 §4.1).
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Inception {
+    v: u64,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    ags: Option<Ags>,
+    keys: Vec<PublicKey>,
+    name: String,
+    class: Class,
+    network: NetworkId,
+    threshold: usize,
+}
+
+impl cose::Payload for Inception {
+    const DOMAIN: &'static str = "kreisnetz/inception/1";
+    const BYTES_MAX: usize = INCEPTION_BYTES_MAX;
+}
+
+impl Inception {
+    fn check(&self) -> Result<(), IdentityError> {
+        let ags = match self.class {
+            Class::County => self.ags.is_some_and(|ags| !ags.is_municipality()),
+            Class::Municipality => self.ags.is_some_and(|ags| ags.is_municipality()),
+            Class::Partner => self.ags.is_none(),
+        };
+        let name = (1..=NAME_BYTES_MAX).contains(&self.name.len())
+            && !self.name.contains(char::is_control);
+        let count = self.keys.len();
+        let keys = (1..=ROOT_KEYS_MAX).contains(&count) && self.keys.is_sorted_by(|a, b| a < b);
+        let threshold = (count / 2 + 1..=count).contains(&self.threshold);
+        let rules = [
+            ("ags", ags),
+            ("name", name),
+            ("keys", keys),
+            ("threshold", threshold),
+        ];
+        match rules.iter().find(|(_, is_valid)| !is_valid) {
+            Some((field, _)) => Err(IdentityError::Bounds(field)),
+            None => Ok(()),
+        }
+    }
+}
+
+/// Error creating or verifying an [`Identity`].
+#[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
+pub enum IdentityError {
+    /// Not a `COSE_Sign` with an inception as its payload.
+    #[error(transparent)]
+    Cose(#[from] CoseError),
+    /// A later version of the format, which is not the sender's fault.
+    #[error("an inception of version {0}, which needs a newer kreisnetz")]
+    UnknownVersion(u64),
+    /// The named field is invalid.
+    #[error("the field `{0}` is outside its bounds")]
+    Bounds(&'static str),
+    /// The inception names another network.
+    #[error("the identity belongs to another network")]
+    Network,
+    /// The signers are not exactly the root keys, or a signature is invalid.
+    #[error("the inception is not signed by all of its root keys")]
+    Signatures,
+}
+
+/// A publisher's verified inception. It never changes.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Identity(Verified<Inception>);
+
+impl Identity {
+    /// Signs a new inception. `threshold` of the `root_keys` will be needed for a delegation.
+    ///
+    /// # Errors
+    ///
+    /// [`IdentityError::Bounds`] unless the AGS fits the class, the name has 1 to 200 bytes and no
+    /// control characters, there are 1 to [`ROOT_KEYS_MAX`] distinct keys, and the threshold is a
+    /// majority of them.
+    pub fn create(
+        network: NetworkId,
+        class: Class,
+        ags: Option<Ags>,
+        name: &str,
+        root_keys: &[&SecretKey],
+        threshold: usize,
+    ) -> Result<Self, IdentityError> {
+        let mut keys: Vec<PublicKey> = root_keys.iter().map(|key| key.public()).collect();
+        keys.sort_unstable();
+        let inception = Inception {
+            v: VERSION,
+            ags,
+            keys,
+            name: name.to_owned(),
+            class,
+            network,
+            threshold,
+        };
+        inception.check()?;
+        Self::verify(&cose::sign(&inception, root_keys), network)
+    }
+
+    /// Verifies a signed inception of the given network.
+    ///
+    /// # Errors
+    ///
+    /// [`IdentityError`].
+    pub fn verify(bytes: &[u8], network: NetworkId) -> Result<Self, IdentityError> {
+        let identity = Self::verify_in_any_network(bytes)?;
+        if identity.network() == network {
+            Ok(identity)
+        } else {
+            Err(IdentityError::Network)
+        }
+    }
+
+    /// Verifies a signed inception, for callers that learn the network from it.
+    ///
+    /// # Errors
+    ///
+    /// [`IdentityError`], but never [`IdentityError::Network`].
+    pub fn verify_in_any_network(bytes: &[u8]) -> Result<Self, IdentityError> {
+        #[derive(Deserialize)]
+        struct Version {
+            v: u64,
+        }
+        let payload = cose::sign_payload(bytes, INCEPTION_BYTES_MAX)?;
+        let Version { v } =
+            kreisnetz_canonical::peek(&payload, INCEPTION_BYTES_MAX).map_err(CoseError::Payload)?;
+        if v != VERSION {
+            return Err(IdentityError::UnknownVersion(v));
+        }
+        let signed = cose::parse_sign::<Inception>(bytes)?;
+        signed.claims().check()?;
+        cose::verify_sign(&signed, |keys| keys == signed.claims().keys)
+            .map_err(|_| IdentityError::Signatures)?;
+        Ok(Self(signed.assume_verified()))
+    }
+
+    /// Returns the signed inception.
+    #[must_use]
+    pub fn bytes(&self) -> &[u8] {
+        self.0.bytes()
+    }
+
+    /// Returns the digest of the signed inception.
+    #[must_use]
+    pub fn publisher(&self) -> PublisherId {
+        self.0.digest().into()
+    }
+
+    /// Returns the network that the publisher belongs to.
+    #[must_use]
+    pub fn network(&self) -> NetworkId {
+        self.0.network
+    }
+
+    /// Returns the class that the publisher claims.
+    #[must_use]
+    pub fn class(&self) -> Class {
+        self.0.class
+    }
+
+    /// Returns the AGS that the publisher claims. A partner has none.
+    #[must_use]
+    pub fn ags(&self) -> Option<Ags> {
+        self.0.ags
+    }
+
+    /// Returns the name that the publisher claims. This is untrusted text.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        &self.0.name
+    }
+
+    /// Returns the root keys, sorted.
+    #[must_use]
+    pub fn root_keys(&self) -> &[PublicKey] {
+        &self.0.keys
+    }
+
+    /// Returns the number of root keys that sign a delegation.
+    #[must_use]
+    pub fn threshold(&self) -> usize {
+        self.0.threshold
+    }
+}

@@ -1,0 +1,207 @@
+//! The recovery key: a root key in a form that can be printed and typed.
+//!
+//! It has 160 random bits in eight groups of Crockford's Base32. Each group has four data characters
+//! and a check character, so a typing error can be traced to its group.
+
+use std::fmt;
+use std::str::FromStr;
+
+use rand_core::CryptoRng;
+use sha2::{Digest as _, Sha256};
+use zeroize::Zeroizing;
+
+use crate::SecretKey;
+
+/// <https://www.crockford.com/base32.html>
+const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+const DATA_PER_GROUP: usize = 4;
+const DOMAIN: &[u8] = b"kreisnetz/recovery-key/1";
+
+/// The secret from which a root key is derived. It is wiped when dropped.
+pub struct RecoveryKey(Zeroizing<[[u8; DATA_PER_GROUP]; Self::GROUPS]>);
+
+/// Error parsing a recovery key. It never quotes the input.
+#[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
+pub enum RecoveryKeyError {
+    /// The group with this number, counted from 1, is mistyped or out of order.
+    #[error("group {0} is mistyped")]
+    Group(usize),
+    /// The input has this many groups, and those that were checked are valid.
+    #[error("{0} groups instead of {groups}", groups = RecoveryKey::GROUPS)]
+    Length(usize),
+}
+
+impl RecoveryKey {
+    /// Number of groups.
+    pub const GROUPS: usize = 8;
+
+    /// Generates a random key.
+    #[must_use]
+    pub fn generate(entropy: &mut impl CryptoRng) -> Self {
+        let mut groups = Zeroizing::new([[0; DATA_PER_GROUP]; Self::GROUPS]);
+        let symbols = groups.as_flattened_mut();
+        entropy.fill_bytes(symbols);
+        symbols.iter_mut().for_each(|symbol| *symbol &= 31);
+        Self(groups)
+    }
+
+    /// Derives the root key. Its seed is SHA-256 over `kreisnetz/recovery-key/1` and the 32 data
+    /// characters, each as a byte from 0 to 31.
+    #[must_use]
+    pub fn root_key(&self) -> SecretKey {
+        let hasher = Sha256::new_with_prefix(DOMAIN).chain_update(self.0.as_flattened());
+        SecretKey::from_seed(&Zeroizing::new(hasher.finalize().into()))
+    }
+
+    /// Returns the groups separated by spaces, such as `7K2MA 0QWXE …`.
+    #[must_use]
+    pub fn to_text(&self) -> Zeroizing<String> {
+        let mut text = Zeroizing::new(String::with_capacity(Self::GROUPS * (DATA_PER_GROUP + 2)));
+        for (number, data) in (1..).zip(self.0.iter()) {
+            if number > 1 {
+                text.push(' ');
+            }
+            let symbols = data.iter().copied().chain([check_symbol(number, *data)]);
+            text.extend(symbols.map(|symbol| char::from(ALPHABET[usize::from(symbol)])));
+        }
+        text
+    }
+
+    /// Whether `typed` is the group with this number, counted from 1.
+    #[must_use]
+    pub fn has_group(&self, number: usize, typed: &str) -> bool {
+        let expected = number.checked_sub(1).and_then(|index| self.0.get(index));
+        let typed = Zeroizing::new(symbols(typed).collect::<Vec<_>>());
+        expected.is_some_and(|expected| parse_group(number, &typed) == Some(*expected))
+    }
+}
+
+impl FromStr for RecoveryKey {
+    type Err = RecoveryKeyError;
+
+    /// Ignores case, white space and hyphens, and reads `O` as 0 and `I` and `L` as 1.
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let symbols = Zeroizing::new(symbols(text).collect::<Vec<_>>());
+        let mut groups = Zeroizing::new([[0; DATA_PER_GROUP]; Self::GROUPS]);
+        // With separators in the right places, a missing character does not shift later groups.
+        let words = text.split(is_separator).filter(|word| !word.is_empty());
+        let lengths: Vec<usize> = words.map(|word| word.chars().count()).collect();
+        let is_grouped = lengths.len() == Self::GROUPS;
+        let typed = symbols.chunks(DATA_PER_GROUP + 1);
+        let count = typed.len();
+        for (index, (group, typed)) in groups.iter_mut().zip(typed).enumerate() {
+            let has_length = !is_grouped || lengths[index] == DATA_PER_GROUP + 1;
+            *group = parse_group(index + 1, typed)
+                .filter(|_| has_length)
+                .ok_or(RecoveryKeyError::Group(index + 1))?;
+        }
+        if count == Self::GROUPS {
+            Ok(Self(groups))
+        } else {
+            Err(RecoveryKeyError::Length(count))
+        }
+    }
+}
+
+impl fmt::Debug for RecoveryKey {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("RecoveryKey(…)")
+    }
+}
+
+fn is_separator(character: char) -> bool {
+    character.is_whitespace() || character == '-'
+}
+
+/// Decodes characters to 0..32; an invalid one becomes `None`.
+fn symbols(text: &str) -> impl Iterator<Item = Option<u8>> {
+    let characters = text.chars().filter(|character| !is_separator(*character));
+    characters.map(|character| {
+        let character = match character.to_ascii_uppercase() {
+            'O' => '0',
+            'I' | 'L' => '1',
+            other => other,
+        };
+        (0..32).find(|symbol| char::from(ALPHABET[usize::from(*symbol)]) == character)
+    })
+}
+
+fn parse_group(number: usize, typed: &[Option<u8>]) -> Option<[u8; DATA_PER_GROUP]> {
+    let [a, b, c, d, check] = *<&[_; DATA_PER_GROUP + 1]>::try_from(typed).ok()?;
+    let data = [a?, b?, c?, d?];
+    (check_symbol(number, data) == check?).then_some(data)
+}
+
+/// Evaluates the group as a polynomial over GF(32) at a primitive element. This detects every
+/// wrong character, every swap of two characters, and a group in the wrong position.
+fn check_symbol(number: usize, data: [u8; DATA_PER_GROUP]) -> u8 {
+    /// x⁵ + x² + 1
+    const MODULUS: u8 = 0b10_0101;
+    let times_x = |value: u8| (value << 1) ^ if value >= 16 { MODULUS } else { 0 };
+    let position = u8::try_from(number % 32).unwrap_or_default();
+    data.iter()
+        .fold(position, |sum, symbol| times_x(sum ^ symbol))
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    fn key() -> impl Strategy<Value = RecoveryKey> {
+        proptest::array::uniform8(proptest::array::uniform4(0_u8..32))
+            .prop_map(|groups| RecoveryKey(Zeroizing::new(groups)))
+    }
+
+    fn edited(key: &RecoveryKey, group: usize, edit: impl FnOnce(&mut Vec<u8>)) -> String {
+        let text = key.to_text();
+        let mut groups: Vec<Vec<u8>> = text.split(' ').map(Vec::from).collect();
+        edit(&mut groups[group]);
+        String::from_utf8(groups.join(&b' ')).unwrap()
+    }
+
+    fn error(text: &str) -> Option<RecoveryKeyError> {
+        text.parse::<RecoveryKey>().err()
+    }
+
+    proptest! {
+        #[test]
+        fn accepts_any_spelling(key in key()) {
+            let text = key.to_text();
+            let sloppy = text.to_lowercase().replace('0', "o").replace('1', "l");
+            for text in [text.to_string(), text.replace(' ', ""), sloppy.replace(' ', "-")] {
+                let parsed: RecoveryKey = text.parse().unwrap();
+                prop_assert_eq!(parsed.root_key().public(), key.root_key().public());
+            }
+        }
+
+        #[test]
+        fn locates_typing_errors(
+            key in key(), group in 0_usize..8, at in 0_usize..5, other in 0_usize..5, typed in 0_usize..32,
+        ) {
+            let typos = [
+                edited(&key, group, |group| group[at] = ALPHABET[typed]),
+                edited(&key, group, |group| group[at] = b'?'),
+                edited(&key, group, |group| group.swap(at, other)),
+                edited(&key, group, |group| { group.remove(at); }),
+                edited(&key, group, |group| group.insert(at, ALPHABET[typed])),
+            ];
+            for typo in typos.iter().filter(|typo| **typo != *key.to_text()) {
+                prop_assert_eq!(error(typo), Some(RecoveryKeyError::Group(group + 1)), "{}", typo);
+            }
+        }
+
+        #[test]
+        fn detects_misplaced_and_missing_groups(key in key(), first in 0_usize..7) {
+            let text = key.to_text();
+            let mut groups: Vec<&str> = text.split(' ').collect();
+            prop_assert_eq!(error(&groups[..7].join(" ")), Some(RecoveryKeyError::Length(7)));
+            prop_assert!(key.has_group(first + 1, groups[first]));
+            prop_assert!(!key.has_group(first + 2, groups[first]));
+            groups.swap(first, first + 1);
+            prop_assert_eq!(error(&groups.join(" ")), Some(RecoveryKeyError::Group(first + 1)));
+        }
+    }
+}

@@ -1,0 +1,158 @@
+use std::sync::Arc;
+
+use kreisnetz_identity::{
+    Class, DELEGATION_BYTES_MAX, DelegationError, Identity, IdentityError, NetworkId,
+    ROOT_KEYS_MAX, SecretKey, Signer, Timestamp, cose, next_epoch,
+};
+use proptest::prelude::*;
+
+const SIGNING: u8 = 7;
+
+pub(crate) fn network() -> NetworkId {
+    NetworkId::derive("kreisnetz", &[0x42; 16])
+}
+
+fn key(seed: u8) -> SecretKey {
+    SecretKey::from_seed(&[seed; 32])
+}
+
+fn with_keys<T>(seeds: &[u8], use_keys: impl FnOnce(&[&SecretKey]) -> T) -> T {
+    let keys: Vec<SecretKey> = seeds.iter().copied().map(key).collect();
+    use_keys(&Vec::from_iter(&keys))
+}
+
+fn create(roots: &[u8], threshold: usize) -> Result<Identity, IdentityError> {
+    let (ags, name) = ("03360".parse().ok(), "Landkreis Uelzen");
+    with_keys(roots, |keys| {
+        Identity::create(network(), Class::County, ags, name, keys, threshold)
+    })
+}
+
+pub(crate) fn uelzen(roots: &[u8], threshold: usize) -> Signer {
+    let identity = Arc::new(create(roots, threshold).unwrap());
+    with_keys(roots, |keys| {
+        Signer::delegate(identity, keys, key(SIGNING), 1)
+    })
+    .unwrap()
+}
+
+/// Verifies the signer's delegation after signing it with other keys.
+fn resigned(signer: &Signer, seeds: &[u8]) -> Result<(), DelegationError> {
+    let bytes = with_keys(seeds, |keys| cose::sign(signer.delegation().claims(), keys));
+    Signer::new(signer.identity().clone(), &bytes, key(SIGNING)).map(drop)
+}
+
+#[test]
+fn threshold_must_be_a_majority() {
+    for (roots, threshold) in [(&[1][..], 0), (&[1], 2), (&[1, 2], 1), (&[1, 2, 3], 1)] {
+        assert_eq!(
+            create(roots, threshold),
+            Err(IdentityError::Bounds("threshold"))
+        );
+    }
+}
+
+#[test]
+fn root_keys_are_distinct_and_few() {
+    for roots in [&[][..], &[1, 1], &[1, 2, 3, 4, 5, 6]] {
+        assert_eq!(
+            create(roots, roots.len()),
+            Err(IdentityError::Bounds("keys"))
+        );
+    }
+}
+
+#[test]
+fn ags_and_name_are_checked() {
+    let create = |class, ags: &str, name| {
+        Identity::create(network(), class, ags.parse().ok(), name, &[&key(1)], 1).err()
+    };
+    let bounds = |field| Some(IdentityError::Bounds(field));
+    assert_eq!(create(Class::County, "03360025", "Uelzen"), bounds("ags"));
+    assert_eq!(
+        create(Class::Municipality, "03360", "Uelzen"),
+        bounds("ags")
+    );
+    assert_eq!(create(Class::Partner, "03360", "Uelzen"), bounds("ags"));
+    assert_eq!(create(Class::County, "03360", "Uel\x1bzen"), bounds("name"));
+    assert_eq!(create(Class::County, "03360", ""), bounds("name"));
+}
+
+#[test]
+fn rejects_another_network() {
+    let other = NetworkId::derive("other", &[0; 16]);
+    let verified = Identity::verify(create(&[1], 1).unwrap().bytes(), other);
+    assert_eq!(verified, Err(IdentityError::Network));
+}
+
+#[test]
+fn delegation_needs_exactly_the_threshold_and_the_signing_key() {
+    let signer = uelzen(&[1, 2, 3], 2);
+    for seeds in [[1, 2, SIGNING], [1, 3, SIGNING], [2, 3, SIGNING]] {
+        assert_eq!(resigned(&signer, &seeds), Ok(()));
+    }
+    let invalid: [&[u8]; 6] = [
+        &[],
+        &[1, SIGNING],
+        &[1, 2],
+        &[1, 2, 3],
+        &[1, 9, SIGNING],
+        &[1, 2, 3, SIGNING],
+    ];
+    for seeds in invalid {
+        assert_eq!(resigned(&signer, seeds), Err(DelegationError::Signatures));
+    }
+}
+
+#[test]
+fn root_key_cannot_be_the_signing_key() {
+    let identity = Arc::new(create(&[1, 2, 3], 2).unwrap());
+    let signer = Signer::delegate(identity, &[&key(1), &key(2)], key(3), 1);
+    assert_eq!(signer.err(), Some(DelegationError::Signatures));
+}
+
+#[test]
+fn delegation_is_bound_to_publisher_and_key() {
+    let (signer, other) = (uelzen(&[1], 1), uelzen(&[1, 2], 2));
+    let new = |identity: &Arc<Identity>, seed| {
+        Signer::new(identity.clone(), signer.delegation().bytes(), key(seed)).err()
+    };
+    assert_eq!(
+        new(other.identity(), SIGNING),
+        Some(DelegationError::Publisher)
+    );
+    assert_eq!(new(signer.identity(), 8), Some(DelegationError::OtherKey));
+}
+
+#[test]
+fn largest_delegation_fits() {
+    let roots = [1, 2, 3, 4, 5];
+    let identity = Arc::new(create(&roots, ROOT_KEYS_MAX).unwrap());
+    let signer = with_keys(&roots, |keys| {
+        Signer::delegate(identity, keys, key(7), u64::MAX)
+    });
+    assert!(signer.unwrap().delegation().bytes().len() <= DELEGATION_BYTES_MAX);
+}
+
+#[test]
+fn next_epoch_exceeds_clock_and_known_epochs() {
+    let at = Timestamp::from_seconds;
+    assert_eq!(next_epoch(at(1_000), None), 1_000);
+    assert_eq!(next_epoch(at(1_000), Some(5_000)), 5_001);
+    assert_eq!(next_epoch(at(0), None), 2);
+}
+
+proptest! {
+    #[test]
+    fn any_flipped_bit_is_rejected(at in any::<prop::sample::Index>(), bit in 0_u8..8) {
+        let signer = uelzen(&[1], 1);
+        let flipped = |bytes: &[u8]| {
+            let mut flipped: Vec<u8> = bytes.to_vec();
+            flipped[at.index(bytes.len())] ^= 1_u8 << bit;
+            flipped
+        };
+        prop_assert!(Identity::verify_in_any_network(&flipped(signer.identity().bytes())).is_err());
+        let delegation = flipped(signer.delegation().bytes());
+        prop_assert!(Signer::new(signer.identity().clone(), &delegation, key(SIGNING)).is_err());
+    }
+}

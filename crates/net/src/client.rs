@@ -1,0 +1,176 @@
+//! A client that sends requests to one node under a throwaway identity: for `recover`, and for a node
+//! whose own identity may be banned.
+//!
+//! It accepts whoever answers at an address. Its callers verify signatures, and the peer id that
+//! they know may be outdated.
+
+use std::io;
+use std::time::Duration;
+
+use futures::StreamExt;
+use futures::future::select_ok;
+use kreisnetz_protocol::Response;
+use kreisnetz_protocol::limits::{FRAME_BYTES_MAX, IDLE_MS_MAX, REQUEST_BYTES_MAX};
+use libp2p::identity::Keypair;
+use libp2p::swarm::dial_opts::DialOpts;
+use libp2p::swarm::{Config, SwarmEvent};
+use libp2p::{Multiaddr, PeerId, Swarm};
+use tokio::time::{Instant, sleep, timeout};
+
+use super::dial_rules::DialRules;
+use super::frames;
+use super::https::WebServers;
+use super::limits::IDLE_CONNECTION;
+use super::streams::{self, Dialect, Spoken, StreamEvent, Streams, SyncStream};
+use super::traffic::Traffic;
+use super::transport;
+
+/// Delay between dials to the addresses of one node.
+const STAGGER: Duration = Duration::from_millis(500);
+const DIAL_TIMEOUT: Duration = Duration::from_secs(12);
+const IDLE: Duration = Duration::from_millis(IDLE_MS_MAX);
+
+/// A connection to a node. It closes when dropped.
+pub struct Client {
+    swarm: Swarm<Streams>,
+    peer: PeerId,
+}
+
+impl std::fmt::Debug for Client {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(formatter, "Client({})", self.peer)
+    }
+}
+
+impl Client {
+    /// Connects over the first address that works.
+    ///
+    /// # Errors
+    ///
+    /// If the rules allow no address, or every dial fails.
+    pub async fn connect(rules: &DialRules, addresses: &[Multiaddr]) -> io::Result<Self> {
+        let allowed = addresses
+            .iter()
+            .filter(|address| rules.judge(address).is_ok());
+        let dials: Vec<_> = (0..)
+            .zip(allowed.flat_map(|address| rules.ways(address)))
+            .map(|(turn, address)| {
+                Box::pin(async move {
+                    sleep(STAGGER * turn).await;
+                    timeout(DIAL_TIMEOUT, Self::dial(rules, address)).await?
+                })
+            })
+            .collect();
+        if dials.is_empty() {
+            return Err(io::Error::other("no address may be dialled"));
+        }
+        Ok(select_ok(dials).await?.0)
+    }
+
+    async fn dial(rules: &DialRules, address: Multiaddr) -> io::Result<Self> {
+        let mut seed = [0; 32];
+        getrandom::fill(&mut seed).map_err(io::Error::other)?;
+        let key = Keypair::ed25519_from_bytes(seed).map_err(io::Error::other)?;
+        let mut swarm = Swarm::new(
+            transport::build(&key, rules, WebServers::default()).map_err(io::Error::other)?,
+            Streams::new(Dialect::Sync, Traffic::default()),
+            key.public().into(),
+            Config::with_tokio_executor().with_idle_connection_timeout(IDLE_CONNECTION),
+        );
+        let options = DialOpts::unknown_peer_id()
+            .address(address)
+            .allocate_new_port();
+        swarm.dial(options.build()).map_err(io::Error::other)?;
+        loop {
+            match swarm.select_next_some().await {
+                SwarmEvent::ConnectionEstablished { peer_id: peer, .. } => {
+                    return Ok(Self { swarm, peer });
+                }
+                SwarmEvent::OutgoingConnectionError { error, .. } => {
+                    return Err(io::Error::other(error));
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Sends a request, and returns the first frame of the response with the stream of the others.
+    /// Waits and repeats the request while the node is busy, so the caller needs a deadline.
+    ///
+    /// # Errors
+    ///
+    /// If the connection fails, the node is silent, or the frame is malformed.
+    pub async fn ask(&mut self, request: &[u8]) -> io::Result<(Response, SyncStream)> {
+        loop {
+            let mut stream = timeout(IDLE, self.open()).await??;
+            let deadline = Instant::now() + IDLE;
+            let send = async {
+                frames::write(&mut stream, request, REQUEST_BYTES_MAX, deadline).await?;
+                frames::finish(&mut stream, deadline).await
+            };
+            self.drive(send).await.map_err(io::Error::other)?;
+            match self.next_frame(&mut stream).await? {
+                Response::Busy(millis) => {
+                    let wait = Duration::from_millis(millis).clamp(STAGGER, IDLE);
+                    self.drive(sleep(wait)).await;
+                }
+                first => return Ok((first, stream)),
+            }
+        }
+    }
+
+    /// Reads another frame of a response.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::ask`], and if the response has ended.
+    pub async fn next_frame(&mut self, stream: &mut SyncStream) -> io::Result<Response> {
+        let read = frames::read(stream, FRAME_BYTES_MAX, Instant::now() + IDLE);
+        let frame = self.drive(read).await.map_err(io::Error::other)?;
+        Response::decode(&frame.ok_or(io::ErrorKind::UnexpectedEof)?).map_err(io::Error::other)
+    }
+
+    async fn open(&mut self) -> io::Result<SyncStream> {
+        self.swarm
+            .behaviour_mut()
+            .open(self.peer)
+            .map_err(io::Error::other)?;
+        loop {
+            match self.next_event().await {
+                StreamEvent::Opened { stream, .. } => return Ok(stream),
+                StreamEvent::OpenFailed { error, .. } => return Err(io::Error::other(error)),
+                inbound => refuse(inbound),
+            }
+        }
+    }
+
+    /// Polls the swarm until `work` is done.
+    async fn drive<T>(&mut self, work: impl Future<Output = T>) -> T {
+        tokio::pin!(work);
+        loop {
+            tokio::select! {
+                done = &mut work => return done,
+                event = self.next_event() => refuse(event),
+            }
+        }
+    }
+
+    async fn next_event(&mut self) -> StreamEvent {
+        loop {
+            if let SwarmEvent::Behaviour(Spoken { event, .. }) = self.swarm.select_next_some().await
+            {
+                return event;
+            }
+        }
+    }
+}
+
+/// Answers the node's own requests, so that it does not count them as failed.
+fn refuse(event: StreamEvent) {
+    if let StreamEvent::Arrived { stream, .. } = event {
+        tokio::spawn(async move {
+            let busy = Response::Busy(IDLE_MS_MAX).encode();
+            let _ = streams::refuse(stream, &busy, Instant::now() + IDLE).await;
+        });
+    }
+}

@@ -1,0 +1,280 @@
+//! The alarm for foreign heads: heads under the own delegation that this machine did not sign.
+//!
+//! They come from a restored snapshot, a clone or a thief, and only a person can tell which. Until
+//! one acknowledges them, the catalog without their changes is kept for `recover`.
+
+use std::collections::BTreeMap;
+
+use kreisnetz_catalog::{Head, Leaf, Rank, Ranked};
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::{Digest, Timestamp, Verified};
+use redb::{Key, ReadTransaction, ReadableTable, WriteTransaction};
+use serde::{Deserialize, Serialize};
+
+use crate::apply::stored_head;
+use crate::rows::{decode_leaf, leaves_of};
+use crate::tables::{LEAVES, LOST, META, META_ALARM, OWN_HEADS, TRUSTED};
+use crate::{ReadError, Reader, StorageFault, entries, record};
+
+/// Maximum number of listed foreign heads; further ones are counted.
+const LISTED_MAX: usize = 32;
+/// Maximum length of a head's lists of changed and of lost slugs.
+const SLUGS_MAX: usize = 100;
+/// Limit on losing entries saved as drafts per alarm, so that a thief cannot fill the disk.
+const LOST_MAX: usize = 1_000;
+const ALARM_BYTES_MAX: usize = LISTED_MAX * (2 * SLUGS_MAX * 66 + 256) + 64;
+
+/// The unacknowledged foreign heads.
+#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+pub struct ForeignHeads {
+    /// Number of foreign heads; 0 if there is no alarm. Beyond those listed, only merged ones count.
+    pub count: u64,
+    /// The first 16 and the last 16, oldest first.
+    pub listed: Vec<ForeignHead>,
+}
+
+/// A head under the own delegation that this machine did not sign.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct ForeignHead {
+    /// The first 100 slugs whose change lost the merge: an entry, which is saved as a draft, or a
+    /// withdrawal.
+    pub lost: Vec<Slug>,
+    /// Epoch, number and digest.
+    pub rank: Rank,
+    /// When this node first saw it.
+    pub seen: Timestamp,
+    /// The time that the head claims.
+    pub issued: Timestamp,
+    /// The first 100 slugs that the merge changed in the catalog of this machine.
+    pub changed: Vec<Slug>,
+    /// Number of heads between the stored one and this one, whose changes were never seen here.
+    pub skipped: u64,
+    /// Whether its catalog has arrived. Until then nothing is known of its changes.
+    pub is_merged: bool,
+    /// Number of all changes that have lost.
+    pub lost_count: u64,
+    /// Number of all changed slugs.
+    pub changed_count: u64,
+}
+
+#[derive(Default, Deserialize, Serialize)]
+struct Alarm {
+    /// Number of losing entries so far.
+    lost: usize,
+    heads: ForeignHeads,
+    /// Whether [`TRUSTED`] is valid. It is not if no catalog was stored when the alarm began.
+    has_trusted: bool,
+}
+
+/// The effect of merging a foreign head.
+pub(crate) struct Merged<'a> {
+    pub(crate) changed: Vec<Slug>,
+    /// Entries of either side that are not in the result, and withdrawals that it undoes.
+    pub(crate) lost: Vec<Leaf>,
+    /// Entries that came with the foreign catalog.
+    pub(crate) entries: &'a BTreeMap<Digest, Vec<u8>>,
+}
+
+/// Records a foreign head, and returns whether anything was written. The stored catalog must not
+/// contain its changes yet.
+pub(crate) fn record(
+    transaction: &WriteTransaction,
+    head: &Verified<Head>,
+    now: Timestamp,
+    merged: Option<Merged<'_>>,
+) -> Result<bool, StorageFault> {
+    let mut alarm = read(&transaction.open_table(META)?)?;
+    let listed = &alarm.heads.listed;
+    let index = listed.iter().position(|listed| listed.rank == head.rank());
+    let mut own_heads = transaction.open_table(OWN_HEADS)?;
+    let is_known = own_heads.get(head.digest().as_bytes())?.is_some();
+    if merged.is_none() && (is_known || listed.len() >= LISTED_MAX) {
+        return Ok(false);
+    }
+    own_heads.insert(head.digest().as_bytes(), merged.is_some())?;
+    if let Some(prev) = head.prev.filter(|_| merged.is_some()) {
+        // Otherwise anybody could offer it to revive a recall that its successor has lifted.
+        own_heads.insert(prev.as_bytes(), true)?;
+    }
+    let stored = stored_head(transaction, head)?;
+    let stored_seq = stored.as_ref().map_or(0, |stored| stored.claims().seq);
+    if alarm.heads.count == 0 && stored.is_some() {
+        let leaves = leaves_of(&transaction.open_table(LEAVES)?, &head.publisher)?;
+        trust(transaction, &leaves)?;
+        alarm.has_trusted = true;
+    }
+    let mut foreign = ForeignHead {
+        rank: head.rank(),
+        issued: head.issued,
+        seen: index.map_or(now, |index| listed[index].seen),
+        skipped: head.seq.saturating_sub(stored_seq).saturating_sub(1),
+        is_merged: merged.is_some(),
+        changed: Vec::new(),
+        changed_count: 0,
+        lost: Vec::new(),
+        lost_count: 0,
+    };
+    if let Some(mut merged) = merged {
+        merged.lost.truncate(LOST_MAX.saturating_sub(alarm.lost));
+        alarm.lost += merged.lost.len();
+        keep_lost(transaction, &merged)?;
+        foreign.changed_count = merged.changed.len() as u64;
+        foreign.changed = merged.changed.into_iter().take(SLUGS_MAX).collect();
+        foreign.lost_count = merged.lost.len() as u64;
+        foreign.lost = merged
+            .lost
+            .iter()
+            .map(Leaf::slug)
+            .take(SLUGS_MAX)
+            .cloned()
+            .collect();
+    }
+    if let Some(index) = index {
+        alarm.heads.listed[index] = foreign;
+    } else {
+        alarm.heads.count += 1;
+        alarm.heads.listed.push(foreign);
+        if alarm.heads.listed.len() > LISTED_MAX {
+            alarm.heads.listed.remove(LISTED_MAX / 2);
+        }
+    }
+    let bytes = kreisnetz_canonical::encode(&alarm);
+    record::write(&mut transaction.open_table(META)?, META_ALARM, &bytes)?;
+    Ok(true)
+}
+
+/// Adds the changes of a person on this machine to the trusted catalog, if there is one.
+pub(crate) fn published(
+    transaction: &WriteTransaction,
+    changed: &[Leaf],
+) -> Result<(), StorageFault> {
+    if read(&transaction.open_table(META)?)?.has_trusted {
+        trust(transaction, changed)?;
+    }
+    Ok(())
+}
+
+/// Ends the alarm, unless a count is given and differs. Returns whether it did.
+pub(crate) fn end(
+    transaction: &WriteTransaction,
+    count: Option<u64>,
+) -> Result<bool, StorageFault> {
+    let mut meta = transaction.open_table(META)?;
+    let actual = read(&meta)?.heads.count;
+    if count.is_some_and(|count| count != actual) {
+        return Ok(false);
+    }
+    meta.remove(META_ALARM)?;
+    let mut trusted = transaction.open_table(TRUSTED)?;
+    entries::release(transaction, &leaves(&trusted)?)?;
+    trusted.retain(|_, _| false)?;
+    Ok(true)
+}
+
+pub(crate) fn forget_lost(
+    transaction: &WriteTransaction,
+    saved: &[Leaf],
+) -> Result<(), StorageFault> {
+    let mut table = transaction.open_table(LOST)?;
+    let mut removed = Vec::new();
+    for (digest, _) in saved.iter().filter_map(Leaf::entry) {
+        if let Some(leaf) = table.remove(digest.as_bytes())? {
+            removed.push(decode_leaf(leaf.value())?);
+        }
+    }
+    entries::release(transaction, &removed)
+}
+
+fn keep_lost(transaction: &WriteTransaction, merged: &Merged<'_>) -> Result<(), StorageFault> {
+    let mut table = transaction.open_table(LOST)?;
+    let mut added = Vec::new();
+    for leaf in &merged.lost {
+        if let Some((digest, _)) = leaf.entry()
+            && table
+                .insert(digest.as_bytes(), leaf.encode().as_slice())?
+                .is_none()
+        {
+            added.push(leaf.clone());
+        }
+    }
+    entries::retain(transaction, &added, merged.entries)
+}
+
+/// Adds leaves whose entries are stored to the trusted catalog.
+fn trust(transaction: &WriteTransaction, leaves: &[Leaf]) -> Result<(), StorageFault> {
+    let mut table = transaction.open_table(TRUSTED)?;
+    let mut replaced = Vec::new();
+    for leaf in leaves {
+        if let Some(old) = table.insert(leaf.slug().as_str(), leaf.encode().as_slice())? {
+            replaced.push(decode_leaf(old.value())?);
+        }
+    }
+    entries::retain(transaction, leaves, &BTreeMap::new())?;
+    entries::release(transaction, &replaced)
+}
+
+fn read(meta: &impl ReadableTable<&'static str, &'static [u8]>) -> Result<Alarm, StorageFault> {
+    let Some(bytes) = meta.get(META_ALARM)? else {
+        return Ok(Alarm::default());
+    };
+    kreisnetz_canonical::decode(bytes.value(), ALARM_BYTES_MAX)
+        .map_err(|_| StorageFault::damaged("the list of foreign heads"))
+}
+
+fn leaves<K: Key + 'static>(
+    table: &impl ReadableTable<K, &'static [u8]>,
+) -> Result<Vec<Leaf>, StorageFault> {
+    table
+        .iter()?
+        .map(|row| decode_leaf(row?.1.value()))
+        .collect()
+}
+
+/// Returns the trusted and the lost leaves.
+pub(crate) fn retained(transaction: &ReadTransaction) -> Result<Vec<Leaf>, StorageFault> {
+    let trusted = leaves(&transaction.open_table(TRUSTED)?)?;
+    Ok([trusted, leaves(&transaction.open_table(LOST)?)?].concat())
+}
+
+impl Reader {
+    /// Returns the unacknowledged foreign heads.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn foreign_heads(&self) -> Result<ForeignHeads, ReadError> {
+        Ok(read(&self.begin()?.open_table(META)?)?.heads)
+    }
+
+    /// During an alarm, returns the own catalog from before the first foreign head, with everything
+    /// that this machine has published since. Sorted by slug; the entries are stored.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn trusted_leaves(&self) -> Result<Option<Vec<Leaf>>, ReadError> {
+        let transaction = self.begin()?;
+        if !read(&transaction.open_table(META)?)?.has_trusted {
+            return Ok(None);
+        }
+        Ok(Some(leaves(&transaction.open_table(TRUSTED)?)?))
+    }
+
+    /// Returns the live leaves that lost a merge. Their entries are stored until
+    /// [`Store::forget_lost`](crate::Store::forget_lost).
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn lost_entries(&self) -> Result<Vec<Leaf>, ReadError> {
+        Ok(leaves(&self.begin()?.open_table(LOST)?)?)
+    }
+
+    /// Whether this machine has signed or merged the head with this digest.
+    pub(crate) fn is_merged(&self, head: &Digest) -> Result<bool, ReadError> {
+        let own_heads = self.begin()?.open_table(OWN_HEADS)?;
+        Ok(own_heads
+            .get(head.as_bytes())?
+            .is_some_and(|row| row.value()))
+    }
+}

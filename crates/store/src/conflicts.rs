@@ -1,0 +1,86 @@
+//! Stores one conflict for each publisher, of the epoch of its catalog.
+
+use kreisnetz_catalog::{Conflict, Head, parse_head};
+use kreisnetz_identity::{Identity, PublisherId, Verified};
+use redb::{ReadableTable, WriteTransaction};
+
+use crate::rows::verified_head;
+use crate::tables::{CONFLICTS, HEAD_HISTORY, HEADS, IDENTITIES, Id};
+use crate::{ReadError, Reader, StorageFault, identities};
+
+/// Returns whether the conflict is kept instead of the previous one.
+pub(crate) fn keep(
+    transaction: &WriteTransaction,
+    conflict: &Conflict,
+) -> Result<bool, StorageFault> {
+    let publisher = conflict.publisher();
+    let heads = transaction.open_table(HEADS)?;
+    let identity = identities::read(&transaction.open_table(IDENTITIES)?, &publisher)?;
+    let (Some(head), Some(identity)) = (heads.get(publisher.as_bytes())?, identity) else {
+        return Ok(false);
+    };
+    let head = parse_head(head.value()).map_err(|_| StorageFault::damaged("a head"))?;
+    let mut table = transaction.open_table(CONFLICTS)?;
+    let is_kept = conflict.position().epoch == head.claims().epoch
+        && read(&table, &identity)?.is_none_or(|held| conflict.replaces(&held));
+    if is_kept {
+        table.insert(publisher.as_bytes(), conflict.encode().as_slice())?;
+    }
+    Ok(is_kept)
+}
+
+fn read(
+    table: &impl ReadableTable<Id, &'static [u8]>,
+    identity: &Identity,
+) -> Result<Option<Conflict>, StorageFault> {
+    let bytes = table.get(identity.publisher().as_bytes())?;
+    let conflict = bytes.map(|bytes| Conflict::verify(bytes.value(), identity));
+    conflict
+        .transpose()
+        .map_err(|_| StorageFault::damaged("a conflict"))
+}
+
+impl Reader {
+    /// Returns the conflict of a publisher, verified again.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn conflict(&self, identity: &Identity) -> Result<Option<Conflict>, ReadError> {
+        Ok(read(&self.begin()?.open_table(CONFLICTS)?, identity)?)
+    }
+
+    /// Returns the conflicts of all publishers, verified again.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn conflicts(&self) -> Result<Vec<Conflict>, ReadError> {
+        let mut conflicts = Vec::new();
+        for row in self.begin()?.open_table(CONFLICTS)?.iter()? {
+            if let Some(identity) = self.identity(&PublisherId::from_bytes(*row?.0.value()))? {
+                conflicts.extend(self.conflict(&identity)?);
+            }
+        }
+        Ok(conflicts)
+    }
+
+    /// Returns the conflict between a head and the one at its position in the history.
+    pub(crate) fn find_conflict(
+        &self,
+        head: &Verified<Head>,
+    ) -> Result<Option<Conflict>, ReadError> {
+        let history = self.begin()?.open_table(HEAD_HISTORY)?;
+        let other = history.get((head.publisher.as_bytes(), head.epoch, head.seq))?;
+        let Some(other) = other.filter(|other| other.value() != head.bytes()) else {
+            return Ok(None);
+        };
+        let Some(identity) = self.identity(&head.publisher)? else {
+            return Ok(None);
+        };
+        Ok(Conflict::of(
+            head,
+            &verified_head(other.value(), &identity)?,
+        ))
+    }
+}

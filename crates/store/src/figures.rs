@@ -1,0 +1,73 @@
+//! Counts the contents of the store.
+
+use kreisnetz_catalog::parse_head;
+use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata};
+
+use crate::tables::{ENTRY_PLACES, HEADS, LEAVES, META, META_SEQUENCE};
+use crate::{ReadError, Reader, StorageFault, alarm, entries, kept, losers, record};
+
+/// How much the store holds.
+#[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
+pub struct Figures {
+    /// Publishers whose head is held.
+    pub catalogs: u64,
+    /// Leaves of all catalogs, tombstones too.
+    pub leaves: u64,
+    /// Different entries that catalogs list; versions that are kept besides do not count.
+    pub entries: u64,
+    /// Sum of the lengths that the heads state.
+    pub entry_bytes: u64,
+    /// Number of the last change.
+    pub sequence: u64,
+}
+
+impl Reader {
+    /// Returns how much is held.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn figures(&self) -> Result<Figures, ReadError> {
+        let transaction = self.begin()?;
+        let heads = transaction.open_table(HEADS)?;
+        let mut entry_bytes = 0;
+        for row in heads.iter()? {
+            entry_bytes += parse_head(row?.1.value())
+                .map_err(|_| StorageFault::damaged("a head"))?
+                .claims()
+                .bytes;
+        }
+        Ok(Figures {
+            catalogs: heads.len()?,
+            leaves: transaction.open_table(LEAVES)?.len()?,
+            entries: count_entries(&transaction)?,
+            entry_bytes,
+            sequence: record::read_number(&transaction.open_table(META)?, META_SEQUENCE)?,
+        })
+    }
+
+    /// Returns [`Figures::entries`] without reading every head.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`] if the store cannot be read.
+    pub fn entry_count(&self) -> Result<u64, ReadError> {
+        count_entries(&self.begin()?)
+    }
+}
+
+/// Counts the entries that a catalog lists, as opposed to those that are only retained.
+fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
+    let retained = [losers::leaves(transaction)?, alarm::retained(transaction)?].concat();
+    let mut references = entries::references(&retained, 1);
+    for digest in kept::digests(transaction)? {
+        *references.entry(digest).or_default() += 1;
+    }
+    let places = transaction.open_table(ENTRY_PLACES)?;
+    let mut count = places.len()?;
+    for (digest, retained) in references {
+        let uses = places.get(digest.as_bytes())?.map(|place| place.value().1);
+        count -= u64::from(uses == Some(retained.unsigned_abs()));
+    }
+    Ok(count)
+}

@@ -1,0 +1,201 @@
+//! Handles heads of the own publisher that come from outside (docs/protocol.md, "Two heads with one
+//! number").
+
+use kreisnetz_catalog::{
+    BadCatalog, Conflict, Delta, FrontierItem, Head, Leaf, Merge, Ranked, Revision, RevisionError,
+    VerifiedUpdate,
+};
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::{Signer, Timestamp, Verified};
+
+use crate::alarm::{self, Merged};
+use crate::publish::OwnUpdate;
+use crate::{Applied, Base, PublishError, Refusal, Store};
+
+/// Result of [`repair`]. An update is relative to the catalog that was stored before.
+#[derive(Debug)]
+pub enum Repair {
+    /// The stored catalog stays.
+    Unchanged,
+    /// The foreign head is the catalog now: there was nothing to add, or it is under a newer
+    /// delegation.
+    Adopted(VerifiedUpdate),
+    /// The merged catalog was signed and is to be announced.
+    Signed(VerifiedUpdate),
+    /// The delta does not give the catalog of its head.
+    Invalid(BadCatalog),
+}
+
+/// Result of [`examine`].
+#[derive(Debug)]
+pub struct Examined {
+    /// The conflict with a head in the history. It is not stored.
+    pub conflict: Option<Conflict>,
+    /// Whether it is a foreign head whose catalog has not been merged.
+    pub is_unmerged: bool,
+}
+
+/// Compares a head of any publisher with the history. A foreign head raises the alarm, even if its
+/// catalog never arrives.
+///
+/// # Errors
+///
+/// [`PublishError::Read`] or [`PublishError::Storage`].
+pub fn examine(
+    store: &mut Store,
+    signer: &Signer,
+    head: &Verified<Head>,
+    now: Timestamp,
+) -> Result<Examined, PublishError> {
+    let reader = store.reader();
+    let conflict = reader.find_conflict(head)?;
+    let is_unmerged = head.is_under(signer.delegation())
+        && !reader.is_merged(&head.digest())?
+        && !has_moved(reader.head_of(signer.identity())?.as_ref(), signer);
+    if is_unmerged {
+        let mut group = store.group()?;
+        if alarm::record(group.transaction(), head, now, None)? {
+            group.commit()?;
+        }
+    }
+    Ok(Examined {
+        conflict,
+        is_unmerged,
+    })
+}
+
+/// Verifies a catalog of the own publisher, and merges it if it is under the own delegation.
+///
+/// Lower epochs and heads that were signed or merged before are ignored. If the merged catalog
+/// cannot be signed, because it is too large or no number is left, the higher head stays as it is.
+///
+/// # Errors
+///
+/// [`PublishError`], but never [`PublishError::Moved`].
+///
+/// # Panics
+///
+/// If the delta belongs to another publisher.
+pub fn repair(
+    store: &mut Store,
+    signer: &Signer,
+    delta: Delta,
+    now: Timestamp,
+    seen: Vec<FrontierItem>,
+) -> Result<Repair, PublishError> {
+    assert_eq!(delta.head.publisher, signer.publisher());
+    let reader = store.reader().clone();
+    if delta.head.epoch < signer.epoch() || reader.is_merged(&delta.head.digest())? {
+        return Ok(Repair::Unchanged);
+    }
+    let (own, held) = (
+        reader.head_of(signer.identity())?,
+        reader.held(&signer.publisher())?,
+    );
+    let foreign = match delta.verify_on(held.tree(), |digest| reader.entry(digest).ok().flatten()) {
+        Ok(foreign) => foreign,
+        Err(error) => return Ok(Repair::Invalid(error)),
+    };
+    if !foreign.head().is_under(signer.delegation()) || has_moved(own.as_ref(), signer) {
+        return follow_move(store, foreign, held.base());
+    }
+    let own = own.filter(|own| own.is_under(signer.delegation()));
+    let ours = if own.is_some() { held.leaves() } else { &[] };
+    let (winner, winner_leaves) = match &own {
+        Some(own) if own.rank() > foreign.head().rank() => (own, ours),
+        _ => (foreign.head(), foreign.leaves()),
+    };
+    let merge = own
+        .as_ref()
+        .map(|own| Merge::of((own, ours), (foreign.head(), foreign.leaves())));
+    let revision = merge
+        .filter(|merge| merge.leaves != winner_leaves)
+        .map(|merge| {
+            Revision::merged(
+                winner,
+                &merge,
+                foreign.entries().values().cloned().collect(),
+            )
+        });
+    let signed = match revision {
+        Some(Ok(revision)) => Some(OwnUpdate::sign(
+            &reader, signer, revision, &held, now, seen,
+        )?),
+        Some(Err(RevisionError::TooMany | RevisionError::SeqExhausted)) | None => None,
+        Some(Err(error)) => return Err(error.into()),
+    };
+    let result = signed
+        .as_ref()
+        .map_or(winner_leaves, |own| own.update.leaves());
+    let merged = Merged {
+        changed: changed_slugs(ours, result),
+        lost: lost_leaves([ours, foreign.leaves()], result),
+        entries: foreign.entries(),
+    };
+    let is_adopted = winner.digest() == foreign.head().digest();
+
+    let mut group = store.group()?;
+    alarm::record(group.transaction(), foreign.head(), now, Some(merged))?;
+    let repair = if let Some(own) = signed {
+        own.put(&mut group, signer)?;
+        Repair::Signed(own.update)
+    } else if is_adopted {
+        group.put_merged(&foreign, held.base())??;
+        Repair::Adopted(foreign)
+    } else {
+        Repair::Unchanged
+    };
+    group.commit()?;
+    Ok(repair)
+}
+
+fn has_moved(held: Option<&Verified<Head>>, signer: &Signer) -> bool {
+    held.is_some_and(|held| held.epoch >= signer.epoch() && !held.is_under(signer.delegation()))
+}
+
+/// Stores the catalog as any other node would. The root keys were used, which settles the alarm.
+fn follow_move(
+    store: &mut Store,
+    update: VerifiedUpdate,
+    base: Base,
+) -> Result<Repair, PublishError> {
+    let mut group = store.group()?;
+    match group.put(&update, base)? {
+        Ok(Applied::Newer { .. }) => {
+            alarm::end(group.transaction(), None)?;
+            group.commit()?;
+            Ok(Repair::Adopted(update))
+        }
+        Ok(Applied::Held) | Err(Refusal::Superseded { .. }) => Ok(Repair::Unchanged),
+        Err(refusal) => Err(refusal.into()),
+    }
+}
+
+fn find<'a>(leaves: &'a [Leaf], slug: &Slug) -> Option<&'a Leaf> {
+    leaves.get(leaves.binary_search_by_key(&slug, Leaf::slug).ok()?)
+}
+
+/// Returns the sorted slugs whose content differs. A purged tombstone is no change.
+fn changed_slugs(before: &[Leaf], after: &[Leaf]) -> Vec<Slug> {
+    let put = after
+        .iter()
+        .filter(|leaf| find(before, leaf.slug()).map(Leaf::content) != Some(leaf.content()));
+    let gone = before
+        .iter()
+        .filter(|leaf| !leaf.is_purged(u64::MAX) && find(after, leaf.slug()).is_none());
+    let mut slugs: Vec<Slug> = put.chain(gone).map(Leaf::slug).cloned().collect();
+    slugs.sort_unstable();
+    slugs
+}
+
+/// Returns the entries that are not in the result and the withdrawals that it undoes, those of this
+/// machine first.
+fn lost_leaves(sides: [&[Leaf]; 2], result: &[Leaf]) -> Vec<Leaf> {
+    let is_lost = |leaf: &&Leaf| find(result, leaf.slug()).and_then(Leaf::entry) != leaf.entry();
+    sides
+        .into_iter()
+        .flatten()
+        .filter(is_lost)
+        .cloned()
+        .collect()
+}

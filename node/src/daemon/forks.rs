@@ -1,0 +1,73 @@
+//! Follows up on forks: offers losing catalogs to their publishers, and saves own entries that lost
+//! a merge as drafts.
+
+use std::time::Duration;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_net::handle::NetworkHandle;
+use tokio::sync::watch;
+use tokio::task::spawn_blocking;
+use tokio::time::timeout;
+
+use crate::authoring;
+use crate::home::Home;
+use crate::home::store::read_failure;
+use crate::storage::{StorageHandle, StoreView};
+
+const RETRY_AFTER: Duration = Duration::from_secs(60);
+
+/// Keeps the engine's list of losing heads equal to the store's. Never returns.
+pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
+    let mut changes = store_view.fork_changes();
+    loop {
+        let reader = store_view.reader.clone();
+        let read = spawn_blocking(move || reader.losers().map_err(read_failure)).await;
+        let read = read.map_err(Failure::internal).flatten();
+        let has_failed = read.is_err();
+        match read {
+            // A network that has stopped ends the node.
+            Ok(heads) => drop(net.set_losers(heads).await),
+            Err(failure) => {
+                tracing::error!(event = "integrity_failed", %failure, "the losing catalogs could not be read");
+            }
+        }
+        wait(&mut changes, has_failed).await;
+    }
+}
+
+/// Saves lost entries at the start and after each repair. Never returns.
+pub(super) async fn save_lost_entries(home: Home, store_view: StoreView, storage: StorageHandle) {
+    let mut changes = store_view.fork_changes();
+    loop {
+        let saved = save(home.clone(), &store_view, &storage).await;
+        if let Err(failure) = &saved {
+            tracing::warn!(event = "lost_entries_not_saved", %failure, "entries that lost a merge stay in the store until they can be saved as drafts");
+        }
+        wait(&mut changes, saved.is_err()).await;
+    }
+}
+
+async fn save(home: Home, store_view: &StoreView, storage: &StorageHandle) -> Result<(), Failure> {
+    let reader = store_view.reader.clone();
+    let saved = spawn_blocking(move || authoring::save_lost_entries(&home, &reader)).await;
+    let saved = saved.map_err(Failure::internal)??;
+    if saved.is_empty() {
+        return Ok(());
+    }
+    storage.forget_lost(saved).await
+}
+
+/// Waits for the next change, or for a retry after a failure.
+async fn wait(changes: &mut watch::Receiver<()>, has_failed: bool) {
+    let changed = async {
+        if changes.changed().await.is_err() {
+            // The storage thread has ended, and reports why.
+            std::future::pending::<()>().await;
+        }
+    };
+    if has_failed {
+        let _ = timeout(RETRY_AFTER, changed).await;
+    } else {
+        changed.await;
+    }
+}

@@ -1,0 +1,338 @@
+//! `recover`: publishes the county's catalog under a new epoch, with new signing and transport keys.
+//!
+//! [`perform`] has the steps. `local` reads the home and the file of `--from`, `remote` asks other
+//! nodes, `selection` decides what is published, and `install` writes it. Nothing is written before
+//! the operator has confirmed the preview. An interrupted recovery can be run again.
+
+mod install;
+mod local;
+mod remote;
+mod selection;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{Answer, CatalogSource, RecoverData, Source};
+use kreisnetz_catalog::{Head, Leaf, Ranked, VerifiedUpdate};
+use kreisnetz_identity::{
+    Digest, Identity, PublicKey, RecoveryKey, SecretKey, Signer, Verified, next_epoch,
+};
+
+use crate::config::Loaded;
+use crate::home::{Home, HomeLock, peer_id};
+use crate::network::founding::{self, NetworkFileText};
+use crate::sheet::Sheet;
+use crate::system::clock::{Clock, moment_of};
+use crate::system::entropy::Entropy;
+use install::Installation;
+use local::{Held, SourceFile};
+use remote::{Fetched, Peers};
+use selection::Selection;
+
+/// The request of `recover`.
+#[derive(Debug, Default)]
+pub struct RecoverRequest {
+    /// The sheets from files. The operator is asked for missing keys.
+    pub sheets: Vec<Sheet>,
+    /// A backup or bundle whose catalog is published.
+    pub from: Option<PathBuf>,
+    /// A network file, in place of the one in the home or on the sheet.
+    pub network: Option<PathBuf>,
+    /// Slugs to leave out. A trailing `*` matches any ending.
+    pub drop: Vec<String>,
+    /// Slugs to take from the newest catalog, in the same notation.
+    pub keep: Vec<String>,
+    /// Whether no other node is asked.
+    pub offline: bool,
+    /// Whether only the preview is returned.
+    pub dry_run: bool,
+    /// Language of the titles in the preview.
+    pub language: Language,
+}
+
+/// The person who runs the recovery.
+pub trait Operator {
+    /// Asks for a recovery key. `number` counts the sheets from 1.
+    ///
+    /// # Errors
+    ///
+    /// `missing_input` if nobody can be asked.
+    fn key(&mut self, number: usize) -> Result<RecoveryKey, Failure>;
+
+    /// Shows what will be published, and asks for consent.
+    ///
+    /// # Errors
+    ///
+    /// `declined`, or `missing_input` if nobody can be asked.
+    fn confirm(&mut self, preview: &Answer<RecoverData>) -> Result<(), Failure>;
+}
+
+/// A catalog with the bytes of its entries.
+#[derive(Debug)]
+struct Catalog {
+    /// For the trusted catalog of an alarm, this is the held head, which has other leaves.
+    head: Verified<Head>,
+    leaves: Vec<Leaf>,
+    entries: BTreeMap<Digest, Vec<u8>>,
+}
+
+impl From<VerifiedUpdate> for Catalog {
+    fn from(update: VerifiedUpdate) -> Self {
+        Self {
+            head: update.head().clone(),
+            leaves: update.leaves().to_vec(),
+            entries: update.entries().clone(),
+        }
+    }
+}
+
+/// Recovers the identity of the sheets in the home of `loaded`, whose node must be stopped.
+///
+/// # Errors
+///
+/// `home_in_use`; `signature_invalid` for a sheet of another identity; `key_missing` for too few
+/// sheets; `timeout` or `not_found` if the newest catalog cannot be determined; those of the
+/// [`Operator`]. Nothing has changed after any of these.
+pub fn perform(
+    loaded: &Loaded,
+    mut request: RecoverRequest,
+    operator: &mut dyn Operator,
+    clock: Clock,
+) -> Result<Answer<RecoverData>, Failure> {
+    let home = Home::new(loaded.home());
+    let lock = home
+        .root()
+        .exists()
+        .then(|| HomeLock::acquire(&home))
+        .transpose()?;
+    let held = Held::read(&home, loaded)?;
+    let file = request.from.as_deref().map(SourceFile::open).transpose()?;
+    if request.sheets.is_empty() {
+        // A typed key brings no network file, so report a missing one first.
+        local::network_file(loaded, &request, file.as_ref(), None)?;
+        request.sheets.push(operator.key(1)?.into());
+    }
+    let known = known_identity(&home, &request.sheets, &held, file.as_ref())?;
+    let network = local::network_file(loaded, &request, file.as_ref(), known.as_ref())?;
+    let settings = local::settings(loaded, file.as_ref())?;
+    let peers = Peers::new(
+        &settings,
+        &network.file,
+        known.as_ref(),
+        &held.contacts,
+        request.offline,
+    )?;
+    let identity = match known {
+        Some(identity) => identity,
+        None => find_identity(&request.sheets[0], file.as_ref(), &peers, &network)?,
+    };
+    founding::require_network(&network.file, &identity)?;
+    let roots = root_keys(&identity, &request.sheets, operator)?;
+
+    let from_file = file
+        .as_ref()
+        .map(|file| file.catalog(&identity))
+        .transpose()?;
+    let fetched = peers.fetch(&identity);
+    let (source, base) = choose(&held, from_file.as_ref(), &fetched, request.offline)?;
+    let catalogs = [
+        held.catalog.as_ref(),
+        from_file.as_ref(),
+        fetched.catalog.as_ref(),
+    ];
+    let catalogs: Vec<&Catalog> = catalogs.into_iter().flatten().collect();
+    let selection = Selection::new(base, &catalogs, &request.drop, &request.keep)?;
+    let epochs = catalogs.iter().map(|catalog| catalog.head.epoch);
+    let epoch = next_epoch(
+        clock.now(),
+        epochs.chain(fetched.epoch).chain(held.epoch).max(),
+    );
+
+    let data = RecoverData {
+        dry_run: request.dry_run,
+        publisher: identity.publisher().to_string(),
+        name: identity.name().into(),
+        check_digits: identity.publisher().check_digits().to_string(),
+        network_check_digits: network.file.check_digits().to_string(),
+        epoch,
+        source,
+        source_issued: base
+            .filter(|_| source != CatalogSource::Trusted)
+            .map(|base| moment_of(base.head.issued)),
+        peers_asked: fetched.asked as u64,
+        peers_answered: fetched.answered as u64,
+        entries: selection.entries(request.language),
+        dropped: selection.dropped(),
+        ignored: selection.ignored(),
+        peer_id: None,
+        next: Vec::new(),
+    };
+    let mut answer = Answer::new(data, moment_of(clock.now()), Source::Files);
+    if fetched.answered == 0 {
+        answer = answer.warn("recover_offline", None);
+    }
+    if network.file.founders().is_empty() {
+        answer = answer.warn("recover_no_founders", None);
+    }
+    if request.dry_run {
+        return Ok(answer);
+    }
+    operator.confirm(&answer)?;
+
+    let _lock = lock.map_or_else(|| HomeLock::acquire(&home), Ok)?;
+    let mut entropy = Entropy::system()?;
+    let roots: Vec<&SecretKey> = roots.values().collect();
+    let signer = Signer::delegate(Arc::new(identity), &roots, entropy.secret_key(), epoch);
+    let (signer, transport) = (signer.map_err(Failure::internal)?, entropy.secret_key());
+    let installation = Installation {
+        loaded,
+        network: &network,
+        backup: file.as_ref().and_then(SourceFile::backup),
+        is_store_damaged: held.is_damaged,
+        selection: &selection,
+        signer: &signer,
+        transport: &transport,
+    };
+    answer.warnings.extend(installation.write(clock.now())?);
+    answer.data.peer_id = Some(peer_id(&transport));
+    answer.data.next = vec![home.start_command().to_owned()];
+    Ok(answer)
+}
+
+/// Returns the identity that the sheets, the home or the backup name.
+fn known_identity(
+    home: &Home,
+    sheets: &[Sheet],
+    held: &Held,
+    file: Option<&SourceFile>,
+) -> Result<Option<Identity>, Failure> {
+    let of_sheet = sheets.iter().find_map(|sheet| sheet.identity.as_ref());
+    if let (Some(of_sheet), Some(of_home)) = (of_sheet, &held.identity)
+        && of_sheet != of_home
+    {
+        return Err(Failure::new(ErrorCode::AlreadyInitialised)
+            .with("home", home.root().display())
+            .with("name", of_home.name())
+            .with("digits", of_home.publisher().check_digits())
+            .with("sheet_name", of_sheet.name())
+            .with("sheet_digits", of_sheet.publisher().check_digits())
+            .detail("other_sheet")
+            .hint("other_sheet"));
+    }
+    let of_backup = file
+        .and_then(SourceFile::backup)
+        .map(|backup| &backup.identity);
+    Ok(of_sheet.or(held.identity.as_ref()).or(of_backup).cloned())
+}
+
+/// Looks for the identity of a key that was typed in, in the bundle or else in the network.
+fn find_identity(
+    sheet: &Sheet,
+    file: Option<&SourceFile>,
+    peers: &Peers,
+    network: &NetworkFileText,
+) -> Result<Identity, Failure> {
+    let root = sheet.key.root_key().public();
+    let found = match file {
+        Some(file) => file.find_identity(&root)?,
+        None => peers.find_identity(&root, network.file.id())?,
+    };
+    found.ok_or_else(|| {
+        Failure::new(ErrorCode::NotFound)
+            .detail("key_identity")
+            .hint("key_identity")
+    })
+}
+
+/// Checks the keys of the sheets, and asks for more until the threshold is reached.
+fn root_keys(
+    identity: &Identity,
+    sheets: &[Sheet],
+    operator: &mut dyn Operator,
+) -> Result<BTreeMap<PublicKey, SecretKey>, Failure> {
+    let root_of = |key: &RecoveryKey| {
+        let root = key.root_key();
+        if identity.root_keys().contains(&root.public()) {
+            return Ok((root.public(), root));
+        }
+        Err(Failure::new(ErrorCode::SignatureInvalid)
+            .detail("sheet")
+            .hint("sheet")
+            .with("name", identity.name())
+            .with("digits", identity.publisher().check_digits()))
+    };
+    let roots = sheets.iter().map(|sheet| root_of(&sheet.key));
+    let mut roots: BTreeMap<_, _> = roots.collect::<Result<_, _>>()?;
+    while roots.len() < identity.threshold() {
+        let too_few = Failure::new(ErrorCode::KeyMissing)
+            .detail("sheets")
+            .hint("sheets")
+            .with("found", roots.len())
+            .with("needed", identity.threshold());
+        let (public, root) = match operator.key(roots.len() + 1) {
+            Err(failure) if failure.slug() == ErrorCode::MissingInput => return Err(too_few),
+            key => root_of(&key?)?,
+        };
+        if roots.insert(public, root).is_some() {
+            return Err(too_few);
+        }
+    }
+    Ok(roots)
+}
+
+/// Chooses the catalog that the recovery starts from.
+fn choose<'a>(
+    held: &'a Held,
+    from_file: Option<&'a Catalog>,
+    fetched: &'a Fetched,
+    offline: bool,
+) -> Result<(CatalogSource, Option<&'a Catalog>), Failure> {
+    if from_file.is_some() {
+        return Ok((CatalogSource::File, from_file));
+    }
+    let newer = fetched.catalog.as_ref().filter(|theirs| {
+        held.catalog
+            .as_ref()
+            .is_none_or(|ours| theirs.head.rank() > ours.head.rank())
+    });
+    // Only the root keys can start an epoch, so a higher one is not the work of a thief.
+    let has_moved = newer.is_some_and(|newer| {
+        held.catalog
+            .as_ref()
+            .is_none_or(|ours| newer.head.epoch > ours.head.epoch)
+    });
+    if held.trusted.is_some() && !has_moved {
+        return Ok((CatalogSource::Trusted, held.trusted.as_ref()));
+    }
+    if fetched.asked > 0 && fetched.answered == 0 {
+        return Err(remote::unreachable(
+            fetched.asked,
+            fetched.private,
+            held.catalog.is_some(),
+        ));
+    }
+    match (&held.catalog, newer) {
+        // A newer head under this machine's own key was signed elsewhere, as in an alarm.
+        (Some(ours), Some(_)) if held.has_key && !has_moved => {
+            Ok((CatalogSource::Home, Some(ours)))
+        }
+        (_, Some(newer)) => Ok((CatalogSource::Network, Some(newer))),
+        (Some(ours), None) => Ok((CatalogSource::Home, Some(ours))),
+        (None, None) if offline => Ok((CatalogSource::None, None)),
+        (None, None) => {
+            let wording = if fetched.asked == 0 {
+                "no_addresses"
+            } else {
+                "own_catalog"
+            };
+            Err(Failure::new(ErrorCode::NotFound)
+                .detail(wording)
+                .hint(wording))
+        }
+    }
+}

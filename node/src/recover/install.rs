@@ -1,0 +1,267 @@
+//! Writes a confirmed recovery into the home.
+//!
+//! The store is written before the keys. After a crash in between, the old key cannot sign for the
+//! new head, and the next `recover` starts from that head.
+
+use std::fs;
+use std::path::Path;
+
+use kreisnetz_api::Warning;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, Draft};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_identity::{KeyRole, SecretKey, Signer, Timestamp};
+use kreisnetz_store::{PublishError, Reader, Store};
+use toml_edit::{DocumentMut, value};
+
+use super::selection::Selection;
+use crate::assets::{AssetFiles, OwnFiles, open_store};
+use crate::authoring::drafts::published::Published;
+use crate::authoring::{FileLister, to_draft};
+use crate::backup::{WholeBackup, unpack_missing};
+use crate::config::{Config, Loaded};
+use crate::home::store::{self, fault_failure, read_failure};
+use crate::home::store_copy::StoreCopy;
+use crate::home::{
+    FOLDER_MODE, Home, PLAIN_MODE, Room, create_folder, io_failure, peer_id, read_text, replace,
+    write_key,
+};
+use crate::index;
+use crate::init::{Holder, Journal, node_draft};
+use crate::network::founding::{self, NetworkFileText};
+
+pub(super) struct Installation<'a> {
+    pub(super) loaded: &'a Loaded,
+    pub(super) network: &'a NetworkFileText,
+    pub(super) backup: Option<&'a WholeBackup>,
+    pub(super) is_store_damaged: bool,
+    pub(super) selection: &'a Selection<'a>,
+    pub(super) signer: &'a Signer,
+    pub(super) transport: &'a SecretKey,
+}
+
+impl Installation<'_> {
+    /// Returns warnings about steps left to the operator. The caller holds the lock of the home.
+    pub(super) fn write(&self, now: Timestamp) -> Result<Vec<Warning>, Failure> {
+        let home = Home::new(self.loaded.home());
+        let mut warnings = Vec::new();
+        // A stolen key must not stay in force because the disk is full.
+        Room::of(&home).claim();
+        // The next `init` would otherwise delete the files of its interrupted run.
+        Journal::end(&home)?;
+        match self.backup.filter(|_| !home.store().exists()) {
+            Some(backup) if backup.data.signed => unpack_missing(&home, backup)?,
+            Some(_) => warnings.push(Warning::new("recover_unsigned", None)),
+            None => {}
+        }
+        let config = self.write_settings(&home)?;
+        if self.is_store_damaged {
+            let aside = home.resolve(format!("store.damaged-{}.redb", self.signer.epoch()));
+            fs::rename(home.store(), &aside).map_err(|error| io_failure(&aside, &error))?;
+            warnings.push(Warning::new(
+                "recover_store",
+                Some(aside.display().to_string()),
+            ));
+        }
+        // `migrate --undo` must not bring the old epoch back.
+        StoreCopy::of(&home).discard()?;
+        let mut store = self.open_store(&home)?;
+        self.sign(&mut store, now)?;
+        write_key(&home.transport_key(), KeyRole::Transport, self.transport)?;
+        home.write_signer(self.signer)?;
+
+        let drafts = home.resolve(&config.node.drafts);
+        let rest = [
+            self.write_node_draft(&drafts),
+            self.write_missing_drafts(store.reader(), &drafts)
+                .map(|more| warnings.extend(more)),
+            self.import_files(&home, &config, &drafts),
+        ];
+        for failure in rest.into_iter().filter_map(Result::err) {
+            warnings.push(Warning::new("recover_drafts", Some(failure.to_string())));
+        }
+        if home.uses_credential() {
+            let key = home.signing_key().display().to_string();
+            warnings.push(Warning::new("renew_credential", Some(key)));
+        }
+        let mut founders = self.network.file.founders().iter();
+        if founders.any(|founder| {
+            founder.publisher == self.signer.publisher() && !founder.addresses.is_empty()
+        }) {
+            warnings.push(Warning::new(
+                "recover_founder",
+                Some(peer_id(self.transport)),
+            ));
+        }
+        Ok(warnings)
+    }
+
+    /// Writes the identity file, the network file and `node.county`. Returns the settings, which a
+    /// backup may have changed.
+    fn write_settings(&self, home: &Home) -> Result<Config, Failure> {
+        let identity = self.signer.identity();
+        let config = self.loaded.config_of(home.root())?;
+        if config.node.county.is_empty()
+            && let Some(holder) = Holder::of(identity)
+        {
+            self.loaded
+                .set("node.county", &holder.key(), false, false)?;
+        }
+        let path = home.resolve(&config.node.network_file);
+        if !founding::read(&path).is_ok_and(|held| held.file == self.network.file) {
+            replace(&path, PLAIN_MODE, self.network.text.as_bytes())?;
+        }
+        replace(&home.identity(), PLAIN_MODE, identity.bytes())?;
+        Ok(config)
+    }
+
+    fn open_store(&self, home: &Home) -> Result<Store, Failure> {
+        if home.store().exists() {
+            return store::open(home);
+        }
+        for folder in [home.blobs(), home.index()] {
+            create_folder(&folder, FOLDER_MODE)?;
+        }
+        // An old index has seen changes whose numbers the new store will reuse.
+        index::folder::clear(&home.index()).map_err(|error| io_failure(&home.index(), &error))?;
+        store::create(home, self.signer.identity())
+    }
+
+    fn sign(&self, store: &mut Store, now: Timestamp) -> Result<(), Failure> {
+        let (leaves, entries) = (
+            self.selection.leaves(),
+            self.selection.bytes().cloned().collect(),
+        );
+        match kreisnetz_store::recover(store, self.signer, &leaves, entries, now) {
+            Ok(_) => Ok(()),
+            Err(PublishError::Storage(fault)) => Err(fault_failure(&fault)),
+            Err(PublishError::Read(error)) => Err(read_failure(error)),
+            Err(error) => Err(Failure::new(ErrorCode::ExpectationFailed)
+                .detail("recover")
+                .hint("recover")
+                .with("why", error)),
+        }
+    }
+
+    /// Puts the new peer id into the draft `node`, and keeps its other fields.
+    fn write_node_draft(&self, drafts: &Path) -> Result<(), Failure> {
+        let (path, peer) = (drafts.join("node.toml"), peer_id(self.transport));
+        let edited = read_draft(&path).and_then(|mut draft| {
+            *draft.get_mut("nodes")?.get_mut(0)?.get_mut("peer_id")? = value(&peer);
+            Some(draft.to_string())
+        });
+        let new = || Holder::of(self.signer.identity()).map(|holder| node_draft(&holder, &peer));
+        let Some(text) = edited.or_else(|| new().filter(|_| !path.exists())) else {
+            return Ok(());
+        };
+        create_folder(drafts, FOLDER_MODE)?;
+        replace(&path, PLAIN_MODE, text.as_bytes())
+    }
+
+    /// Writes a draft for each published entry that has none, except for the kinds that have a
+    /// command of their own. The drafts count as unedited, so `publish` skips them even if their
+    /// files are missing.
+    fn write_missing_drafts(
+        &self,
+        reader: &Reader,
+        drafts: &Path,
+    ) -> Result<Vec<Warning>, Failure> {
+        let mut published = Published::of(drafts);
+        let (mut texts, mut with_files, mut skipped) = (Vec::new(), Vec::new(), Vec::new());
+        for entry in self
+            .selection
+            .bytes()
+            .filter_map(|bytes| Entry::parse(bytes).ok())
+        {
+            let slug = entry.slug().to_string();
+            let path = drafts.join(format!("{slug}.toml"));
+            if matches!(
+                entry.kind(),
+                Some(Kind::Node | Kind::Adoption | Kind::Vouch)
+            ) || path.symlink_metadata().is_ok()
+            {
+                continue;
+            }
+            let text = to_draft(reader, &entry);
+            // A draft that does not parse would make `publish` fail.
+            if text.len() > DRAFT_BYTES_MAX || Draft::parse(&format!("{slug}.toml"), &text).is_err()
+            {
+                skipped.push(slug);
+                continue;
+            }
+            published.insert(&slug, &text, entry.digest());
+            if entry
+                .asset()
+                .is_some_and(|asset| asset.manifest().is_some())
+                && !drafts.join(&slug).exists()
+            {
+                with_files.push(slug);
+            }
+            texts.push((path, text));
+        }
+        let mut warnings = Vec::new();
+        if !texts.is_empty() {
+            create_folder(drafts, FOLDER_MODE)?;
+            // The list comes first: after a crash, no draft may count as edited.
+            published.write(drafts)?;
+            for (path, text) in texts {
+                replace(&path, PLAIN_MODE, text.as_bytes())?;
+            }
+            warnings.push(Warning::new(
+                "recover_new_drafts",
+                Some(drafts.display().to_string()),
+            ));
+        }
+        for (name, slugs) in [
+            ("recover_draft_files", with_files),
+            ("recover_no_draft", skipped),
+        ] {
+            warnings
+                .extend((!slugs.is_empty()).then(|| Warning::new(name, Some(slugs.join(", ")))));
+        }
+        Ok(warnings)
+    }
+
+    /// Copies the files of published assets from the drafts into the file store, if they are
+    /// unchanged. The node fetches the others from their holders.
+    fn import_files(&self, home: &Home, config: &Config, drafts: &Path) -> Result<(), Failure> {
+        let (own, files) = (
+            self.signer.publisher(),
+            OwnFiles::new(open_store(home, &config.assets)?),
+        );
+        let entries = self
+            .selection
+            .bytes()
+            .filter_map(|bytes| Entry::parse(bytes).ok());
+        for asset in entries.filter_map(|entry| AssetFiles::of(own, &entry)) {
+            let slug = &asset.subject.1;
+            if let Some(manifest) = manifest_of_draft(drafts, slug)
+                && manifest.digest() == asset.promised.digest
+            {
+                files.take_over(own, drafts, slug, &manifest)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+fn read_draft(path: &Path) -> Option<DocumentMut> {
+    read_text(path, DRAFT_BYTES_MAX as u64).ok()?.parse().ok()
+}
+
+fn manifest_of_draft(drafts: &Path, slug: &Slug) -> Option<Manifest> {
+    let draft = read_draft(&drafts.join(format!("{slug}.toml")))?;
+    let (listed, lister) = (draft.get("files")?, FileLister::new(drafts.to_owned()));
+    let mut files = Vec::new();
+    for file in (0..).map_while(|index| listed.get(index)) {
+        let path = file.get("path")?.as_str()?.parse().ok()?;
+        files.extend(lister.list(slug, &path).ok()?.files);
+    }
+    // A draft may name a folder and a file in it.
+    files.sort_by(|a, b| a.path().as_str().cmp(b.path().as_str()));
+    files.dedup();
+    Manifest::new(files).ok()
+}

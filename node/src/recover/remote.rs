@@ -1,0 +1,247 @@
+//! Asks other nodes for the county's identity and catalog, as a guest. Everything that they return
+//! is verified, so a dishonest node can only withhold something.
+
+use std::collections::BTreeSet;
+use std::net::IpAddr;
+use std::time::Duration;
+
+use futures::StreamExt;
+use futures::stream::FuturesUnordered;
+use ipnet::IpNet;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::{Head, NetworkFile, Ranked, Since, parse_head, verify_head};
+use kreisnetz_identity::{Identity, NetworkId, PublicKey, Verified};
+use kreisnetz_net::client::Client;
+use kreisnetz_net::dial_rules::{DialRules, Refusal};
+use kreisnetz_net::peer_address::Contact;
+use kreisnetz_net::streams::SyncStream;
+use kreisnetz_protocol::limits::{PUBLISHERS_MAX, REQUEST_MS_MAX};
+use kreisnetz_protocol::{Progress, Pull, Request, Response};
+use tokio::runtime::{Builder, Runtime};
+use tokio::time::timeout;
+
+use super::Catalog;
+use crate::config::Loaded;
+
+/// Maximum number of nodes to ask. Each may send a catalog of 32 MiB.
+const PEERS_MAX: usize = 16;
+const FETCH_TIMEOUT: Duration = Duration::from_millis(REQUEST_MS_MAX);
+/// A node serves 50 inceptions a second, and a network has thousands of publishers.
+const SEARCH_TIMEOUT: Duration = Duration::from_secs(600);
+
+/// The nodes to ask.
+#[derive(Debug)]
+pub(super) struct Peers {
+    contacts: Vec<Contact>,
+    rules: DialRules,
+    runtime: Runtime,
+}
+
+/// The combined responses of all nodes.
+#[derive(Debug, Default)]
+pub(super) struct Fetched {
+    pub(super) asked: usize,
+    /// Nodes that sent a valid catalog or said that they have none.
+    pub(super) answered: usize,
+    /// The highest valid catalog.
+    pub(super) catalog: Option<Catalog>,
+    /// The highest epoch of any valid head, also if its leaves were withheld.
+    pub(super) epoch: Option<u64>,
+    /// An address that was not dialled because it is outside `network.private_ranges`.
+    pub(super) private: Option<IpAddr>,
+}
+
+enum Reply {
+    Absent,
+    Head(Verified<Head>),
+    Catalog(Catalog),
+}
+
+impl Peers {
+    /// Takes the addresses of the settings, the network file and the store, in this order.
+    pub(super) fn new(
+        loaded: &Loaded,
+        network: &NetworkFile,
+        own: Option<&Identity>,
+        stored: &[Contact],
+        offline: bool,
+    ) -> Result<Self, Failure> {
+        let settings = &loaded.config.network;
+        let own = own.map(Identity::publisher);
+        let founders = network
+            .founders()
+            .iter()
+            .filter(|founder| Some(founder.publisher) != own);
+        let founders = founders.flat_map(|founder| &founder.addresses);
+        let named = settings.bootstrap.iter().chain(founders);
+        let named = Contact::merged(named.filter_map(|address| Contact::parse(address).ok()));
+        let ranges = settings.private_ranges.iter();
+        let ranges: Vec<IpNet> = ranges.filter_map(|range| range.parse().ok()).collect();
+        let mut seen = BTreeSet::new();
+        let contacts = named
+            .into_iter()
+            .chain(stored.iter().cloned())
+            .filter(|contact| {
+                !offline && !contact.addresses().is_empty() && seen.insert(contact.peer())
+            });
+        let runtime = Builder::new_current_thread().enable_all().build();
+        let rules = DialRules::new(&ranges, &[]);
+        Ok(Self {
+            contacts: contacts.take(PEERS_MAX).collect(),
+            // The proxy's password file is in no backup, and `--offline` must work without it.
+            rules: if offline {
+                rules
+            } else {
+                rules.with_proxy(loaded.proxy()?)
+            },
+            runtime: runtime.map_err(Failure::internal)?,
+        })
+    }
+
+    /// Asks all nodes at once for the catalog.
+    pub(super) fn fetch(&self, identity: &Identity) -> Fetched {
+        let mut fetched = Fetched {
+            asked: self.contacts.len(),
+            private: self.private_address(),
+            ..Fetched::default()
+        };
+        self.runtime.block_on(async {
+            let pulls = self
+                .contacts
+                .iter()
+                .map(|contact| self.pull(contact, identity));
+            let mut pulls: FuturesUnordered<_> =
+                pulls.map(|pull| timeout(FETCH_TIMEOUT, pull)).collect();
+            while let Some(reply) = pulls.next().await {
+                match reply.ok().flatten() {
+                    None => {}
+                    Some(Reply::Absent) => fetched.answered += 1,
+                    Some(Reply::Head(head)) => fetched.epoch = fetched.epoch.max(Some(head.epoch)),
+                    Some(Reply::Catalog(catalog)) => {
+                        fetched.answered += 1;
+                        let both = fetched.catalog.take().into_iter().chain([catalog]);
+                        fetched.catalog = both.max_by_key(|catalog| catalog.head.rank());
+                    }
+                }
+            }
+        });
+        fetched
+    }
+
+    fn private_address(&self) -> Option<IpAddr> {
+        let mut addresses = self.contacts.iter().flat_map(Contact::addresses);
+        addresses.find_map(|address| match self.rules.judge(address) {
+            Err(Refusal::NotPublic(ip)) => Some(ip),
+            _ => None,
+        })
+    }
+
+    async fn pull(&self, contact: &Contact, identity: &Identity) -> Option<Reply> {
+        let mut client = Client::connect(&self.rules, contact.addresses())
+            .await
+            .ok()?;
+        let request = Request::Delta {
+            publisher: identity.publisher(),
+            since: None,
+        };
+        let (head, stream) = match client.ask(&request.encode()).await.ok()? {
+            (Response::Head { head, since: 0 }, stream) => (head, stream),
+            (Response::Absent, _) => return Some(Reply::Absent),
+            _ => return None,
+        };
+        let head = verify_head(parse_head(&head).ok()?, identity).ok()?;
+        let catalog = receive(&mut client, stream, head.clone()).await;
+        Some(catalog.map_or(Reply::Head(head), Reply::Catalog))
+    }
+
+    /// Searches the members for the identity that has this root key.
+    ///
+    /// # Errors
+    ///
+    /// `timeout` if no node completes the search.
+    pub(super) fn find_identity(
+        &self,
+        root: &PublicKey,
+        network: NetworkId,
+    ) -> Result<Option<Identity>, Failure> {
+        self.runtime.block_on(async {
+            let searches = self
+                .contacts
+                .iter()
+                .map(|contact| self.search(contact, root, network));
+            let mut searches: FuturesUnordered<_> = searches
+                .map(|search| timeout(SEARCH_TIMEOUT, search))
+                .collect();
+            let mut is_answered = self.contacts.is_empty();
+            while let Some(search) = searches.next().await {
+                match search {
+                    Ok(Ok(Some(identity))) => return Ok(Some(identity)),
+                    Ok(Ok(None)) => is_answered = true,
+                    Ok(Err(_)) | Err(_) => {}
+                }
+            }
+            let failure = || unreachable(self.contacts.len(), self.private_address(), false);
+            is_answered.then_some(None).ok_or_else(failure)
+        })
+    }
+
+    async fn search(
+        &self,
+        contact: &Contact,
+        root: &PublicKey,
+        network: NetworkId,
+    ) -> std::io::Result<Option<Identity>> {
+        let mut client = Client::connect(&self.rules, contact.addresses()).await?;
+        let (mut frame, mut stream) = client.ask(&Request::Frontier.encode()).await?;
+        let mut publishers = Vec::new();
+        while let Response::Frontier(items) = frame
+            && publishers.len() < PUBLISHERS_MAX
+        {
+            publishers.extend(items.iter().map(|item| item.publisher));
+            frame = client.next_frame(&mut stream).await?;
+        }
+        drop(stream);
+        for publisher in publishers {
+            let (response, _) = client
+                .ask(&Request::Identity { publisher }.encode())
+                .await?;
+            if let Response::Inception(bytes) = response
+                && let Ok(identity) = Identity::verify(&bytes, network)
+                && identity.root_keys().contains(root)
+            {
+                return Ok(Some(identity));
+            }
+        }
+        Ok(None)
+    }
+}
+
+async fn receive(
+    client: &mut Client,
+    mut stream: SyncStream,
+    head: Verified<Head>,
+) -> Option<Catalog> {
+    let mut pull = Pull::begin(head, Since::Nothing);
+    loop {
+        match pull.take(client.next_frame(&mut stream).await.ok()?) {
+            (Some(more), Progress::More) => pull = more,
+            (_, Progress::Whole(delta)) => {
+                return delta.verify(&[], |_| None).ok().map(Catalog::from);
+            }
+            _ => return None,
+        }
+    }
+}
+
+/// `--offline` is suggested only to a home with a catalog: elsewhere it would publish an empty one.
+pub(super) fn unreachable(asked: usize, private: Option<IpAddr>, has_catalog: bool) -> Failure {
+    let failure = Failure::new(ErrorCode::Timeout).with("asked", asked);
+    match private {
+        Some(address) if !has_catalog => failure
+            .detail("private")
+            .hint("private")
+            .with("address", address),
+        _ if has_catalog => failure.detail("unreachable").hint("held_catalog"),
+        _ => failure.detail("unreachable").hint("unreachable"),
+    }
+}

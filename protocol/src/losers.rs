@@ -1,0 +1,156 @@
+//! Catalogs that lost a fork: the schedule for offering them to their publishers' nodes, and the
+//! pulls of those that are offered to this node.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use kreisnetz_catalog::Head;
+use kreisnetz_identity::{Digest, PublisherId, Signed, Verified};
+
+use crate::backoff::doubled;
+use crate::limits::{DAY_MS, LOSERS_QUEUED_PER_PEER, OFFER_DIALS_MAX, OFFER_MS_MIN};
+use crate::{Pull, RequestId};
+
+/// The losing catalogs in the store. Each is offered until it is deleted, because the publisher's
+/// node may be restored again after it has merged one.
+#[derive(Debug, Default)]
+pub(crate) struct Offers(BTreeMap<(PublisherId, Digest), Offer>);
+
+#[derive(Debug)]
+struct Offer {
+    head: Vec<u8>,
+    tries: u32,
+    /// How often a node of the publisher has answered.
+    answers: u32,
+    due: u64,
+}
+
+impl Offers {
+    pub(crate) fn set(&mut self, heads: &[Signed<Head>], now: u64) {
+        let mut before = std::mem::take(&mut self.0);
+        for head in heads {
+            let key = (head.claims().publisher, head.digest());
+            let new = || Offer {
+                head: head.bytes().to_vec(),
+                tries: 0,
+                answers: 0,
+                due: now,
+            };
+            self.0.insert(key, before.remove(&key).unwrap_or_else(new));
+        }
+    }
+
+    pub(crate) fn head(&self, publisher: PublisherId, digest: Digest) -> Option<&[u8]> {
+        self.0
+            .get(&(publisher, digest))
+            .map(|offer| offer.head.as_slice())
+    }
+
+    pub(crate) fn answered(&mut self, publisher: PublisherId, head: Digest) {
+        if let Some(offer) = self.0.get_mut(&(publisher, head)) {
+            offer.answers = offer.answers.saturating_add(1);
+        }
+    }
+
+    /// Whether the offer justifies a new connection. Most losers turn out to be known ancestors.
+    pub(crate) fn needs_dial(&self, publisher: PublisherId, head: Digest) -> bool {
+        self.0
+            .get(&(publisher, head))
+            .is_some_and(|offer| offer.answers < OFFER_DIALS_MAX)
+    }
+
+    /// Restarts the schedule for a publisher whose node has connected.
+    pub(crate) fn restart(&mut self, publisher: PublisherId, now: u64) {
+        let range = (publisher, Digest::default())..=(publisher, Digest::from_bytes([u8::MAX; 32]));
+        for (_, offer) in self.0.range_mut(range) {
+            (offer.tries, offer.due) = (0, now);
+        }
+    }
+
+    pub(crate) fn take_due(&mut self, now: u64) -> Vec<(PublisherId, Digest)> {
+        let due = self.0.iter_mut().filter(|(_, offer)| offer.due <= now);
+        due.map(|(key, offer)| {
+            offer.due = now + doubled(OFFER_MS_MIN, offer.tries, DAY_MS);
+            offer.tries = offer.tries.saturating_add(1);
+            *key
+        })
+        .collect()
+    }
+
+    pub(crate) fn deadline(&self) -> u64 {
+        self.0
+            .values()
+            .map(|offer| offer.due)
+            .min()
+            .unwrap_or(u64::MAX)
+    }
+}
+
+/// Losing own catalogs, which are pulled and merged one at a time. A failed pull is not repeated,
+/// since the offer is.
+#[derive(Debug)]
+pub(crate) struct LoserPulls<P> {
+    queue: VecDeque<(P, Verified<Head>)>,
+    pub(crate) active: Option<LoserPull<P>>,
+    /// The sender, the head and the entry bytes of the catalog that is with the store.
+    pub(crate) merging: Option<(P, Verified<Head>, u64)>,
+}
+
+#[derive(Debug)]
+pub(crate) struct LoserPull<P> {
+    pub(crate) request: RequestId,
+    pub(crate) peer: P,
+    pub(crate) head: Verified<Head>,
+    /// `None` until the first frame.
+    pub(crate) pull: Option<Pull>,
+    /// Deadlines for the next frame and for the whole response.
+    pub(crate) due: u64,
+    pub(crate) end: u64,
+}
+
+impl<P: Clone + Eq> LoserPulls<P> {
+    pub(crate) const fn new() -> Self {
+        Self {
+            queue: VecDeque::new(),
+            active: None,
+            merging: None,
+        }
+    }
+
+    pub(crate) fn push(&mut self, peer: &P, head: Verified<Head>) {
+        let mut of_peer = self.queue.iter().filter(|(other, _)| other == peer);
+        if of_peer.clone().count() < LOSERS_QUEUED_PER_PEER
+            && of_peer.all(|(_, queued)| queued.digest() != head.digest())
+        {
+            self.queue.push_back((peer.clone(), head));
+        }
+    }
+
+    pub(crate) fn next(&mut self) -> Option<(P, Verified<Head>)> {
+        let is_idle = self.active.is_none() && self.merging.is_none();
+        is_idle.then(|| self.queue.pop_front()).flatten()
+    }
+
+    /// Drops further offers of a catalog that has been merged.
+    pub(crate) fn merged(&mut self, head: Digest) {
+        self.queue.retain(|(_, queued)| queued.digest() != head);
+    }
+
+    /// Ends the active pull if it has this request.
+    pub(crate) fn end(&mut self, request: RequestId) -> Option<LoserPull<P>> {
+        self.active.take_if(|active| active.request == request)
+    }
+
+    pub(crate) fn forget(&mut self, peer: &P) {
+        self.queue.retain(|(other, _)| other != peer);
+        self.active.take_if(|active| active.peer == *peer);
+    }
+
+    pub(crate) fn overdue(&self, now: u64) -> Vec<RequestId> {
+        let overdue = self.active.iter().filter(|active| active.due <= now);
+        overdue.map(|active| active.request).collect()
+    }
+
+    pub(crate) fn deadline(&self) -> u64 {
+        self.active.as_ref().map_or(u64::MAX, |active| active.due)
+    }
+}

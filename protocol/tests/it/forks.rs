@@ -1,0 +1,316 @@
+//! Two heads with one number: conflicts, and the way of a losing catalog to its publisher's node.
+
+use kreisnetz_catalog::{Conflict, Head, Ranked, Since, parse_head};
+use kreisnetz_identity::Verified;
+use kreisnetz_protocol::limits::{OFFER_DIALS_MAX, OFFER_MS_MIN};
+use kreisnetz_protocol::{
+    DeltaFrames, Engine, Input, Output, Reading, Reason, Request, Response, StoreOutcome,
+    StreamToken, Verdict,
+};
+
+use crate::behaviour::{
+    COESFELD, LOERRACH, UELZEN, connect, engine_of, gossip, outputs, outputs_at, requests, store,
+};
+use crate::county::{County, put};
+
+pub(crate) type Outputs = Vec<Output<usize>>;
+
+/// Returns two clones of Coesfeld after one head each, the loser first.
+fn clones() -> [County; 2] {
+    let mut clones = ["one", "other"].map(|text| {
+        let mut county = County::new(COESFELD);
+        county.publish(vec![put("kuubu", text)], 0);
+        county
+    });
+    clones.sort_by_key(|county| head(county).rank());
+    clones
+}
+
+fn head(county: &County) -> &Verified<Head> {
+    county.newest.as_ref().unwrap().head()
+}
+
+fn holding(number: usize, head: &Verified<Head>) -> Engine<usize> {
+    let mut engine = engine_of(&County::new(number));
+    store(&mut engine, head);
+    engine
+}
+
+fn ask(engine: &mut Engine<usize>, peer: usize, request: &Request) -> Outputs {
+    outputs(
+        engine,
+        Input::Requested {
+            peer,
+            stream: StreamToken(1),
+            request: request.encode(),
+        },
+    )
+}
+
+/// Delivers frames for the first request among the outputs.
+pub(crate) fn answer(engine: &mut Engine<usize>, asked: &Outputs, frames: Vec<Vec<u8>>) -> Outputs {
+    let request = asked.iter().find_map(|output| match output {
+        Output::Request { request, .. } => Some(*request),
+        _ => None,
+    });
+    let request = request.unwrap();
+    frames
+        .into_iter()
+        .flat_map(|frame| outputs(engine, Input::Received { request, frame }))
+        .collect()
+}
+
+/// Lets `other` answer the first request among the outputs.
+pub(crate) fn exchange(
+    engine: &mut Engine<usize>,
+    asked: &Outputs,
+    other: &mut Engine<usize>,
+) -> Outputs {
+    let Output::Respond { frames, .. } = ask(other, UELZEN, &requests(asked)[0].1).remove(0) else {
+        panic!("no response")
+    };
+    answer(engine, asked, frames)
+}
+
+pub(crate) fn catalog_frames(county: &County) -> Vec<Vec<u8>> {
+    let update = county.newest.as_ref().unwrap();
+    let entries = Response::Entries(update.entries().values().cloned().collect());
+    let mut frames = DeltaFrames::opening(update.head().bytes(), Since::Nothing, update.leaves());
+    frames.extend([entries.encode(), Response::End.encode()]);
+    frames
+}
+
+pub(crate) fn offence(all: &Outputs) -> Option<Reason> {
+    all.iter().find_map(|output| match output {
+        Output::Offence { offence, .. } => Some(offence.reason),
+        _ => None,
+    })
+}
+
+#[test]
+fn higher_digest_wins_and_the_pair_is_kept() {
+    let [loser, winner] = clones();
+    for (held, heard, expected) in [
+        (&loser, &winner, Verdict::Accept),
+        (&winner, &loser, Verdict::Ignore(Reason::Old)),
+    ] {
+        let mut uelzen = holding(UELZEN, head(held));
+        let (verdict, all) = gossip(&mut uelzen, LOERRACH, head(heard).bytes());
+        assert_eq!((verdict, offence(&all)), (expected, None));
+        assert!(
+            all.iter()
+                .any(|output| matches!(output, Output::StoreConflict { .. }))
+        );
+        let conflict = Conflict::of(head(&loser), head(&winner));
+        assert_eq!(uelzen.conflict(&loser.publisher()), conflict.as_ref());
+    }
+}
+
+#[test]
+fn equal_number_is_served_whole() {
+    let [loser, winner] = clones();
+    let request = Request::Delta {
+        publisher: loser.publisher(),
+        since: Some(head(&loser).rank()),
+    };
+    let all = ask(&mut holding(UELZEN, head(&winner)), LOERRACH, &request);
+    assert!(matches!(
+        all[..],
+        [Output::Serve {
+            reading: Reading::Delta {
+                since: Since::Nothing,
+                ..
+            },
+            ..
+        }]
+    ));
+}
+
+#[test]
+fn forged_head_makes_no_conflict() {
+    let [loser, winner] = clones();
+    let mut uelzen = holding(UELZEN, head(&winner));
+    let mut forged = head(&loser).bytes().to_vec();
+    *forged.last_mut().unwrap() ^= 1;
+    assert_eq!(
+        gossip(&mut uelzen, LOERRACH, &forged).0,
+        Verdict::Reject(Reason::BadSignature)
+    );
+    assert_eq!(uelzen.conflict(&loser.publisher()), None);
+}
+
+#[test]
+fn conflict_spreads_by_comparison() {
+    let [loser, winner] = clones();
+    let [mut uelzen, mut loerrach] =
+        [UELZEN, LOERRACH].map(|number| holding(number, head(&winner)));
+    gossip(&mut loerrach, COESFELD, head(&loser).bytes());
+    let greeting = outputs(
+        &mut uelzen,
+        Input::Connected {
+            peer: LOERRACH,
+            outbound: true,
+        },
+    );
+    let inquiry = exchange(&mut uelzen, &greeting, &mut loerrach);
+    exchange(&mut uelzen, &inquiry, &mut loerrach);
+    assert!(uelzen.conflict(&loser.publisher()).is_some());
+    assert!(uelzen.frontier().items().eq(loerrach.frontier().items()));
+}
+
+#[test]
+fn loser_is_offered_and_served_to_its_publisher_only() {
+    let [loser, winner] = clones();
+    let (mut uelzen, publisher) = (holding(UELZEN, head(&winner)), loser.publisher());
+    let owners = [(COESFELD, publisher)].into_iter().collect();
+    outputs(&mut uelzen, Input::OwnersChanged { owners });
+    let heads = vec![parse_head(head(&loser).bytes()).unwrap()];
+    let kept = outputs(&mut uelzen, Input::Losers { heads });
+    assert!(matches!(kept[..], [Output::Connect { peer: COESFELD }]));
+    let again = outputs_at(&mut uelzen, OFFER_MS_MIN, Input::DeadlineReached);
+    assert!(matches!(again[..], [Output::Connect { peer: COESFELD }]));
+    let connected = outputs(
+        &mut uelzen,
+        Input::Connected {
+            peer: COESFELD,
+            outbound: false,
+        },
+    );
+    assert!(
+        requests(&connected).contains(&(COESFELD, Request::Offer(head(&loser).bytes().to_vec())))
+    );
+    let pull = Request::Loser {
+        publisher,
+        head: head(&loser).digest(),
+    };
+    assert!(matches!(
+        ask(&mut uelzen, COESFELD, &pull)[..],
+        [Output::Serve { .. }]
+    ));
+    assert!(matches!(
+        ask(&mut uelzen, LOERRACH, &pull)[..],
+        [Output::Respond { .. }]
+    ));
+}
+
+#[test]
+fn answered_offers_end_the_dialling() {
+    let [loser, winner] = clones();
+    let mut uelzen = holding(UELZEN, head(&winner));
+    let owners = [(COESFELD, loser.publisher())].into_iter().collect();
+    outputs(&mut uelzen, Input::OwnersChanged { owners });
+    outputs(
+        &mut uelzen,
+        Input::Losers {
+            heads: vec![parse_head(head(&loser).bytes()).unwrap()],
+        },
+    );
+    for _ in 0..OFFER_DIALS_MAX {
+        let offer = outputs(
+            &mut uelzen,
+            Input::Connected {
+                peer: COESFELD,
+                outbound: false,
+            },
+        );
+        let offer = offer.into_iter().filter(|output| {
+            matches!(
+                requests(std::slice::from_ref(output))[..],
+                [(_, Request::Offer(_))]
+            )
+        });
+        answer(&mut uelzen, &offer.collect(), vec![Response::End.encode()]);
+        outputs(&mut uelzen, Input::Disconnected { peer: COESFELD });
+    }
+    assert!(outputs_at(&mut uelzen, OFFER_MS_MIN, Input::DeadlineReached).is_empty());
+}
+
+/// Offers the loser to Coesfeld's node, and reports the store's finding.
+fn offered(coesfeld: &mut Engine<usize>, loser: &County, is_unmerged: bool) -> Outputs {
+    connect(coesfeld, UELZEN);
+    let offer = Request::Offer(head(loser).bytes().to_vec());
+    let Some(Output::Examine { peer, head }) = ask(coesfeld, UELZEN, &offer).pop() else {
+        panic!("not examined")
+    };
+    outputs(
+        coesfeld,
+        Input::Examined {
+            peer,
+            head,
+            conflict: None,
+            is_unmerged,
+        },
+    )
+}
+
+#[test]
+fn offered_loser_is_merged_and_the_repair_announced() {
+    let [loser, mut winner] = clones();
+    let mut coesfeld = holding(COESFELD, head(&winner));
+    assert_eq!(requests(&offered(&mut coesfeld, &loser, false)), []);
+    let asked = offered(&mut coesfeld, &loser, true);
+    let pulled = answer(&mut coesfeld, &asked, catalog_frames(&loser));
+    assert!(matches!(pulled[..], [Output::Merge { .. }]));
+    let repair = winner.publish(Vec::new(), 0);
+    let merged = outputs(
+        &mut coesfeld,
+        Input::Merged {
+            outcome: StoreOutcome::Repaired(repair.clone()),
+        },
+    );
+    assert!(
+        merged
+            .iter()
+            .any(|output| matches!(output, Output::Announce { bytes } if bytes == repair.bytes()))
+    );
+}
+
+#[test]
+fn another_catalog_than_the_offered_one_is_an_offence() {
+    let [loser, winner] = clones();
+    let mut coesfeld = holding(COESFELD, head(&winner));
+    let asked = offered(&mut coesfeld, &loser, true);
+    assert_eq!(
+        offence(&answer(&mut coesfeld, &asked, catalog_frames(&winner))),
+        Some(Reason::BrokenPromise)
+    );
+}
+
+#[test]
+fn foreign_head_is_examined_before_its_catalog_arrives() {
+    let county = County::new(COESFELD);
+    let (_, all) = gossip(
+        &mut engine_of(&county),
+        UELZEN,
+        county.head_at(u64::MAX).bytes(),
+    );
+    assert!(
+        all.iter()
+            .any(|output| matches!(output, Output::Examine { .. }))
+    );
+}
+
+#[test]
+fn caught_up_waits_for_a_newer_own_catalog() {
+    let [county, _] = clones();
+    let (mut coesfeld, mut uelzen) = (engine_of(&county), holding(UELZEN, head(&county)));
+    let is_caught_up = |all: &Outputs| all.iter().any(|output| matches!(output, Output::CaughtUp));
+    let greeting = outputs(
+        &mut coesfeld,
+        Input::Connected {
+            peer: UELZEN,
+            outbound: true,
+        },
+    );
+    assert!(
+        !is_caught_up(&greeting) && !is_caught_up(&exchange(&mut coesfeld, &greeting, &mut uelzen))
+    );
+    let outcome = StoreOutcome::Stored(head(&county).clone());
+    assert!(is_caught_up(&outputs(
+        &mut coesfeld,
+        Input::Stored {
+            publisher: county.publisher(),
+            outcome
+        }
+    )));
+}

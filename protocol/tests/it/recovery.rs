@@ -1,0 +1,109 @@
+//! A new epoch supersedes whatever the holder of an earlier key does.
+
+use kreisnetz_catalog::Conflict;
+use kreisnetz_protocol::limits::HEADS_BURST;
+use kreisnetz_protocol::{Input, Output, Reason, Request, Verdict};
+
+use crate::behaviour::{
+    COESFELD, LOERRACH, UELZEN, connect, engine_of, gossip, outputs, requests, store,
+};
+use crate::county::{County, network, put};
+use crate::forks::{answer, catalog_frames, offence};
+
+const THIEF: usize = 9;
+
+fn recovered() -> County {
+    County::in_epoch(COESFELD, 2, network())
+}
+
+#[test]
+fn old_key_is_ignored_and_blames_nobody() {
+    let mut uelzen = engine_of(&County::new(UELZEN));
+    store(&mut uelzen, &recovered().head_at(1));
+    let (verdict, all) = gossip(
+        &mut uelzen,
+        THIEF,
+        County::new(COESFELD).head_at(u64::MAX).bytes(),
+    );
+    assert_eq!((verdict, all.len()), (Verdict::Ignore(Reason::Old), 1));
+}
+
+#[test]
+fn empty_node_ignores_its_own_former_epoch() {
+    let (verdict, _) = gossip(
+        &mut engine_of(&recovered()),
+        THIEF,
+        County::new(COESFELD).head_at(7).bytes(),
+    );
+    assert_eq!(verdict, Verdict::Ignore(Reason::Old));
+}
+
+#[test]
+fn old_key_cannot_claim_a_later_epoch() {
+    let thief = County::new(COESFELD);
+    let own_delegation = thief.forge(|head| head.epoch = 3);
+    let owners_delegation = thief
+        .forge(|head| (head.epoch, head.delegation) = (2, recovered().signer.delegation().clone()));
+    for (head, reason) in [
+        (own_delegation, Reason::Malformed),
+        (owners_delegation, Reason::BadSignature),
+    ] {
+        let (verdict, _) = gossip(&mut engine_of(&County::new(UELZEN)), THIEF, &head);
+        assert_eq!(verdict, Verdict::Reject(reason));
+    }
+}
+
+#[test]
+fn recovery_overtakes_a_stalled_pull_and_an_exhausted_rate() {
+    let (mut uelzen, thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
+    connect(&mut uelzen, THIEF);
+    connect(&mut uelzen, LOERRACH);
+    let flood = (1..=HEADS_BURST + 1)
+        .map(|seq| gossip(&mut uelzen, THIEF, thief.head_at(seq.into()).bytes()).0);
+    assert_eq!(
+        flood.collect::<Vec<_>>().pop(),
+        Some(Verdict::Ignore(Reason::Rate))
+    );
+    let (verdict, all) = gossip(&mut uelzen, LOERRACH, recovered().head_at(1).bytes());
+    assert_eq!(verdict, Verdict::Accept);
+    assert!(matches!(
+        requests(&all)[..],
+        [(LOERRACH, Request::Delta { .. })]
+    ));
+}
+
+#[test]
+fn old_epoch_is_not_pulled_while_a_recovery_is_awaited() {
+    let (mut uelzen, mut thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
+    thief.publish(vec![put("kuubu", "forged")], 0);
+    connect(&mut uelzen, THIEF);
+    let (_, asked) = gossip(&mut uelzen, THIEF, recovered().head_at(1).bytes());
+    let all = answer(&mut uelzen, &asked, catalog_frames(&thief));
+    assert!(
+        !all.iter()
+            .any(|output| matches!(output, Output::Store { .. }))
+    );
+    assert_eq!(offence(&all), None);
+}
+
+#[test]
+fn conflict_ends_with_its_epoch() {
+    let (mut uelzen, thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
+    let heads = [
+        thief.head_at(1),
+        County::new(COESFELD).publish(vec![put("kuubu", "forged")], 0),
+    ];
+    store(&mut uelzen, &heads[0]);
+    gossip(&mut uelzen, THIEF, heads[1].bytes());
+    assert_eq!(
+        uelzen.conflict(&thief.publisher()),
+        Conflict::of(&heads[0], &heads[1]).as_ref()
+    );
+    outputs(
+        &mut uelzen,
+        Input::Imported {
+            head: recovered().head_at(1),
+        },
+    );
+    assert_eq!(uelzen.conflict(&thief.publisher()), None);
+}

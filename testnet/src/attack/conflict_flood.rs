@@ -1,0 +1,82 @@
+//! A member that signs conflicts at ever higher numbers. Each replaces the one before, so the nodes
+//! fetch, store and pass on one after the other.
+
+use std::io;
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::time::sleep;
+
+use super::foreign::catalog::Catalog;
+use super::foreign::{Connection, Publisher, Target, Visitor, cbor, sync};
+use super::large_catalog::entry;
+use super::observer::observe;
+use super::stage::{Count, Stage};
+use super::victims::{Victims, network_id};
+use crate::failure::Failure;
+use crate::figure::Figure;
+
+const CONNECTIONS: u16 = 8;
+/// How long a guest stays before it comes back with a new key and a new conflict.
+const VISIT: Duration = Duration::from_secs(1);
+const PATIENCE: Duration = Duration::from_secs(30);
+
+pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+    let member = Publisher::new(network_id(), "conflicts");
+    let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
+    victims.run()?;
+    let catalog = Catalog::new(0, entry);
+    let head = member.head(1, None, catalog.summary);
+    let (target, fetched) = (victims.target(0), Count::default());
+    let served = catalog.served_under(head.clone(), &target, &member);
+    let _attackers = stage.attack((0..CONNECTIONS).map(|number| {
+        let held = (cbor::sha256(&head), served.clone());
+        flood(target, member.clone(), held, number, fetched.clone())
+    }));
+    let node = victims.network.node(&victims.network.testnet.nodes[0]);
+    let show = ["publisher", "show", &hex::encode(member.id)];
+    let shown = node.ask_until(&show, PATIENCE, |shown| {
+        let conflict = shown["conflict"].as_object();
+        conflict.map(drop).ok_or_else(|| "no conflict".to_owned())
+    });
+    let mut figures = observe(stage, &victims)?;
+    figures.push(Figure::succeeded(
+        "conflicts shown",
+        shown.is_ok().into(),
+        1,
+    ));
+    figures.push(Figure::done("conflicts fetched", fetched.get()));
+    Ok(figures)
+}
+
+async fn flood(
+    target: Target,
+    member: Publisher,
+    (head, served): ([u8; 32], sync::Answers),
+    attacker: u16,
+    fetched: Count,
+) {
+    for visitor in (attacker..).step_by(CONNECTIONS.into()) {
+        let conflict = member.conflict(2 + u64::from(visitor));
+        let item = (member.id, 1, head, Some(cbor::sha256(&conflict)));
+        let (served, fetched) = (served.clone(), fetched.clone());
+        let answers: sync::Answers = Arc::new(move |kind, body| match kind {
+            sync::FRONTIER => sync::frontier([item]),
+            sync::CONFLICT => {
+                fetched.add(1);
+                let frame = sync::message(sync::CONFLICT, cbor::bytes(&conflict));
+                Box::new(std::iter::once(frame))
+            }
+            _ => served(kind, body),
+        });
+        let visiting = async {
+            let connection = Connection::open(&target, &Visitor::hostile(visitor), answers).await?;
+            // A handshake that differs makes the node request the frontier.
+            connection.ask(&sync::greeting(&target.network)).await?;
+            sleep(VISIT).await;
+            io::Result::Ok(())
+        };
+        drop(visiting.await);
+        sleep(Duration::from_millis(100)).await;
+    }
+}

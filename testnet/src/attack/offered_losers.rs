@@ -1,0 +1,85 @@
+//! A thief of a county's signing key offers its node one losing head after the other, and never
+//! delivers a catalog. The node must raise the alarm and keep publishing.
+
+use std::io;
+use std::time::Duration;
+
+use ed25519_dalek::SigningKey;
+use tokio::time::sleep;
+
+use super::foreign::publisher::Summary;
+use super::foreign::{Connection, Publisher, Target, Visitor, cbor, sync};
+use super::observer::observe;
+use super::stage::{Count, Stage};
+use super::victims::Victims;
+use crate::failure::Failure;
+use crate::figure::Figure;
+use crate::measure::propagation;
+
+const CONNECTIONS: u16 = 8;
+/// Offers of a guest before it comes back with a new key.
+const OFFERS: u64 = 100;
+const PATIENCE: Duration = Duration::from_secs(30);
+
+pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+    let victims = Victims::start(stage)?;
+    let county = &victims.network.testnet.nodes[0];
+    // With two real heads, every head of number 1 loses.
+    for round in [90, 91] {
+        propagation::publish(&victims.network, county, round, PATIENCE)?;
+    }
+    let (thief, offered) = (steal(&victims)?, Count::default());
+    let _attackers = stage.attack(
+        (0..CONNECTIONS)
+            .map(|number| offer(victims.target(0), thief.clone(), number, offered.clone())),
+    );
+    let node = victims.network.node(county);
+    let alarm = node.ask_until(&["status"], PATIENCE, |status| {
+        let count = status["keys"]["foreign_heads"]["count"].as_u64();
+        let count = count.filter(|count| *count > 0);
+        count.ok_or_else(|| "no foreign head".to_owned())
+    });
+    let mut figures = observe(stage, &victims)?;
+    figures.push(Figure::succeeded("alarms raised", alarm.is_ok().into(), 1));
+    figures.push(Figure::done("heads offered", offered.get()));
+    Ok(figures)
+}
+
+fn steal(victims: &Victims) -> Result<Publisher, Failure> {
+    let file = victims.key_file(0, "signing.key")?;
+    let seed = || {
+        let file: toml::Table = toml::from_slice(&file).ok()?;
+        let seed = hex::decode(file.get("seed")?.as_str()?).ok()?;
+        seed.try_into().ok()
+    };
+    let seed =
+        seed().ok_or_else(|| Failure::Attacker(io::Error::other("no seed in signing.key")))?;
+    Ok(Publisher::with_key(
+        victims.target(0).network,
+        victims.publisher(0),
+        victims.key_file(0, "delegation.cbor")?,
+        SigningKey::from_bytes(&seed),
+    ))
+}
+
+async fn offer(target: Target, thief: Publisher, attacker: u16, offered: Count) {
+    for visitor in (attacker..).step_by(CONNECTIONS.into()) {
+        let offering = async {
+            let answers = sync::holds_nothing(&target);
+            let connection = Connection::open(&target, &Visitor::hostile(visitor), answers).await?;
+            for number in 0..OFFERS {
+                let catalog = Summary {
+                    root: cbor::sha256(&(u64::from(visitor) * OFFERS + number).to_be_bytes()),
+                    ..Summary::empty()
+                };
+                let head = cbor::bytes(thief.head(1, None, catalog));
+                connection.ask(&sync::message(sync::OFFER, head)).await?;
+                offered.add(1);
+                sleep(Duration::from_millis(10)).await;
+            }
+            io::Result::Ok(())
+        };
+        drop(offering.await);
+        sleep(Duration::from_millis(100)).await;
+    }
+}

@@ -1,0 +1,132 @@
+//! Follows every acknowledged change through forks and merges, to check that none is lost silently.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_catalog::Leaf;
+
+use super::cast::NodeId;
+use super::invariants::Invariant;
+
+/// Acknowledged changes of all counties, oldest first, and the losses that were reported to them.
+#[derive(Debug, Default)]
+pub(crate) struct Acknowledged {
+    changes: Vec<Change>,
+    reported: BTreeSet<(NodeId, Leaf)>,
+}
+
+#[derive(Debug)]
+struct Change {
+    county: NodeId,
+    leaf: Leaf,
+    /// Whether its author knowingly replaced a recall.
+    ends_recall: bool,
+    /// False if the node crashed right after the commit. Such a change can still replace another.
+    is_acknowledged: bool,
+}
+
+impl Acknowledged {
+    /// Records the leaves that a publication changed.
+    pub(crate) fn published(
+        &mut self,
+        county: NodeId,
+        before: &[Leaf],
+        after: &[Leaf],
+        is_acknowledged: bool,
+    ) {
+        let changed = after.iter().filter(|leaf| !before.contains(leaf));
+        self.changes.extend(changed.map(|leaf| Change {
+            county,
+            leaf: leaf.clone(),
+            ends_recall: same_slug(before, leaf).is_some_and(Leaf::is_permanent),
+            is_acknowledged,
+        }));
+    }
+
+    /// Records leaves that lost a merge and were reported to the county: live entries as drafts,
+    /// withdrawals by their slug.
+    pub(crate) fn reported(&mut self, county: NodeId, lost: &[Leaf]) {
+        self.reported
+            .extend(lost.iter().map(|leaf| (county, leaf.clone())));
+    }
+
+    /// Returns the number of leaves that lost a merge.
+    pub(crate) fn reported_count(&self) -> usize {
+        self.reported.len()
+    }
+
+    /// Returns the first change that is not in the county's final catalog, was not reported as lost,
+    /// and was not replaced by a later one. A recall may only be ended by someone who knew of it.
+    pub(crate) fn first_lost(&self, county: NodeId, last: &[Leaf]) -> Option<(Invariant, &Leaf)> {
+        let changes: Vec<&Change> = self
+            .changes
+            .iter()
+            .filter(|change| change.county == county)
+            .collect();
+        let mut acknowledged = changes
+            .iter()
+            .enumerate()
+            .filter(|(_, change)| change.is_acknowledged);
+        acknowledged.find_map(|(index, change)| {
+            let leaf = &change.leaf;
+            let held = same_slug(last, leaf);
+            let mut later = changes[index + 1..]
+                .iter()
+                .filter(|later| later.leaf.slug() == leaf.slug());
+            if leaf.is_permanent() {
+                let is_kept =
+                    held.is_some_and(Leaf::is_permanent) || later.any(|later| later.ends_recall);
+                return (!is_kept).then_some((Invariant::RecallKept, leaf));
+            }
+            let is_accounted_for = held.is_some_and(|held| held.entry() == leaf.entry())
+                || self.reported.contains(&(county, leaf.clone()))
+                || later.next().is_some();
+            (!is_accounted_for).then_some((Invariant::Acknowledged, leaf))
+        })
+    }
+}
+
+fn same_slug<'a>(leaves: &'a [Leaf], leaf: &Leaf) -> Option<&'a Leaf> {
+    leaves.iter().find(|other| other.slug() == leaf.slug())
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    const UELZEN: NodeId = NodeId(0);
+
+    fn live(rev: u64) -> [Leaf; 1] {
+        let entry = rev.to_be_bytes();
+        [Leaf::live(
+            "kuubu".parse().unwrap(),
+            "asset".into(),
+            rev,
+            &entry,
+        )]
+    }
+
+    #[test]
+    fn overwritten_change_must_be_reported() {
+        let mut acknowledged = Acknowledged::default();
+        acknowledged.published(UELZEN, &live(1), &live(5), true);
+        acknowledged.published(UELZEN, &live(1), &live(2), true);
+        assert_eq!(acknowledged.first_lost(UELZEN, &live(2)), None);
+        assert!(acknowledged.first_lost(UELZEN, &live(5)).is_some());
+        acknowledged.reported(UELZEN, &live(2));
+        assert_eq!(acknowledged.first_lost(UELZEN, &live(5)), None);
+    }
+
+    #[test]
+    fn only_an_informed_author_ends_a_recall() {
+        let slug = "kuubu".parse().unwrap();
+        let recall = [Leaf::withdrawn(slug, "asset".into(), 2, "recall".into())];
+        let mut acknowledged = Acknowledged::default();
+        acknowledged.published(UELZEN, &live(1), &recall, true);
+        acknowledged.published(UELZEN, &live(1), &live(3), true);
+        acknowledged.reported(UELZEN, &recall);
+        assert!(acknowledged.first_lost(UELZEN, &live(3)).is_some());
+        acknowledged.published(UELZEN, &recall, &live(4), true);
+        assert_eq!(acknowledged.first_lost(UELZEN, &live(4)), None);
+    }
+}

@@ -1,0 +1,246 @@
+//! A peer that holds signing keys of others, current or former ones, and signs whatever it likes.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use kreisnetz_catalog::{FrontierItem, Leaf, Since, fingerprint};
+use kreisnetz_identity::{Digest, PublisherId, Signer, Timestamp};
+use kreisnetz_protocol::limits::{HEADS_BURST, HELLOS_PER_MINUTE, LISTS_PER_TEN_SECONDS};
+use kreisnetz_protocol::{Answer, Hello, Request, Response};
+
+use super::{Act, Misdeed, Reply, Stage, endless};
+use crate::sim::cast::NodeId;
+use crate::sim::clock::{Micros, SECOND, moment};
+use crate::sim::entries;
+use crate::sim::signed_catalog::SignedCatalog;
+
+/// Minimum and maximum time between two attacks.
+const PAUSE: (Micros, Micros) = (SECOND, 20 * SECOND);
+/// Length of the entry of an [`Attack::Intake`].
+const LARGE_BYTES: usize = 30_000;
+
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+enum Attack {
+    /// Signs the highest possible number.
+    MaxSeq,
+    /// Signs more successive heads than the rate limit allows.
+    Burst,
+    /// Lists an epoch in its frontier for which it has no key.
+    ClaimEpoch,
+    /// Signs many heads with one number.
+    EqualNumbers,
+    /// Publishes a large entry, to use up the daily intake.
+    Intake,
+    /// Sends more requests than the quotas of its peer id allow.
+    Requests,
+    /// Announces a head whose leaves it never serves.
+    Withhold,
+    /// Recalls every entry.
+    WithdrawAll,
+}
+
+impl Attack {
+    const ALL: [Self; 8] = [
+        Self::MaxSeq,
+        Self::Burst,
+        Self::ClaimEpoch,
+        Self::EqualNumbers,
+        Self::Intake,
+        Self::Requests,
+        Self::Withhold,
+        Self::WithdrawAll,
+    ];
+}
+
+/// Runs all attacks in random order, again and again. It also withholds the genuine catalogs of its
+/// victims, although its engine relays their heads.
+#[derive(Debug)]
+pub(crate) struct Forger {
+    keys: Vec<Arc<Signer>>,
+    /// Attacks that remain in this round.
+    planned: Vec<Attack>,
+    next: Micros,
+    /// The highest forgery of each victim that it serves.
+    served: BTreeMap<PublisherId, Arc<SignedCatalog>>,
+    /// Its frontier: the last forgery of each victim, served or not.
+    claimed: BTreeMap<PublisherId, FrontierItem>,
+    by_digest: BTreeMap<Digest, Arc<SignedCatalog>>,
+}
+
+impl Forger {
+    pub(crate) fn new(keys: Vec<Arc<Signer>>) -> Self {
+        Self {
+            keys,
+            planned: Vec::new(),
+            next: 0,
+            served: BTreeMap::new(),
+            claimed: BTreeMap::new(),
+            by_digest: BTreeMap::new(),
+        }
+    }
+
+    /// Signs the heads of an attack and returns them in the order in which they are sent.
+    fn forge(&mut self, stage: &mut Stage<'_>, key: &Signer, attack: Attack) -> Vec<Vec<u8>> {
+        let genuine = stage.cast.number(&key.publisher());
+        let genuine = genuine.and_then(|victim| stage.store.catalog(victim));
+        let Some(mut base) = self.served.get(&key.publisher()).or(genuine).cloned() else {
+            return Vec::new();
+        };
+        if attack == Attack::ClaimEpoch {
+            let mut claim = FrontierItem::of(&base.head);
+            claim.rank.epoch = u64::MAX;
+            self.claimed.insert(key.publisher(), claim);
+            return Vec::new();
+        }
+        let count = match attack {
+            Attack::Burst | Attack::EqualNumbers => HEADS_BURST + 1,
+            _ => 1,
+        };
+        let mut heads = Vec::new();
+        for _ in 0..count {
+            let Some(forged) = forgery(stage, key, &base, attack) else {
+                continue;
+            };
+            let forged = stage.library.add(forged);
+            stage.check.insert(&forged.head);
+            heads.push(forged.head.bytes().to_vec());
+            self.claimed
+                .insert(key.publisher(), FrontierItem::of(&forged.head));
+            if attack == Attack::Withhold {
+                continue;
+            }
+            self.by_digest
+                .insert(forged.head.digest(), Arc::clone(&forged));
+            let served = self.served.get(&key.publisher());
+            if served.is_none_or(|served| served.rank() < forged.rank()) {
+                self.served.insert(key.publisher(), Arc::clone(&forged));
+            }
+            if attack == Attack::Burst {
+                base = forged;
+            }
+        }
+        heads
+    }
+
+    fn hello(&self, stage: &Stage<'_>) -> Hello {
+        Hello {
+            network: Hello::network_prefix(&stage.cast.network),
+            fingerprint: fingerprint(self.claimed.values()),
+            count: self.claimed.len() as u64,
+        }
+    }
+
+    fn frontier(&self) -> Vec<Vec<u8>> {
+        Answer::frontier(&Vec::from_iter(self.claimed.values().copied()))
+    }
+
+    /// Serves a forgery. If it has none that the peer could take, it refuses or stalls.
+    fn serve(
+        stage: &mut Stage<'_>,
+        publisher: &PublisherId,
+        forged: Option<&Arc<SignedCatalog>>,
+    ) -> Reply {
+        if let Some(forged) = forged {
+            let answer = stage.library.serve(forged, Since::Nothing);
+            return Reply::at_once(answer.frames.iter().map(|frame| frame.to_vec()).collect());
+        }
+        let stalls = stage.dice.below(2) == 0;
+        stalls
+            .then(|| endless::stall(stage, publisher))
+            .flatten()
+            .unwrap_or_else(|| Reply::at_once(Answer::absent()))
+    }
+}
+
+impl Misdeed for Forger {
+    fn act(&mut self, stage: &mut Stage<'_>) -> Vec<Act> {
+        if stage.now < self.next || stage.peers.is_empty() {
+            return Vec::new();
+        }
+        self.next = stage.now + stage.dice.between(PAUSE);
+        if self.planned.is_empty() {
+            self.planned = stage.dice.draw(&Attack::ALL, Attack::ALL.len());
+        }
+        let key = stage.dice.pick(&self.keys).cloned();
+        let Some((attack, key)) = self.planned.pop().zip(key) else {
+            return Vec::new();
+        };
+        let (heads, requests) = if attack == Attack::Requests {
+            let hello = Request::Hello(self.hello(stage)).encode();
+            let hellos = vec![hello; HELLOS_PER_MINUTE as usize];
+            let lists = vec![Request::Frontier.encode(); LISTS_PER_TEN_SECONDS as usize + 2];
+            (Vec::new(), [hellos, lists].concat())
+        } else {
+            let heads = self.forge(stage, &key, attack);
+            (heads, vec![Request::Hello(self.hello(stage)).encode()])
+        };
+        let mut acts = Vec::new();
+        for to in stage.peers.iter().copied() {
+            let gossip = heads.iter().cloned();
+            acts.extend(gossip.map(|bytes| Act::Gossip { to, bytes }));
+            let is_victim = stage.cast.publisher(to) == key.publisher();
+            let offer = heads.first().filter(|_| is_victim);
+            let offer = offer.map(|head| Request::Offer(head.clone()).encode());
+            let requests = requests.iter().cloned().chain(offer);
+            acts.extend(requests.map(|bytes| Act::Request { to, bytes }));
+        }
+        acts
+    }
+
+    fn answer(&mut self, stage: &mut Stage<'_>, _peer: NodeId, request: &Request) -> Option<Reply> {
+        Some(match request {
+            Request::Hello(_) => {
+                let hello = vec![Response::Hello(self.hello(stage)).encode()];
+                Reply::at_once([hello, self.frontier()].concat())
+            }
+            Request::Frontier => Reply::at_once(self.frontier()),
+            Request::Delta { publisher, since } => {
+                let forged = self.served.get(publisher);
+                let forged = forged.filter(|forged| Some(forged.rank()) > *since);
+                Self::serve(stage, publisher, forged)
+            }
+            Request::Loser { publisher, head } => {
+                Self::serve(stage, publisher, self.by_digest.get(head))
+            }
+            _ => return None,
+        })
+    }
+}
+
+/// Signs one head on top of `base`.
+fn forgery(
+    stage: &mut Stage<'_>,
+    key: &Signer,
+    base: &SignedCatalog,
+    attack: Attack,
+) -> Option<SignedCatalog> {
+    let seq = match attack {
+        Attack::MaxSeq => u64::MAX,
+        Attack::Withhold => base.head.seq.saturating_add(1_000),
+        _ => base.head.seq.saturating_add(1),
+    };
+    let mut leaves: BTreeMap<_, _> = base
+        .leaves
+        .iter()
+        .map(|leaf| (leaf.slug().clone(), leaf.clone()))
+        .collect();
+    let mut stored = base.entries.clone();
+    if attack == Attack::WithdrawAll {
+        for (slug, leaf) in &mut leaves {
+            let reason = entries::RECALL.into();
+            *leaf = Leaf::withdrawn(slug.clone(), entries::KIND.into(), seq, reason);
+        }
+    } else {
+        let slug = entries::slug(stage.dice.below(leaves.len() as u64 + 1))?;
+        let padding = usize::from(attack == Attack::Intake) * LARGE_BYTES;
+        let title = format!("forged {} {}", stage.dice.number(), "x".repeat(padding));
+        let entry = entries::encode(&slug, &title);
+        let leaf = Leaf::live(slug.clone(), entries::KIND.into(), seq, &entry);
+        leaves.insert(slug, leaf);
+        stored.insert(Digest::of(&entry), entry.into());
+    }
+    let now = moment(stage.now, 0).wall.as_seconds();
+    let issued = Timestamp::from_seconds(*stage.dice.pick(&[0, now, u64::MAX])?);
+    let leaves = leaves.into_values().collect();
+    SignedCatalog::forge(key, (seq, base.head.digest()), issued, leaves, stored)
+}

@@ -1,0 +1,189 @@
+//! Merges a foreign head of the own publisher, as `kreisnetz_store::repair` does. A simulated county
+//! never moves to another machine, so higher epochs do not occur.
+
+use kreisnetz_catalog::{Head, Leaf, LeafTree, Merge, Revision};
+use kreisnetz_identity::{Digest, Signer, Timestamp, Verified};
+
+use super::Store;
+use crate::sim::cast::NodeId;
+use crate::sim::signed_catalog::SignedCatalog;
+
+/// What the caller has to store after a merge.
+#[derive(Debug)]
+pub(crate) enum Repair {
+    Unchanged,
+    /// The foreign catalog is the higher one, and nothing is added to it.
+    Adopted,
+    Signed(SignedCatalog),
+}
+
+impl Store {
+    /// Records an own head that this machine has signed or merged.
+    pub(crate) fn mark_merged(&mut self, head: Digest) {
+        self.merged.insert(head);
+    }
+
+    /// Whether a head is under the signer's delegation, and neither signed nor merged here.
+    pub(crate) fn is_unmerged(&self, signer: &Signer, head: &Verified<Head>) -> bool {
+        head.is_under(signer.delegation()) && !self.merged.contains(&head.digest())
+    }
+
+    /// Merges an [unmerged](Self::is_unmerged) catalog. Also returns the leaves that lost.
+    pub(crate) fn repair(
+        &mut self,
+        (county, signer): (NodeId, &Signer),
+        foreign: &SignedCatalog,
+        (now, seen_root): (Timestamp, Digest),
+    ) -> (Repair, Vec<Leaf>) {
+        self.mark_merged(foreign.head.digest());
+        let Some(own) = self.catalog(county) else {
+            return (Repair::Adopted, Vec::new());
+        };
+        let is_adopted = foreign.rank() > own.rank();
+        let winner = if is_adopted { foreign } else { own };
+        let merge = Merge::of((&own.head, &own.leaves), (&foreign.head, &foreign.leaves));
+        let sign = || {
+            let entries = foreign.entries.values().map(|entry| entry.to_vec());
+            let revision = Revision::merged(&winner.head, &merge, entries.collect()).ok()?;
+            let held = LeafTree::new(&own.leaves);
+            let update = revision.sign(signer, now, seen_root, &held, |digest| own.entry(digest));
+            Some(SignedCatalog::of(&update.ok()?, Some(own)))
+        };
+        let signed = (merge.leaves != winner.leaves).then(sign).flatten();
+        let result = &signed.as_ref().unwrap_or(winner).leaves;
+        let is_lost = |leaf: &&Leaf| {
+            let kept = result.iter().find(|kept| kept.slug() == leaf.slug());
+            kept.and_then(Leaf::entry) != leaf.entry()
+        };
+        let lost = own.leaves.iter().chain(&foreign.leaves).filter(is_lost);
+        let lost = lost.cloned().collect();
+        match signed {
+            Some(signed) => (Repair::Signed(signed), lost),
+            None if is_adopted => (Repair::Adopted, lost),
+            None => (Repair::Unchanged, lost),
+        }
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::collections::BTreeSet;
+    use std::sync::Arc;
+
+    use kreisnetz_catalog::{Delta, Ranked, Since, seen_root};
+    use kreisnetz_store::Publication;
+
+    use super::*;
+    use crate::sim::cast::Cast;
+    use crate::sim::clock::START;
+    use crate::sim::dice::Dice;
+    use crate::sim::entries;
+    use crate::sim::signed_catalog::Draft;
+    use crate::sim::store::InitialState;
+
+    const UELZEN: NodeId = NodeId(0);
+
+    /// One machine, with both kinds of store.
+    struct Machine {
+        simulated: Store,
+        real: kreisnetz_store::Store,
+    }
+
+    impl Machine {
+        fn publish(&mut self, signer: &Signer, dice: &mut Dice) {
+            let before = self.simulated.catalog(UELZEN).cloned();
+            let (leaves, title) = (
+                before.as_ref().map_or(&[][..], |own| &own.leaves),
+                dice.number().to_string(),
+            );
+            let changes = Vec::from_iter(entries::change(leaves, dice, &title, 200));
+            let publication = Publication {
+                changes: changes.clone(),
+                issued: START,
+                seen: Vec::new(),
+            };
+            kreisnetz_store::publish(&mut self.real, signer, publication).unwrap();
+            let draft = Draft {
+                changes,
+                issued: START,
+                seen_root: seen_root([]),
+            };
+            self.keep(SignedCatalog::sign(signer, before.as_deref(), draft).unwrap());
+        }
+
+        fn keep(&mut self, signed: SignedCatalog) {
+            self.simulated.mark_merged(signed.head.digest());
+            self.simulated.put(UELZEN, Arc::new(signed));
+        }
+
+        /// Returns whether a merge head was signed.
+        fn merge(&mut self, signer: &Signer, foreign: Arc<SignedCatalog>) -> bool {
+            let delta = Delta {
+                head: Verified::clone(&foreign.head),
+                since: Since::Nothing,
+                leaves: foreign.leaves.clone(),
+                entries: foreign
+                    .entries
+                    .values()
+                    .map(|entry| entry.to_vec())
+                    .collect(),
+            };
+            kreisnetz_store::repair(&mut self.real, signer, delta, START, Vec::new()).unwrap();
+            let (repair, lost) = if self.simulated.is_unmerged(signer, &foreign.head) {
+                self.simulated
+                    .repair((UELZEN, signer), &foreign, (START, seen_root([])))
+            } else {
+                (Repair::Unchanged, Vec::new())
+            };
+            let drafts = self.real.reader().lost_entries().unwrap();
+            let digests =
+                |leaves: &[Leaf]| BTreeSet::from_iter(leaves.iter().filter_map(Leaf::entry));
+            assert_eq!(digests(&drafts), digests(&lost));
+            let alarm = self.real.reader().foreign_heads().unwrap();
+            assert_eq!(
+                alarm.listed.first().map_or(0, |head| head.lost.len()),
+                lost.len()
+            );
+            self.real.acknowledge(alarm.count).unwrap();
+            self.real.forget_lost(&drafts).unwrap();
+            let is_signed = matches!(repair, Repair::Signed(_));
+            match repair {
+                Repair::Unchanged => {}
+                Repair::Adopted => self.simulated.put(UELZEN, foreign),
+                Repair::Signed(signed) => self.keep(signed),
+            }
+            is_signed
+        }
+    }
+
+    #[test]
+    fn merges_like_the_real_store() {
+        let (cast, folder) = (Cast::new(1).unwrap(), tempfile::tempdir().unwrap());
+        let signer = &cast.part(UELZEN).signer;
+        let mut machines = ["original", "copy"].map(|name| {
+            let mut real =
+                kreisnetz_store::Store::create(&folder.path().join(name), cast.network).unwrap();
+            real.put_identity(signer.identity()).unwrap();
+            real.set_own(&signer.publisher()).unwrap();
+            let simulated = Store::new(InitialState::new(&cast, Vec::new()), UELZEN);
+            Machine { simulated, real }
+        });
+        let (mut dice, mut merges) = (Dice::of(1, "forks"), 0);
+        for _ in 0..80 {
+            machines.rotate_left(usize::from(dice.below(2) == 0));
+            let [machine, other] = &mut machines;
+            match other
+                .simulated
+                .catalog(UELZEN)
+                .filter(|_| dice.below(3) == 0)
+            {
+                Some(foreign) => merges += usize::from(machine.merge(signer, Arc::clone(foreign))),
+                None => machine.publish(signer, &mut dice),
+            }
+            let real = machine.real.reader().head_of(signer.identity()).unwrap();
+            assert_eq!(real.map(|head| head.rank()), machine.simulated.rank(UELZEN));
+        }
+        assert!(merges > 0);
+    }
+}

@@ -1,0 +1,154 @@
+//! Thieves of current keys, guests with former keys, and the recovery from a theft.
+
+use std::sync::Arc;
+
+use kreisnetz_catalog::seen_root;
+use kreisnetz_identity::next_epoch;
+use kreisnetz_protocol::{Input, NodeOwners};
+
+use super::{World, place};
+use crate::sim::cast::NodeId;
+use crate::sim::clock::{Micros, SECOND, moment};
+use crate::sim::dice::Dice;
+use crate::sim::entries;
+use crate::sim::event::Event;
+use crate::sim::hostile::Forger;
+use crate::sim::invariants::Invariant;
+use crate::sim::signed_catalog::{Draft, SignedCatalog};
+use crate::sim::store::{InitialState, Store};
+
+/// Guests escape bans by taking a new peer id, on average after so many of their ticks.
+const TICKS_PER_PEER_ID: u64 = 160;
+/// Guests begin after all nodes have started.
+const GUESTS_FROM: Micros = SECOND;
+
+impl World {
+    pub(super) fn plan_forgers(&mut self, dice: &mut Dice) {
+        let (cast, mut from) = (Arc::clone(&self.cast), GUESTS_FROM);
+        if let Some((theft, (copy, node))) = self.scenario.theft.clone().zip(cast.copies().next()) {
+            from = theft.at_s * SECOND;
+            self.plan(from, Event::Copy { copy });
+            self.plan(from, Event::Act { node: copy });
+            let (earliest, latest) = theft.recover_s;
+            let at = dice.between((earliest * SECOND, latest * SECOND));
+            self.plan(at, Event::Recover { node });
+        }
+        for node in cast.all().filter(|node| cast.is_guest(*node)) {
+            self.plan(from, Event::Act { node });
+        }
+    }
+
+    /// Empties the stores of the newcomers. Half of them keep their own catalog.
+    pub(super) fn empty_newcomers(&mut self, dice: &mut Dice) {
+        for node in (0..self.scenario.newcomers).map(NodeId::of) {
+            let own = self.node(node).store.catalog(node).cloned();
+            let mut store = Store::new(InitialState::new(&self.cast, Vec::new()), node);
+            if let Some(own) = own.filter(|_| dice.below(2) == 0) {
+                store.mark_merged(own.head.digest());
+                store.put(node, own);
+            }
+            self.replace_store(node, store);
+            self.node_mut(node).is_informed = false;
+        }
+    }
+
+    /// Returns the behaviour of a guest or a thief.
+    pub(super) fn forger(&self) -> Forger {
+        let cast = &self.cast;
+        let counties = self.honest().map(|node| cast.part(node));
+        let former = counties.flat_map(|part| &part.former);
+        let stolen = cast.copies().map(|(_, county)| &cast.part(county).signer);
+        Forger::new(former.chain(stolen).cloned().collect())
+    }
+
+    pub(super) fn maybe_change_peer_id(&mut self, node: NodeId) {
+        if self.cast.is_guest(node) && self.chance.hostile.below(TICKS_PER_PEER_ID) == 0 {
+            self.restart_with_new_peer_id(node);
+        }
+    }
+
+    fn restart_with_new_peer_id(&mut self, node: NodeId) {
+        self.end(node);
+        self.node_mut(node).peer_id = self.node(node).peer_id.rekeyed();
+        self.start(node);
+        self.dial_anchors(node);
+    }
+
+    /// Signs a new catalog under a new epoch, and restarts with a new transport key. As with the
+    /// real command, no running engine sees the signing, so peers must find the head by comparing.
+    pub(super) fn recover(&mut self, node: NodeId) {
+        let now = moment(self.now, self.node(node).skew).wall;
+        let known = self.node(node).store.rank(node).map(|rank| rank.epoch);
+        let Ok(signer) = self.cast.part(node).delegate(next_epoch(now, known)) else {
+            return;
+        };
+        let draft = Draft {
+            changes: entries::first(self.scenario.entries),
+            issued: now,
+            seen_root: seen_root([]),
+        };
+        let Ok(recovered) = SignedCatalog::sign(&signer, None, draft) else {
+            return;
+        };
+        self.end(node);
+        self.node_mut(node).signer = Some(signer);
+        let recovered = self.library.add(recovered);
+        self.agreement.signed(node, recovered.rank());
+        self.agreement.disturbed(self.now);
+        self.checker.acknowledge(node, recovered.rank());
+        self.keep(node, node, recovered);
+        self.restart_with_new_peer_id(node);
+    }
+
+    /// Returns the owners of peers. A node learns a county's new peer id from its recovered catalog.
+    pub(super) fn owners_known_to(&self, node: NodeId) -> NodeOwners<NodeId> {
+        if self.scenario.theft.is_none() {
+            return self.cast.owners.clone();
+        }
+        self.cast.owners_with(|county| {
+            let held = self.node(node).store.rank(county);
+            if held.is_some_and(|held| held.epoch > self.cast.part(county).signer.epoch()) {
+                county.rekeyed()
+            } else {
+                county
+            }
+        })
+    }
+
+    pub(super) fn update_owners(&mut self, node: NodeId) {
+        if self.scenario.theft.is_some() {
+            let owners = self.owners_known_to(node);
+            self.tell(node, Input::OwnersChanged { owners });
+        }
+    }
+
+    /// Starts the time within which a newcomer must catch up with an honest peer.
+    pub(super) fn note_met(&mut self, node: NodeId, peer: NodeId) {
+        let peer = self.node(peer);
+        if !self.node(node).is_informed && peer.is_informed && !peer.is_suspect {
+            let at = self.now + self.scenario.hold.informed_s * SECOND;
+            self.plan(at, Event::Informed { node });
+        }
+    }
+
+    pub(super) fn informed(&mut self, node: NodeId) {
+        self.node_mut(node).is_informed = true;
+        for publisher in self.cast.all() {
+            self.check_epoch(node, publisher);
+        }
+    }
+
+    /// Checks that a node does not show a catalog of a former key. Its own must never be one.
+    pub(super) fn check_epoch(&mut self, node: NodeId, publisher: NodeId) {
+        let held = self.node(node).store.rank(publisher);
+        let current = self.cast.part(publisher).signer.epoch();
+        if let Some(held) = held.filter(|held| held.epoch < current)
+            && (self.node(node).is_informed || node == publisher)
+        {
+            let name = self.cast.name(publisher);
+            let what = format!("it shows epoch {} of {name}, not {current}", held.epoch);
+            let place = place(&self.cast, node, self.now);
+            self.checker.violated(Invariant::FormerKey, place, what);
+        }
+    }
+}

@@ -1,0 +1,196 @@
+//! The storage thread of a node: stores pulled catalogs, and merges those of its own publisher.
+
+use std::sync::Arc;
+
+use kreisnetz_catalog::{BadCatalog, Delta, Head, Ranked, Since};
+use kreisnetz_identity::{Signer, Verified};
+use kreisnetz_protocol::{Input, StoreOutcome};
+
+use super::{World, place};
+use crate::sim::cast::NodeId;
+use crate::sim::clock::{Micros, moment};
+use crate::sim::signed_catalog::SignedCatalog;
+use crate::sim::store::Repair;
+
+impl World {
+    /// Returns when the one thread of a node's store has made durable what is given to it now.
+    pub(super) fn when_durable(&mut self, node: NodeId) -> Micros {
+        let takes = self.chance.stores.between(self.scenario.links.store());
+        let node = &mut self.nodes[node.index()];
+        node.disk_free = node.disk_free.max(self.now) + takes;
+        node.disk_free
+    }
+
+    pub(super) fn examined(
+        &mut self,
+        node: NodeId,
+        run: u32,
+        peer: NodeId,
+        head: Box<Verified<Head>>,
+    ) {
+        if !self.is_running(node, run) {
+            return;
+        }
+        let (store, signer) = (&self.node(node).store, self.node(node).signer.as_ref());
+        let publisher = self.cast.number(&head.publisher);
+        let conflict = publisher.and_then(|publisher| store.find_conflict(publisher, &head));
+        let input = Input::Examined {
+            peer,
+            conflict: conflict.map(Box::new),
+            is_unmerged: signer.is_some_and(|signer| store.is_unmerged(signer, &head)),
+            head,
+        };
+        self.tell(node, input);
+    }
+
+    /// A transaction ends: the catalog is verified and durable, or it is refused.
+    pub(super) fn commit(&mut self, node: NodeId, run: u32, delta: Delta) {
+        let publisher = delta.head.publisher;
+        let number = self.cast.number(&publisher);
+        let Some(number) = number.filter(|_| self.is_running(node, run)) else {
+            return;
+        };
+        let losers = self.node(node).store.loser_digests(number);
+        let signer = self.node(node).signer.clone();
+        let outcome = match signer.filter(|signer| signer.publisher() == publisher) {
+            Some(signer) => self.repair(node, &signer, delta),
+            None => self.store(node, number, delta),
+        };
+        if self.burns_down(node) {
+            return;
+        }
+        self.tell(node, Input::Stored { publisher, outcome });
+        if self.node(node).store.loser_digests(number) != losers {
+            let heads = self.node(node).store.losers();
+            self.tell(node, Input::Losers { heads });
+        }
+        self.update_owners(node);
+    }
+
+    /// As [`Self::commit`], for a losing catalog that a peer has offered.
+    pub(super) fn merge(&mut self, node: NodeId, run: u32, delta: Delta) {
+        let signer = self.node(node).signer.clone();
+        let Some(signer) = signer.filter(|_| self.is_running(node, run)) else {
+            return;
+        };
+        self.counts.losers_pulled += 1;
+        let outcome = self.repair(node, &signer, delta);
+        if !self.burns_down(node) {
+            self.tell(node, Input::Merged { outcome });
+        }
+    }
+
+    fn store(&mut self, node: NodeId, publisher: NodeId, delta: Delta) -> StoreOutcome {
+        if self.node(node).store.rank(publisher) >= Some(delta.head.rank()) {
+            return StoreOutcome::Superseded;
+        }
+        let catalog = match self.verify(node, publisher, delta) {
+            Ok(catalog) => catalog,
+            Err(outcome) => return *outcome,
+        };
+        if self.keeps_losers() {
+            self.node_mut(node)
+                .store
+                .keep_if_forked(publisher, &catalog);
+        }
+        let head = Verified::clone(&catalog.head);
+        self.keep(node, publisher, catalog);
+        StoreOutcome::Stored(head)
+    }
+
+    fn keeps_losers(&self) -> bool {
+        #[cfg(test)]
+        if self.fault == Some(super::Fault::KeepsNoLosers) {
+            return false;
+        }
+        true
+    }
+
+    fn repair(&mut self, node: NodeId, signer: &Signer, delta: Delta) -> StoreOutcome {
+        let county = self.cast.original(node);
+        if !self.node(node).store.is_unmerged(signer, &delta.head) {
+            return StoreOutcome::Superseded;
+        }
+        let foreign = match self.verify(node, county, delta) {
+            Ok(foreign) => foreign,
+            Err(outcome) => return *outcome,
+        };
+        let now = moment(self.now, self.node(node).skew).wall;
+        let claims = (now, self.seen_root(node));
+        let store = &mut self.node_mut(node).store;
+        let (repair, lost) = store.repair((county, signer), &foreign, claims);
+        self.acknowledged.reported(county, &lost);
+        match repair {
+            Repair::Unchanged => StoreOutcome::Superseded,
+            Repair::Adopted => {
+                let head = Verified::clone(&foreign.head);
+                self.keep(node, county, foreign);
+                StoreOutcome::Stored(head)
+            }
+            Repair::Signed(signed) => {
+                self.counts.merges += 1;
+                StoreOutcome::Repaired(Verified::clone(&self.keep_signed(node, signed).head))
+            }
+        }
+    }
+
+    fn verify(
+        &mut self,
+        node: NodeId,
+        publisher: NodeId,
+        delta: Delta,
+    ) -> Result<Arc<SignedCatalog>, Box<StoreOutcome>> {
+        let is_partial = delta.since != Since::Nothing;
+        let held = self.nodes[node.index()].store.catalog(publisher);
+        self.library.apply(delta, held).map_err(|error| {
+            Box::new(match error {
+                BadCatalog::Root if is_partial => StoreOutcome::RootMismatch,
+                _ => StoreOutcome::BadCatalog,
+            })
+        })
+    }
+
+    /// Makes a higher catalog durable on a node, and checks and counts that.
+    pub(super) fn keep(&mut self, node: NodeId, publisher: NodeId, catalog: Arc<SignedCatalog>) {
+        let (before, rank) = (self.node(node).store.rank(publisher), catalog.rank());
+        self.checker
+            .moves_on(place(&self.cast, node, self.now), publisher, before, rank);
+        self.node_mut(node)
+            .store
+            .put(publisher, Arc::clone(&catalog));
+        self.read_vouches(node, publisher, &catalog);
+        if self.node(node).is_suspect || self.cast.is_copy(node) {
+            return;
+        }
+        self.check_epoch(node, publisher);
+        self.counts.forgeries_stored += u64::from(catalog.is_forged);
+        if !self.cast.is_false(publisher) {
+            // A hostile publisher also signs outside of its store.
+            if self.node(publisher).is_suspect {
+                self.agreement.signed(publisher, rank);
+            }
+            if let Some(before) = before {
+                self.agreement.lost(publisher, before);
+            }
+            self.agreement.stored(node, publisher, rank, self.now);
+        }
+        if let Some(recall) = self
+            .recall
+            .as_mut()
+            .filter(|recall| recall.publisher == publisher)
+        {
+            recall.stored(node, rank.seq, self.now);
+        }
+        if publisher != node {
+            let before = before.map_or(0, |before| before.seq);
+            self.propagation
+                .stored(publisher, before, rank.seq, self.now);
+        }
+    }
+
+    pub(super) fn note_activity(&mut self, node: NodeId, what: &'static str) {
+        if !self.node(node).is_suspect {
+            self.last_activity = Some((self.now, node, what));
+        }
+    }
+}
