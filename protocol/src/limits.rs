@@ -51,7 +51,7 @@ pub const PLAIN_LIST_MAX: usize = 500;
 pub const EXAMINATIONS_PER_MINUTE: u32 = 60;
 /// Addresses at which a node is dialled back at most.
 pub const DIALLED_BACK_MAX: usize = 8;
-/// Bytes of a witness at most.
+/// Maximum size of a witness in bytes.
 pub const WITNESS_BYTES_MAX: usize = 4 * 1024;
 /// Small questions (conflicts, offers, witnesses, its clock, inceptions of strangers) under way with
 /// one peer at most, whichever part of the engine asks them.
@@ -130,7 +130,7 @@ pub const RECOVERY_FALLBACKS: u32 = 5;
 pub const FALLBACK_PEERS: usize = 3;
 /// Bytes of entries on their way in at the same time, above which no further pull begins.
 pub const PULL_BYTES_IN_FLIGHT: u64 = 32 * 1024 * 1024;
-/// Verdicts that are remembered at most, accept and reject alike.
+/// Maximum number of cached gossip verdicts.
 pub const VERDICTS_MAX: usize = 8_192;
 /// Peers whose session the engine keeps at most, those that left included.
 pub const PEERS_MAX: usize = 1_024;

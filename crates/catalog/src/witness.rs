@@ -12,7 +12,7 @@ use crate::{
     FrontierItem, Head, HeadError, HeadRefused, InclusionPath, parse_head, seen_root, verify_head,
 };
 
-/// Bytes of a witness at most; one in a full network of 16,384 publishers has about 1.3 KiB.
+/// Maximum size of a witness in bytes. With 16,384 publishers, a witness takes about 1.3 KiB.
 pub const WITNESS_BYTES_MAX: usize = 4 * 1024;
 
 /// CBOR `[head, item, index, size, [hashes]]` as received: whose word it claims to be, and about

@@ -63,7 +63,7 @@ impl SecretScreen {
 
     fn open(&self) -> Result<Terminal, Failure> {
         let open = |device| File::options().read(true).write(true).open(device).ok();
-        // A regular file of this name would keep what is written.
+        // A regular file at this path would persist the secret.
         let file = self
             .device
             .as_ref()

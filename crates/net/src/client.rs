@@ -1,8 +1,8 @@
 //! A client that sends requests to one node under a throwaway identity: for `recover`, and for a node
 //! whose own identity may be banned.
 //!
-//! It accepts whoever answers at an address. Its callers verify signatures, and the peer id that
-//! they know may be outdated.
+//! It does not check the remote peer id, because the known one may be outdated. Callers verify the
+//! signatures of what they receive.
 
 use std::io;
 use std::time::Duration;

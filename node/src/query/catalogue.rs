@@ -69,8 +69,8 @@ fn named<T: Copy + Default>(
 }
 
 impl QueryView {
-    /// Returns the catalogues that are searched here, or those asked for, as triples. Entries that
-    /// break a rule stay out, as they do in search; so does what is recalled.
+    /// Returns the catalogues that are searched here, or those asked for, as triples. Invalid and
+    /// recalled entries are excluded.
     ///
     /// # Errors
     ///

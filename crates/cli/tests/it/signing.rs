@@ -1,4 +1,4 @@
-//! When a node signs, and what people are asked first.
+//! Tests the preconditions for signing and the confirmation prompts.
 
 use std::io::Write;
 use std::process::Stdio;

@@ -182,7 +182,7 @@ impl World {
         points: u32,
         reason: &'static str,
     ) {
-        // Guests and thieves ban nobody.
+        // Only nodes with a signer apply bans; simulated guests and thieves have none.
         if self.node(node).signer.is_none() {
             return;
         }
