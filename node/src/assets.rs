@@ -7,6 +7,7 @@
 
 mod answer;
 mod copies;
+mod erasure;
 mod fetch;
 mod holders;
 mod housekeeping;
@@ -15,15 +16,16 @@ mod own;
 mod serving;
 mod session;
 mod sightings;
+mod spare;
+mod stewardship;
 mod withheld;
 
-pub(crate) use copies::Copies;
 pub(crate) use fetch::Chosen;
 pub(crate) use own::OwnFiles;
 pub(crate) use serving::FileServing;
 pub(crate) use sightings::{Sighting, unconfirmed};
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -31,7 +33,6 @@ use kreisnetz_blobs::{BlobStore, KeepError, Limits, Promised, Reserve, WriteErro
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::NetworkHandle;
-use kreisnetz_net::peer_address::Contact;
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
@@ -40,18 +41,24 @@ use crate::derived::Subject;
 use crate::home::Home;
 use crate::network::address_book::AddressBook;
 use crate::storage::{StorageHandle, StoreView};
+use crate::system::clock::Clock;
 
 /// An asset with the list of files that its entry promises.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct AssetFiles {
+pub(crate) struct AssetFiles {
     pub(crate) subject: Subject,
     pub(crate) promised: Promised,
 }
 
 impl AssetFiles {
-    /// Reads what an entry of a publisher says; nothing where it is no asset, or one without files.
+    /// Returns the publisher and the manifest, from which the stewards follow.
+    const fn key(&self) -> (PublisherId, Digest) {
+        (self.subject.0, self.promised.digest)
+    }
+
+    /// Reads what an entry of a publisher says; `None` if it has no files.
     pub(crate) fn of(publisher: PublisherId, entry: &Entry) -> Option<Self> {
-        let summary = entry.asset()?.manifest()?;
+        let summary = entry.manifest()?;
         let promised = Promised {
             digest: summary.digest(),
             bytes: summary.bytes(),
@@ -105,13 +112,18 @@ pub(crate) struct Assets {
     net: NetworkHandle,
     store_view: StoreView,
     book: AddressBook,
-    /// Where the network file says that founders are reached.
-    founders: Arc<Vec<(PublisherId, Contact)>>,
-    copies: Copies,
+    storage: StorageHandle,
+    clock: Clock,
+    stewardship: Arc<Mutex<stewardship::Stewardship>>,
+    /// Notified when an audit changes the stewards of an asset.
+    substituted: Arc<Notify>,
+    spare: spare::Spare,
     withheld: withheld::Shared,
     sightings: sightings::Sightings,
     /// Notified when a fetch finds a false checksum, so that its files are deleted.
     rejected: Arc<Notify>,
+    /// Notified when files of a blocked entry are on disk.
+    blocked: Arc<Notify>,
     /// When the node started.
     started: Instant,
 }
@@ -122,20 +134,23 @@ impl Assets {
         net: NetworkHandle,
         store_view: StoreView,
         book: AddressBook,
-        founders: Vec<(PublisherId, Contact)>,
         withheld: withheld::Shared,
-        storage: StorageHandle,
+        (storage, clock): (StorageHandle, Clock),
     ) -> Self {
         Self {
-            sightings: sightings::Sightings::new(store_view.reader.clone(), storage),
+            sightings: sightings::Sightings::new(store_view.reader.clone(), storage.clone()),
             store,
             net,
             store_view,
             book,
-            founders: Arc::new(founders),
-            copies: Copies::default(),
+            storage,
+            clock,
+            stewardship: Arc::default(),
+            substituted: Arc::default(),
+            spare: spare::Spare::default(),
             withheld,
             rejected: Arc::default(),
+            blocked: Arc::default(),
             started: Instant::now(),
         }
     }
@@ -144,17 +159,18 @@ impl Assets {
         &self.store
     }
 
-    /// Returns who has the files of own assets.
-    pub(crate) fn copies(&self) -> &Copies {
-        &self.copies
+    fn stewardship(&self) -> MutexGuard<'_, stewardship::Stewardship> {
+        self.stewardship
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-/// Fetches what this node should hold, and brings its own files to their stewards, until it is told
-/// to stop.
+/// Fetches what this node should hold and audits the copies of others, until `stop` is cancelled.
 pub(crate) async fn work(assets: Assets, is_steward: bool, stop: CancellationToken) {
     tokio::select! {
-        () = copies::bring_to_stewards(assets.clone()) => {}
+        () = copies::audit(assets.clone()) => {}
+        () = erasure::withhold_at_once(assets.clone()) => {}
         () = housekeeping::keep_house(assets, is_steward, stop) => {}
     }
 }

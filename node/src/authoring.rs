@@ -15,11 +15,13 @@ mod draft_context;
 pub mod drafts;
 mod files;
 mod lost_entries;
+mod missing_drafts;
 mod node_entry;
 mod plan;
 mod problems;
 mod publish;
 pub mod skipped_drafts;
+mod take_over;
 #[cfg(test)]
 mod tests;
 mod vouch;
@@ -31,7 +33,7 @@ pub use announce::{Announce, NoNetwork};
 pub(crate) use draft_context::DraftContext;
 pub(crate) use files::FileLister;
 pub use lost_entries::save_lost_entries;
-pub(crate) use lost_entries::to_draft;
+pub(crate) use missing_drafts::write_missing_drafts;
 
 use std::path::PathBuf;
 use std::sync::Arc;

@@ -76,9 +76,10 @@ pub fn perform(loaded: &Loaded, request: BackupRequest) -> Result<BackupData, Fa
             target,
             now,
         } => create::create(loaded, &slug, catalog, &target, now),
-        BackupRequest::Verify { file } => {
-            rehearse::rehearse(loaded, &verify(&file)?.require_signed()?)
-        }
+        BackupRequest::Verify { file } => rehearse::rehearse(
+            loaded,
+            &verify(&file)?.require_signed()?.require_complete()?,
+        ),
         BackupRequest::Restore {
             file,
             replace,
@@ -92,7 +93,13 @@ pub fn perform(loaded: &Loaded, request: BackupRequest) -> Result<BackupData, Fa
             } else {
                 backup.require_signed()?
             };
-            restore::restore(loaded.home(), &backup, replace, dry_run, now)
+            restore::restore(
+                loaded.home(),
+                &backup.require_complete()?,
+                replace,
+                dry_run,
+                now,
+            )
         }
     }
 }

@@ -10,6 +10,7 @@ mod announcer;
 mod copy_expiry;
 mod dial_back;
 mod disk;
+mod erasure;
 mod forks;
 mod isolation;
 mod log;
@@ -26,6 +27,8 @@ mod settings;
 mod signals;
 mod status_line;
 pub mod storing;
+mod sweeping;
+mod take_over;
 mod watchdog;
 
 pub use log::{Verbosity, as_journal_error};
@@ -39,7 +42,7 @@ use std::time::Duration;
 use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::Part;
-use kreisnetz_catalog::NetworkFile;
+use kreisnetz_catalog::Chain;
 use kreisnetz_entries::ThisNode;
 use kreisnetz_identity::{Delegation, KeyRole, PublisherId, Signed};
 use kreisnetz_net::addresses::AddressSource;
@@ -62,13 +65,13 @@ use crate::config::{Config, Loaded, Web};
 use crate::daemon::service::Node;
 use crate::home::proposals::ProposalFolder;
 use crate::home::store_copy::StoreCopy;
-use crate::home::{Home, HomeLock, Room, io_failure, peer_id, read_key, read_text};
+use crate::home::{Home, HomeLock, Room, charter_file, io_failure, peer_id, read_key, read_text};
 use crate::http::control::{self, Sockets};
 use crate::http::metrics;
 use crate::http::portal::{self, Hosts};
 use crate::http::socket;
-use crate::network::address_book::AddressBook;
-use crate::network::{founding, policy};
+use crate::network::address_book::{AddressBook, follow_silence};
+use crate::network::policy;
 use crate::storage::{self, StorageHandle, StoreView};
 use crate::system::clock::Clock;
 use crate::system::entropy::Entropy;
@@ -150,16 +153,13 @@ async fn serve(
     ));
     drop(tokio::spawn(signals::limit_end(stop.clone())));
     let clock = Clock::of_environment()?;
-    let network = founding::configured(&home, &loaded.config)?;
+    let charter = charter_file::of_home(&home)?;
     let policy = policy::read(&policy::path(&home, &loaded.config))?;
-    let open = || storage::open(&home, &network, policy.clone(), clock);
+    let open = || storage::open(&home, Arc::clone(&charter), policy.clone(), clock);
     let Some((storage, store_view)) = after_readers(&home, &stop, open)? else {
         return Ok(());
     };
     home.note_credential();
-    store_view
-        .index()
-        .set_stale_after(loaded.config.search.stale_after.duration());
     let identity = Arc::clone(storage.identity());
     let delegation = storage.delegation().clone();
     let (handle, thread) = storage.start()?;
@@ -170,19 +170,13 @@ async fn serve(
     };
 
     let (jobs, queue) = mpsc::channel(STORE_JOBS_MAX);
-    let book = AddressBook::new(
-        stored.store_view.clone(),
-        founders(&network)
-            .into_iter()
-            .map(|(founder, contact)| (founder, contact.peer())),
-    );
+    let book = AddressBook::new(stored.store_view.clone());
     let files = assets::open_store(&home, &loaded.config.assets)?;
     let serving = FileServing::new(Arc::clone(&files), loaded.config.assets.upload_rate.bytes());
     let withheld = serving.withheld();
     let mut engine = driver_settings(
         &loaded.config,
         &home,
-        &network,
         (&stored.store_view, &book),
         (clock, delegation),
         (jobs, serving),
@@ -208,10 +202,11 @@ async fn serve(
         Some(path) => Some(socket::open(path, "web.proposals", socket::GROUP_MODE).await?),
         None => None,
     };
-    let proposals = ProposalFolder::among(&home.resolve(&loaded.config.node.drafts));
+    let drafts = home.resolve(&loaded.config.node.drafts);
+    let proposals = ProposalFolder::among(&drafts);
     let hosts = Hosts::new(&loaded.config.web.allowed_hosts);
     let figures = listen_for_figures(&loaded.config, &home).await?;
-    tracing::info!(event = "started", publisher = %identity.publisher(), network = network.name(), "the node is up");
+    tracing::info!(event = "started", publisher = %identity.publisher(), network = charter.name, "the node is up");
 
     let requests = usize::try_from(loaded.config.control.requests).unwrap_or(1);
     let assets = Assets::new(
@@ -219,14 +214,13 @@ async fn serve(
         net.clone(),
         stored.store_view.clone(),
         book.clone(),
-        founders(&network),
         withheld,
-        stored.handle.clone(),
+        (stored.handle.clone(), clock),
     );
     let (announcer, announcing) = Announcer::new(
         net.clone(),
         book.clone(),
-        assets.copies().clone(),
+        stored.store_view.clone(),
         stop.clone(),
     );
     let is_steward = loaded.config.assets.steward;
@@ -243,7 +237,6 @@ async fn serve(
     let node = Node::new(
         Arc::clone(&settings),
         home.clone(),
-        network,
         &stored,
         carriers,
         clock,
@@ -267,10 +260,19 @@ async fn serve(
     });
     parts.require("storing", storing::keep(queue, stored.handle.clone()));
     parts.require("announcing", announcing);
+    parts.require_until_stop("silence", follow_silence(book.clone(), net.clone(), clock));
     parts.require_until_stop("isolation", isolation.watch());
     parts.require_until_stop(
         "losers",
         forks::offer_losers(stored.store_view.clone(), net.clone()),
+    );
+    parts.require_until_stop(
+        "sweeping",
+        sweeping::run(
+            stored.handle.clone(),
+            stored.store_view.clone(),
+            net.clone(),
+        ),
     );
     parts.require_until_stop(
         "lost_entries",
@@ -300,6 +302,10 @@ async fn serve(
     parts.require(
         "proposal_expiry",
         proposal_expiry::run(proposals, clock, stop.clone()),
+    );
+    parts.require_until_stop(
+        "erasure",
+        erasure::run(drafts, home.conflicts(), stored.store_view.clone(), clock),
     );
     parts.require(
         "copy_expiry",
@@ -342,9 +348,11 @@ async fn serve(
     parts.keep(Part::Files, assets, move |assets, stop| {
         assets::work(assets, is_steward, stop)
     });
-    parts.keep(Part::Addresses, (book, net.clone()), |(book, net), stop| {
-        crate::network::address_book::follow(book, net, stop)
-    });
+    parts.keep(
+        Part::Addresses,
+        (book, net.clone(), charter),
+        |(book, net, charter), stop| crate::network::address_book::follow(book, net, charter, stop),
+    );
     let admitting = (
         stored.store_view.clone(),
         stored.handle.clone(),
@@ -359,7 +367,7 @@ async fn serve(
     parts.keep(
         Part::Admission,
         (admitting, rules),
-        move |(admitting, rules), stop| admission::follow(admitting, rules, clock, stop),
+        |(admitting, rules), stop| admission::follow(admitting, rules, stop),
     );
     parts.keep(
         Part::PeerMemory,
@@ -387,7 +395,7 @@ async fn serve(
     });
     drop(starting);
     notifier.ready();
-    let told = (log, net, stored.store_view.clone(), notifier.clone());
+    let told = (log, net, notifier.clone());
     let with = (settings, reload, told);
     parts.keep(Part::Settings, with, |(settings, reload, told), stop| {
         settings::follow(settings, reload, told, stop)
@@ -514,7 +522,6 @@ async fn finish(parts: &Parts, stored: Stored) -> Result<(), Failure> {
 fn driver_settings(
     config: &Config,
     home: &Home,
-    network: &NetworkFile,
     (store_view, book): (&StoreView, &AddressBook),
     (clock, delegation): (Clock, Signed<Delegation>),
     (store, files): (mpsc::Sender<kreisnetz_net::storing::StoreJob>, FileServing),
@@ -522,6 +529,7 @@ fn driver_settings(
     let mut entropy = Entropy::system()?;
     let derived = store_view.derived();
     let membership = store_view.membership();
+    let network = membership.charter.network();
     let identities = derived
         .publishers
         .values()
@@ -535,9 +543,9 @@ fn driver_settings(
         .publishers
         .values()
         .filter_map(|known| known.conflict.as_deref().cloned());
-    let knowledge = Knowledge::new(network.id(), identities, heads, conflicts);
+    let knowledge = Knowledge::new(network, identities, heads, conflicts);
     let key = read_key(&home.transport_key(), KeyRole::Transport)?;
-    let mut engine = EngineConfig::new(network.id(), Some(delegation), entropy.next_u64());
+    let mut engine = EngineConfig::new(network, Some(delegation), entropy.next_u64());
     engine.reconcile_every_ms =
         u64::try_from(config.replication.reconcile_every.duration().as_millis())
             .unwrap_or(engine.reconcile_every_ms);
@@ -556,13 +564,14 @@ fn driver_settings(
             connections_in: config.network.connections_in,
             connections_out: config.network.connections_out,
             memory_bytes_max: MEMORY_BYTES_MAX,
-            topic: gossip::topic(&network.id()),
+            topic: gossip::topic(&network),
         },
         engine,
         admission: Arc::new(membership.admission.clone()),
+        charter: Arc::clone(&membership.charter),
         owners: book.owners(&membership),
         knowledge,
-        contacts: contacts(config, network, book)?,
+        contacts: contacts(config, &membership.charter, book)?,
         memory: network_memory::read(store_view),
         wall: kreisnetz_net::clock::Clock::new(move || {
             Duration::from_secs(clock.now().as_seconds())
@@ -596,7 +605,7 @@ fn https_settings(config: &Config) -> Result<Option<HttpsSettings>, Failure> {
 /// Returns where peers may be reached, by who says so: local files, and the `node` entries held.
 fn contacts(
     config: &Config,
-    network: &NetworkFile,
+    charter: &Chain,
     book: &AddressBook,
 ) -> Result<BTreeMap<AddressSource, Vec<Contact>>, Failure> {
     let read = |key: &str, address: &String| {
@@ -609,13 +618,6 @@ fn contacts(
         };
         Contact::parse(address).map_err(wrong)
     };
-    let founders = network
-        .founders()
-        .iter()
-        .flat_map(|founder| &founder.addresses);
-    let founders: Result<_, _> = founders
-        .map(|address| read("network.toml: addresses", address))
-        .collect();
     let settings: Result<_, _> = config
         .network
         .bootstrap
@@ -625,26 +627,11 @@ fn contacts(
     Ok(BTreeMap::from([
         (AddressSource::Settings, settings?),
         (AddressSource::Entry, book.contacts()),
-        (AddressSource::NetworkFile, founders?),
+        (
+            AddressSource::Charter,
+            AddressBook::charter_contacts(charter),
+        ),
     ]))
-}
-
-/// Returns where the network file says that founders are reached; what is no address there ended
-/// the start before.
-fn founders(network: &NetworkFile) -> Vec<(kreisnetz_identity::PublisherId, Contact)> {
-    let contacts = |founder: &kreisnetz_catalog::Founder| {
-        let contacts = Contact::merged(
-            founder
-                .addresses
-                .iter()
-                .filter_map(|address| Contact::parse(address).ok()),
-        );
-        contacts
-            .into_iter()
-            .map(|contact| (founder.publisher, contact))
-            .collect::<Vec<_>>()
-    };
-    network.founders().iter().flat_map(contacts).collect()
 }
 
 fn parsed<T: std::str::FromStr>(key: &str, texts: &[String]) -> Result<Vec<T>, Failure>

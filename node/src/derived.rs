@@ -4,8 +4,11 @@
 //! rebuilt from the store at each start and never written to disk. [`MembershipView`] says which
 //! publishers belong to the network.
 
+mod admission;
 mod adoptions;
+pub(crate) mod copies;
 mod effort;
+pub(crate) mod erasure;
 pub(crate) mod evidence;
 pub(crate) mod follow;
 mod judgements;
@@ -14,24 +17,24 @@ pub(crate) mod links;
 mod membership;
 pub(crate) mod mirrors;
 mod naming;
-mod own_slug;
 mod postdated;
 pub(crate) mod recalls;
 mod received;
 mod repositories;
 mod state;
+mod succession;
 mod suggestions;
 mod vouches;
 
 pub use adoptions::{Adoption, AdoptionClass, Ledger, Subject};
 pub use effort::Effort;
+pub use erasure::is_erasure;
 pub(crate) use evidence::evidence;
 pub(crate) use follow::derive;
 pub use judgements::{Client, Judgement, Judgements};
 pub use known_publisher::{KnownPublisher, SILENT_AFTER_SECONDS};
 pub use membership::MembershipView;
 pub use naming::NamingError;
-pub use own_slug::own_slug;
 pub(crate) use postdated::Postdated;
 pub use recalls::RECALL;
 pub(crate) use recalls::{in_use, recalled};
@@ -39,5 +42,6 @@ pub use received::{RECEIVED_MAX, Received};
 pub use repositories::Repositories;
 pub(crate) use repositories::Repository;
 pub use state::Derived;
+pub use succession::Succession;
 pub(crate) use suggestions::Suggester;
 pub use vouches::Vouches;

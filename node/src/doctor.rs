@@ -24,8 +24,7 @@ use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId};
 
 use crate::config::Loaded;
-use crate::home::{Home, peer_id, read_key};
-use crate::network::founding;
+use crate::home::{Home, charter_file, peer_id, read_key};
 
 /// The port of web servers.
 const PORT_HTTPS: u16 = 443;
@@ -52,7 +51,7 @@ impl Target {
         Some(Self { address, peer })
     }
 
-    /// Reads what a person names: a network file, a multiaddress, an IP with a port, which is tried
+    /// Reads what a person names: a charter file, a multiaddress, an IP with a port, which is tried
     /// over TCP and UDP, or the name of a web server.
     ///
     /// # Errors
@@ -60,10 +59,9 @@ impl Target {
     /// `usage` for anything else, and what keeps a file from being read.
     pub fn named(text: &str) -> Result<Vec<Self>, Failure> {
         if Path::new(text).is_file() {
-            let network = founding::read(Path::new(text))?.file;
-            return Ok(of_contacts(
-                network.founders().iter().flat_map(|it| &it.addresses),
-            ));
+            let charter = charter_file::read(Path::new(text))?;
+            let trustees = charter.trustees.iter();
+            return Ok(of_contacts(trustees.flat_map(|it| &it.addresses)));
         }
         let addresses = if text.starts_with('/') {
             vec![text.to_owned()]
@@ -95,19 +93,19 @@ impl Target {
             })
     }
 
-    /// Returns the addresses that the settings and the network file of a home name, but for its
-    /// own; none where there is no network file yet.
+    /// Returns the addresses that the settings and the charter of a home name, but for its
+    /// own; none where there is no charter yet.
     ///
     /// # Errors
     ///
-    /// What keeps the network file from being read.
+    /// What keeps the charter from being read.
     pub fn known(loaded: &Loaded) -> Result<Vec<Self>, Failure> {
         let home = Home::new(loaded.home());
         let mut addresses = loaded.config.network.bootstrap.clone();
-        if home.resolve(&loaded.config.node.network_file).exists() {
-            let network = founding::configured(&home, &loaded.config)?;
-            let founders = network.founders().iter();
-            addresses.extend(founders.flat_map(|founder| founder.addresses.clone()));
+        if home.charter().exists() {
+            let charter = charter_file::of_home(&home)?;
+            let trustees = charter.trustees.iter();
+            addresses.extend(trustees.flat_map(|trustee| trustee.addresses.clone()));
         }
         let own = read_key(&home.transport_key(), KeyRole::Transport);
         let own = own.ok().map(|key| peer_id(&key));

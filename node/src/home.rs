@@ -4,6 +4,7 @@
 //! This module does not interpret the store or drafts; their own modules do.
 
 mod atomic_file;
+pub mod charter_file;
 mod credential;
 pub(crate) mod disk_space;
 pub(crate) mod failpoint;
@@ -45,6 +46,9 @@ pub const FOLDER_MODE: u32 = 0o700;
 pub const SECRET_MODE: u32 = 0o600;
 /// Mode of files that say nothing secret.
 pub const PLAIN_MODE: u32 = 0o644;
+
+/// Name of the folder, among drafts and conflicts, for those of erased entries.
+pub(crate) const WITHDRAWN_FOLDER: &str = ".withdrawn";
 
 /// The folder in which a node keeps everything.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -98,10 +102,10 @@ impl Home {
         self.root.join("counties.csv")
     }
 
-    /// Returns the network file, unless a setting names another.
+    /// Returns the file of the charter in force.
     #[must_use]
-    pub fn network(&self) -> PathBuf {
-        self.root.join("network.toml")
+    pub fn charter(&self) -> PathBuf {
+        self.root.join(charter_file::NAME)
     }
 
     /// Returns the folder of the node's own keys.
@@ -132,6 +136,11 @@ impl Home {
     #[must_use]
     pub fn drafts(&self) -> PathBuf {
         self.root.join("drafts")
+    }
+
+    /// Returns the folder of entries that lost a merge.
+    pub(crate) fn conflicts(&self) -> PathBuf {
+        self.root.join("conflicts")
     }
 
     /// Returns the store's file.

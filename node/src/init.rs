@@ -29,8 +29,8 @@ use kreisnetz_identity::{
 };
 
 use crate::home::{
-    FOLDER_MODE, Home, HomeLock, PLAIN_MODE, SECRET_MODE, create_folder, io_failure, peer_id,
-    read_key, store, write_key, write_new,
+    FOLDER_MODE, Home, HomeLock, PLAIN_MODE, SECRET_MODE, charter_file, create_folder, io_failure,
+    peer_id, read_key, store, write_key, write_new,
 };
 use crate::sheet::NewSheet;
 use crate::system::clock::{Clock, moment_of};
@@ -135,8 +135,7 @@ fn create(
         key,
         number,
         identity,
-        network: &plan.network,
-        network_text: &plan.network_text,
+        charter: &plan.charter,
         created: moment_of(clock.now()),
         language: request.language,
     });
@@ -178,7 +177,7 @@ fn first_signer(
     let roots: Vec<&SecretKey> = roots.iter().collect();
     let holder = &plan.holder;
     let identity = Identity::create(
-        plan.network.id(),
+        plan.charter.network(),
         holder.class(),
         holder.ags(),
         &holder.full_name(),
@@ -201,13 +200,13 @@ fn write_plain_files(
         create_folder(folder, FOLDER_MODE)?;
     }
     let profile = draft::profile(&plan.holder, &request.contact);
-    let mut texts = vec![
+    let texts = [
         (home.config(), settings::text(plan, request)),
         (drafts.join("county.toml"), profile),
         (drafts.join("node.toml"), draft::node(&plan.holder, peer)),
     ];
-    if !plan.network_is_there {
-        texts.push((home.network(), plan.network_text.clone()));
+    if !plan.has_charter {
+        write_new(&home.charter(), PLAIN_MODE, &plan.charter.encode())?;
     }
     for (path, text) in texts {
         write_new(&path, PLAIN_MODE, text.as_bytes())?;
@@ -226,7 +225,7 @@ fn files(plan: &Plan, home: &Home) -> Vec<(PathBuf, &'static str)> {
         (home.signing_key(), "signing"),
         (home.delegation(), "delegation"),
     ];
-    files.extend((!plan.network_is_there).then(|| (home.network(), "network")));
+    files.extend((!plan.has_charter).then(|| (home.charter(), "charter")));
     files
 }
 
@@ -278,7 +277,7 @@ fn found(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Initialised,
     if !plan.holder.holds(&identity) {
         return Err(differs("county"));
     }
-    if identity.network() != plan.network.id() {
+    if identity.network() != plan.charter.network() {
         return Err(differs("network"));
     }
     if settings::contact(home)?.is_some_and(|contact| contact != request.contact) {
@@ -331,18 +330,26 @@ fn data(plan: &Plan, home: &Home, publisher: &PublisherId, peer_id: String) -> I
         files: Vec::new(),
         sheets: Vec::new(),
         undo: None,
-        next: vec![
-            home.start_command().to_owned(),
-            "kreisnetz publish".to_owned(),
-            "kreisnetz draft new".to_owned(),
-        ],
+        next: next(plan, home),
     }
+}
+
+fn next(plan: &Plan, home: &Home) -> Vec<String> {
+    let needs_charter = plan.is_file_unused || !charter_file::is_founded(&plan.charter);
+    let take = needs_charter.then_some("kreisnetz charter take FILE");
+    let rest = [
+        home.start_command(),
+        "kreisnetz publish",
+        "kreisnetz draft new",
+    ];
+    take.into_iter().chain(rest).map(str::to_owned).collect()
 }
 
 fn network(plan: &Plan) -> InitNetwork {
     InitNetwork {
-        id: plan.network.id().to_string(),
-        name: plan.network.name().to_owned(),
-        founding: plan.network.founders().len() as u64,
+        id: plan.charter.network().to_string(),
+        name: plan.charter.name.clone(),
+        check_digits: plan.charter.check_digits().to_string(),
+        trustees: plan.charter.trustees.len() as u64,
     }
 }

@@ -17,7 +17,7 @@
 //!   catalog.
 //! - [`home`] and [`config`] know the files of a home and its settings. [`init`], [`recover`],
 //!   [`backup`] and [`migrate`] work on a home without a running node, [`doctor`] also without a
-//!   home. [`sheet`] writes and parses recovery sheets.
+//!   home. [`sheet`] writes and parses recovery sheets, and [`charter`] signs with them.
 //!
 //! The verified data types and the protocol live in their own crates below this one:
 //! `kreisnetz-identity`, `kreisnetz-catalog`, `kreisnetz-entries`, `kreisnetz-store`,
@@ -31,6 +31,7 @@ mod assets;
 pub mod authoring;
 pub mod backup;
 pub mod bundle;
+pub mod charter;
 pub mod config;
 pub mod daemon;
 pub mod derived;

@@ -1,8 +1,7 @@
-//! The network that a node belongs to: how it is founded, the local policy on its members, and
-//! where their nodes are reached.
+//! The network that a node belongs to: the local policy on its members, and where their nodes are
+//! reached.
 //!
 //! The connections themselves are in the crate `kreisnetz-net`.
 
 pub(crate) mod address_book;
-pub mod founding;
 pub mod policy;

@@ -12,10 +12,11 @@ mod alternative;
 mod asset;
 mod bytes;
 pub(crate) mod catalogue;
+pub(crate) mod charter;
 mod compare;
 mod contact;
+mod copies;
 mod difference;
-mod ending;
 mod events;
 mod experience;
 mod export;
@@ -32,6 +33,7 @@ mod judging;
 mod matching;
 mod measures;
 mod mirrors;
+mod notices;
 mod overview;
 pub(crate) mod page;
 mod paper;
@@ -106,19 +108,11 @@ pub struct QueryView {
 pub struct QuerySettings {
     /// Items in an answer where nothing is asked for, 1 to 1000.
     pub limit: u64,
-    /// Whether outdated entries are left out of searches.
-    pub hide_stale: bool,
-    /// Seconds without a signed change after which an entry is outdated.
-    pub stale_after_seconds: u64,
 }
 
 impl Default for QuerySettings {
     fn default() -> Self {
-        Self {
-            limit: 20,
-            hide_stale: true,
-            stale_after_seconds: crate::derived::mirrors::STALE_AFTER_SECONDS,
-        }
+        Self { limit: 20 }
     }
 }
 
@@ -126,8 +120,6 @@ impl From<&crate::config::Search> for QuerySettings {
     fn from(settings: &crate::config::Search) -> Self {
         Self {
             limit: settings.limit.into(),
-            hide_stale: settings.hide_stale,
-            stale_after_seconds: settings.stale_after.duration().as_secs(),
         }
     }
 }

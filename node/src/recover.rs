@@ -10,6 +10,7 @@ mod remote;
 mod selection;
 #[cfg(test)]
 mod tests;
+mod vouches;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -18,14 +19,15 @@ use std::sync::Arc;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Answer, CatalogSource, RecoverData, Source};
-use kreisnetz_catalog::{Head, Leaf, Ranked, VerifiedUpdate};
+use kreisnetz_catalog::{Chain, Head, Leaf, Ranked, VerifiedUpdate};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::naming::Claim;
 use kreisnetz_identity::{
     Digest, Identity, PublicKey, RecoveryKey, SecretKey, Signer, Verified, next_epoch,
 };
 
 use crate::config::Loaded;
-use crate::home::{Home, HomeLock, peer_id};
-use crate::network::founding::{self, NetworkFileText};
+use crate::home::{Home, HomeLock, charter_file, peer_id};
 use crate::sheet::Sheet;
 use crate::system::clock::{Clock, moment_of};
 use crate::system::entropy::Entropy;
@@ -41,7 +43,7 @@ pub struct RecoverRequest {
     pub sheets: Vec<Sheet>,
     /// A backup or bundle whose catalog is published.
     pub from: Option<PathBuf>,
-    /// A network file, in place of the one in the home or on the sheet.
+    /// A charter file, in place of the one in the home or on the sheet.
     pub network: Option<PathBuf>,
     /// Slugs to leave out. A trailing `*` matches any ending.
     pub drop: Vec<String>,
@@ -49,6 +51,8 @@ pub struct RecoverRequest {
     pub keep: Vec<String>,
     /// Whether no other node is asked.
     pub offline: bool,
+    /// Whether this is the county's last head: its key is never written, and the old one is deleted.
+    pub retire: bool,
     /// Whether only the preview is returned.
     pub dry_run: bool,
     /// Language of the titles in the preview.
@@ -96,8 +100,8 @@ impl From<VerifiedUpdate> for Catalog {
 /// # Errors
 ///
 /// `home_in_use`; `signature_invalid` for a sheet of another identity; `key_missing` for too few
-/// sheets; `timeout` or `not_found` if the newest catalog cannot be determined; those of the
-/// [`Operator`]. Nothing has changed after any of these.
+/// sheets; `timeout` or `not_found` if the newest catalog cannot be determined;
+/// `import_invalid` if it lacks entries; those of the [`Operator`]. Nothing has changed after any of these.
 pub fn perform(
     loaded: &Loaded,
     mut request: RecoverRequest,
@@ -113,26 +117,26 @@ pub fn perform(
     let held = Held::read(&home, loaded)?;
     let file = request.from.as_deref().map(SourceFile::open).transpose()?;
     if request.sheets.is_empty() {
-        // A typed key brings no network file, so report a missing one first.
-        local::network_file(loaded, &request, file.as_ref(), None)?;
+        // A typed key brings no charter, so report a missing one first.
+        local::charter(loaded, &request, file.as_ref(), None)?;
         request.sheets.push(operator.key(1)?.into());
     }
     let known = known_identity(&home, &request.sheets, &held, file.as_ref())?;
-    let network = local::network_file(loaded, &request, file.as_ref(), known.as_ref())?;
+    let charter = local::charter(loaded, &request, file.as_ref(), known.as_ref())?;
     let settings = local::settings(loaded, file.as_ref())?;
     let peers = Peers::new(
         &settings,
-        &network.file,
+        &charter,
         known.as_ref(),
         &held.contacts,
         request.offline,
     )?;
     let identity = match known {
         Some(identity) => identity,
-        None => find_identity(&request.sheets[0], file.as_ref(), &peers, &network)?,
+        None => find_identity(&request.sheets[0], file.as_ref(), &peers, &charter)?,
     };
-    founding::require_network(&network.file, &identity)?;
-    let roots = root_keys(&identity, &request.sheets, operator)?;
+    charter_file::require_network(&charter, identity.network())?;
+    let roots = root_keys(&identity, &request.sheets, |number| operator.key(number))?;
 
     let from_file = file
         .as_ref()
@@ -146,19 +150,23 @@ pub fn perform(
         fetched.catalog.as_ref(),
     ];
     let catalogs: Vec<&Catalog> = catalogs.into_iter().flatten().collect();
-    let selection = Selection::new(base, &catalogs, &request.drop, &request.keep)?;
+    let is_blocked = |slug: &_| charter.blocks_entry(&identity.publisher(), slug);
+    let selection = Selection::new(base, &catalogs, &request.drop, &request.keep, is_blocked)?;
     let epochs = catalogs.iter().map(|catalog| catalog.head.epoch);
     let epoch = next_epoch(
         clock.now(),
         epochs.chain(fetched.epoch).chain(held.epoch).max(),
     );
 
+    let (own, derived) = (identity.publisher(), held.derived.as_ref());
+    let (ended_vouches, lapsing) = vouches::ended(&selection, own, &charter, derived);
     let data = RecoverData {
         dry_run: request.dry_run,
+        retire: request.retire,
         publisher: identity.publisher().to_string(),
-        name: identity.name().into(),
+        name: Claim::of(&identity).full_name().into(),
         check_digits: identity.publisher().check_digits().to_string(),
-        network_check_digits: network.file.check_digits().to_string(),
+        network_check_digits: charter.check_digits().to_string(),
         epoch,
         source,
         source_issued: base
@@ -168,6 +176,8 @@ pub fn perform(
         peers_answered: fetched.answered as u64,
         entries: selection.entries(request.language),
         dropped: selection.dropped(),
+        ended_vouches,
+        lapsing,
         ignored: selection.ignored(),
         peer_id: None,
         next: Vec::new(),
@@ -176,8 +186,16 @@ pub fn perform(
     if fetched.answered == 0 {
         answer = answer.warn("recover_offline", None);
     }
-    if network.file.founders().is_empty() {
-        answer = answer.warn("recover_no_founders", None);
+    if !charter_file::is_founded(&charter) {
+        answer = answer.warn("recover_no_charter", None);
+    }
+    let mut entries = selection
+        .bytes()
+        .filter_map(|bytes| Entry::parse(bytes).ok());
+    let has_successor =
+        |entry: Entry| (entry.county()).is_some_and(|county| county.successors().next().is_some());
+    if request.retire && !entries.any(has_successor) {
+        answer = answer.warn("retire_no_successor", None);
     }
     if request.dry_run {
         return Ok(answer);
@@ -191,16 +209,21 @@ pub fn perform(
     let (signer, transport) = (signer.map_err(Failure::internal)?, entropy.secret_key());
     let installation = Installation {
         loaded,
-        network: &network,
+        charter: &charter,
         backup: file.as_ref().and_then(SourceFile::backup),
         is_store_damaged: held.is_damaged,
         selection: &selection,
         signer: &signer,
         transport: &transport,
+        retire: request.retire,
     };
     answer.warnings.extend(installation.write(clock.now())?);
     answer.data.peer_id = Some(peer_id(&transport));
-    answer.data.next = vec![home.start_command().to_owned()];
+    answer.data.next = vec![if request.retire {
+        "kreisnetz export bundle --publisher self -o last.bundle".to_owned()
+    } else {
+        home.start_command().to_owned()
+    }];
     Ok(answer)
 }
 
@@ -235,12 +258,12 @@ fn find_identity(
     sheet: &Sheet,
     file: Option<&SourceFile>,
     peers: &Peers,
-    network: &NetworkFileText,
+    charter: &Chain,
 ) -> Result<Identity, Failure> {
     let root = sheet.key.root_key().public();
     let found = match file {
         Some(file) => file.find_identity(&root)?,
-        None => peers.find_identity(&root, network.file.id())?,
+        None => peers.find_identity(&root, charter.network())?,
     };
     found.ok_or_else(|| {
         Failure::new(ErrorCode::NotFound)
@@ -250,10 +273,10 @@ fn find_identity(
 }
 
 /// Checks the keys of the sheets, and asks for more until the threshold is reached.
-fn root_keys(
+pub(crate) fn root_keys<'a>(
     identity: &Identity,
-    sheets: &[Sheet],
-    operator: &mut dyn Operator,
+    sheets: impl IntoIterator<Item = &'a Sheet>,
+    mut ask: impl FnMut(usize) -> Result<RecoveryKey, Failure>,
 ) -> Result<BTreeMap<PublicKey, SecretKey>, Failure> {
     let root_of = |key: &RecoveryKey| {
         let root = key.root_key();
@@ -266,7 +289,7 @@ fn root_keys(
             .with("name", identity.name())
             .with("digits", identity.publisher().check_digits()))
     };
-    let roots = sheets.iter().map(|sheet| root_of(&sheet.key));
+    let roots = sheets.into_iter().map(|sheet| root_of(&sheet.key));
     let mut roots: BTreeMap<_, _> = roots.collect::<Result<_, _>>()?;
     while roots.len() < identity.threshold() {
         let too_few = Failure::new(ErrorCode::KeyMissing)
@@ -274,7 +297,7 @@ fn root_keys(
             .hint("sheets")
             .with("found", roots.len())
             .with("needed", identity.threshold());
-        let (public, root) = match operator.key(roots.len() + 1) {
+        let (public, root) = match ask(roots.len() + 1) {
             Err(failure) if failure.slug() == ErrorCode::MissingInput => return Err(too_few),
             key => root_of(&key?)?,
         };

@@ -15,10 +15,11 @@ use std::future::Future;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, CatalogueRequest, DialRequest,
-    EventsData, EventsRequest, ExportRequest, FetchData, FetchProgress, FetchRequest, ImportData,
-    ImportRequest, InboxData, PeersData, PubliccodeRequest, PublishData, PublishRequest, ReachData,
-    ReadRequest, TrustData, TrustRequest, VouchData, VouchRequest, WithdrawRequest,
+    AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, CatalogueRequest, CharterData,
+    CharterOperation, DialRequest, EventsData, EventsRequest, ExportRequest, FetchData,
+    FetchProgress, FetchRequest, ImportData, ImportRequest, InboxData, PeersData,
+    PubliccodeRequest, PublishData, PublishRequest, ReachData, ReadRequest, TrustData,
+    TrustRequest, VouchData, VouchRequest, WithdrawRequest,
 };
 use kreisnetz_identity::Digest;
 use tokio::sync::watch;
@@ -116,6 +117,11 @@ pub trait Service: Reading + 'static {
         &self,
         request: AcknowledgeRequest,
     ) -> impl Future<Output = Answered<AcknowledgeData>> + Send;
+    /// Examines, proposes or takes a charter.
+    fn charter(
+        &self,
+        operation: CharterOperation,
+    ) -> impl Future<Output = Answered<CharterData>> + Send;
     /// Plans or declares an adoption.
     fn adopt(&self, request: AdoptRequest) -> impl Future<Output = Answered<AdoptData>> + Send;
     /// Plans or gives a vouch.

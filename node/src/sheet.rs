@@ -2,7 +2,7 @@
 //! empty machine.
 //!
 //! The parser does not depend on the language. The key is the line below the group numbers, and the
-//! inception and the network file are delimited as in RFC 7468. The HTML form has the same lines in
+//! inception and the charter are delimited as in RFC 7468. The HTML form has the same lines in
 //! `<pre>` elements.
 
 use std::path::Path;
@@ -10,23 +10,24 @@ use std::path::Path;
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, Language, args, day_of};
-use kreisnetz_catalog::NetworkFile;
+use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain};
 use kreisnetz_identity::{Identity, RecoveryKey, RecoveryKeyError};
 use zeroize::Zeroizing;
 
-use crate::network::founding::{FILE_BYTES_MAX, NetworkFileText};
+use crate::home::charter_file::is_founded;
 
 /// Maximum size of a sheet's file.
-pub const SHEET_BYTES_MAX: u64 = 2 * FILE_BYTES_MAX;
+pub const SHEET_BYTES_MAX: u64 = 3 * CHAIN_BYTES_MAX as u64;
 const GROUP_NUMBERS: &str = "1     2     3     4     5     6     7     8";
 const IDENTITY: &str = "KREISNETZ IDENTITY";
-const NETWORK: &str = "KREISNETZ NETWORK";
-/// Bytes of the inception per line.
+const CHARTER: &str = "KREISNETZ CHARTER";
+/// Bytes of public data per line.
 const LINE_BYTES: usize = 36;
 const ENTITIES: [(&str, &str); 3] = [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;")];
 const STYLE: &str = "@page{size:A4;margin:1.2cm}body{font:9.5pt/1.25 sans-serif;max-width:18.6cm;margin:auto}\
     h1{font-size:15pt}p{margin:.5em 0}pre{font-size:6.5pt;line-height:1.2;white-space:pre-wrap;overflow-wrap:anywhere}\
-    pre.key{font-size:15pt;font-weight:bold;border:2px solid;padding:.3cm;margin:.3cm 0}";
+    pre.key{font-size:15pt;font-weight:bold;border:2px solid;padding:.3cm;margin:.3cm 0}\
+    @media print{pre.charter{display:none}}";
 
 /// A sheet that `init` writes or shows.
 #[derive(Clone, Copy, Debug)]
@@ -36,8 +37,7 @@ pub struct NewSheet<'a> {
     /// Number of this sheet, from 1.
     pub(crate) number: usize,
     pub(crate) identity: &'a Identity,
-    pub(crate) network: &'a NetworkFile,
-    pub(crate) network_text: &'a str,
+    pub(crate) charter: &'a Chain,
     pub(crate) created: Moment,
     pub(crate) language: Language,
 }
@@ -66,25 +66,27 @@ impl NewSheet<'_> {
                 "sheet-purpose"
             },
             "sheet-use",
-            if self.network.founders().is_empty() {
-                "sheet-no-founders"
-            } else {
+            if is_founded(self.charter) {
                 "sheet-data"
+            } else {
+                "sheet-no-charter"
             },
         ];
         let notes = notes.map(|note| self.say(note));
-        let (notes, data) = (notes.join("\n\n"), self.data());
+        let notes = notes.join("\n\n");
+        let identity = delimit(IDENTITY, self.identity.bytes());
+        let charter = delimit(CHARTER, &self.charter.encode());
         let is_html = path
             .extension()
             .is_some_and(|end| end.eq_ignore_ascii_case("html"));
         if !is_html {
             return Zeroizing::new(
-                [&title, &facts, &*key, &notes, &data]
+                [&title, &facts, &*key, &notes, &identity, &charter]
                     .map(String::as_str)
                     .join("\n\n"),
             );
         }
-        let (language, title, data) = (self.language.tag(), escape(&title), escape(&data));
+        let (language, title) = (self.language.tag(), escape(&title));
         let before = format!(
             "<!DOCTYPE html>\n<html lang=\"{language}\">\n<meta charset=\"utf-8\">\n\
              <title>{title}</title>\n<style>{STYLE}</style>\n<h1>{title}</h1>\n<p>{}</p>\n\
@@ -92,7 +94,11 @@ impl NewSheet<'_> {
             escape(&facts).replace('\n', "<br>\n")
         );
         let notes = escape(&notes).replace("\n\n", "</p>\n<p>");
-        let after = format!("\n</pre>\n<p>{notes}</p>\n<pre>\n{data}</pre>\n</html>\n");
+        // The charter may fill pages, and any member has it: it is not printed.
+        let after = format!(
+            "\n</pre>\n<p>{notes}</p>\n<pre>\n{identity}</pre>\n\
+             <pre class=\"charter\">\n{charter}</pre>\n</html>\n"
+        );
         Zeroizing::new([&before, &*key, &after].map(String::as_str).concat())
     }
 
@@ -106,7 +112,7 @@ impl NewSheet<'_> {
             "name" => self.identity.name(),
             "id" => publisher.to_string(),
             "digits" => publisher.check_digits().to_string(),
-            "network" => self.network.name(),
+            "network" => &self.charter.name,
             "day" => day_of(self.language, self.created),
             "number" => self.number,
             "count" => self.identity.root_keys().len(),
@@ -121,13 +127,6 @@ impl NewSheet<'_> {
     fn key_lines(&self) -> Zeroizing<String> {
         Zeroizing::new(["  ", GROUP_NUMBERS, "\n", &self.key.to_text()].concat())
     }
-
-    fn data(&self) -> String {
-        let inception = self.identity.bytes().chunks(LINE_BYTES).map(hex::encode);
-        let lines = self.network_text.lines();
-        let network = lines.filter(|line| !line.trim().is_empty() && !line.starts_with('#'));
-        delimit(IDENTITY, inception) + &delimit(NETWORK, network.map(str::to_owned))
-    }
 }
 
 /// A parsed sheet, or a key that was typed in.
@@ -135,7 +134,7 @@ impl NewSheet<'_> {
 pub struct Sheet {
     pub(crate) key: RecoveryKey,
     pub(crate) identity: Option<Identity>,
-    pub(crate) network: Option<NetworkFileText>,
+    pub(crate) charter: Option<Chain>,
 }
 
 impl From<RecoveryKey> for Sheet {
@@ -143,7 +142,7 @@ impl From<RecoveryKey> for Sheet {
         Self {
             key,
             identity: None,
-            network: None,
+            charter: None,
         }
     }
 }
@@ -178,18 +177,14 @@ impl Sheet {
             let bytes = hex::decode(lines.concat()).map_err(|error| damaged(&error))?;
             Identity::verify_in_any_network(&bytes).map_err(|error| damaged(&error))
         });
-        let network = delimited(&lines, NETWORK).map(|lines| {
-            let mut text = lines.join("\n") + "\n";
-            for (plain, entity) in ENTITIES.iter().rev() {
-                text = text.replace(entity, plain);
-            }
-            let file = NetworkFile::parse(&text).map_err(|error| damaged(&error))?;
-            Ok::<_, Failure>(NetworkFileText { file, text })
+        let charter = delimited(&lines, CHARTER).map(|lines| {
+            let bytes = hex::decode(lines.concat()).map_err(|error| damaged(&error))?;
+            Chain::parse(&bytes).map_err(|error| damaged(&error))
         });
         Ok(Self {
             key,
             identity: identity.transpose()?,
-            network: network.transpose()?,
+            charter: charter.transpose()?,
         })
     }
 }
@@ -204,8 +199,11 @@ pub fn mistyped(error: RecoveryKeyError) -> Failure {
     }
 }
 
-fn delimit(label: &str, lines: impl Iterator<Item = String>) -> String {
-    let lines: String = lines.map(|line| line + "\n").collect();
+fn delimit(label: &str, bytes: &[u8]) -> String {
+    let lines = bytes
+        .chunks(LINE_BYTES)
+        .map(|line| hex::encode(line) + "\n");
+    let lines: String = lines.collect();
     format!("-----BEGIN {label}-----\n{lines}-----END {label}-----\n")
 }
 
@@ -223,28 +221,28 @@ fn escape(text: &str) -> String {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use kreisnetz_identity::Class;
+    use kreisnetz_identity::{Class, NetworkId};
 
     use super::*;
     use crate::system::entropy::Entropy;
 
     fn with_sheet(language: Language, test: impl FnOnce(NewSheet<'_>)) {
-        let network_text = format!(
-            "# A comment\nname = \"testnet\"\nsalt = \"{}\"\n\n[[founder]]\npublisher = \"{}\"\n\
-             addresses = [\"/dns/<a&b>.example/tcp/443/https\"]\n",
-            "01".repeat(16),
-            "02".repeat(32)
-        );
-        let network = NetworkFile::parse(&network_text).unwrap();
+        let charter = Chain::unfounded(NetworkId::real(), "testnet");
         let key = RecoveryKey::generate(&mut Entropy::of_seed(b"1", "sheet"));
         let roots = [&key.root_key()];
-        let identity = Identity::create(network.id(), Class::Partner, None, "A <b> & C", &roots, 1);
+        let identity = Identity::create(
+            charter.network(),
+            Class::Partner,
+            None,
+            "A <b> & C",
+            &roots,
+            1,
+        );
         test(NewSheet {
             key: &key,
             number: 1,
             identity: &identity.unwrap(),
-            network: &network,
-            network_text: &network_text,
+            charter: &charter,
             created: "2026-11-23T13:00:00Z".parse().unwrap(),
             language,
         });
@@ -261,7 +259,7 @@ mod tests {
                     let parsed = Sheet::parse(file, &text.replace('\n', "\r\n")).unwrap();
                     assert_eq!(parsed.key.to_text(), sheet.key.to_text());
                     assert_eq!(parsed.identity.as_ref(), Some(sheet.identity));
-                    assert_eq!(parsed.network.unwrap().file, *sheet.network);
+                    assert_eq!(parsed.charter.unwrap().encode(), sheet.charter.encode());
                 }
                 let screen = sheet.for_screen();
                 assert!(screen.lines().count() < 22, "{}", *screen);

@@ -9,7 +9,9 @@
 mod actor;
 mod admission;
 mod batch;
+mod charter;
 mod command;
+mod erasure;
 mod forks;
 mod handle;
 mod import;

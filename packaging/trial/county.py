@@ -19,22 +19,21 @@ def prepare():
             -keyout /etc/ssl/private/kreisnetz.key -out /etc/ssl/certs/kreisnetz.pem
         cp /etc/ssl/certs/kreisnetz.pem /usr/local/share/ca-certificates/county.crt; update-ca-certificates
         dpkg-deb --extract kreisnetz_*.deb /srv/unpacked
-        {founder("celle")} network new heide -o founding.toml
     """)
     addresses = ""
     for name, port in FOUNDERS.items():
         sh(f"""
             mkdir -p /srv/{name}
-            {founder(name)} init --network founding.toml --county {name} --contact it@{name}.example --sheet /srv/{name}/sheet.txt
+            {founder(name)} init --county {name} --contact it@{name}.example --sheet /srv/{name}/sheet.txt
             {founder(name)} config set network.listen '["/ip4/127.0.0.1/tcp/{port}"]'
             {founder(name)} config set network.private_ranges '["127.0.0.0/8"]'
             cp -r {REPOSITORY}/testnet/content/uelzen/kuubu{{,.toml}} /srv/{name}/home/drafts
             sed -i '1i repository = "https://git.example.org/{name}/kuubu"' /srv/{name}/home/drafts/kuubu.toml
         """)
         peer = sh(rf"grep -om1 '12D3\w*' /srv/{name}/home/drafts/node.toml")
-        addresses += f" --address {name}=/ip4/127.0.0.1/tcp/{port}/p2p/{peer}"
-    sh(f"{founder('celle')} network found founding.toml /srv/*/home/identity.cbor {addresses} -o network.toml")
+        addresses += f" --trustee /srv/{name}/home/identity.cbor --address {name}=/ip4/127.0.0.1/tcp/{port}/p2p/{peer}"
+    sh(f"{founder('celle')} charter propose {addresses} -o charter.cbor")
     for name in FOUNDERS:
-        sh(f"{founder(name)} network take network.toml; systemd-run --unit {name} --service-type notify {founder(name)} run")
+        sh(f"{founder(name)} charter take charter.cbor; systemd-run --unit {name} --service-type notify {founder(name)} run")
     for name in FOUNDERS:
         expect("success", f"{founder(name)} publish; echo success")

@@ -205,8 +205,8 @@ def sheet_in_a_file(text):
 def machine_lost(text):
     sh("""
         install -d -o kreisnetz /tmp/carried; kreisnetz backup create /tmp/carried
-        cp -r /etc/kreisnetz/{conf.d,network.toml} /root
-        dpkg --purge kreisnetz; dpkg --install kreisnetz_*.deb; mv /root/{conf.d,network.toml} /etc/kreisnetz
+        cp -r /etc/kreisnetz/{conf.d,charter.cbor} /root
+        dpkg --purge kreisnetz; dpkg --install kreisnetz_*.deb; mv /root/{conf.d,charter.cbor} /etc/kreisnetz
     """)
     text.run(until="start", FILE=sh("find /tmp/carried -type f"))
     publishes()

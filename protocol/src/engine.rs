@@ -6,9 +6,11 @@ mod answers;
 mod asking;
 mod batches;
 mod changes;
+mod charters;
 mod clocks;
 mod fallback;
 mod forks;
+mod later_versions;
 mod scheduling;
 mod serving;
 mod stored;
@@ -30,7 +32,7 @@ use crate::followed::Followed;
 use crate::inquiries::Inquiries;
 use crate::intake::Intake;
 use crate::judge::Judge;
-use crate::limits::{KNOCK_MS_MIN, PEERS_MAX, PUBLISHERS_MAX};
+use crate::limits::{KNOCK_MS_MIN, PEERS_MAX};
 use crate::losers::{LoserPulls, Offers};
 use crate::newcomers::Newcomers;
 use crate::reconcile::{ReconcileStep, Reconciles};
@@ -60,6 +62,7 @@ pub struct Engine<P> {
     now: Moment,
     outbox: VecDeque<Output<P>>,
     admission: Arc<Admission>,
+    charters: charters::Charters<P>,
     owners: NodeOwners<P>,
     /// How many other members there are.
     other_members: usize,
@@ -67,6 +70,8 @@ pub struct Engine<P> {
     knowledge: Knowledge,
     /// The newest heads that gossip brought and whose catalogs are not held yet.
     announced: BTreeMap<PublisherId, Verified<Head>>,
+    /// Publishers whose heads were ignored because they were no members yet.
+    announced_too_early: BTreeSet<PublisherId>,
     head_verdicts: VerdictCache,
     relays: Relays<P>,
     catch_up: CatchUp,
@@ -80,6 +85,7 @@ pub struct Engine<P> {
     inquiries: Inquiries<P>,
     unknown_identities: UnknownIdentities<P>,
     newcomers: Newcomers,
+    unreadable: later_versions::Unreadable,
     intake: Intake,
     /// When a node that is a stranger announces itself again.
     next_knock: u64,
@@ -112,11 +118,13 @@ impl<P: Clone + Ord> Engine<P> {
             now,
             outbox: VecDeque::new(),
             admission,
+            charters: charters::Charters::new(),
             owners: NodeOwners::default(),
             other_members: 0,
             clocks: Clocks::new(),
             knowledge,
             announced: BTreeMap::new(),
+            announced_too_early: BTreeSet::new(),
             head_verdicts: VerdictCache::default(),
             relays: Relays::new(),
             catch_up: CatchUp::default(),
@@ -129,6 +137,7 @@ impl<P: Clone + Ord> Engine<P> {
             inquiries: Inquiries::new(),
             unknown_identities: UnknownIdentities::new(),
             newcomers: Newcomers::default(),
+            unreadable: later_versions::Unreadable::default(),
             intake: Intake::new(config.intake_bytes_per_day),
             next_knock: now.millis,
             knocks: 0,
@@ -179,6 +188,8 @@ impl<P: Clone + Ord> Engine<P> {
             Input::Imported { head } => self.imported(head),
             Input::IdentityAdded { identity } => self.knowledge.add_identity(identity),
             Input::AdmissionChanged { admission } => self.admit(admission),
+            Input::CharterChanged { chain } => self.charter_changed(chain),
+            Input::CatalogDeleted { publisher } => self.catalog_deleted(&publisher),
             Input::OwnersChanged { owners } => self.owners_changed(owners),
             Input::IdentitiesWanted { publishers } => self.want_identities(publishers),
             Input::WitnessesWanted { publisher } => self.seek_witnesses(publisher),
@@ -212,6 +223,7 @@ impl<P: Clone + Ord> Engine<P> {
         let waiting = waiting
             .min(self.unknown_identities.deadline())
             .min(self.offers.deadline())
+            .min(self.charters.deadline())
             .min(self.loser_pulls.deadline())
             .min(self.knock_deadline())
             .min(self.fallback_deadline())
@@ -315,6 +327,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.fetches.forget(peer, self.now.millis);
         self.unknown_identities.forget(peer);
         self.clocks.forget(peer);
+        self.charters.forget(peer);
         self.loser_pulls.forget(peer);
         for inquiry in self.inquiries.forget(peer) {
             self.inquiry_over(&inquiry);
@@ -345,6 +358,7 @@ impl<P: Clone + Ord> Engine<P> {
             network,
             fingerprint,
             count,
+            charter: self.charters.prefix(),
         }
     }
 
@@ -354,10 +368,25 @@ impl<P: Clone + Ord> Engine<P> {
             .sort(|publisher| admission.membership(publisher).is_member());
         self.newcomers
             .admitted(|publisher| admission.membership(publisher).is_member());
+        let lapsed = self.admission.lapsed_in(&admission);
         self.admission = admission;
+        for publisher in &lapsed {
+            if !self.judge().accepts(publisher) {
+                self.unwant(publisher);
+            }
+        }
         self.count_members();
         if is_grown {
             // Peers may hold the catalogs of new members, or lack our own.
+            self.greet_all();
+        }
+    }
+
+    fn catalog_deleted(&mut self, publisher: &PublisherId) {
+        self.knowledge.forget_catalog(publisher);
+        self.announced.remove(publisher);
+        self.unwant(publisher);
+        if self.is_member(publisher) {
             self.greet_all();
         }
     }
@@ -385,7 +414,7 @@ impl<P: Clone + Ord> Engine<P> {
             .any(|owner| self.is_other_member(owner) && !self.is_recovering(owner))
     }
 
-    /// Plans to pull a member's catalog from a peer, if the target is higher than the head held.
+    /// Plans to pull a catalog from a peer, if the target is higher than the head held.
     fn want(
         &mut self,
         publisher: PublisherId,
@@ -394,11 +423,10 @@ impl<P: Clone + Ord> Engine<P> {
         not_before: u64,
         by_gossip: bool,
     ) {
-        let frontier = &self.knowledge.frontier;
-        if frontier.rank(&publisher) >= Some(target)
+        if self.held(&publisher) >= Some(target)
             || self.config.is_former_epoch(&publisher, target.epoch)
-            || !self.is_member(&publisher)
-            || frontier.len() >= PUBLISHERS_MAX
+            || !self.judge().accepts(&publisher)
+            || self.skips_unreadable(publisher, target, peer)
         {
             return;
         }

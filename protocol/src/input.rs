@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Admission, Conflict, Head};
+use kreisnetz_catalog::{Admission, Chain, Conflict, Head};
 use kreisnetz_identity::{Identity, PublisherId, Signed, Verified};
 
 use crate::{NodeOwners, RequestId, SmallDelta};
@@ -118,6 +118,16 @@ pub enum Input<P> {
         /// The members now.
         admission: Arc<Admission>,
     },
+    /// The charter in force: at the start, and after each change is durable.
+    CharterChanged {
+        /// The current version and its ancestors.
+        chain: Arc<Chain>,
+    },
+    /// The store has deleted the catalog of a blocked publisher or a former member.
+    CatalogDeleted {
+        /// The publisher of the catalog.
+        publisher: PublisherId,
+    },
     /// It became known which peers are nodes of which publishers.
     OwnersChanged {
         /// All that is known now.
@@ -126,8 +136,8 @@ pub enum Input<P> {
     /// Members vouch for these publishers, or people here asked for them: peers are asked for the
     /// inceptions that are not known, and those that are known give way to no newcomer.
     IdentitiesWanted {
-        /// Whose, in place of those wanted before; of more than
-        /// [`STRANGERS_WANTED_MAX`](crate::limits::STRANGERS_WANTED_MAX) unknown ones the first.
+        /// Replaces the previous list. At most
+        /// [`STRANGERS_WANTED_MAX`](crate::limits::STRANGERS_WANTED_MAX) are requested in one round.
         publishers: Vec<PublisherId>,
     },
     /// Somebody wants heads of others that witness a publisher's.
@@ -192,6 +202,8 @@ pub enum StoreOutcome {
     RootMismatch,
     /// It is not the catalog of its head: the sender's fault.
     BadCatalog,
+    /// The bytes of an entry are missing. This is no offence: the sender's charter may block the entry.
+    Incomplete,
     /// Our own fault; the driver has been told separately.
     Failed,
 }

@@ -1,6 +1,6 @@
 //! Checks a head from a peer, the cheapest checks first (docs/protocol.md, "Checks on a head").
 
-use kreisnetz_catalog::{Admission, Head, HeadError, Rank, Ranked, parse_head};
+use kreisnetz_catalog::{Admission, Head, HeadError, Membership, Rank, Ranked, parse_head};
 use kreisnetz_identity::{PublisherId, Signed, Verified};
 
 use crate::{Config, Knowledge, Reason};
@@ -48,10 +48,18 @@ impl Judge<'_> {
         }
     }
 
+    /// Whether a publisher is a member, or a former one: not blocked, and its catalog is still held.
+    pub(crate) fn accepts(&self, publisher: &PublisherId) -> bool {
+        match self.admission.membership(publisher) {
+            Membership::Pending => self.knowledge.head(publisher).is_some(),
+            membership => membership.is_member(),
+        }
+    }
+
     fn check_claims(&self, head: &Head, rank: Rank, held: Option<Rank>) -> Result<(), Reason> {
         if head.network != self.config.network {
             Err(Reason::WrongNetwork)
-        } else if !self.admission.membership(&head.publisher).is_member() {
+        } else if !self.accepts(&head.publisher) {
             Err(Reason::Unadmitted)
         } else if held == Some(rank) {
             Err(Reason::Known)

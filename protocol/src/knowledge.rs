@@ -59,6 +59,12 @@ impl Knowledge {
         Arc::make_mut(&mut self.identities).remove(publisher);
     }
 
+    pub(crate) fn forget_catalog(&mut self, publisher: &PublisherId) {
+        for frontier in [&mut self.frontier, &mut self.strangers] {
+            frontier.move_to(&mut Frontier::default(), |other| other == publisher);
+        }
+    }
+
     /// Records a head of a known identity. Returns whether it is higher than the previous one.
     pub(crate) fn hold(&mut self, head: Arc<Verified<Head>>, is_member: bool) -> bool {
         let frontier = if is_member {

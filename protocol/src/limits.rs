@@ -6,8 +6,11 @@
 use kreisnetz_catalog::{CATALOG_BYTES_MAX, CONFLICT_BYTES_MAX, HEAD_BYTES_MAX, LEAVES_MAX};
 use kreisnetz_entries::ENTRY_BYTES_MAX;
 use kreisnetz_identity::INCEPTION_BYTES_MAX;
+use kreisnetz_identity::cose::STATEMENT_BYTES_MAX;
 
-/// Bytes of one gossip message at most. A larger change costs fewer bytes if it is pulled, because
+/// Maximum size of a received gossip message. Only heads are read beyond [`GOSSIP_MESSAGE_BYTES_MAX`].
+pub const GOSSIP_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX;
+/// Maximum size of a gossiped change. A larger change costs fewer bytes if it is pulled, because
 /// gossip delivers some messages twice.
 pub const GOSSIP_MESSAGE_BYTES_MAX: usize = 3 * 1024 + 512;
 /// Bytes to which a gossiped change inflates at most.
@@ -23,8 +26,8 @@ pub const RELAY_AT_ONCE_PEERS: usize = 3;
 pub const RELAY_DELAY_MS_MAX: u64 = 250;
 /// Bytes of one frame on a stream at most, without its four bytes of length.
 pub const FRAME_BYTES_MAX: usize = 256 * 1024;
-/// Bytes of one request at most; the longest is a batch.
-pub const REQUEST_BYTES_MAX: usize = 6 * 1024;
+/// Bytes of one request at most; the longest is the offer of a head.
+pub const REQUEST_BYTES_MAX: usize = HEAD_BYTES_MAX + 1024;
 /// Catalogs in one batch at most.
 pub const BATCH_CATALOGS_MAX: usize = 64;
 /// Bytes of the head, leaves and entries of one catalog in a batch at most.
@@ -41,7 +44,7 @@ pub const CATCH_UP_MS_MAX: u64 = 64_000;
 /// gossip announces waits as long for a batch.
 pub const GATHER_MS: u64 = 10_000;
 /// Publishers in a frontier at most.
-pub const PUBLISHERS_MAX: usize = 16_384;
+pub const PUBLISHERS_MAX: usize = kreisnetz_catalog::admission::MEMBERS_MAX;
 /// Parts into which a frontier falls for comparison, by the first byte of the publisher's id.
 pub const BUCKETS: usize = 256;
 /// Publishers up to which the plain list answers a greeting that differs: then it is hardly longer
@@ -51,8 +54,8 @@ pub const PLAIN_LIST_MAX: usize = 500;
 pub const EXAMINATIONS_PER_MINUTE: u32 = 60;
 /// Addresses at which a node is dialled back at most.
 pub const DIALLED_BACK_MAX: usize = 8;
-/// Maximum size of a witness in bytes.
-pub const WITNESS_BYTES_MAX: usize = 4 * 1024;
+/// Maximum size of a received witness, including one of a later version.
+pub const WITNESS_BYTES_MAX: usize = STATEMENT_BYTES_MAX + 2 * 1024;
 /// Small questions (conflicts, offers, witnesses, its clock, inceptions of strangers) under way with
 /// one peer at most, whichever part of the engine asks them.
 pub const QUESTIONS_PER_PEER: usize = 2;
@@ -89,8 +92,8 @@ pub const FRONTIER_ITEMS_PER_FRAME: usize = 1_500;
 pub const FRONTIER_ITEM_BYTES_MAX: usize = 34 * 3 + 9 * 2 + 2;
 /// Leaves of a delta in one frame at most.
 pub const LEAVES_PER_FRAME: usize = 1_000;
-/// Bytes of one leaf at most: slug 66, kind 34, number 9, digest 34, length 9, the array's head.
-pub const LEAF_BYTES_MAX: usize = 66 + 34 + 9 + 34 + 9 + 1;
+/// Maximum size of one leaf.
+pub const LEAF_BYTES_MAX: usize = kreisnetz_catalog::LEAF_BYTES_MAX;
 /// Bytes of entries put into one frame before the next is begun.
 pub const ENTRY_BYTES_PER_FRAME: usize = 192 * 1024;
 /// Deltas in flight from one peer at most.
@@ -198,8 +201,8 @@ pub const BACKOFF_MS_MAX: u64 = 600_000;
 pub const BROKEN_MS: u64 = 2_000;
 /// Milliseconds for which BUSY may put a request off at most, whatever the peer says.
 pub const BUSY_MS_MAX: u64 = 300_000;
-/// Bytes of one request on a stream of files at most: a root, a size, and 64 groups that lie apart.
-pub const TRANSFER_REQUEST_BYTES_MAX: usize = 1_024;
+/// Bytes of one request on a stream of files at most: 512 are needed, the rest is for later versions.
+pub const TRANSFER_REQUEST_BYTES_MAX: usize = 4 * 1024;
 /// Groups of 16 KiB in one request at most; an answer is 1 MiB and its hashes.
 pub const GROUPS_PER_REQUEST: u64 = 64;
 /// Requests for groups that are open with one holder at most.
@@ -228,7 +231,7 @@ pub const TRANSFER_RATE_MS: u64 = 60_000;
 pub const TRANSFER_LISTS_PER_TEN_SECONDS: u32 = 40;
 
 const _: () = assert!(
-    HEAD_BYTES_MAX + 16 <= GOSSIP_MESSAGE_BYTES_MAX && HEAD_BYTES_MAX + 16 <= REQUEST_BYTES_MAX,
+    HEAD_BYTES_MAX + 16 <= GOSSIP_RECEIVED_BYTES_MAX && HEAD_BYTES_MAX + 16 <= REQUEST_BYTES_MAX,
     "a head fits a gossip message and an offer"
 );
 const _: () = assert!(
@@ -280,3 +283,12 @@ const _: () = assert!(
         && 2 * (BATCH_CATALOG_BYTES_MAX + INCEPTION_BYTES_MAX) <= ENTRY_BYTES_PER_FRAME,
     "a batch fits a request, and its first part always fits the answer"
 );
+
+/// Maximum number of charter versions that a request lists as held.
+pub const CHARTER_DIGESTS_MAX: usize = 128;
+/// Maximum number of charter versions in a response.
+pub const CHARTERS_PER_FRAME: usize = 64;
+/// Milliseconds without charter requests to members' nodes after one of them sent useless versions.
+pub const CHARTER_MEMBER_PAUSE_MS: u64 = 2_000;
+/// The same for guests. Verifying a full frame of versions can take a few hundred milliseconds.
+pub const CHARTER_GUEST_PAUSE_MS: u64 = 20_000;

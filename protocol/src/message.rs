@@ -1,7 +1,7 @@
 //! Messages of the sync protocol: requests, and the frames of their answers.
 //!
 //! Every message is deterministic CBOR, an array `[type, body]`. The owner of the stream adds the
-//! length of each frame. An unknown type is nobody's fault; a known one must match exactly.
+//! length of each frame. Unknown types and additional array elements are nobody's fault.
 
 use std::io::Write;
 
@@ -10,16 +10,17 @@ use flate2::{Compression, Decompress, FlushDecompress, Status};
 use kreisnetz_catalog::{
     CONFLICT_BYTES_MAX, Fingerprint, FrontierItem, HEAD_BYTES_MAX, Leaf, Rank,
 };
-use kreisnetz_identity::{Digest, INCEPTION_BYTES_MAX, NetworkId, PublisherId, Timestamp};
-use serde::de::{DeserializeOwned, IgnoredAny};
+use kreisnetz_identity::cose::STATEMENT_BYTES_MAX;
+use kreisnetz_identity::{Digest, NetworkId, PublisherId, Timestamp};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use crate::buckets::Buckets;
 use crate::limits::{
-    BATCH_CATALOGS_MAX, BUCKETS, CHANGE_BYTES_MAX, DIALLED_BACK_MAX, FRAME_BYTES_MAX,
-    FRONTIER_ITEMS_PER_FRAME, GOSSIP_MESSAGE_BYTES_MAX, LEAVES_PER_FRAME, REQUEST_BYTES_MAX,
-    WITNESS_BYTES_MAX,
+    BATCH_CATALOGS_MAX, BUCKETS, CHANGE_BYTES_MAX, CHARTER_DIGESTS_MAX, CHARTERS_PER_FRAME,
+    DIALLED_BACK_MAX, FRAME_BYTES_MAX, FRONTIER_ITEMS_PER_FRAME, GOSSIP_MESSAGE_BYTES_MAX,
+    GOSSIP_RECEIVED_BYTES_MAX, LEAVES_PER_FRAME, REQUEST_BYTES_MAX, WITNESS_BYTES_MAX,
 };
 use crate::small_delta::SmallDelta;
 
@@ -27,7 +28,7 @@ use crate::small_delta::SmallDelta;
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct RequestId(pub(crate) u64);
 
-/// The greeting: `[first 8 bytes of the network, frontier fingerprint, count]`.
+/// The greeting: `[first 8 bytes of the network, frontier fingerprint, count, charter]`.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "HelloRow", into = "HelloRow")]
 pub struct Hello {
@@ -37,26 +38,36 @@ pub struct Hello {
     pub fingerprint: Fingerprint,
     /// Number of publishers in it.
     pub count: u64,
+    /// First eight bytes of the digest of the charter in force, big-endian. A client may omit it.
+    pub charter: Option<u64>,
 }
 
-type HelloRow = (u64, Fingerprint, u64);
+#[derive(Deserialize, Serialize)]
+struct HelloRow(
+    u64,
+    Fingerprint,
+    u64,
+    #[serde(default, skip_serializing_if = "Option::is_none")] Option<u64>,
+);
 
 impl From<HelloRow> for Hello {
-    fn from((network, fingerprint, count): HelloRow) -> Self {
+    fn from(HelloRow(network, fingerprint, count, charter): HelloRow) -> Self {
         Self {
             network: network.to_be_bytes(),
             fingerprint,
             count,
+            charter,
         }
     }
 }
 
 impl From<Hello> for HelloRow {
     fn from(hello: Hello) -> Self {
-        (
+        Self(
             u64::from_be_bytes(hello.network),
             hello.fingerprint,
             hello.count,
+            hello.charter,
         )
     }
 }
@@ -120,6 +131,8 @@ pub enum Request {
     Clock,
     /// Do you reach me at the addresses that my entry names?
     DialBack,
+    /// The versions of the charter that follow those with these digests.
+    Charter(Vec<Digest>),
 }
 
 /// One frame of an answer.
@@ -149,6 +162,8 @@ pub enum Response {
     Fingerprints(Vec<Fingerprint>),
     /// An encoded conflict.
     Conflict(Vec<u8>),
+    /// Signed versions of the charter.
+    Charters(Vec<Vec<u8>>),
     /// One witness.
     Witness(Vec<u8>),
     /// What the answerer's wall clock shows.
@@ -177,11 +192,10 @@ pub struct BatchPart {
 type PartRow = (Vec<ByteBuf>, Vec<SmallDelta>);
 
 impl From<PartRow> for BatchPart {
-    // A part with two of either would be encoded differently, so the decoder refuses it.
-    fn from((mut inceptions, mut deltas): PartRow) -> Self {
+    fn from((inceptions, deltas): PartRow) -> Self {
         Self {
-            inception: inceptions.pop().map(ByteBuf::into_vec),
-            delta: deltas.pop(),
+            inception: inceptions.into_iter().next().map(ByteBuf::into_vec),
+            delta: deltas.into_iter().next(),
         }
     }
 }
@@ -220,7 +234,9 @@ impl<'a> Announcement<'a> {
     /// Says whether a message claims to be a bare head, without reading the rest of it.
     #[must_use]
     pub fn is_head(bytes: &[u8]) -> bool {
-        bytes.first() != Some(&ARRAY_OF_TWO)
+        bytes
+            .first()
+            .is_none_or(|first| first >> 5 != MAJOR_TYPE_ARRAY)
     }
 
     /// Reads a message of at most [`GOSSIP_MESSAGE_BYTES_MAX`] bytes, which inflates to at most
@@ -233,8 +249,9 @@ impl<'a> Announcement<'a> {
         if Self::is_head(bytes) {
             return Ok(Self::Head(bytes));
         }
-        match peek(bytes, GOSSIP_MESSAGE_BYTES_MAX)? {
-            kind::CHANGE => {
+        match peek(bytes, GOSSIP_RECEIVED_BYTES_MAX)? {
+            // A later version may gossip larger changes. Reconciliation brings them.
+            kind::CHANGE if bytes.len() <= GOSSIP_MESSAGE_BYTES_MAX => {
                 inflate(&body::<ByteBuf>(bytes, GOSSIP_MESSAGE_BYTES_MAX)?).map(Self::Change)
             }
             unknown => Err(MessageError::UnknownType(unknown)),
@@ -261,7 +278,7 @@ fn inflate(bytes: &[u8]) -> Result<SmallDelta, MessageError> {
     let (mut decoder, mut plain) = (Decompress::new(false), Vec::with_capacity(CHANGE_BYTES_MAX));
     match decoder.decompress_vec(bytes, &mut plain, FlushDecompress::Finish) {
         Ok(Status::StreamEnd) if decoder.total_in() == bytes.len() as u64 => {
-            kreisnetz_canonical::decode(&plain, CHANGE_BYTES_MAX).map_err(malformed)
+            kreisnetz_canonical::decode_extensible(&plain, CHANGE_BYTES_MAX).map_err(malformed)
         }
         _ => Err(MessageError::Malformed(format!(
             "a change is one DEFLATE stream of at most {CHANGE_BYTES_MAX} bytes"
@@ -302,8 +319,8 @@ pub enum MessageError {
     Malformed(String),
 }
 
-/// The first byte of `[type, body]` (RFC 8949 §3.1).
-const ARRAY_OF_TWO: u8 = 0x82;
+/// RFC 8949 §3.1.
+const MAJOR_TYPE_ARRAY: u8 = 4;
 
 mod kind {
     pub(super) const HELLO: u64 = 0;
@@ -325,6 +342,7 @@ mod kind {
     pub(super) const DIAL_BACK: u64 = 16;
     pub(super) const BATCH: u64 = 17;
     pub(super) const CHANGE: u64 = 19;
+    pub(super) const CHARTER: u64 = 20;
 }
 
 impl Request {
@@ -358,6 +376,7 @@ impl Request {
             }
             Self::Witness { publisher } => kreisnetz_canonical::encode(&(kind::WITNESS, publisher)),
             Self::Clock => kreisnetz_canonical::encode(&(kind::CLOCK, NOTHING)),
+            Self::Charter(held) => kreisnetz_canonical::encode(&(kind::CHARTER, held)),
             Self::DialBack => kreisnetz_canonical::encode(&(kind::DIAL_BACK, NOTHING)),
         }
     }
@@ -395,6 +414,7 @@ impl Request {
             kind::FINGERPRINTS => {
                 body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::Fingerprints)
             }
+            kind::CHARTER => list(bytes, CHARTER_DIGESTS_MAX).map(Self::Charter),
             kind::LISTS => body(bytes, REQUEST_BYTES_MAX).map(Self::Lists),
             kind::OFFER => decode_bytes(bytes, HEAD_BYTES_MAX).map(Self::Offer),
             kind::CONFLICT => {
@@ -414,10 +434,31 @@ impl Request {
 
 /// CBOR `[]` or `[epoch, seq, digest]`.
 #[derive(Deserialize, Serialize)]
-#[serde(untagged)]
+#[serde(untagged, try_from = "RankRow")]
 enum OptionalRank {
     None([u64; 0]),
     Some(Rank),
+}
+
+#[derive(Deserialize)]
+struct RankRow(
+    #[serde(default)] Option<u64>,
+    #[serde(default)] Option<u64>,
+    #[serde(default)] Option<Digest>,
+);
+
+impl TryFrom<RankRow> for OptionalRank {
+    type Error = &'static str;
+
+    fn try_from(row: RankRow) -> Result<Self, Self::Error> {
+        match row {
+            RankRow(None, ..) => Ok(Self::None([])),
+            RankRow(Some(epoch), Some(seq), Some(digest)) => {
+                Ok(Self::Some(Rank { epoch, seq, digest }))
+            }
+            _ => Err("an incomplete rank"),
+        }
+    }
 }
 
 impl From<Option<Rank>> for OptionalRank {
@@ -452,6 +493,9 @@ impl Response {
             Self::Entries(entries) => {
                 kreisnetz_canonical::encode(&(kind::ENTRIES, byte_strings(entries)))
             }
+            Self::Charters(versions) => {
+                kreisnetz_canonical::encode(&(kind::CHARTER, byte_strings(versions)))
+            }
             Self::Inception(inception) => encode_bytes(kind::IDENTITY, inception),
             Self::Fingerprints(fingerprints) => {
                 kreisnetz_canonical::encode(&(kind::FINGERPRINTS, fingerprints))
@@ -466,18 +510,23 @@ impl Response {
         }
     }
 
+    /// Whether a frame has a type that this version does not know. Readers skip such frames.
+    #[must_use]
+    pub fn is_unknown(frame: &[u8]) -> bool {
+        // Decoding the type alone avoids reading a large frame twice.
+        peek(frame, FRAME_BYTES_MAX).is_ok_and(|kind| {
+            let bare = kreisnetz_canonical::encode(&[kind]);
+            matches!(Self::decode(&bare), Err(MessageError::UnknownType(_)))
+        })
+    }
+
     /// Reads a frame of at most [`FRAME_BYTES_MAX`] bytes.
     ///
     /// # Errors
     ///
     /// [`MessageError`].
     pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
-        let kind = match *bytes {
-            // Peeking would read a large frame once more; `body` checks its form anyway.
-            [ARRAY_OF_TWO, kind, ..] if u64::from(kind) <= kind::ENTRIES => u64::from(kind),
-            _ => peek(bytes, FRAME_BYTES_MAX)?,
-        };
-        match kind {
+        match peek(bytes, FRAME_BYTES_MAX)? {
             kind::HELLO => body(bytes, REQUEST_BYTES_MAX).map(Self::Hello),
             kind::FRONTIER => list(bytes, FRONTIER_ITEMS_PER_FRAME).map(Self::Frontier),
             kind::DELTA => {
@@ -488,11 +537,14 @@ impl Response {
                 })
             }
             kind::BATCH => list(bytes, BATCH_CATALOGS_MAX).map(Self::Batch),
+            kind::CHARTER => {
+                list(bytes, CHARTERS_PER_FRAME).map(|versions| Self::Charters(vectors(versions)))
+            }
             kind::LEAVES => list(bytes, LEAVES_PER_FRAME).map(Self::Leaves),
             kind::ENTRIES => {
                 list(bytes, FRAME_BYTES_MAX).map(|entries| Self::Entries(vectors(entries)))
             }
-            kind::IDENTITY => decode_bytes(bytes, INCEPTION_BYTES_MAX).map(Self::Inception),
+            kind::IDENTITY => decode_bytes(bytes, STATEMENT_BYTES_MAX).map(Self::Inception),
             kind::FINGERPRINTS => match list(bytes, BUCKETS)? {
                 fingerprints if fingerprints.len() == BUCKETS => {
                     Ok(Self::Fingerprints(fingerprints))
@@ -525,24 +577,20 @@ fn vectors(items: Vec<ByteBuf>) -> Vec<Vec<u8>> {
     items.into_iter().map(ByteBuf::into_vec).collect()
 }
 
+/// Returns the type of a message without reading its body.
 pub(crate) fn peek(bytes: &[u8], limit: usize) -> Result<u64, MessageError> {
-    let (kind, _): (u64, IgnoredAny) =
-        kreisnetz_canonical::peek(bytes, limit).map_err(malformed)?;
-    Ok(kind)
+    kreisnetz_canonical::leading_number(bytes)
+        .filter(|_| bytes.len() <= limit)
+        .ok_or_else(|| MessageError::Malformed(format!("not a message of at most {limit} bytes")))
 }
 
-pub(crate) fn body<T: Serialize + DeserializeOwned>(
-    bytes: &[u8],
-    limit: usize,
-) -> Result<T, MessageError> {
-    let (_, body): (u64, T) = kreisnetz_canonical::decode(bytes, limit).map_err(malformed)?;
+pub(crate) fn body<T: DeserializeOwned>(bytes: &[u8], limit: usize) -> Result<T, MessageError> {
+    let (_, body): (u64, T) =
+        kreisnetz_canonical::decode_extensible(bytes, limit).map_err(malformed)?;
     Ok(body)
 }
 
-fn list<T: Serialize + DeserializeOwned>(
-    bytes: &[u8],
-    most: usize,
-) -> Result<Vec<T>, MessageError> {
+fn list<T: DeserializeOwned>(bytes: &[u8], most: usize) -> Result<Vec<T>, MessageError> {
     let items: Vec<T> = body(bytes, FRAME_BYTES_MAX)?;
     if items.len() <= most {
         Ok(items)
@@ -559,8 +607,10 @@ fn encode_bytes(kind: u64, body: &[u8]) -> Vec<u8> {
 
 /// Decodes a message whose body is a byte string of at most `limit` bytes.
 fn decode_bytes(bytes: &[u8], limit: usize) -> Result<Vec<u8>, MessageError> {
-    // The array, the type and the length of the string take five bytes.
-    body(bytes, limit + 5).map(ByteBuf::into_vec)
+    match body::<ByteBuf>(bytes, FRAME_BYTES_MAX)? {
+        body if body.len() <= limit => Ok(body.into_vec()),
+        _ => Err(MessageError::Malformed(format!("more than {limit} bytes"))),
+    }
 }
 
 fn malformed(error: kreisnetz_canonical::DecodeError) -> MessageError {
@@ -580,6 +630,7 @@ mod tests {
             network: [0xff; 8],
             fingerprint,
             count: 400,
+            charter: Some(u64::MAX),
         }
     }
 
@@ -616,6 +667,7 @@ mod tests {
             Request::Witness { publisher },
             Request::Clock,
             Request::DialBack,
+            Request::Charter(vec![Digest::of(b""); CHARTER_DIGESTS_MAX]),
         ];
         for request in requests {
             assert_eq!(Request::decode(&request.encode()).unwrap(), request);
@@ -634,7 +686,7 @@ mod tests {
             },
             Response::Leaves(vec![leaf]),
             Response::Entries(vec![vec![1; 1200], vec![]]),
-            Response::Inception(vec![2; INCEPTION_BYTES_MAX]),
+            Response::Inception(vec![2; STATEMENT_BYTES_MAX]),
             Response::Fingerprints(vec![kreisnetz_catalog::fingerprint(&[]); BUCKETS]),
             Response::Conflict(vec![4; CONFLICT_BYTES_MAX]),
             Response::Witness(vec![5; 4096]),
@@ -643,6 +695,7 @@ mod tests {
                 address: "/ip4/84.10.0.1/tcp/4480".into(),
                 failure: "refused".into(),
             }]),
+            Response::Charters(vec![vec![6; 900]]),
             Response::Absent,
             Response::Busy(1500),
             Response::End,
@@ -656,9 +709,9 @@ mod tests {
     fn parts_beyond_their_number_or_length_are_refused() {
         let frames = [
             Response::Fingerprints(vec![kreisnetz_catalog::fingerprint(&[]); BUCKETS - 1]),
-            Response::Inception(vec![2; INCEPTION_BYTES_MAX + 1]),
+            Response::Inception(vec![2; STATEMENT_BYTES_MAX + 1]),
             Response::Conflict(vec![4; CONFLICT_BYTES_MAX + 1]),
-            Response::Witness(vec![5; 4200]),
+            Response::Witness(vec![5; WITNESS_BYTES_MAX + 1]),
         ];
         for frame in frames {
             assert!(
@@ -683,14 +736,32 @@ mod tests {
         ));
     }
 
+    #[test]
+    fn additional_elements_are_ignored_at_every_level() {
+        let (publisher, rank) = (PublisherId::from_bytes([7; 32]), (1, 2, Digest::of(b"")));
+        let longer_rank = (rank.0, rank.1, rank.2, "new");
+        let delta = (kind::DELTA, (publisher, longer_rank, "new"), "new");
+        let since = Some(rank.into());
+        assert_eq!(
+            Request::decode(&kreisnetz_canonical::encode(&delta)),
+            Ok(Request::Delta { publisher, since })
+        );
+        let end = kreisnetz_canonical::encode(&(kind::END, ["new"], "new"));
+        assert_eq!(Response::decode(&end), Ok(Response::End));
+        assert!(!Response::is_unknown(&end));
+        assert!(Response::is_unknown(&kreisnetz_canonical::encode(&(
+            99, "new"
+        ))));
+    }
+
     proptest! {
         #[test]
         fn any_bytes_end_in_a_message_or_an_error(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
             if let Ok(request) = Request::decode(&bytes) {
-                prop_assert_eq!(request.encode(), bytes.clone());
+                prop_assert_eq!(Request::decode(&request.encode()), Ok(request));
             }
             if let Ok(response) = Response::decode(&bytes) {
-                prop_assert_eq!(response.encode(), bytes);
+                prop_assert_eq!(Response::decode(&response.encode()), Ok(response));
             }
         }
     }

@@ -66,6 +66,10 @@ impl Newcomers {
         before.difference(&self.spoken_for).copied().collect()
     }
 
+    pub(crate) fn is_spoken_for(&self, publisher: &PublisherId) -> bool {
+        self.spoken_for.contains(publisher)
+    }
+
     /// A publisher became a member.
     pub(crate) fn admitted(&mut self, is_member: impl Fn(&PublisherId) -> bool) {
         self.known.retain(|publisher, _| !is_member(publisher));

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Conflict, Delta, Head, Position, Since};
+use kreisnetz_catalog::{Chain, Conflict, Delta, Head, Position, Since};
 use kreisnetz_identity::{Digest, Identity, PublisherId, Verified};
 
 use crate::{RequestId, StreamToken};
@@ -111,6 +111,12 @@ pub enum Output<P> {
     ForgetIdentity {
         /// The publisher whose identity may be deleted.
         publisher: PublisherId,
+    },
+    /// Extend the stored charter by the versions of this chain and its rival, then report
+    /// [`Input::CharterChanged`](crate::Input::CharterChanged).
+    StoreCharter {
+        /// The engine's chain, extended by versions from a peer.
+        chain: Arc<Chain>,
     },
     /// Store a conflict in place of the publisher's previous one.
     StoreConflict {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use kreisnetz_identity::PublisherId;
 
-/// The publishers that name a peer as their node, in the network file or in their own `node`
+/// The publishers that name a peer as their node, in the charter or in their own `node`
 /// entries; cheap to clone.
 ///
 /// Whoever names a peer proves nothing by it, so one peer may have several owners. It speaks for

@@ -1,8 +1,8 @@
 //! A delta that fits into one message: the announcement of a small change, or one of many catalogs
 //! in an answer.
 
-use kreisnetz_catalog::{Delta, Head, Leaf, Since, VerifiedUpdate};
-use kreisnetz_identity::{Digest, Verified};
+use kreisnetz_catalog::{Delta, Head, Leaf, Since, Terms, VerifiedUpdate};
+use kreisnetz_identity::{Digest, PublisherId, Verified};
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
@@ -12,7 +12,7 @@ use crate::limits::GOSSIP_MESSAGE_BYTES_MAX;
 ///
 /// It has the entry of every live leaf, in the order of the leaves. Whether it verifies therefore
 /// does not depend on the entries that a node happens to hold, and a node that relays one after
-/// verifying it cannot be blamed by the next.
+/// verifying it cannot be blamed by the next. A delta with a blocked entry never takes this form.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(try_from = "Row", into = "Row")]
 pub struct SmallDelta {
@@ -77,6 +77,12 @@ impl SmallDelta {
     /// Returns the entries of the live leaves.
     pub fn entries(&self) -> impl Iterator<Item = &[u8]> {
         self.entries.iter().map(|entry| entry.as_slice())
+    }
+
+    /// Whether it contains the bytes of an entry that the charter blocks.
+    pub(crate) fn carries_blocked(&self, publisher: &PublisherId, terms: &Terms) -> bool {
+        let mut live = self.leaves.iter().filter(|leaf| leaf.entry().is_some());
+        live.any(|leaf| terms.blocks_entry(publisher, leaf.slug()))
     }
 
     /// Returns the delta for the store, once its head and its base have been checked.

@@ -2,7 +2,7 @@
 //! and those whose own nodes announce a head. Nothing else is requested of them, and only a few at
 //! a time.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use kreisnetz_identity::PublisherId;
 
@@ -17,6 +17,8 @@ use crate::limits::{
 pub(crate) struct UnknownIdentities<P> {
     /// Those that are vouched for, with the peers that were asked in this round.
     vouched: BTreeMap<PublisherId, BTreeSet<P>>,
+    /// Those that are vouched for and exceed [`STRANGERS_WANTED_MAX`], in the order of their turns.
+    backlog: VecDeque<PublisherId>,
     /// Those that announced themselves, with the peer to ask.
     knocking: BTreeMap<PublisherId, P>,
     asked: BTreeMap<RequestId, Asking<P>>,
@@ -35,6 +37,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
     pub(crate) const fn new() -> Self {
         Self {
             vouched: BTreeMap::new(),
+            backlog: VecDeque::new(),
             knocking: BTreeMap::new(),
             asked: BTreeMap::new(),
             round: 0,
@@ -44,11 +47,19 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
     /// Wants the inceptions of these, in place of those wanted before; who was asked in vain is not asked
     /// again in this round.
     pub(crate) fn want(&mut self, publishers: impl IntoIterator<Item = PublisherId>) {
-        let mut before = std::mem::take(&mut self.vouched);
-        let wanted = publishers.into_iter().take(STRANGERS_WANTED_MAX);
-        self.vouched = wanted
-            .map(|publisher| (publisher, before.remove(&publisher).unwrap_or_default()))
-            .collect();
+        let mut wanted: BTreeSet<PublisherId> = publishers.into_iter().collect();
+        self.vouched.retain(|publisher, _| wanted.remove(publisher));
+        self.backlog.retain(|publisher| wanted.remove(publisher));
+        self.backlog.extend(wanted);
+        self.refill();
+    }
+
+    fn refill(&mut self) {
+        while self.vouched.len() < STRANGERS_WANTED_MAX
+            && let Some(publisher) = self.backlog.pop_front()
+        {
+            self.vouched.insert(publisher, BTreeSet::new());
+        }
     }
 
     /// Notes that a peer announced a head of a stranger; says whether there was room.
@@ -70,7 +81,10 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
     /// Begins a round: whoever knew nothing may know something now.
     pub(crate) fn begin_round(&mut self) {
         self.round = self.round.wrapping_add(1);
-        self.vouched.values_mut().for_each(BTreeSet::clear);
+        // Taking turns keeps vouches for invented ids from crowding out real ones.
+        self.backlog
+            .extend(std::mem::take(&mut self.vouched).into_keys());
+        self.refill();
     }
 
     /// Takes a question that can be asked now; the caller sends it and tells [`Self::asked`].
@@ -138,7 +152,10 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
 
     /// The inception of a stranger is known: nobody is asked for it any more.
     pub(crate) fn known(&mut self, publisher: &PublisherId) {
-        self.vouched.remove(publisher);
+        if self.vouched.remove(publisher).is_none() {
+            self.backlog.retain(|waiting| waiting != publisher);
+        }
+        self.refill();
         self.knocking.remove(publisher);
     }
 
@@ -259,5 +276,22 @@ mod tests {
         assert_eq!(let_in, KNOCKS_MAX);
         let asked = ask(&mut strangers, &["luechow-dannenberg", "uelzen"]);
         assert!(asked.iter().all(|(_, peer)| *peer == "luechow-dannenberg") && !asked.is_empty());
+    }
+
+    #[test]
+    fn invented_ids_do_not_starve_others() {
+        let id = |number: usize| {
+            let mut bytes = [0; 32];
+            bytes[..8].copy_from_slice(&(number as u64).to_be_bytes());
+            PublisherId::from_bytes(bytes)
+        };
+        let mut unknown = UnknownIdentities::new();
+        let mut asked = BTreeSet::new();
+        for _ in 0..2 {
+            unknown.want((0..=STRANGERS_WANTED_MAX).map(id));
+            asked.extend(std::iter::from_fn(|| unknown.next(&["uelzen"], |_| 0)));
+            unknown.begin_round();
+        }
+        assert_eq!(asked.len(), STRANGERS_WANTED_MAX + 1);
     }
 }

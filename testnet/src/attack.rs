@@ -20,6 +20,7 @@ mod false_addresses;
 mod false_checksum;
 mod forged_heads;
 mod forwarded_garbage;
+mod future_peer;
 mod half_requests;
 mod held_requests;
 mod https_requests;
@@ -92,6 +93,11 @@ const ATTACKS: &[Attack] = &[
         run: strangers_heads::on_foreign_topic,
     },
     Attack {
+        name: "large-messages",
+        what: "gossip of 64 KiB with an unknown type, from a private range",
+        run: strangers_heads::with_large_messages,
+    },
+    Attack {
         name: "slow-head",
         what: "a guest that announces a head first and then sends it slowly",
         run: slow_head::run,
@@ -145,6 +151,11 @@ const ATTACKS: &[Attack] = &[
         name: "unwanted-files",
         what: "files of an invalid entry, and of a member that is then blocked",
         run: unwanted_files::run,
+    },
+    Attack {
+        name: "future-peer",
+        what: "a member that runs a later version, and a guest that pretends to",
+        run: future_peer::run,
     },
     Attack {
         name: "large-catalog",

@@ -1,4 +1,4 @@
-//! Sets up the homes of nodes with keys, network file, configuration and drafts, through the node's
+//! Sets up the homes of nodes with keys, charter, configuration and drafts, through the node's
 //! own command line.
 
 use std::fs::{DirBuilder, OpenOptions};
@@ -6,10 +6,10 @@ use std::io::{self, Write};
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
-use serde_json::Value;
+use kreisnetz_catalog::{Chain, CharterError};
 
 use crate::counties::County;
-use crate::founders::{NetworkFile, listen_addresses};
+use crate::founders::listen_addresses;
 use crate::node::{CallError, Node};
 use crate::wait::STALL_MAX;
 
@@ -19,6 +19,7 @@ pub(crate) struct Identity {
     /// 64 hex digits.
     pub(crate) publisher: String,
     pub(crate) peer_id: String,
+    pub(crate) inception: std::sync::Arc<kreisnetz_identity::Identity>,
 }
 
 /// Why a home is not ready for its node.
@@ -30,8 +31,8 @@ pub(crate) enum HomeError {
     Call(#[from] CallError),
     #[error("`kreisnetz init` answered without {0}")]
     Incomplete(&'static str),
-    #[error("the network file: {0}")]
-    NetworkFile(#[from] toml::ser::Error),
+    #[error(transparent)]
+    Charter(#[from] CharterError),
 }
 
 /// Makes the home of a county's node and its recovery sheet. The keys follow from `seed`.
@@ -70,7 +71,16 @@ pub(crate) fn create(
     ];
     let answer = node.json_seeded(seed, &arguments, STALL_MAX)?;
     say_where_exports_are(&home.join("drafts/node.toml"), &county.slug)?;
-    identity(&answer)
+    let path = home.join("identity.cbor");
+    let bytes = std::fs::read(&path).map_err(|source| HomeError::Io { path, source })?;
+    let inception = kreisnetz_identity::Identity::verify_in_any_network(&bytes)
+        .map_err(|_| HomeError::Incomplete("a valid identity file"))?;
+    let peer_id = (answer["peer_id"].as_str()).ok_or(HomeError::Incomplete("peer_id"))?;
+    Ok(Identity {
+        publisher: inception.publisher().to_string(),
+        peer_id: peer_id.to_owned(),
+        inception: inception.into(),
+    })
 }
 
 /// Adds an address to the draft of the node, as a county does whose data portals fetch: without one
@@ -82,7 +92,7 @@ fn say_where_exports_are(draft: &Path, slug: &str) -> Result<(), HomeError> {
     })?;
     write(
         draft,
-        &text.replacen(
+        text.replacen(
             "[[nodes]]",
             &format!("export_url = \"https://daten.{slug}.example/kreisnetz/\"\n\n[[nodes]]"),
             1,
@@ -95,15 +105,15 @@ fn say_where_exports_are(draft: &Path, slug: &str) -> Result<(), HomeError> {
 ///
 /// # Errors
 ///
-/// The network file cannot be written, or a setting is refused.
+/// The charter cannot be written, or a setting is refused.
 pub(crate) fn join(
     node: &Node,
     home: &Path,
-    network: &NetworkFile,
+    charter: &Chain,
     port: u16,
     bootstrap: &[String],
 ) -> Result<(), HomeError> {
-    write(&home.join("network.toml"), &network.to_toml()?)?;
+    write(&home.join("charter.cbor"), charter.encode())?;
     for key in ["network.listen", "network.external"] {
         set(node, key, &list(&listen_addresses(port)))?;
     }
@@ -129,25 +139,12 @@ pub(crate) fn set(node: &Node, key: &str, value: &str) -> Result<(), HomeError> 
     Ok(())
 }
 
-fn identity(answer: &Value) -> Result<Identity, HomeError> {
-    let publisher = answer["publisher"]["id"]
-        .as_str()
-        .ok_or(HomeError::Incomplete("publisher.id"))?;
-    let peer_id = answer["peer_id"]
-        .as_str()
-        .ok_or(HomeError::Incomplete("peer_id"))?;
-    Ok(Identity {
-        publisher: publisher.to_owned(),
-        peer_id: peer_id.to_owned(),
-    })
-}
-
 /// Writes a file that only its owner reads.
 ///
 /// # Errors
 ///
 /// It cannot be written.
-pub(crate) fn write(path: &Path, text: &str) -> Result<(), HomeError> {
+pub(crate) fn write(path: &Path, content: impl AsRef<[u8]>) -> Result<(), HomeError> {
     let mut options = OpenOptions::new();
     let open = options
         .create(true)
@@ -155,28 +152,9 @@ pub(crate) fn write(path: &Path, text: &str) -> Result<(), HomeError> {
         .truncate(true)
         .mode(0o600)
         .open(path);
-    let written = open.and_then(|mut file| file.write_all(text.as_bytes()));
+    let written = open.and_then(|mut file| file.write_all(content.as_ref()));
     written.map_err(|source| HomeError::Io {
         path: path.to_owned(),
         source,
     })
-}
-
-#[cfg(test)]
-#[allow(clippy::unwrap_used)]
-mod tests {
-    use super::*;
-    use serde_json::json;
-
-    #[test]
-    fn an_answer_of_init_names_publisher_and_peer() {
-        let answer = json!({"publisher": {"id": "ab"}, "peer_id": "12D3KooWX"});
-        assert_eq!(identity(&answer).unwrap().publisher, "ab");
-    }
-
-    #[test]
-    fn an_answer_without_them_is_no_identity() {
-        let error = identity(&json!({"publisher": {"id": "ab"}})).unwrap_err();
-        assert!(error.to_string().contains("peer_id"), "{error}");
-    }
 }

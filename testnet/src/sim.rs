@@ -8,7 +8,6 @@
 mod acknowledged;
 mod agreement;
 mod args;
-mod bounds;
 mod cast;
 mod check;
 mod clock;

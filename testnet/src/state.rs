@@ -164,9 +164,9 @@ impl Folder {
         self.0.join(format!("{slug}.sheet.txt"))
     }
 
-    /// Returns where the network's file lies while homes are made.
-    pub(crate) fn network_file(&self) -> PathBuf {
-        self.0.join("network.toml")
+    /// Returns the path of the unfounded charter, which exists while the homes are created.
+    pub(crate) fn charter(&self) -> PathBuf {
+        self.0.join("charter.cbor")
     }
 
     /// Makes the folder for a new network of the counties `slugs`, and marks it with the state.
@@ -259,7 +259,7 @@ impl Folder {
                 .and_then(|()| absent_is_fine(fs::remove_file(self.sheet(&node.slug))))
                 .map_err(|source| self.io(source))?;
         }
-        for file in [self.network_file(), self.file()] {
+        for file in [self.charter(), self.file()] {
             absent_is_fine(fs::remove_file(file)).map_err(|source| self.io(source))?;
         }
         match fs::remove_dir(&self.0) {

@@ -1,13 +1,15 @@
-//! `up`: starts a network with ports, homes, a shared network file and processes.
+//! `up`: starts a network with ports, homes, a shared charter and processes.
 
 use std::fs;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use kreisnetz_identity::PublisherId;
+
 use crate::binary;
 use crate::counties::{self, County};
 use crate::failure::Failure;
-use crate::founders::{Founder, NetworkFile};
+use crate::founders::{self, listen_addresses};
 use crate::home::{self, Identity};
 use crate::logs;
 use crate::network::Network;
@@ -18,8 +20,8 @@ use crate::progress::Progress;
 use crate::state::{Folder, Member, StateError, Testnet};
 use crate::terminal::Terminal;
 
-/// Nodes up to which everybody's address stands in the network file; beyond, each node knows three
-/// others.
+/// Maximum number of nodes whose addresses are all in the charter. In a larger testnet, each node knows
+/// three others.
 const EVERYBODY_KNOWN_MAX: usize = 16;
 
 /// Starts `count` nodes on loopback and says how long that took after the build; nothing is
@@ -107,7 +109,7 @@ fn bring_up(
 pub(crate) fn found(
     network: &mut Network,
     counties: &[County],
-    others: Vec<Founder>,
+    others: Vec<PublisherId>,
     advance: &(impl Fn(&str) + Sync),
 ) -> Result<(), Failure> {
     let ports = counties
@@ -115,9 +117,12 @@ pub(crate) fn found(
         .map(|_| ReservedPort::any())
         .collect::<Result<Vec<_>, _>>();
     let ports = ports.map_err(Failure::NoPort)?;
-    let founding = NetworkFile::of_seed(network.testnet.seed);
-    let identities = make_homes(network, counties, &founding, advance)?;
-    let addresses: Vec<Founder> = founders(counties, &identities, &ports);
+    let identities = make_homes(network, counties, advance)?;
+    let dialable = |(identity, port): (&Identity, &ReservedPort)| {
+        let addresses = listen_addresses(port.number());
+        Vec::from(addresses.map(|address| format!("{address}/p2p/{}", identity.peer_id)))
+    };
+    let addresses: Vec<Vec<String>> = identities.iter().zip(&ports).map(dialable).collect();
     let is_sparse = counties.len() > EVERYBODY_KNOWN_MAX;
     let bootstraps: Vec<Vec<String>> = (0..counties.len())
         .map(|node| {
@@ -128,15 +133,15 @@ pub(crate) fn found(
             }
         })
         .collect();
-    let named =
-        |(county, identity): (&County, &Identity)| Founder::named(&county.ags, &identity.publisher);
-    let mut founders = if is_sparse {
-        counties.iter().zip(&identities).map(named).collect()
-    } else {
-        addresses
-    };
-    founders.extend(others);
-    let founding = founding.with_founders(founders);
+    let trustees = identities
+        .iter()
+        .zip(addresses)
+        .map(|(identity, addresses)| {
+            let addresses = if is_sparse { Vec::new() } else { addresses };
+            (identity.inception.clone(), addresses)
+        });
+    let charter = founders::charter(network.testnet.seed, trustees, others);
+    let charter = charter.map_err(home::HomeError::from)?;
     network.testnet.nodes = members(&network.folder, counties, &identities, &ports);
     network.folder.save(&network.testnet)?;
     let places: Vec<(usize, &Member)> = network.testnet.nodes.iter().enumerate().collect();
@@ -144,7 +149,7 @@ pub(crate) fn found(
         let joined = home::join(
             &network.node(member),
             &member.home,
-            &founding,
+            &charter,
             member.port,
             &bootstraps[*place],
         );
@@ -161,12 +166,10 @@ pub(crate) fn found(
 pub(crate) fn make_homes(
     network: &Network,
     counties: &[County],
-    founding: &NetworkFile,
     advance: &(impl Fn(&str) + Sync),
 ) -> Result<Vec<Identity>, Failure> {
-    // `init` wants the network's file, and the founders it is to name exist only after `init`.
-    let file = network.folder.network_file();
-    home::write(&file, &founding.to_toml().map_err(home::HomeError::from)?)?;
+    let file = network.folder.charter();
+    home::write(&file, founders::unfounded(network.testnet.seed).encode())?;
     let key_maker = binary::key_maker(&network.testnet.binary, network.folder.path())?;
     let numbered: Vec<(usize, &County)> = counties.iter().enumerate().collect();
     let identities = parallel::for_all(&numbered, |(place, county)| {
@@ -193,8 +196,8 @@ pub(crate) fn make_homes(
 
 /// Returns the addresses of three others: the next one, so that all hang together, and two by the
 /// seed.
-fn bootstrap(node: usize, founders: &[Founder], seed: u64) -> Vec<String> {
-    let count = founders.len();
+fn bootstrap(node: usize, addresses: &[Vec<String>], seed: u64) -> Vec<String> {
+    let count = addresses.len();
     let drawn = |salt: u64| {
         // SplitMix64's finisher (Steele, Lea, Flood 2014): neighbours in, strangers out.
         let mut mixed = (seed ^ salt)
@@ -206,21 +209,7 @@ fn bootstrap(node: usize, founders: &[Founder], seed: u64) -> Vec<String> {
     [(node + 1) % count, drawn(1), drawn(2)]
         .into_iter()
         .filter(|other| *other != node)
-        .flat_map(|other| founders[other].addresses())
-        .collect()
-}
-
-fn founders(counties: &[County], identities: &[Identity], ports: &[ReservedPort]) -> Vec<Founder> {
-    let nodes = counties.iter().zip(identities).zip(ports);
-    nodes
-        .map(|((county, identity), port)| {
-            Founder::on_loopback(
-                &county.ags,
-                &identity.publisher,
-                port.number(),
-                &identity.peer_id,
-            )
-        })
+        .flat_map(|other| addresses[other].clone())
         .collect()
 }
 

@@ -4,6 +4,9 @@ use serde::{Deserialize, Serialize};
 
 use super::{Day, Foreign, Moment};
 
+/// Separates the slug of a disputed member from the first digits of its id.
+pub const DISPUTED_INFIX: &str = "-umstritten-";
+
 /// A publisher: an identity with a catalog.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Publisher {
@@ -13,7 +16,7 @@ pub struct Publisher {
     pub ags: Option<String>,
     /// Short name of the publisher that people type.
     pub slug: String,
-    /// The official name; a partner's own.
+    /// A county's official name. Others have their class in it, a municipality also its county.
     pub name: Foreign,
     /// Two digits of the Land; `null` for a partner without one.
     pub land: Option<String>,
@@ -21,6 +24,20 @@ pub struct Publisher {
     pub kind: PublisherKind,
     /// How this node regards the publisher.
     pub admission: Admission,
+    /// Whether another member has the same AGS. `name` and `slug` then end with part of the id.
+    #[serde(default)]
+    pub disputed: bool,
+}
+
+impl Publisher {
+    /// Returns the slug that disputed members share, as in search facets and file names.
+    #[must_use]
+    pub fn stable_slug(&self) -> &str {
+        match self.slug.rsplit_once(DISPUTED_INFIX) {
+            Some((shared, _)) if self.disputed => shared,
+            _ => &self.slug,
+        }
+    }
 }
 
 /// The kinds of publishers.
@@ -42,15 +59,13 @@ pub enum Admission {
     /// The node's own publisher.
     #[serde(rename = "self")]
     Own,
-    /// Named in the network file.
+    /// A trustee or former trustee of the charter.
     Founding,
     /// Members vouch for it.
     Admitted,
     /// Not vouched for enough.
     Pending,
-    /// Two identities claim one county.
-    Conflict,
-    /// Blocked by local policy.
+    /// Blocked by the charter or the local policy.
     Blocked,
 }
 
@@ -58,10 +73,14 @@ pub enum Admission {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Freshness {
-    /// The head was renewed in time.
+    /// None of the following applies.
     Current,
-    /// Its publisher has not renewed it.
-    Stale,
+    /// The entry has not changed for more than a year.
+    Unchanged,
+    /// Its publisher has signed no head for 30 days.
+    Silent,
+    /// The deadline or last day that the entry states has passed.
+    Expired,
     /// The entry was withdrawn.
     Withdrawn,
 }
@@ -90,6 +109,15 @@ pub struct FileCounts {
     pub held_bytes: u64,
 }
 
+/// The result of this node's last audit of an asset's files.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct Copies {
+    /// Members that have shown that they hold the files, including this node's publisher.
+    pub confirmed: u64,
+    /// Time of the audit.
+    pub checked: Moment,
+}
+
 /// An entry of a catalog as lists show it.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Entry {
@@ -116,6 +144,9 @@ pub struct Entry {
     pub state: Option<String>,
     /// How old the statement is.
     pub freshness: Freshness,
+    /// Date of the publisher's last head if that is older than 30 days, otherwise `null`.
+    #[serde(default)]
+    pub silent_since: Option<Moment>,
     /// Whether its publisher recalled it: nobody is to go on using it.
     #[serde(default)]
     pub recalled: bool,
@@ -148,6 +179,15 @@ impl Entry {
     #[must_use]
     pub fn is_adoptable(&self) -> bool {
         self.is_solution() || matches!(self.kind.as_str(), "training" | "strategy")
+    }
+
+    /// Whether to suggest adopting it: another publisher's entry that is still on offer.
+    #[must_use]
+    pub fn is_offered(&self) -> bool {
+        self.is_adoptable()
+            && self.publisher.admission != Admission::Own
+            && self.freshness != Freshness::Withdrawn
+            && self.state.as_deref() != Some("discontinued")
     }
 }
 

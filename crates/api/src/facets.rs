@@ -53,6 +53,9 @@ use Values::{Codes, Families, Kinds, Laender, Open, Terms};
 
 const YES: Values = Codes(&["yes"]);
 
+/// The value of the facet `kind` for all kinds that this version does not know.
+pub const OTHER_KINDS: &str = "other";
+
 /// All facets, in the order in which they are shown.
 pub const FACETS: &[Facet] = &[
     facet("kind", Kinds),
@@ -154,6 +157,7 @@ impl Facet {
     pub fn value(&self, word: &str) -> Option<String> {
         let word = word.trim();
         match &self.values {
+            Kinds if word == OTHER_KINDS => Some(word.to_owned()),
             Kinds => Kind::by_label(word).ok().map(|kind| kind.name().to_owned()),
             Laender => typed::land(word),
             Terms(vocabularies) => {
@@ -230,6 +234,7 @@ impl Facet {
     /// they read the value.
     pub fn label(&self, language: &str, value: &str) -> Option<&'static str> {
         match &self.values {
+            Kinds if value == OTHER_KINDS && language == "de" => Some("Sonstiges"),
             Kinds => value.parse::<Kind>().ok().map(|kind| kind.label(language)),
             Laender => county::all()
                 .iter()

@@ -55,7 +55,7 @@ checks! {
     Moved "moved" Error;
     /// Another machine signed with this county's key, and nobody has acknowledged it.
     ForeignHead "foreign_head" Warning;
-    /// The newest own head is older than 30 days, so searches hide the catalog.
+    /// The newest own head is older than 30 days, so others show the publisher as silent.
     Silent "silent" Warning;
     /// The machine's clock is more than a minute off.
     ClockOff "clock_off" Warning;
@@ -63,6 +63,8 @@ checks! {
     NoPeers "no_peers" Warning;
     /// The catalogs were not compared with a peer's for too long.
     Lag "lag" Warning;
+    /// Blocked or erased entries could not be removed from the disk.
+    ErasureOverdue "erasure_overdue" Warning;
     /// There is no room for catalogs of others on the disk.
     DiskScarce "disk_scarce" Warning;
     /// Less is free on the disk than the settings want.
@@ -79,12 +81,24 @@ checks! {
     RestartNeeded "restart_needed" Warning;
     /// The publisher does not belong to the network.
     NotAdmitted "not_admitted" Warning;
-    /// Soon too few vouch for this county.
-    VouchesExpiring "vouches_expiring" Warning;
+    /// Two members have the AGS of this publisher, or of one that it vouches for.
+    Disputed "disputed" Warning;
+    /// Statements or entries of members are left out because they need a newer version.
+    UpgradeNeeded "upgrade_needed" Warning;
+    /// Trustees have signed two competing versions of the charter.
+    CharterRival "charter_rival" Warning;
+    /// The charter blocks an own entry that is not withdrawn yet.
+    EntryBlocked "entry_blocked" Warning;
     /// This county uses what its publisher recalled.
     Recalled "recalled" Warning;
     /// This county uses files that their publisher has not published again since it recovered.
     FilesUnconfirmed "files_unconfirmed" Warning;
+    /// Files of own or adopted assets have fewer than three confirmed copies.
+    FewCopies "few_copies" Warning;
+    /// An adopted entry is losing its support, and nobody has read the message.
+    SupportEnding "support_ending" Warning;
+    /// Own entries were neither changed nor confirmed for a year.
+    EntriesOld "entries_old" Warning;
 }
 
 /// A part of the running node that can fail while the others work.

@@ -34,7 +34,7 @@ pub mod wording;
 pub use answer::acknowledge::AcknowledgeData;
 pub use answer::admission::{
     LackNote, LackWhat, LocalRule, PendingData, PendingNote, PendingStanding, TrustData,
-    VouchCounts, VouchData, VouchGiven, VouchNote, VoucherNote,
+    VouchCounts, VouchData, VouchGiven, VouchNote,
 };
 pub use answer::adopt::AdoptData;
 pub use answer::adopters::{AdopterCounts, AdopterItem, AdoptersData};
@@ -43,6 +43,11 @@ pub use answer::backup::{BackupData, BackupListData, BackupNote};
 pub use answer::bundle::{
     DerivedData, ExportData, ImportCounts, ImportData, ImportEnd, ImportOld, ImportRefused,
     ImportStored, Skipped,
+};
+pub use answer::charter::{
+    CharterChange, CharterData, CharterEffect, CharterEntry, CharterOperation, CharterParty,
+    CharterPredecessor, CharterProposal, CharterRelation, CharterRequest, CharterTaking,
+    CharterTrustee, CharterVersion,
 };
 pub use answer::compare::{CompareData, CompareRow};
 pub use answer::config::{ConfigData, ConfigKey, ConfigOrigin};
@@ -55,7 +60,6 @@ pub use answer::inbox::{InboxData, InboxItem, InboxKind};
 pub use answer::init::{InitData, InitFile, InitNetwork};
 pub use answer::migrate::MigrateData;
 pub use answer::mirror::{MirrorImportData, MirrorItem, MirrorOutcome, MirrorsData};
-pub use answer::network::{FounderNote, NetworkFileData};
 pub use answer::overview::OverviewData;
 pub use answer::paper::{OpenPoint, PaperData, PaperItem};
 pub use answer::peers::{PeerItem, PeerPath, PeerState, PeerTransport, PeersData, Unreached};
@@ -78,14 +82,16 @@ pub use answer::show::{
 };
 pub use answer::stated::{Stated, StatedRange};
 pub use answer::status::{
-    BackupStatus, CatalogStatus, Check, ForeignHead, ForeignHeads, Inbox, KeysStatus, Level,
-    Members, Network, NodeState, PeerCounts, Replica, StatusData, StoreStatus, TrafficStatus,
+    BackupStatus, CatalogStatus, CharterStatus, Check, ForeignHead, ForeignHeads, Inbox,
+    KeysStatus, Level, Members, Network, NodeState, PeerCounts, Replica, StatusData, StoreStatus,
+    TrafficStatus,
 };
 pub use answer::version::VersionData;
 pub use answer::web::WebData;
 pub use answer::{Answer, Document, Source, Warning};
 pub use entry::{
-    Admission, AdoptionCounts, Entry, File, FileCounts, Freshness, Mirror, Publisher, PublisherKind,
+    Admission, AdoptionCounts, Copies, DISPUTED_INFIX, Entry, File, FileCounts, Freshness, Mirror,
+    Publisher, PublisherKind,
 };
 pub use event::{Event, Unit};
 pub use foreign::Foreign;

@@ -165,6 +165,7 @@ impl Query for ImportRequest {}
 impl Query for VouchesRequest {}
 impl Query for PendingRequest {}
 impl Query for TrustRequest {}
+impl Query for crate::CharterRequest {}
 
 fn fields(request: &impl Serialize) -> Map<String, Value> {
     match serde_json::to_value(request) {

@@ -37,7 +37,7 @@ pub struct SearchRequest {
     pub facet: Vec<String>,
     /// Changed within this time, such as `1y`, or since a date.
     pub since: Option<String>,
-    /// Whether outdated entries are included.
+    /// Whether offers, requests and calls past their last day are included.
     pub all: bool,
     /// `relevance`, `fresh`, `adopters` or `similar`.
     pub sort: Option<String>,
@@ -206,6 +206,9 @@ pub struct PublisherRequest {
 pub struct ExportRequest {
     /// Only the catalogs of these; all that are searched here if empty.
     pub publisher: Vec<String>,
+    /// A day. Selects the catalog of the one `publisher` as it was before the first erasure on or
+    /// after that day, for `recover`.
+    pub before_erasure: Option<String>,
 }
 
 /// `GET /v1/export/dcat`, answered by RDF.
@@ -284,6 +287,9 @@ pub struct PublishRequest {
     pub drafts: Vec<DraftText>,
     /// Only these; all that changed if empty.
     pub slugs: Vec<String>,
+    /// Publishes the entries of a predecessor or an earlier identity in place of `drafts`. `slugs`
+    /// then selects among its entries.
+    pub from: Option<String>,
     /// The request fails if the own catalog has another head.
     pub expect: Option<Expected>,
     /// Wait until this many nodes hold the new head. With 0, wait briefly for the first one if a
@@ -394,8 +400,6 @@ pub struct VouchRequest {
     /// How the check digits were compared: `phone`, `letter`, `meeting`, several of them; `phone`
     /// if empty.
     pub method: Vec<String>,
-    /// For how many months, 1 to 24; 24 if absent.
-    pub months: Option<u64>,
     /// The request fails if the own catalog has another head.
     pub expect: Option<Expected>,
     /// Whether only a plan is made and nothing changes.

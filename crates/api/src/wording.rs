@@ -13,6 +13,7 @@ pub mod fields;
 pub mod findings;
 pub mod heads;
 pub mod labels;
+pub mod notices;
 mod praise;
 pub mod related;
 pub mod text;

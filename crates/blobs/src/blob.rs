@@ -1,5 +1,6 @@
 //! Identifies a file by its BLAKE3 root and its size.
 
+use bao_tree::io::sync::DecodeResponseIter;
 use bao_tree::iter::{BaoChunk, ResponseIterRef};
 use bao_tree::{BaoTree, BlockSize, ChunkNum, ChunkRanges};
 use kreisnetz_catalog::groups::{GROUP_BYTES, Groups, group_count};
@@ -67,6 +68,15 @@ impl Blob {
                 }
             })
             .sum()
+    }
+
+    /// Whether `slice` is the encoded slice of these groups of the file.
+    #[must_use]
+    pub fn verifies(&self, groups: &Groups, slice: &[u8]) -> bool {
+        let ranges = chunks(groups);
+        !groups.is_empty()
+            && DecodeResponseIter::new(self.hash(), self.tree(), slice, &ranges)
+                .all(|item| item.is_ok())
     }
 
     pub(crate) const fn hash(&self) -> bao_tree::blake3::Hash {

@@ -23,6 +23,7 @@
 //!
 //! let to = BlobStore::open(coesfeld.path(), Limits::default())?;
 //! let slice = from.slice(&blob, &blob.groups())?;
+//! assert!(blob.verifies(&blob.groups(), &slice) && !blob.verifies(&blob.groups(), b"Fusswege"));
 //! to.partial(&blob)?.take(&blob.groups(), &slice[..], |_| {})?;
 //! to.finish(&[blob])?;
 //! assert!(to.is_whole(&blob));

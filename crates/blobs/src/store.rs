@@ -9,6 +9,7 @@
 mod checksum;
 mod record;
 mod retention;
+mod retirement;
 
 pub use checksum::ReadError;
 pub use record::{Kept, Reason, read_manifest};

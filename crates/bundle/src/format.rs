@@ -5,6 +5,7 @@
 //! record   = length (u32, big-endian, at most 256 KiB), then so many bytes of deterministic CBOR: [type, body]
 //!
 //! begin    = [64, network]                                  the first record: whose network this is, 32 bytes
+//! charter  = [66, bytes]*                                    the exporter's charter file, in pieces; optional
 //! catalog  = identity head leaves* entries* end              one after the other, sorted by publisher
 //!   identity = [3, inception]                               the signed inception
 //!   head     = [2, [head, 0]]                               the newest head as signed

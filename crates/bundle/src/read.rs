@@ -6,7 +6,7 @@
 
 use std::io::{self, Read};
 
-use kreisnetz_catalog::{Delta, Head, Since};
+use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain, Delta, Head, Since};
 use kreisnetz_identity::{Digest, NetworkId, PublisherId, Verified};
 use kreisnetz_protocol::limits::PUBLISHERS_MAX;
 use kreisnetz_protocol::{Progress, Pull, Response};
@@ -32,6 +32,7 @@ pub struct Reader<R> {
     place: Place,
     /// A record that was read and belongs to what comes next.
     ahead: Option<Vec<u8>>,
+    charter: Vec<u8>,
 }
 
 #[derive(Clone, Copy, Eq, PartialEq)]
@@ -123,7 +124,7 @@ impl<R: Read> Reader<R> {
         };
         let network = record::parse_begin(&record).ok_or(OpenError::NotABundle)?;
         frames::count(&mut tally, &record);
-        Ok(Self {
+        let mut reader = Self {
             source,
             tally,
             network,
@@ -133,7 +134,32 @@ impl<R: Read> Reader<R> {
             entries: 0,
             place: Place::Between,
             ahead: None,
-        })
+            charter: Vec::new(),
+        };
+        reader.read_charter().map_err(|error| error.0)?;
+        Ok(reader)
+    }
+
+    fn read_charter(&mut self) -> Result<(), ReadError> {
+        while let Some(record) = self.record()? {
+            let is_piece = record::kind_of(&record) == Some(kind::CHARTER)
+                && self.charter.len() <= CHAIN_BYTES_MAX;
+            match is_piece.then(|| record::parse_charter(&record)).flatten() {
+                Some(piece) if !piece.is_empty() => self.charter.extend(piece),
+                _ => {
+                    self.ahead = Some(record);
+                    break;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the exporter's charter, if the bundle has a readable one. It is untrusted: use it
+    /// only with [`Chain::extend`].
+    #[must_use]
+    pub fn charter(&self) -> Option<Chain> {
+        Chain::parse(&self.charter).ok()
     }
 
     /// Returns the network that the bundle says it is of; every inception and head says so too, and
@@ -279,7 +305,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Returns the next record; the trailer is not counted.
+    /// Returns the next record of a known type; the trailer is not counted.
     fn record(&mut self) -> Result<Option<Vec<u8>>, ReadError> {
         if matches!(self.place, Place::Ended(_)) {
             return Ok(None);
@@ -287,16 +313,21 @@ impl<R: Read> Reader<R> {
         if let Some(record) = self.ahead.take() {
             return Ok(Some(record));
         }
-        match frames::read(&mut self.source)? {
-            Next::Record(record) => {
-                if record::kind_of(&record) != Some(kind::TRAILER) {
-                    frames::count(&mut self.tally, &record);
-                }
+        let ending = loop {
+            let record = match frames::read(&mut self.source)? {
+                Next::Record(record) => record,
+                Next::Ended => break Ending::CutOff,
+                Next::Lost => break Ending::Altered,
+            };
+            if record::kind_of(&record) == Some(kind::TRAILER) {
                 return Ok(Some(record));
             }
-            Next::Ended => self.place = Place::Ended(Ending::CutOff),
-            Next::Lost => self.place = Place::Ended(Ending::Altered),
-        }
+            frames::count(&mut self.tally, &record);
+            if record::kind_of(&record) == Some(kind::CHARTER) || !Response::is_unknown(&record) {
+                return Ok(Some(record));
+            }
+        };
+        self.place = Place::Ended(ending);
         Ok(None)
     }
 

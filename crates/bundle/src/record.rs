@@ -1,7 +1,8 @@
-//! The two records that a bundle has besides those of the wire, and how records are told apart
+//! The records that a bundle has besides those of the wire, and how records are told apart
 //! without reading them.
 
 use kreisnetz_identity::{Digest, NetworkId};
+use serde_bytes::{ByteBuf, Bytes};
 
 use crate::format::RECORD_BYTES_MAX;
 
@@ -12,6 +13,7 @@ pub(crate) mod kind {
     pub(crate) const END: u64 = 8;
     pub(crate) const BEGIN: u64 = 64;
     pub(crate) const TRAILER: u64 = 65;
+    pub(crate) const CHARTER: u64 = 66;
 }
 
 /// What the last record says of everything before it.
@@ -23,14 +25,9 @@ pub(crate) struct Trailer {
     pub(crate) sha256: Digest,
 }
 
-/// Returns the type of a record from its first bytes: an array of two, whose first is a number
-/// below 256.
+/// Returns the type of a record from its first bytes.
 pub(crate) fn kind_of(record: &[u8]) -> Option<u64> {
-    match record {
-        [0x82, kind @ 0..=0x17, ..] => Some(u64::from(*kind)),
-        [0x82, 0x18, kind @ 0x18..=0xff, ..] => Some(u64::from(*kind)),
-        _ => None,
-    }
+    kreisnetz_canonical::leading_number(record)
 }
 
 /// Returns how many entries a record of entries has, from the head of its array; at most as many as
@@ -54,8 +51,20 @@ pub(crate) fn begin(network: NetworkId) -> Vec<u8> {
 /// Reads the first record.
 pub(crate) fn parse_begin(record: &[u8]) -> Option<NetworkId> {
     let (kind, network): (u64, NetworkId) =
-        kreisnetz_canonical::decode(record, RECORD_BYTES_MAX).ok()?;
+        kreisnetz_canonical::decode_extensible(record, RECORD_BYTES_MAX).ok()?;
     (kind == kind::BEGIN).then_some(network)
+}
+
+/// Splits a charter file into records.
+pub(crate) fn charter(file: &[u8]) -> impl Iterator<Item = Vec<u8>> {
+    file.chunks(RECORD_BYTES_MAX / 2)
+        .map(|piece| kreisnetz_canonical::encode(&(kind::CHARTER, Bytes::new(piece))))
+}
+
+pub(crate) fn parse_charter(record: &[u8]) -> Option<Vec<u8>> {
+    let (_, piece): (u64, ByteBuf) =
+        kreisnetz_canonical::decode_extensible(record, RECORD_BYTES_MAX).ok()?;
+    Some(piece.into_vec())
 }
 
 impl Trailer {
@@ -69,7 +78,7 @@ impl Trailer {
     pub(crate) fn parse(record: &[u8]) -> Option<Self> {
         type Row = (u64, (u64, u64, u64, Digest));
         let (kind, (catalogs, entries, bytes, sha256)): Row =
-            kreisnetz_canonical::decode(record, RECORD_BYTES_MAX).ok()?;
+            kreisnetz_canonical::decode_extensible(record, RECORD_BYTES_MAX).ok()?;
         (kind == kind::TRAILER).then_some(Self {
             catalogs,
             entries,
@@ -117,7 +126,7 @@ mod tests {
         };
         assert_eq!(kind_of(&trailer.encode()), Some(kind::TRAILER));
         assert_eq!(Trailer::parse(&trailer.encode()), Some(trailer));
-        for nonsense in [&b""[..], &[0x82], &[0x83, 1], &[0x82, 0x18, 5], &[0xff]] {
+        for nonsense in [&b""[..], &[0x82], &[0x80, 1], &[0x82, 0x18, 5], &[0xff]] {
             assert_eq!(kind_of(nonsense), None, "{nonsense:?}");
         }
     }

@@ -3,7 +3,7 @@
 use std::io::Read;
 
 use kreisnetz_catalog::{
-    Head, HeadError, HeadRefused, Leaf, VerifiedUpdate, parse_head, verify_head,
+    Head, HeadError, HeadRefused, LeafTree, VerifiedUpdate, parse_head, verify_head,
 };
 use kreisnetz_identity::{Digest, Identity, IdentityError, NetworkId, PublisherId, Verified};
 
@@ -36,7 +36,7 @@ pub struct CatalogReport {
     pub identity: Identity,
     /// Its head.
     pub head: Verified<Head>,
-    /// Live entries.
+    /// Live entries whose bytes the bundle contains. It lacks those that its writer had blocked.
     pub entries: u64,
 }
 
@@ -88,7 +88,8 @@ impl BundleReport {
 impl Bundle {
     /// Verifies every catalog; where a network is known, only a bundle of that one is looked at.
     ///
-    /// Membership is not checked, nor whether a higher head exists.
+    /// Membership is not checked, nor whether a higher head exists, nor whether the entries whose
+    /// bytes are absent are really blocked. An import checks all three.
     ///
     /// # Errors
     ///
@@ -122,7 +123,7 @@ impl Bundle {
                     Ok((identity, update)) => catalogs.push(CatalogReport {
                         identity,
                         head: update.head().clone(),
-                        entries: update.leaves().iter().filter_map(Leaf::entry).count() as u64,
+                        entries: update.entries().len() as u64,
                     }),
                     Err(refusal) => refused.push(Refused {
                         publisher: Some(opening.publisher),
@@ -180,10 +181,13 @@ impl<R: Read> Reader<R> {
             Err(refusal) => return Ok(Err(refusal)),
         };
         Ok(match self.body(head)? {
-            Body::Whole(delta) => match delta.verify(&[], |_| None) {
-                Ok(update) => Ok((identity, update)),
-                Err(bad) => Err(bad.into()),
-            },
+            Body::Whole(delta) => {
+                let absent = delta.absent();
+                match delta.verify_without(&LeafTree::default(), &absent, |_| None) {
+                    Ok(update) => Ok((identity, update)),
+                    Err(bad) => Err(bad.into()),
+                }
+            }
             Body::Refused(refusal) => Err(refusal),
         })
     }

@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use kreisnetz_catalog::{Head, Leaf, Since};
+use kreisnetz_catalog::{Chain, Head, Leaf, Since};
 use kreisnetz_identity::{Digest, Identity, NetworkId, PublisherId, Verified};
 use kreisnetz_protocol::{DeltaFrames, Response};
 
@@ -66,6 +66,15 @@ impl<W: Write> Writer<W> {
             catalogs: 0,
             entries: 0,
         })
+    }
+
+    /// Writes the charter. Call it before the first catalog.
+    ///
+    /// # Errors
+    ///
+    /// A target that fails.
+    pub fn charter(&mut self, chain: &Chain) -> io::Result<()> {
+        record::charter(&chain.encode()).try_for_each(|record| self.record(&record))
     }
 
     /// Writes one catalog: inception, head, all leaves, and the entries as they are read.

@@ -53,7 +53,7 @@ pub fn check(bytes: &[u8]) -> Result<(), FormError> {
 }
 
 /// Checks one item and returns what follows it.
-fn item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
+pub(crate) fn item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
     let (header, rest) = header(bytes)?;
     match header {
         Header::Positive(_) | Header::Negative(_) => Ok(rest),
@@ -79,7 +79,7 @@ fn item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
 
 /// Reads one header and checks that it is the shortest way to write it.
 #[inline]
-fn header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
+pub(crate) fn header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
     common_header(bytes).map_or_else(|| any_header(bytes), Ok)
 }
 
@@ -210,7 +210,7 @@ fn deeper(depth: usize) -> Result<usize, FormError> {
     depth.checked_sub(1).ok_or(FormError::Depth)
 }
 
-fn split(bytes: &[u8], at: usize) -> Result<(&[u8], &[u8]), FormError> {
+pub(crate) fn split(bytes: &[u8], at: usize) -> Result<(&[u8], &[u8]), FormError> {
     bytes.split_at_checked(at).ok_or(FormError::Malformed)
 }
 

@@ -7,7 +7,8 @@
 //!
 //! The work of reading and writing CBOR is `ciborium`'s. This crate adds what a signed format
 //! needs: a byte limit that comes first, a recursion limit, and the rule *encode(decode(x)) == x*,
-//! without which one record has many ids. It knows no format.
+//! without which one record has many ids. It knows no format. Formats that later versions may extend
+//! are read with [`decode_extensible`].
 //!
 //! ```
 //! #[derive(serde::Serialize, serde::Deserialize, PartialEq, Debug)]
@@ -21,8 +22,10 @@
 
 mod decode;
 mod encode;
+mod extensible;
 mod form;
 
 pub use decode::{DecodeError, decode, fields, peek, text};
 pub use encode::encode;
+pub use extensible::{Opaque, decode_extensible, leading_number, split_tag};
 pub use form::{DEPTH_MAX, FormError, check};

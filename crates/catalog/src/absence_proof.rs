@@ -6,10 +6,7 @@ use kreisnetz_identity::Digest;
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
-use crate::{Head, InclusionPath, Leaf};
-
-/// Bytes of one leaf at most: slug 64, kind and reason 32 each, digest and numbers.
-pub(crate) const LEAF_BYTES_MAX: usize = 256;
+use crate::{Head, InclusionPath, LEAF_BYTES_MAX, Leaf};
 
 /// CBOR `[[leaf, path], …]`, sorted: the leaf before and the leaf after, one of them at an end of
 /// the catalog, none where it is empty.

@@ -1,42 +1,23 @@
-//! Decides which publishers are members: a pure function of data that every node can read for
-//! itself.
+//! Membership: a pure function of the charter, the local policy, inceptions and vouches.
 //!
-//! The rule is one for all nodes (docs/protocol.md, "Members"): founders stand in the network file,
-//! everybody else is vouched for by entries in the catalogs of members. A [`Register`] holds what
-//! the function reads, prepared for running it again after each change:
+//! The members are the least set that contains the starting points and everybody with enough vouches
+//! from members, leaving out whoever is blocked (docs/protocol.md, "Members"). No date and no earlier
+//! result takes part, so nodes that hold the same statements agree.
 //!
-//! * the network file, and the local [`Policy`];
-//! * an [`Profile`] for every publisher whose inception is known;
-//! * the [`Vouch`](kreisnetz_entries::Vouch)es of every author, as the entries of its newest catalog say them.
-//!
-//! [`Register::admit`] takes the day and what the store kept of the run before ([`Holds`]), and
-//! gives the [`Admission`] with the new holds. It knows no clock, no catalog and no signature:
-//! whoever feeds it has verified what it feeds.
+//! A [`Register`] holds the input, which its caller has verified. [`Register::admit`] computes the
+//! [`Admission`] from scratch.
 
-mod budget;
-mod claim;
-mod counted;
-mod holds;
-mod incremental;
-mod index;
+mod graph;
 mod members;
-mod paths;
 mod policy;
 mod profile;
-mod reason;
 mod register;
 mod rule;
-mod run;
-mod run_input;
-mod step;
 
-pub use budget::{VOUCHES_A_YEAR, WINDOW_DAYS};
-pub use counted::Counting;
-pub use holds::Holds;
-pub use members::{Admission, Membership};
+pub use members::{Admission, Membership, Reason};
 pub use policy::Policy;
 pub use profile::Profile;
-pub use reason::{Lack, Reason, Voucher};
-pub use register::Register;
-pub use rule::{LAENDER_MIN, MUNICIPALITY_VOUCHERS, QUORUM};
-pub use run::Outcome;
+pub use register::{Counting, Register};
+pub use rule::{
+    LAENDER_MIN, Lack, MEMBERS_MAX, MUNICIPALITY_VOUCHES_MAX, QUORUM, VOUCHES_ADVISED, VOUCHES_MAX,
+};

@@ -5,13 +5,14 @@
 
 use std::cmp::Reverse;
 
+use kreisnetz_identity::cose::{self, STATEMENT_BYTES_MAX};
 use kreisnetz_identity::{Digest, Identity, PublisherId, Verified};
 use serde_bytes::{ByteBuf, Bytes};
 
 use crate::{HEAD_BYTES_MAX, Head, HeadError, HeadRefused, Position, parse_head, verify_head};
 
-/// Maximum size of an encoded conflict.
-pub const CONFLICT_BYTES_MAX: usize = 2 * (HEAD_BYTES_MAX + 3) + 1;
+/// Maximum size of an encoded conflict, including one of a later version.
+pub const CONFLICT_BYTES_MAX: usize = 2 * STATEMENT_BYTES_MAX + 1024;
 
 /// CBOR `[head, head]`: two signed heads with one position and different payloads, sorted by digest.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -37,7 +38,12 @@ impl Conflict {
     /// Returns the conflict between two heads, if there is one.
     #[must_use]
     pub fn of(a: &Verified<Head>, b: &Verified<Head>) -> Option<Self> {
-        let conflicts = a.publisher == b.publisher && a.position() == b.position() && **a != **b;
+        // Bytes are compared, because the heads may differ in unknown fields only.
+        let payload = |head: &Verified<Head>| cose::sign1_payload(head.bytes(), HEAD_BYTES_MAX);
+        let conflicts = a.publisher == b.publisher
+            && a.position() == b.position()
+            && a.digest() != b.digest()
+            && payload(a) != payload(b);
         conflicts.then(|| {
             let mut heads = [a.clone(), b.clone()];
             heads.sort_by_key(Verified::digest);
@@ -52,7 +58,7 @@ impl Conflict {
     /// [`ConflictError`].
     pub fn verify(bytes: &[u8], identity: &Identity) -> Result<Self, ConflictError> {
         let (first, second): (ByteBuf, ByteBuf) =
-            kreisnetz_canonical::decode(bytes, CONFLICT_BYTES_MAX)
+            kreisnetz_canonical::decode_extensible(bytes, CONFLICT_BYTES_MAX)
                 .map_err(|_| ConflictError::Form)?;
         let first = verify_head(parse_head(&first)?, identity)?;
         let second = verify_head(parse_head(&second)?, identity)?;

@@ -61,7 +61,8 @@ pub enum BadCatalog {
     /// Bytes that no listed leaf names.
     #[error("bytes of an entry that the catalog does not list")]
     Unlisted,
-    /// The bytes of a listed entry were not sent and are not held.
+    /// The bytes of a listed entry were not sent and are not held. This is no offence: the sender's
+    /// charter may block the entry.
     #[error("the bytes of the entry {0} are missing")]
     Missing(Slug),
     /// The bytes of an entry are not well-formed, or name another slug or kind than the leaf.
@@ -89,7 +90,7 @@ impl Delta {
     /// # Errors
     ///
     /// [`BadCatalog`]. After [`BadCatalog::Root`] of a delta since a held head the whole list is
-    /// asked for once; any other is the sender's fault.
+    /// asked for once; any other but [`BadCatalog::Missing`] is the sender's fault.
     pub fn verify(
         self,
         held: &[Leaf],
@@ -108,6 +109,21 @@ impl Delta {
         held: &LeafTree,
         held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
     ) -> Result<VerifiedUpdate, BadCatalog> {
+        self.verify_without(held, &BTreeSet::new(), held_entry)
+    }
+
+    /// Checks as [`Self::verify_on`] does, but needs no bytes for the `blocked` slugs, and drops
+    /// those that came.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::verify`].
+    pub fn verify_without(
+        self,
+        held: &LeafTree,
+        blocked: &BTreeSet<Slug>,
+        held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
+    ) -> Result<VerifiedUpdate, BadCatalog> {
         self.check_leaves()?;
         let Self {
             head,
@@ -122,7 +138,7 @@ impl Delta {
         };
         let tree = base.merge(listed.iter(), head.purge_floor);
         check_summary(&head, &tree)?;
-        let entries = check_entries(&listed, entries, held_entry)?;
+        let entries = check_entries(&listed, entries, blocked, held_entry)?;
         let (changed, removed) = difference(held, &tree);
         Ok(VerifiedUpdate {
             head,
@@ -131,6 +147,18 @@ impl Delta {
             removed,
             entries,
         })
+    }
+
+    /// Returns the slugs of the live leaves whose bytes did not come with it.
+    #[must_use]
+    pub fn absent(&self) -> BTreeSet<Slug> {
+        let came: BTreeSet<Digest> = self.entries.iter().map(|entry| Digest::of(entry)).collect();
+        let is_absent = |leaf: &&Leaf| {
+            leaf.entry()
+                .is_some_and(|(digest, _)| !came.contains(&digest))
+        };
+        let absent = self.leaves.iter().filter(is_absent);
+        absent.map(Leaf::slug).cloned().collect()
     }
 
     /// Returns the bytes of the entries that came with it.
@@ -165,6 +193,7 @@ impl VerifiedUpdate {
         held: &LeafTree,
         tree: LeafTree,
         entries: Vec<Vec<u8>>,
+        blocked: &BTreeSet<Slug>,
         held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
     ) -> Result<Self, BadCatalog> {
         check_summary(&head, &tree)?;
@@ -176,7 +205,7 @@ impl VerifiedUpdate {
         let entries = entries
             .into_iter()
             .filter(|entry| named.contains(&Digest::of(entry)));
-        let entries = check_entries(&changed, entries.collect(), held_entry)?;
+        let entries = check_entries(&changed, entries.collect(), blocked, held_entry)?;
         Ok(Self {
             head,
             tree,
@@ -243,22 +272,28 @@ fn check_entry(leaf: &Leaf, length: u64, bytes: &[u8]) -> Result<(), BadCatalog>
     }
 }
 
-/// Checks the bytes of all listed entries, and returns those that came along; they are hashed once
-/// and not copied.
+/// Checks the bytes of all listed entries that are not blocked, and returns those that came along;
+/// they are hashed once and not copied.
 fn check_entries(
     listed: &[Leaf],
     came: Vec<Vec<u8>>,
+    blocked: &BTreeSet<Slug>,
     held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
 ) -> Result<BTreeMap<Digest, Vec<u8>>, BadCatalog> {
-    let came: BTreeMap<Digest, Vec<u8>> = came
+    let mut came: BTreeMap<Digest, Vec<u8>> = came
         .into_iter()
         .map(|entry| (Digest::of(&entry), entry))
         .collect();
     let mut named: Vec<Digest> = Vec::with_capacity(listed.len());
+    let mut dropped = Vec::new();
     for leaf in listed {
         let Some((digest, length)) = leaf.entry() else {
             continue;
         };
+        if blocked.contains(leaf.slug()) {
+            dropped.push(digest);
+            continue;
+        }
         if let Some(bytes) = came.get(&digest) {
             check_entry(leaf, length, bytes)?;
         } else {
@@ -269,7 +304,11 @@ fn check_entries(
         named.push(digest);
     }
     named.sort_unstable();
-    let is_named = |digest| named.binary_search(digest).is_ok();
+    let is_named = |digest: &Digest| named.binary_search(digest).is_ok();
+    // A blocked leaf is not checked against its bytes, so it may name those of another leaf.
+    for digest in dropped.iter().filter(|digest| !is_named(digest)) {
+        came.remove(digest);
+    }
     if came.keys().all(is_named) {
         Ok(came)
     } else {

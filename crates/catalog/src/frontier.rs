@@ -36,12 +36,11 @@ impl FrontierItem {
 type Row = (PublisherId, u64, u64, Digest, Vec<Digest>);
 
 impl From<Row> for FrontierItem {
-    // A longer list would be encoded differently, so the decoder refuses it.
-    fn from((publisher, epoch, seq, digest, mut conflict): Row) -> Self {
+    fn from((publisher, epoch, seq, digest, conflict): Row) -> Self {
         Self {
             publisher,
             rank: Rank { epoch, seq, digest },
-            conflict: conflict.pop(),
+            conflict: conflict.first().copied(),
         }
     }
 }

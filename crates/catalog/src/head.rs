@@ -6,13 +6,13 @@ use kreisnetz_identity::{
 };
 use serde::{Deserialize, Serialize};
 
-/// Maximum size of a signed head. With one root key it has about 700 bytes.
-pub const HEAD_BYTES_MAX: usize = 1_280;
+/// Maximum size of a signed head. With one root key it has about 700 bytes; the rest is for later
+/// versions, such as three post-quantum signatures.
+pub const HEAD_BYTES_MAX: usize = 16 * 1024;
 const VERSION: u64 = 1;
 
 /// Payload of a head: the state of a catalog, and the heads of others that its publisher had seen.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
 pub struct Head {
     v: u64,
     /// Number of this head. It starts at 1 in each epoch.
@@ -132,8 +132,8 @@ pub enum HeadError {
     #[error(transparent)]
     Cose(#[from] cose::CoseError),
     /// A later version of the format, which is not the sender's fault.
-    #[error("a head of version {0}, which needs a newer kreisnetz")]
-    UnknownVersion(u64),
+    #[error("a head with {0}, which needs a newer kreisnetz")]
+    UnknownVersion(#[from] cose::Unsupported),
     /// The named field is invalid.
     #[error("the field `{0}` is outside its bounds")]
     Bounds(&'static str),
@@ -196,6 +196,7 @@ impl Head {
     fn check(&self) -> Result<(), HeadError> {
         let delegation = self.delegation.claims();
         let rules = [
+            ("v", self.v == VERSION),
             ("seq", self.seq > 0),
             ("epoch", self.epoch == delegation.epoch),
             ("publisher", self.publisher == delegation.publisher),
@@ -217,19 +218,24 @@ impl Head {
 ///
 /// [`HeadError`].
 pub fn parse_head(bytes: &[u8]) -> Result<Signed<Head>, HeadError> {
-    #[derive(Deserialize)]
-    struct Version {
-        v: u64,
-    }
-    let payload = cose::sign1_payload(bytes, HEAD_BYTES_MAX)?;
-    let version: Version =
-        kreisnetz_canonical::peek(&payload, HEAD_BYTES_MAX).map_err(cose::CoseError::Payload)?;
-    if version.v != VERSION {
-        return Err(HeadError::UnknownVersion(version.v));
-    }
-    let head = cose::parse_sign1::<Head>(bytes)?;
+    cose::check_supported::<Head>(bytes, VERSION)?;
+    let head = cose::parse_sign1::<Head>(bytes).map_err(|error| {
+        unsupported_delegation(bytes).map_or(HeadError::Cose(error), HeadError::UnknownVersion)
+    })?;
     head.claims().check()?;
+    cose::check_version(head.claims().delegation.bytes(), VERSION)?;
     Ok(head)
+}
+
+fn unsupported_delegation(head: &[u8]) -> Option<cose::Unsupported> {
+    #[derive(Deserialize)]
+    struct Embedded {
+        delegation: serde_bytes::ByteBuf,
+    }
+    let payload = cose::sign1_payload(head, HEAD_BYTES_MAX).ok()?;
+    let Embedded { delegation } =
+        kreisnetz_canonical::decode_extensible(&payload, HEAD_BYTES_MAX).ok()?;
+    cose::check_supported::<Delegation>(&delegation, VERSION).err()
 }
 
 /// Verifies that the publisher's root keys signed the delegation, and that the delegated key signed

@@ -4,6 +4,7 @@ use std::cmp::Ordering;
 use std::fmt;
 use std::sync::{Arc, OnceLock};
 
+use kreisnetz_canonical::Opaque;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::Digest;
 use serde::de::{self, SeqAccess};
@@ -12,14 +13,26 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::merkle::leaf_hash;
 
+/// Maximum size of an encoded leaf. The known elements take up to 153 bytes.
+pub const LEAF_BYTES_MAX: usize = 256;
+
+/// Maximum number of appended elements. Each takes about 32 bytes of memory, however short it is.
+const UNKNOWN_ELEMENTS_MAX: usize = 4;
+
 /// Bytes of a kind's or reason's name at most.
 const NAME_BYTES_MAX: usize = 32;
 
 /// Reasons of withdrawals that are never purged and that win every merge.
 const PERMANENT_REASONS: [&str; 3] = ["recall", "legal", "personal-data"];
 
+/// Reasons of withdrawals that erase every version of the entry.
+const ERASING_REASONS: [&str; 2] = ["legal", "personal-data"];
+
+/// Reason of the tombstone that readers see in place of a blocked entry.
+pub const BLOCKED_REASON: &str = "blocked";
+
 /// CBOR `[slug, kind, rev, digest, length]`, or `[slug, kind, rev, reason]` for an entry that was
-/// withdrawn.
+/// withdrawn. Later versions may append elements, which are kept because the root covers them.
 ///
 /// Clones share the leaf and its hash, so the next state of a catalog hashes only the leaves that
 /// changed.
@@ -31,6 +44,7 @@ struct Shared {
     kind: String,
     rev: u64,
     content: Content,
+    unknown: Box<[Opaque]>,
     hash: OnceLock<Digest>,
 }
 
@@ -59,21 +73,28 @@ impl Leaf {
             digest: Digest::of(entry),
             length: entry.len() as u64,
         };
-        Self::new(slug, kind, rev, content)
+        Self::new(slug, kind, rev, content, Box::default())
     }
 
     /// Returns the tombstone of a withdrawn entry.
     #[must_use]
     pub fn withdrawn(slug: Slug, kind: String, rev: u64, reason: String) -> Self {
-        Self::new(slug, kind, rev, Content::Withdrawn { reason })
+        Self::new(
+            slug,
+            kind,
+            rev,
+            Content::Withdrawn { reason },
+            Box::default(),
+        )
     }
 
-    fn new(slug: Slug, kind: String, rev: u64, content: Content) -> Self {
+    fn new(slug: Slug, kind: String, rev: u64, content: Content, unknown: Box<[Opaque]>) -> Self {
         Self(Arc::new(Shared {
             slug,
             kind,
             rev,
             content,
+            unknown,
             hash: OnceLock::new(),
         }))
     }
@@ -117,6 +138,12 @@ impl Leaf {
         matches!(self.content(), Content::Withdrawn { reason } if PERMANENT_REASONS.contains(&reason.as_str()))
     }
 
+    /// Whether this is a withdrawal for `legal` or `personal-data`.
+    #[must_use]
+    pub fn is_erased(&self) -> bool {
+        matches!(self.content(), Content::Withdrawn { reason } if ERASING_REASONS.contains(&reason.as_str()))
+    }
+
     /// Whether this is a tombstone that a catalog with this purge floor no longer lists.
     #[must_use]
     pub fn is_purged(&self, purge_floor: u64) -> bool {
@@ -130,9 +157,16 @@ impl Leaf {
             slug,
             kind,
             content,
+            unknown,
             ..
         } = &*self.0;
-        Self::new(slug.clone(), kind.clone(), rev, content.clone())
+        Self::new(
+            slug.clone(),
+            kind.clone(),
+            rev,
+            content.clone(),
+            unknown.clone(),
+        )
     }
 
     /// Returns the bytes that the root commits to.
@@ -146,8 +180,14 @@ impl Leaf {
         *self.0.hash.get_or_init(|| leaf_hash(&self.encode()))
     }
 
-    fn fields(&self) -> (&Slug, &str, u64, &Content) {
-        (self.slug(), self.kind(), self.rev(), self.content())
+    fn fields(&self) -> (&Slug, &str, u64, &Content, &[Opaque]) {
+        (
+            self.slug(),
+            self.kind(),
+            self.rev(),
+            self.content(),
+            &self.0.unknown,
+        )
     }
 }
 
@@ -179,20 +219,22 @@ impl fmt::Debug for Leaf {
 
 impl Serialize for Leaf {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let known = 4 + usize::from(self.entry().is_some());
+        let mut tuple = serializer.serialize_tuple(known + self.0.unknown.len())?;
+        tuple.serialize_element(&self.0.slug)?;
+        tuple.serialize_element(&self.0.kind)?;
+        tuple.serialize_element(&self.0.rev)?;
         match &self.0.content {
             Content::Live { digest, length } => {
-                let mut tuple = serializer.serialize_tuple(5)?;
-                tuple.serialize_element(&self.0.slug)?;
-                tuple.serialize_element(&self.0.kind)?;
-                tuple.serialize_element(&self.0.rev)?;
                 tuple.serialize_element(digest)?;
                 tuple.serialize_element(length)?;
-                tuple.end()
             }
-            Content::Withdrawn { reason } => {
-                (&self.0.slug, &self.0.kind, self.0.rev, reason).serialize(serializer)
-            }
+            Content::Withdrawn { reason } => tuple.serialize_element(reason)?,
         }
+        for element in &self.0.unknown {
+            tuple.serialize_element(element)?;
+        }
+        tuple.end()
     }
 }
 
@@ -208,7 +250,7 @@ impl<'de> de::Visitor<'de> for LeafVisitor {
     type Value = Leaf;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str("a leaf of four or five elements")
+        formatter.write_str("a leaf")
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut seq: A) -> Result<Leaf, A::Error> {
@@ -225,10 +267,18 @@ impl<'de> de::Visitor<'de> for LeafVisitor {
                 reason: name(reason)?,
             },
         };
-        match seq.next_element::<u64>()? {
-            None => Ok(Leaf::new(slug, kind, rev, content)),
-            Some(_) => Err(de::Error::custom("too many elements")),
+        let mut unknown: Vec<Opaque> = Vec::new();
+        while unknown.len() <= UNKNOWN_ELEMENTS_MAX
+            && let Some(element) = seq.next_element()?
+        {
+            unknown.push(element);
         }
+        let count = unknown.len();
+        let leaf = Leaf::new(slug, kind, rev, content, unknown.into());
+        if count > UNKNOWN_ELEMENTS_MAX || count > 0 && leaf.encode().len() > LEAF_BYTES_MAX {
+            return Err(de::Error::custom("the leaf is too large"));
+        }
+        Ok(leaf)
     }
 }
 
@@ -293,9 +343,21 @@ mod tests {
     }
 
     #[test]
-    fn a_leaf_with_an_element_more_is_refused() {
-        let long = kreisnetz_canonical::encode(&("kuubu", "asset", 3, "recall", 7));
-        assert!(kreisnetz_canonical::decode::<Leaf>(&long, 512).is_err());
+    fn additional_elements_are_kept_and_hashed() {
+        let bytes = kreisnetz_canonical::encode(&("kuubu", "asset", 3, "recall", 7, ["new"]));
+        let leaf: Leaf = kreisnetz_canonical::decode_extensible(&bytes, 512).unwrap();
+        assert_eq!((leaf.hash(), leaf.encode()), (leaf_hash(&bytes), bytes));
+        let plain = Leaf::withdrawn("kuubu".parse().unwrap(), "asset".into(), 3, "recall".into());
+        assert!(leaf.is_permanent() && leaf != plain);
+    }
+
+    #[test]
+    fn additional_elements_are_limited() {
+        let long = kreisnetz_canonical::encode(&("kuubu", "asset", 3, "recall", "x".repeat(240)));
+        let many = kreisnetz_canonical::encode(&("kuubu", "asset", 3, "recall", 1, 2, 3, 4, 5));
+        for bytes in [long, many] {
+            assert!(kreisnetz_canonical::decode_extensible::<Leaf>(&bytes, 512).is_err());
+        }
     }
 
     #[test]

@@ -4,7 +4,7 @@
 //! of a signed [`Head`]. A node receives another's catalog as a [`Delta`] on top of what it holds;
 //! [`Delta::verify`] is the only way to a [`VerifiedUpdate`], which the store accepts. Proofs for
 //! people who hold no catalog are in `proof.rs`. Which publishers are members is computed by
-//! [`admission::Register`].
+//! [`admission::Register`], from the starting points of the [`Charter`].
 //!
 //! The crate is pure: it has no disk, no network and no clock. It depends on `kreisnetz-canonical`,
 //! `kreisnetz-identity` and `kreisnetz-entries`.
@@ -14,6 +14,7 @@
 
 mod absence_proof;
 pub mod admission;
+pub mod charter;
 mod conflict;
 mod delta;
 mod frontier;
@@ -24,7 +25,6 @@ mod leaf;
 mod leaf_tree;
 mod merge;
 mod merkle;
-mod network;
 mod proof;
 mod revision;
 mod stewards;
@@ -32,6 +32,9 @@ mod witness;
 
 pub use absence_proof::Neighbours;
 pub use admission::{Admission, Membership};
+pub use charter::{
+    Approval, CHAIN_BYTES_MAX, CHARTER_BYTES_MAX, Chain, Charter, CharterError, Terms, Trustee,
+};
 pub use conflict::{CONFLICT_BYTES_MAX, Conflict, ConflictError};
 pub use delta::{BadCatalog, Delta, Since, VerifiedUpdate};
 pub use frontier::{Fingerprint, FrontierItem, fingerprint, fingerprint_of, seen_root};
@@ -39,17 +42,16 @@ pub use head::{
     HEAD_BYTES_MAX, Head, HeadError, HeadRefused, Position, Rank, Ranked, parse_head, verify_head,
 };
 pub use inclusion::InclusionPath;
-pub use leaf::{Content, Leaf};
+pub use leaf::{BLOCKED_REASON, Content, LEAF_BYTES_MAX, Leaf};
 pub use leaf_tree::LeafTree;
 pub use merge::{Merge, is_fork};
 pub use merkle::merkle_root;
-pub use network::{Founder, NetworkFile, NetworkFileError, name_of as network_name_of};
 pub use proof::{
     Evidence, PROOF_BYTES_MAX, PROOF_WITNESSES_MAX, Proof, ProofError, ProofReport, ProvenClaim,
     ProvenPublisher, ProvenWitness,
 };
 pub use revision::{Change, Revision, RevisionError};
-pub use stewards::{Pledge, STEWARD_WEIGHT_MAX, STEWARDS, stewards};
+pub use stewards::{Candidate, SHORTLIST, STEWARD_WEIGHT_MAX, STEWARDS, shortlist, stewards};
 pub use witness::{BadWitness, Sight, VerifiedWitness, WITNESS_BYTES_MAX, Witness};
 
 /// Live entries of one catalog at most.

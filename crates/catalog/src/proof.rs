@@ -16,7 +16,7 @@ use file::File;
 pub use report::{ProofReport, ProvenClaim, ProvenPublisher, ProvenWitness};
 
 /// Bytes of a proof file at most.
-pub const PROOF_BYTES_MAX: usize = 512 * 1024;
+pub const PROOF_BYTES_MAX: usize = 3 * 1024 * 1024;
 /// Witnesses of one proof at most.
 pub const PROOF_WITNESSES_MAX: usize = 64;
 

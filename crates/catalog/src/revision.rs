@@ -1,6 +1,6 @@
 //! Builds and signs the next state of the own catalog.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_entries::{ENTRY_BYTES_MAX, Slug};
 use kreisnetz_identity::{Digest, Signer, Timestamp, Verified, cose};
@@ -75,6 +75,7 @@ pub struct Revision {
     purge_floor: u64,
     /// Bytes of the entries that may not be stored yet.
     entries: Vec<Vec<u8>>,
+    blocked: BTreeSet<Slug>,
 }
 
 impl Revision {
@@ -175,7 +176,14 @@ impl Revision {
             tree,
             purge_floor,
             entries,
+            blocked: BTreeSet::new(),
         })
+    }
+
+    /// Names the blocked slugs, whose bytes are neither needed nor kept.
+    #[must_use]
+    pub fn without(self, blocked: BTreeSet<Slug>) -> Self {
+        Self { blocked, ..self }
     }
 
     /// Returns the Merkle root over the leaves.
@@ -219,6 +227,7 @@ impl Revision {
             held,
             self.tree,
             self.entries,
+            &self.blocked,
             held_entry,
         )?)
     }

@@ -7,71 +7,101 @@
 //! what it gains or loses. The logarithm is a whole number of 2⁻³², computed without floating
 //! point: the choice must be the same on every machine.
 //!
-//! Members that others can connect to come first. Two counties behind firewalls reach only these,
-//! and could not pass a file to each other by a steward that is behind one, too. A county
-//! behind a proxy that opens TLS reaches only members that serve HTTPS, so every asset gets such a
-//! steward if there is one.
+//! Counties that publish an address come first, because two counties behind firewalls cannot pass
+//! a file through a third one. Within each of the two groups, a Land is used twice only if no other
+//! is left. A county behind a proxy that opens TLS reaches only HTTPS addresses, so every asset gets
+//! such a steward if there is one.
+//!
+//! An address does not prove that its node is reachable or keeps the files. A caller that finds a
+//! steward failing leaves it out and chooses again among the [`shortlist`].
 
-use kreisnetz_identity::{Digest, PublisherId};
+use std::collections::BTreeSet;
 
-/// Stewards of an asset, if there are as many members.
+use kreisnetz_identity::{Ags, Digest, PublisherId};
+
+/// Stewards of an asset, if there are as many counties.
 pub const STEWARDS: usize = 5;
-/// The heaviest weight, in GiB pledged: nobody gets more than this many times the share of the
+/// The stewards of an asset and their substitutes.
+pub const SHORTLIST: usize = 3 * STEWARDS;
+/// Maximum weight, in GiB pledged: no county gets more than this many times the share of the
 /// lightest.
 pub const STEWARD_WEIGHT_MAX: u64 = 1_024;
 
-/// What a member offers as a steward, as its `node` entry says.
+/// A member that may become a steward.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub struct Pledge {
-    /// Space in GiB. Who pledges none is passed over.
+pub struct Candidate {
+    /// The member.
+    pub publisher: PublisherId,
+    /// Its AGS if it is a county. Other members are never chosen.
+    pub county: Option<Ags>,
+    /// Silent members are never chosen.
+    pub is_silent: bool,
+    /// Pledged space in GiB. Members that pledge none are never chosen.
     pub gib: u64,
-    /// Whether others can connect to it.
-    pub is_reachable: bool,
-    /// Whether it has an HTTPS address.
+    /// Whether it publishes an address.
+    pub has_address: bool,
+    /// Whether it publishes an HTTPS address.
     pub serves_https: bool,
 }
 
-/// What draws are hashed with.
+/// Domain separator of the draws.
 const DOMAIN: &[u8] = b"kreisnetz/steward/1";
 
-/// Returns the stewards of an asset, those that can be reached first, then the nearest:
-/// [`STEWARDS`] of the members at most, never the publisher itself. If none of them serves HTTPS,
-/// the nearest member that does is added.
+/// Returns up to [`STEWARDS`] stewards of an asset, one per AGS and never its publisher. If none of
+/// them serves HTTPS, the best county that does is added.
 ///
 /// `manifest` is the digest of the asset's list of files.
 pub fn stewards(
     manifest: &Digest,
     publisher: &PublisherId,
-    members: impl IntoIterator<Item = (PublisherId, Pledge)>,
+    members: impl IntoIterator<Item = Candidate>,
 ) -> Vec<PublisherId> {
-    let candidates = members
+    let chosen = choose(manifest, publisher, members, STEWARDS);
+    chosen.iter().map(|steward| steward.publisher).collect()
+}
+
+/// Returns the [`stewards`] and their substitutes in order of preference: up to [`SHORTLIST`], and
+/// one more for HTTPS.
+pub fn shortlist(
+    manifest: &Digest,
+    publisher: &PublisherId,
+    members: impl IntoIterator<Item = Candidate>,
+) -> Vec<Candidate> {
+    choose(manifest, publisher, members, SHORTLIST)
+}
+
+fn choose(
+    manifest: &Digest,
+    publisher: &PublisherId,
+    members: impl IntoIterator<Item = Candidate>,
+    count: usize,
+) -> Vec<Candidate> {
+    let mut drawn: Vec<(u64, Ags, Candidate)> = members
         .into_iter()
-        .filter(|(member, pledge)| member != publisher && pledge.gib > 0);
-    let mut drawn: Vec<(bool, u64, u64, PublisherId, bool)> = candidates
-        .map(|(member, pledge)| {
-            (
-                !pledge.is_reachable,
-                draw(manifest, &member),
-                pledge.gib.min(STEWARD_WEIGHT_MAX),
-                member,
-                pledge.serves_https,
-            )
-        })
+        .filter(|member| member.publisher != *publisher && member.gib > 0 && !member.is_silent)
+        .filter_map(|member| Some((draw(manifest, &member.publisher), member.county?, member)))
         .collect();
+    let weight = |member: &Candidate| member.gib.min(STEWARD_WEIGHT_MAX);
     // a/v < b/w exactly when a·w < b·v; at most 2^38 times 2^10, so nothing overflows.
-    drawn.sort_by(|(closed, a, v, x, _), (other_closed, b, w, y, _)| {
-        closed
-            .cmp(other_closed)
-            .then_with(|| (a * w).cmp(&(b * v)))
-            .then_with(|| x.cmp(y))
+    drawn.sort_by(|(a, _, x), (b, _, y)| {
+        (y.has_address.cmp(&x.has_address))
+            .then_with(|| (a * weight(y)).cmp(&(b * weight(x))))
+            .then_with(|| x.publisher.cmp(&y.publisher))
     });
-    drawn.dedup_by_key(|(.., member, _)| *member);
-    let first_https = drawn.iter().position(|(.., serves_https)| *serves_https);
-    drawn
+    let mut counties = BTreeSet::new();
+    drawn.retain(|(_, ags, _)| counties.insert(*ags));
+    let mut laender = BTreeSet::new();
+    let mut ranked: Vec<(bool, Candidate)> = drawn
+        .iter()
+        .map(|(_, ags, member)| (!laender.insert(ags.land()), *member))
+        .collect();
+    ranked.sort_by_key(|(repeats_land, member)| (!member.has_address, *repeats_land));
+    let first_https = ranked.iter().position(|(_, member)| member.serves_https);
+    ranked
         .into_iter()
         .enumerate()
-        .filter(|(rank, _)| *rank < STEWARDS || Some(*rank) == first_https)
-        .map(|(_, (.., member, _))| member)
+        .filter(|(rank, _)| *rank < count || Some(*rank) == first_https)
+        .map(|(_, (_, member))| member)
         .collect()
 }
 
@@ -114,17 +144,19 @@ mod tests {
         Digest::of(&number.to_be_bytes())
     }
 
-    /// A member that can be reached.
-    fn open(number: u16, gib: u64) -> (PublisherId, Pledge) {
-        let pledge = Pledge {
+    /// A county of Lower Saxony with an address.
+    fn open(number: u16, gib: u64) -> Candidate {
+        Candidate {
+            publisher: member(number),
+            county: Some(format!("03{number:03}").parse().unwrap()),
+            is_silent: false,
             gib,
-            is_reachable: true,
+            has_address: true,
             serves_https: false,
-        };
-        (member(number), pledge)
+        }
     }
 
-    fn equal(count: u16) -> impl Iterator<Item = (PublisherId, Pledge)> {
+    fn equal(count: u16) -> impl Iterator<Item = Candidate> {
         (0..count).map(|number| open(number, 1))
     }
 
@@ -158,7 +190,7 @@ mod tests {
     #[test]
     fn every_asset_has_a_steward_that_serves_https_and_keeps_its_other_stewards() {
         let mut members: Vec<_> = equal(7).collect();
-        members[1].1.serves_https = true;
+        members[1].serves_https = true;
         let mut added = 0;
         for number in 0..60 {
             let without = stewards(&asset(number), &member(0), equal(7));
@@ -199,7 +231,7 @@ mod tests {
             let after = stewards(
                 &asset(number),
                 &member(0),
-                equal(60).filter(|(id, _)| *id != member(17)),
+                equal(60).filter(|other| other.publisher != member(17)),
             );
             let kept: Vec<_> = before
                 .iter()
@@ -211,18 +243,11 @@ mod tests {
     }
 
     #[test]
-    fn five_that_can_be_reached_hold_a_file_and_others_only_where_there_are_fewer() {
+    fn counties_with_an_address_come_first() {
         let among = |reachable: u16| {
-            (0..400).map(move |number| {
-                let (member, pledge) = open(number, 1);
-                let is_reachable = number < reachable;
-                (
-                    member,
-                    Pledge {
-                        is_reachable,
-                        ..pledge
-                    },
-                )
+            (0..400).map(move |number| Candidate {
+                has_address: number < reachable,
+                ..open(number, 1)
             })
         };
         for number in 0..200 {
@@ -247,6 +272,43 @@ mod tests {
             (1_100..1_300).contains(&nearest),
             "3 of 10 shares of 4,000 are 1,200: {nearest}"
         );
+    }
+
+    #[test]
+    fn only_live_counties_are_chosen_one_per_ags() {
+        let mut members: Vec<_> = equal(6).collect();
+        members[1].is_silent = true;
+        members[2].county = None;
+        members[3].county = members[4].county;
+        for number in 0..50 {
+            let mut chosen = numbers(&stewards(&asset(number), &member(0), members.clone()));
+            chosen.sort_unstable();
+            assert!(chosen == [3, 5] || chosen == [4, 5], "{chosen:?}");
+        }
+    }
+
+    #[test]
+    fn stewards_are_of_different_laender_if_possible() {
+        // Land 03 has 96 counties; each other Land has one.
+        let among = |others: u16| {
+            (1..=100).map(move |number| {
+                let land = if number <= others { 3 + number } else { 3 };
+                Candidate {
+                    county: Some(format!("{land:02}{number:03}").parse().unwrap()),
+                    ..open(number, 1)
+                }
+            })
+        };
+        for number in 0..50 {
+            for others in [2, 4] {
+                let chosen = stewards(&asset(number), &member(0), among(others));
+                assert_eq!(chosen.len(), STEWARDS);
+                assert!((1..=others).all(|other| chosen.contains(&member(other))));
+                let listed = shortlist(&asset(number), &member(0), among(others));
+                assert_eq!(listed.len(), SHORTLIST);
+                assert_eq!(stewards(&asset(number), &member(0), listed), chosen);
+            }
+        }
     }
 
     // Computed twice in Python: with this integer logarithm, and with a decimal one of 60 digits.

@@ -13,7 +13,7 @@ use crate::{
 };
 
 /// Maximum size of a witness in bytes. With 16,384 publishers, a witness takes about 1.3 KiB.
-pub const WITNESS_BYTES_MAX: usize = 4 * 1024;
+pub const WITNESS_BYTES_MAX: usize = crate::HEAD_BYTES_MAX + 2 * 1024;
 
 /// CBOR `[head, item, index, size, [hashes]]` as received: whose word it claims to be, and about
 /// whom.
@@ -73,7 +73,8 @@ impl Witness {
     /// [`BadWitness::Form`], [`BadWitness::Head`] or [`BadWitness::Own`].
     pub fn parse(bytes: &[u8]) -> Result<Self, BadWitness> {
         let (head, item, index, size, hashes): Row =
-            kreisnetz_canonical::decode(bytes, WITNESS_BYTES_MAX).map_err(|_| BadWitness::Form)?;
+            kreisnetz_canonical::decode_extensible(bytes, WITNESS_BYTES_MAX)
+                .map_err(|_| BadWitness::Form)?;
         let head = parse_head(&head)?;
         if head.claims().publisher == item.publisher {
             return Err(BadWitness::Own);

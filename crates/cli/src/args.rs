@@ -13,7 +13,7 @@ pub(super) use carrying::{
     BackupAction, BackupArgs, DcatArgs, ExportAction, ExportArgs, ImportArgs, ProofArgs, VerifyArgs,
 };
 pub(super) use network::{
-    NetworkAction, NetworkArgs, PeersAction, PeersArgs, PendingAction, PendingArgs,
+    CharterAction, CharterArgs, PeersAction, PeersArgs, PendingAction, PendingArgs, ProposeArgs,
     PublisherAction, PublisherArgs, TrustArgs, VouchArgs,
 };
 pub(super) use reading::{
@@ -145,8 +145,8 @@ pub(super) enum Command {
     Watch(WatchArgs),
     #[command(alias = "anbieter")]
     Publisher(PublisherArgs),
-    #[command(alias = "netz")]
-    Network(NetworkArgs),
+    #[command(alias = "satzung")]
+    Charter(CharterArgs),
     #[command(alias = "buergen")]
     Vouch(VouchArgs),
     #[command(alias = "aufnahme")]
@@ -214,6 +214,8 @@ pub(super) struct RecoverArgs {
     pub(super) network: Option<PathBuf>,
     #[arg(long)]
     pub(super) offline: bool,
+    #[arg(long)]
+    pub(super) retire: bool,
 }
 
 #[derive(Args, Debug)]

@@ -14,10 +14,11 @@ use hyper::{Method, Request, Response, StatusCode};
 use hyper_util::rt::TokioIo;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, CatalogueRequest, DialRequest,
-    EventsData, EventsRequest, ExportRequest, ImportData, ImportRequest, InboxData, PeersData,
-    PubliccodeRequest, PublishData, PublishRequest, Query, ReachData, ReadRequest, TrustData,
-    TrustRequest, VouchData, VouchRequest, WithdrawRequest, encode_path, path_of_entry,
+    AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, CatalogueRequest, CharterData,
+    CharterOperation, DialRequest, EventsData, EventsRequest, ExportRequest, ImportData,
+    ImportRequest, InboxData, PeersData, PubliccodeRequest, PublishData, PublishRequest, Query,
+    ReachData, ReadRequest, TrustData, TrustRequest, VouchData, VouchRequest, WithdrawRequest,
+    encode_path, path_of_entry,
 };
 use kreisnetz_node::bundle::Export;
 use kreisnetz_node::http::control::LEFT_OUT_HEADER;
@@ -101,6 +102,17 @@ impl Client {
     pub async fn acknowledge(&self, request: &AcknowledgeRequest) -> Answered<AcknowledgeData> {
         let response = self.post("/v1/acknowledge", request).await;
         outcome(response, request.dry_run, "kreisnetz status")
+    }
+
+    /// Examines, proposes or takes a charter.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::publish`].
+    pub async fn charter(&self, operation: &CharterOperation) -> Answered<CharterData> {
+        let writes = matches!(operation, CharterOperation::Take(take) if !take.dry_run);
+        let response = self.post("/v1/charter/file", operation).await;
+        outcome(response, !writes, "kreisnetz charter show")
     }
 
     /// Declares an adoption.

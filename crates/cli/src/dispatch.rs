@@ -8,20 +8,20 @@ use std::os::unix::net::UnixStream;
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{
-    AcknowledgeData, Answer, NetworkFileData, PublishData, RecoverData, TrustData, VouchData,
-};
+use kreisnetz_api::{AcknowledgeData, Answer, PublishData, RecoverData, TrustData, VouchData};
 use kreisnetz_entries::county;
 use kreisnetz_node::config::{Loaded, Sources, load, load_without_files};
 use kreisnetz_node::home::{Home, io_failure, is_absent, read_text};
 
-use crate::args::{Command, Global, PeersAction, PeersArgs, RunArgs};
+use crate::args::{
+    CharterAction, CharterArgs, Command, Global, PeersAction, PeersArgs, RecoverArgs, RunArgs,
+};
 use crate::backend::{Backend, Made};
 use crate::commands::draft::{self, DraftInput};
 use crate::commands::verify::{self, VerifyInput};
 use crate::commands::{
-    acknowledge, adopt, adopters, adoptions, backup, compare, config, doctor, export, import,
-    inbox, init, migrate, network, paper, peers, pending, proof, publish, publisher, recover,
+    acknowledge, adopt, adopters, adoptions, backup, charter, compare, config, doctor, export,
+    import, inbox, init, migrate, paper, peers, pending, proof, publish, publisher, recover,
     search, show, status, trust, version, vouch, watch, web, withdraw,
 };
 use crate::draft_paths::DraftPaths;
@@ -45,7 +45,7 @@ enum Prepared {
     Vouched(Box<Answer<VouchData>>),
     VouchWithdrawn(Box<Answer<PublishData>>),
     Trusted(Box<Answer<TrustData>>),
-    Network(Box<Answer<NetworkFileData>>),
+    Charter(Box<charter::Done>),
     Command(Command),
 }
 
@@ -74,10 +74,13 @@ pub(super) fn run<B: Backend>(
         Command::Version => home.become_owner(&[])?,
         _ => {
             home.give_to_service_user()?;
-            if let Command::Recover(given) = &command
+            if let Command::Recover(RecoverArgs { sheet, .. })
+            | Command::Charter(CharterArgs {
+                action: Some(CharterAction::Sign { sheet, .. }),
+            }) = &command
                 && home.is_used_by_root()
             {
-                recover::continue_as_owner(process, &home, given)?;
+                recover::continue_as_owner(process, &home, sheet)?;
             }
             let answers = match &command {
                 Command::Init(given) if home.is_used_by_root() => {
@@ -203,7 +206,10 @@ fn prepare<B: Backend>(
             &given.county,
             language,
         )?)),
-        Command::Network(given) => Prepared::Network(Box::new(network::perform(
+        Command::Charter(given) => {
+            Prepared::Charter(Box::new(charter::perform(process, global, loaded, given)?))
+        }
+        Command::Trust(given) => Prepared::Command(Command::Trust(trust::confirm_rule(
             backend, process, global, loaded, given, language,
         )?)),
         Command::Publish(given) => Prepared::Command(Command::Publish(publish::confirm(
@@ -230,7 +236,7 @@ fn perform<B: Backend>(session: &mut Session<'_, B>, prepared: Prepared) -> Resu
         Prepared::Vouched(answer) => vouch::print(session, &answer),
         Prepared::VouchWithdrawn(answer) => vouch::print_withdrawal(session, &answer),
         Prepared::Trusted(answer) => trust::print(session, &answer),
-        Prepared::Network(answer) => network::print(session, &answer),
+        Prepared::Charter(done) => charter::print(session, &done),
         Prepared::Command(Command::Config(given)) => config::run(session, given),
         Prepared::Command(Command::Migrate(given)) => migrate::run(session, &given),
         Prepared::Command(Command::Version) => version::run(session),
@@ -276,7 +282,7 @@ async fn ask<B: Backend>(session: &mut Session<'_, B>, command: Command) -> Resu
         | Command::Config(_)
         | Command::Verify(_)
         | Command::Migrate(_)
-        | Command::Network(_)
+        | Command::Charter(_)
         | Command::Version
         | Command::Completions(_)
         | Command::Man(_)

@@ -10,9 +10,9 @@ use kreisnetz_node::authoring::drafts::{self, DraftsFolder};
 use kreisnetz_node::backup::{self, BackupRequest};
 use kreisnetz_node::config::Loaded;
 use kreisnetz_node::daemon;
-use kreisnetz_node::home::{Home, read_key};
+use kreisnetz_node::home::{Home, charter_file, read_key};
 use kreisnetz_node::init::{self, Custodian, InitRequest};
-use kreisnetz_node::network::{founding, policy};
+use kreisnetz_node::network::policy;
 use kreisnetz_node::service::StoppedNode;
 use kreisnetz_node::system::clock::{Clock, moment_of};
 
@@ -42,7 +42,7 @@ impl Backend for NodeBackend {
         loaded.proxy()?;
         let home = Home::new(loaded.home());
         if home.is_initialised() {
-            founding::configured(&home, &loaded.config)?;
+            charter_file::of_home(&home)?;
             policy::read(&policy::path(&home, &loaded.config))?;
             read_key(&home.transport_key(), KeyRole::Transport)?;
             daemon::metrics_token(&loaded.config, &home)?;
@@ -85,13 +85,7 @@ impl Backend for NodeBackend {
     fn local(&self, loaded: &Loaded) -> Result<StoppedNode, Failure> {
         let home = Home::new(loaded.home());
         home.require_initialised()?;
-        let network = founding::configured(&home, &loaded.config)?;
-        StoppedNode::open(
-            &home,
-            network,
-            &loaded.config,
-            Clock::of_environment()?.now(),
-        )
+        StoppedNode::open(&home, &loaded.config, Clock::of_environment()?.now())
     }
 }
 

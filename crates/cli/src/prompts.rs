@@ -130,7 +130,8 @@ pub(super) fn confirm_shown(
     shown: &str,
     question: &str,
 ) -> Result<(), Failure> {
-    if !global.no_input && process.terminals.stdin {
+    // Also without a terminal: the caller has to know what `--yes` would agree to.
+    if (!global.no_input && process.terminals.stdin) || !(global.json || global.jsonl) {
         let _ = write!(process.stderr, "{shown}");
     }
     confirm_deliberately(process, global, language, question)

@@ -40,7 +40,7 @@ impl Reading for Store {
         let data = match Q::PATH {
             "/v1/search" => json!({
                 "query": asked["q"], "terms": [], "words": [], "not_found": [], "filters": {}, "total": 0,
-                "hidden_stale": 0, "catalogs": 1, "took_ms": 0, "facets": {}, "items": [],
+                "hidden_expired": 0, "catalogs": 1, "took_ms": 0, "facets": {}, "items": [],
             }),
             "/v1/adoptions" => json!({"items": []}),
             "/v1/entries/{county}/{slug}/adopters" => json!({
@@ -53,7 +53,7 @@ impl Reading for Store {
             }
             "/v1/vouch" => json!({
                 "dry_run": false, "own": uelzen(), "own_check_digits": "4821 0937 5520 1184 7702 3361 9048 2275",
-                "given": null, "items": [], "budget": 12, "budget_left": 12,
+                "given": null, "items": [],
             }),
             "/v1/pending" => json!({"items": [], "hidden": 0}),
             "/v1/inbox" => json!({"items": [], "unread": 0, "read": 3}),
@@ -115,7 +115,8 @@ impl Backend for Uelzen {
             network: InitNetwork {
                 id: "7f".to_owned(),
                 name: "kreisnetz".to_owned(),
-                founding: 7,
+                check_digits: "1234".to_owned(),
+                trustees: 7,
             },
             home: request.home.display().to_string(),
             files: Vec::new(),

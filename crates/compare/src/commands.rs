@@ -63,8 +63,8 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
     let (publishers, _) = beside::filled(folder.path(), &sizes, &[COUNTY], 0)?;
     let founders = [home::own(&home)?].into_iter().chain(publishers);
     std::fs::write(
-        folder.path().join(COUNTY).join("network.toml"),
-        home::network_text(founders),
+        folder.path().join(COUNTY).join("charter.cbor"),
+        home::charter(founders)?.encode(),
     )?;
     let mut node = Node::at(folder.path().join(COUNTY))?;
     let listen = format!("[\"/ip4/127.0.0.1/tcp/{}\"]", node.port);

@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, anyhow};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_catalog::{Change, NetworkFile, Ranked};
+use kreisnetz_catalog::{Chain, Change, Ranked};
 use kreisnetz_identity::{KeyRole, PublisherId};
 use kreisnetz_net::driver::{self, DriverSettings};
 use kreisnetz_net::gossip;
@@ -66,7 +66,7 @@ impl County {
     /// Starts the node of a home.
     pub(crate) fn start(
         home: &Home,
-        network: &NetworkFile,
+        network: &Chain,
         transport: Transport,
     ) -> anyhow::Result<Self> {
         Self::start_with(home, network, transport, Index::Follows)
@@ -75,7 +75,7 @@ impl County {
     /// Starts the node of a home, with an index that follows or that does not.
     pub(crate) fn start_with(
         home: &Home,
-        network: &NetworkFile,
+        network: &Chain,
         transport: Transport,
         index: Index,
     ) -> anyhow::Result<Self> {
@@ -83,7 +83,12 @@ impl County {
             .worker_threads(WORKER_THREADS)
             .enable_all()
             .build()?;
-        let (storage, shelf) = storage::open(home, network, Policy::default(), Clock::System)?;
+        let (storage, shelf) = storage::open(
+            home,
+            Arc::new(network.clone()),
+            Policy::default(),
+            Clock::System,
+        )?;
         if index == Index::Paused {
             storage.pause_index();
         }
@@ -116,13 +121,14 @@ impl County {
                 connections_out: 48,
                 // Both nodes, what they are filled with and the other side share one process.
                 memory_bytes_max: 16 * 1024 * 1024 * 1024,
-                topic: gossip::topic(&network.id()),
+                topic: gossip::topic(&network.network()),
             },
-            engine: Config::new(network.id(), Some(delegation), drawn),
+            engine: Config::new(network.network(), Some(delegation), drawn),
+            charter: Arc::new(network.clone()),
             admission: Arc::new(shelf.membership().admission.clone()),
             owners: NodeOwners::default(),
             knowledge: Knowledge::new(
-                network.id(),
+                network.network(),
                 derived
                     .publishers
                     .values()

@@ -49,7 +49,7 @@ fn row(arguments: &args::Growth, held: usize) -> anyhow::Result<GrowthRow> {
         arguments.changes as usize,
     )?;
     let own = [home::own(&homes[0])?, home::own(&homes[1])?];
-    let network = home::network(own.into_iter().chain(publishers))?;
+    let network = home::charter(own.into_iter().chain(publishers))?;
 
     let uelzen = County::start(&homes[0], &network, Transport::Both)?;
     let coesfeld = County::start(&homes[1], &network, Transport::Both)?;

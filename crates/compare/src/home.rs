@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_catalog::{LeafTree, NetworkFile, VerifiedUpdate};
+use kreisnetz_catalog::{Chain, LeafTree, Terms, VerifiedUpdate};
 use kreisnetz_identity::{NetworkId, PublisherId, Timestamp};
 use kreisnetz_node::home::Home;
 use kreisnetz_node::init::{InitRequest, RootKeys, Unattended, init_with};
@@ -14,8 +14,7 @@ use kreisnetz_store::Store;
 use crate::catalogs::{Sizes, filling};
 use crate::publisher::Publisher;
 
-/// The network of all runs, without its founders.
-const NETWORK: &str = "name = \"compare\"\nsalt = \"07070707070707070707070707070707\"\n";
+const NETWORK: &str = "compare";
 /// Catalogs that are stored in one transaction while a home is filled.
 const CATALOGS_AT_ONCE: usize = 8;
 
@@ -23,8 +22,8 @@ const CATALOGS_AT_ONCE: usize = 8;
 pub(crate) fn make(folder: &Path, county: &str) -> anyhow::Result<Home> {
     let root = folder.join(county);
     std::fs::create_dir_all(folder)?;
-    let network = folder.join("network.toml");
-    std::fs::write(&network, NETWORK)?;
+    let network = folder.join("charter.cbor");
+    std::fs::write(&network, charter([])?.encode())?;
     let request = InitRequest {
         home: root.clone(),
         county: county.to_owned(),
@@ -47,30 +46,23 @@ pub(crate) fn make(folder: &Path, county: &str) -> anyhow::Result<Home> {
     Ok(Home::new(root))
 }
 
-/// Returns the id of the network, which does not depend on its founders.
-pub(crate) fn network_id() -> anyhow::Result<NetworkId> {
-    Ok(NetworkFile::parse(NETWORK)?.id())
+pub(crate) fn network_id() -> NetworkId {
+    NetworkId::derive(NETWORK, &[7; 16])
 }
 
-/// Returns the network that these publishers found.
-pub(crate) fn network(
-    founders: impl IntoIterator<Item = PublisherId>,
-) -> anyhow::Result<NetworkFile> {
-    Ok(NetworkFile::parse(&network_text(founders))?)
-}
-
-/// Returns the file of the network that these publishers found.
-pub(crate) fn network_text(founders: impl IntoIterator<Item = PublisherId>) -> String {
-    let founders: String = founders
-        .into_iter()
-        .map(|publisher| format!("[[founder]]\npublisher = \"{publisher}\"\n"))
-        .collect();
-    format!("{NETWORK}{founders}")
+/// Returns a charter with these starting points.
+pub(crate) fn charter(founders: impl IntoIterator<Item = PublisherId>) -> anyhow::Result<Chain> {
+    let terms = Terms {
+        name: NETWORK.to_owned(),
+        former_trustees: founders.into_iter().collect(),
+        ..Terms::default()
+    };
+    Ok(Chain::found(network_id(), terms)?)
 }
 
 /// Makes the publishers of all catalogs but the first.
 pub(crate) fn publishers(sizes: &Sizes) -> anyhow::Result<Vec<Publisher>> {
-    let network = network_id()?;
+    let network = network_id();
     (1..sizes.count())
         .map(|catalog| Publisher::new(catalog, network))
         .collect()

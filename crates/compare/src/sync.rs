@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use kreisnetz_catalog::NetworkFile;
+use kreisnetz_catalog::Chain;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::{NetworkEvent, NetworkStatus};
 use kreisnetz_net::traffic::TrafficFigures;
@@ -116,7 +116,7 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
     let (publishers, _) = beside::filled(folder, sizes, &["uelzen"], 0)?;
     let second = |run: usize| home::make(&folder.join(format!("second-{run}")), "coesfeld");
     let own = [home::own(&first)?, home::own(&second(0)?)?];
-    let network = home::network(own.into_iter().chain(publishers))?;
+    let network = home::charter(own.into_iter().chain(publishers))?;
     let uelzen = County::start(&first, &network, transport)?;
     if let Some((catalog, size)) = sizes.iter().next() {
         uelzen.publish(filling(catalog, size))?;
@@ -168,7 +168,7 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
 fn measure(
     uelzen: &County,
     home: &Home,
-    network: &NetworkFile,
+    network: &Chain,
     (transport, index): (Transport, Index),
     (catalogs, run): (usize, usize),
 ) -> anyhow::Result<Measured> {

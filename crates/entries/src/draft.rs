@@ -251,6 +251,12 @@ impl Draft {
                     );
                     context.resolve_ref(&present, kinds)
                 }
+                // The continued entry may be withdrawn or deleted by now.
+                (Err(error), _) if *path == Path::of("continues") => context
+                    .previous(&self.slug)
+                    .and_then(|previous| previous.continues())
+                    .filter(|continued| continued.slug() == reference.slug())
+                    .ok_or(error),
                 (found, _) => found,
             }
         };
@@ -347,8 +353,7 @@ fn kind_fault(given: Option<&str>, error: Option<KindError>) -> Fault {
     }
 }
 
-/// Sets the fields that publishing sets. A vouch is given anew with each version: its term counts
-/// from that day.
+/// Sets the fields that publishing sets.
 fn set_envelope(
     root: &mut TreeMap,
     kind: Kind,
@@ -356,9 +361,7 @@ fn set_envelope(
     previous: Option<&Entry>,
     today: Date,
 ) {
-    let first = previous
-        .filter(|_| kind != Kind::Vouch)
-        .and_then(Entry::issued);
+    let first = previous.and_then(Entry::issued);
     // A clock that once ran ahead must not block later changes.
     let issued = first.map_or(today, |first| first.min(today));
     root.insert("v", Tree::Uint(schema::VERSION));

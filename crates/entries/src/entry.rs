@@ -4,25 +4,24 @@
 //! share are at the top, those of its own kind under `body`. It has no signature and no author;
 //! both come from the catalog.
 //!
-//! Two levels of validity are distinguished. A *well-formed* entry ([`Entry::parse`]) may be part
-//! of a catalog. Only a *conforming* one ([`Entry::conformance`]) is searched and counted. An entry
-//! that is merely well-formed is still stored and relayed, because the Merkle root of its catalog
-//! covers it.
+//! A *well-formed* entry ([`Entry::parse`]) may be part of a catalog, and is stored and relayed
+//! because the Merkle root covers it. Authors publish only *conforming* entries
+//! ([`Entry::conformance`]). Readers accept more, and see only what [`Entry::read`] leaves.
 
 mod judgement;
 mod prose;
+mod reading;
 mod views;
-mod vouch;
 
 use jiff::civil::Date;
 pub use judgement::{EvaluationView, FeedbackView, Metric, PilotView};
 use kreisnetz_canonical::DecodeError;
 use kreisnetz_identity::Digest;
+pub use reading::{Reading, Status};
 pub use views::{
     AdoptionView, AssetView, Contact, Cost, CountyView, FileView, Link, ManifestSummary,
     MirrorView, NodeView, OnePeer, ServiceView,
 };
-pub use vouch::VouchView;
 
 pub use crate::{
     entry_ref::EntryRef,
@@ -52,7 +51,7 @@ pub struct Entry {
 /// Why bytes are no entry at all; a catalog with such an entry is refused.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum NotWellFormed {
-    /// More than [`ENTRY_BYTES_MAX`], not deterministic, or with a value no entry has.
+    /// More than [`ENTRY_BYTES_MAX`], or not deterministic.
     #[error("no entry: {0}")]
     Encoding(#[from] DecodeError),
     /// Something else than a map.
@@ -63,16 +62,16 @@ pub enum NotWellFormed {
     Envelope(&'static str),
 }
 
-/// Whether an entry keeps the rules of its kind.
+/// Whether an author of this version may publish an entry. Readers use [`Status`].
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Conformance {
-    /// It is searched and counted. Warnings do not count against it.
+    /// It keeps all rules. Warnings do not count against it.
     Conforming,
-    /// A kind this version does not know: kept, relayed, not searched.
+    /// A kind this version does not know.
     UnknownKind,
-    /// A newer version of the format: kept, relayed, not searched.
+    /// A newer version of the format.
     NewerVersion,
-    /// It breaks rules: kept, relayed, not searched, and the reasons are shown.
+    /// It breaks rules.
     Broken(Vec<Fault>),
 }
 
@@ -83,7 +82,7 @@ impl Entry {
     ///
     /// [`NotWellFormed`]. Whether the entry keeps the rules of its kind is not asked here.
     pub fn parse(bytes: &[u8]) -> Result<Self, NotWellFormed> {
-        let Tree::Map(root) = Tree::decode(bytes, ENTRY_BYTES_MAX)? else {
+        let Some(Tree::Map(root)) = Tree::decode_lossy(bytes, ENTRY_BYTES_MAX)? else {
             return Err(NotWellFormed::NotAMap);
         };
         let version = root
@@ -171,9 +170,12 @@ impl Entry {
         &self.slug
     }
 
-    /// Returns the title.
+    /// Returns the title. Adoptions have none.
     #[must_use]
     pub fn title(&self) -> Option<LangMap<'_>> {
+        if self.kind == Kind::Adoption.name() {
+            return None;
+        }
         self.root.get("title").and_then(LangMap::of)
     }
 
@@ -234,6 +236,12 @@ impl Entry {
         self.body()?.map(schema::mirror::KEY).map(MirrorView)
     }
 
+    /// Returns the summary of the entry's files, whatever its kind and version.
+    #[must_use]
+    pub fn manifest(&self) -> Option<ManifestSummary> {
+        ManifestSummary::of(self.body()?)
+    }
+
     /// Returns the contact.
     #[must_use]
     pub fn contact(&self) -> Option<Contact<'_>> {
@@ -246,6 +254,18 @@ impl Entry {
             .items("funding")
             .iter()
             .filter_map(|item| EntryRef::of(item.as_map()?))
+    }
+
+    /// The entry of a predecessor county that this one claims to continue.
+    #[must_use]
+    pub fn continues(&self) -> Option<EntryRef> {
+        EntryRef::of(self.root.map("continues")?)
+    }
+
+    /// Whether the publisher has discontinued this asset or service.
+    #[must_use]
+    pub fn is_discontinued(&self) -> bool {
+        self.state() == Some("discontinued")
     }
 
     /// Returns the day the slug was first published.
@@ -318,12 +338,6 @@ impl Entry {
     #[must_use]
     pub fn service(&self) -> Option<ServiceView<'_>> {
         ServiceView::of(self.body_of(Kind::Service)?)
-    }
-
-    /// Returns for whom its author vouches; nothing for another kind.
-    #[must_use]
-    pub fn vouch(&self) -> Option<VouchView<'_>> {
-        VouchView::of(self.body_of(Kind::Vouch)?)
     }
 
     fn body_of(&self, kind: Kind) -> Option<&TreeMap> {

@@ -1,6 +1,6 @@
 //! A resolved reference to an entry: its publisher, slug and version, with the digest of its bytes.
 
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_identity::{Ags, Digest, PublisherId};
 
 use crate::Slug;
 use crate::tree::{Tree, TreeMap};
@@ -8,11 +8,11 @@ use crate::tree::{Tree, TreeMap};
 /// Bytes of a part at most, as of a file path.
 const PART_BYTES_MAX: usize = 800;
 
-/// `{publisher, slug, seq, digest, part?}`: an entry of a publisher, pinned to the bytes that were
-/// meant.
+/// `{publisher, ags?, slug, seq, digest, part?}`: an entry of a publisher, pinned to one version.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct EntryRef {
     publisher: PublisherId,
+    ags: Option<Ags>,
     slug: Slug,
     seq: u64,
     digest: Digest,
@@ -25,6 +25,7 @@ impl EntryRef {
     pub const fn new(publisher: PublisherId, slug: Slug, seq: u64, digest: Digest) -> Self {
         Self {
             publisher,
+            ags: None,
             slug,
             seq,
             digest,
@@ -36,6 +37,19 @@ impl EntryRef {
     #[must_use]
     pub fn with_part(self, part: Option<String>) -> Self {
         Self { part, ..self }
+    }
+
+    /// Sets the AGS of the publisher. Partners have none.
+    #[must_use]
+    pub fn with_ags(self, ags: Option<Ags>) -> Self {
+        Self { ags, ..self }
+    }
+
+    /// The publisher's AGS, as the author of the reference claims it. It lets a reader who does not
+    /// hold the publisher's inception find the county's new identity.
+    #[must_use]
+    pub const fn ags(&self) -> Option<Ags> {
+        self.ags
     }
 
     /// Returns whose entry it is.
@@ -80,6 +94,7 @@ impl EntryRef {
         };
         Some(Self {
             publisher: PublisherId::from_bytes(map.get("publisher")?.as_bytes32()?),
+            ags: map.text("ags").and_then(|ags| ags.parse().ok()),
             slug: map.text("slug")?.parse().ok()?,
             seq: map.uint("seq").filter(|seq| *seq > 0)?,
             digest: Digest::from_bytes(map.get("digest")?.as_bytes32()?),
@@ -98,6 +113,9 @@ impl EntryRef {
         ]
         .into_iter()
         .collect();
+        if let Some(ags) = self.ags {
+            map.insert("ags", Tree::from(ags.to_string()));
+        }
         if let Some(part) = &self.part {
             map.insert("part", Tree::from(part.as_str()));
         }
@@ -120,6 +138,7 @@ mod tests {
         );
         for reference in [
             reference.clone(),
+            reference.clone().with_ags("03360".parse().ok()),
             reference.with_part(Some("docs/a.pdf".to_owned())),
         ] {
             assert_eq!(

@@ -1,6 +1,6 @@
 //! The kinds of entry that this version knows.
 //!
-//! Readers keep and relay entries of unknown kinds. Authors cannot write them.
+//! Readers find entries of unknown kinds by their shared fields. Authors cannot write them.
 
 use std::fmt;
 use std::str::FromStr;

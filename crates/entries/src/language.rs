@@ -27,9 +27,17 @@ pub const MIRRORED_LANGUAGES: &[&str] = &[
 ];
 
 /// Says whether some entries may use a language tag.
-#[must_use]
-pub fn is_known(tag: &str) -> bool {
+fn is_known(tag: &str) -> bool {
     LANGUAGES.contains(&tag) || MIRRORED_LANGUAGES.contains(&tag)
+}
+
+/// Whether a text has the form of a language tag or a term, and so is safe to show unescaped.
+pub(crate) fn is_token(text: &str) -> bool {
+    text.len() <= 64
+        && text.starts_with(|first: char| first.is_ascii_alphanumeric())
+        && text
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
 }
 
 /// A text in the languages its author gave it in.
@@ -50,7 +58,7 @@ impl<'a> LangMap<'a> {
     }
 
     /// Returns the text for a reader of this language with the language it is in: his own, else
-    /// German, else English, else any that an entry may use.
+    /// German, else English, else any other.
     #[must_use]
     pub fn best(&self, language: &str) -> Option<(&'a str, &'a str)> {
         let given = |wanted: &str| self.iter().find(|(language, _)| *language == wanted);
@@ -58,6 +66,7 @@ impl<'a> LangMap<'a> {
             .or_else(|| given("de"))
             .or_else(|| given("en"))
             .or_else(|| self.iter().find(|(language, _)| is_known(language)))
+            .or_else(|| self.iter().find(|(language, _)| is_token(language)))
     }
 
     /// Iterates over languages and texts.

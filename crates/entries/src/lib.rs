@@ -19,6 +19,7 @@ pub mod kind;
 pub mod language;
 pub mod lifecycle;
 pub mod manifest;
+pub mod naming;
 pub mod path;
 pub mod person;
 pub mod reference;
@@ -36,10 +37,9 @@ pub mod vocabulary;
 mod vouch;
 mod writer;
 
-pub use schema::VOUCH_MONTHS_MAX;
 pub use slug::{Slug, SlugError};
 pub use this_node::ThisNode;
-pub use vouch::{NotAVouch, Vouch};
+pub use vouch::Vouch;
 
 /// Bytes of one entry at most; anything larger is a file of an asset.
 pub const ENTRY_BYTES_MAX: usize = 32 * 1024;

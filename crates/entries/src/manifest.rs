@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_canonical::DecodeError;
+use kreisnetz_canonical::{DecodeError, decode_extensible};
 use kreisnetz_identity::Digest;
 use serde::{Deserialize, Serialize};
 
@@ -78,6 +78,8 @@ impl ManifestFile {
 pub struct Manifest {
     files: Vec<ManifestFile>,
     bytes: u64,
+    /// The received document, if it has unknown fields. The digest covers them.
+    extended: Option<Vec<u8>>,
 }
 
 /// Why files cannot stand in one manifest.
@@ -129,7 +131,6 @@ pub enum ManifestDecodeError {
 }
 
 #[derive(Deserialize, Serialize)]
-#[serde(deny_unknown_fields)]
 struct Document {
     v: u64,
     files: Vec<Line>,
@@ -149,7 +150,11 @@ impl Manifest {
         files.sort_by(|a, b| a.path.cmp(&b.path));
         files.dedup();
         let bytes = check(&files)?;
-        let manifest = Self { files, bytes };
+        let manifest = Self {
+            files,
+            bytes,
+            extended: None,
+        };
         match manifest.encode().len() {
             length if length > MANIFEST_BYTES_MAX => Err(ManifestError::DocumentTooLarge(length)),
             _ => Ok(manifest),
@@ -162,10 +167,16 @@ impl Manifest {
     ///
     /// [`ManifestDecodeError`].
     pub fn decode(bytes: &[u8]) -> Result<Self, ManifestDecodeError> {
-        let document: Document = kreisnetz_canonical::decode(bytes, MANIFEST_BYTES_MAX)?;
-        if document.v != VERSION {
-            return Err(ManifestDecodeError::Version(document.v));
+        #[derive(Deserialize)]
+        struct Version {
+            v: u64,
         }
+        let Version { v } = decode_extensible(bytes, MANIFEST_BYTES_MAX)?;
+        if v != VERSION {
+            return Err(ManifestDecodeError::Version(v));
+        }
+        let document: Document = decode_extensible(bytes, MANIFEST_BYTES_MAX)?;
+        let extended = (kreisnetz_canonical::encode(&document) != bytes).then(|| bytes.to_vec());
         let lines = document.files.into_iter();
         let files: Vec<ManifestFile> = lines
             .map(|Line(path, size, sha256, blake3)| {
@@ -181,12 +192,19 @@ impl Manifest {
             return Err(ManifestDecodeError::Order);
         }
         let bytes = check(&files)?;
-        Ok(Self { files, bytes })
+        Ok(Self {
+            files,
+            bytes,
+            extended,
+        })
     }
 
     /// Returns the document.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
+        if let Some(document) = &self.extended {
+            return document.clone();
+        }
         let line = |file: &ManifestFile| {
             Line(
                 file.path.to_string(),
@@ -300,6 +318,27 @@ mod tests {
         assert_eq!(
             (manifest.bytes(), Manifest::decode(&manifest.encode())),
             (3, Ok(manifest.clone()))
+        );
+    }
+
+    #[test]
+    fn unknown_fields_stay_under_the_digest() {
+        #[derive(Serialize)]
+        struct Later {
+            v: u64,
+            new: bool,
+            files: [(&'static str, u64, Digest, Digest, &'static str); 1],
+        }
+        let files = [("a", 1, Digest::default(), Digest::default(), "mode")];
+        let bytes = kreisnetz_canonical::encode(&Later {
+            v: 1,
+            new: true,
+            files,
+        });
+        let manifest = Manifest::decode(&bytes).unwrap();
+        assert_eq!(
+            (manifest.bytes(), manifest.digest()),
+            (1, Digest::of(&bytes))
         );
     }
 

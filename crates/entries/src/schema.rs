@@ -26,6 +26,7 @@ mod service;
 mod slugs;
 pub(crate) mod strategy;
 mod support;
+pub(crate) mod tolerant;
 mod training;
 pub(crate) mod value;
 mod vouch;
@@ -40,7 +41,6 @@ pub use fault::{Fault, Path, PathStep};
 pub use field::{Condition, Field, GivenBy, Need, Shape};
 pub(crate) use slugs::slug;
 pub use slugs::{Level, PROBLEM_SLUGS, problem_args};
-pub use vouch::VOUCH_MONTHS_MAX;
 
 use crate::{kind::Kind, lifecycle::Life, writer::Writer};
 
@@ -102,6 +102,8 @@ const WITH_AGS: &[Class] = &[Class::County, Class::Municipality];
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Known<'a> {
     author: Option<&'a Writer>,
+    /// Accepts unknown terms, languages and licences, and skips the search for names of persons.
+    is_reader: bool,
     predecessors: Option<&'a BTreeSet<Ags>>,
 }
 

@@ -77,10 +77,10 @@ impl Template {
         let _ = writeln!(text, "kind = \"{}\"", self.kind);
         let by_author = |field: &&Field| field.given_by == GivenBy::Author && field.name != "kind";
         let envelope = schema::envelope(schema);
-        let (first, last): (Vec<&Field>, Vec<&Field>) = envelope
-            .iter()
-            .filter(by_author)
-            .partition(|field| !["contact", "keywords", "links", "funding"].contains(&field.name));
+        let (first, last): (Vec<&Field>, Vec<&Field>) =
+            envelope.iter().filter(by_author).partition(|field| {
+                !["continues", "contact", "keywords", "links", "funding"].contains(&field.name)
+            });
         for field in first
             .into_iter()
             .chain(schema.body.iter().filter(by_author))
@@ -172,7 +172,7 @@ fn describe(shape: &Shape) -> String {
         }
         Shape::Org => "{ ref } | { name }".to_owned(),
         Shape::Ags => "03360 | 03360025".to_owned(),
-        Shape::FormerAgs => "16056".to_owned(),
+        Shape::CountyAgs => "16056".to_owned(),
         Shape::Land => "01..16".to_owned(),
         Shape::Nuts3 => "DE93A".to_owned(),
         Shape::Leika => "99012003011001".to_owned(),

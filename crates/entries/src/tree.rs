@@ -40,6 +40,12 @@ impl Tree {
         kreisnetz_canonical::decode(bytes, limit)
     }
 
+    /// Decodes a tree and drops the values that it cannot represent, which a later version may use.
+    /// Returns `None` if nothing is left.
+    pub(crate) fn decode_lossy(bytes: &[u8], limit: usize) -> Result<Option<Self>, DecodeError> {
+        kreisnetz_canonical::decode_extensible(bytes, limit).map(|Lossy(tree)| tree)
+    }
+
     /// Returns the one encoding (RFC 8949 §4.2.1).
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
@@ -185,6 +191,10 @@ impl TreeMap {
         self.place(key).ok().map(|place| self.0.remove(place).1)
     }
 
+    pub(crate) fn retain(&mut self, mut keep: impl FnMut(&str, &mut Tree) -> bool) {
+        self.0.retain_mut(|(key, value)| keep(key, value));
+    }
+
     /// Iterates over keys and values in the order of the encoding.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &Tree)> {
         self.0.iter().map(|(key, value)| (key.as_str(), value))
@@ -308,6 +318,71 @@ impl<'de> Visitor<'de> for TreeVisitor {
         } else {
             Ok(Tree::Map(map))
         }
+    }
+}
+
+/// A tree, or `None` for an empty, tagged or too negative value.
+struct Lossy(Option<Tree>);
+
+impl<'de> Deserialize<'de> for Lossy {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_any(LossyVisitor).map(Self)
+    }
+}
+
+struct LossyVisitor;
+
+impl<'de> Visitor<'de> for LossyVisitor {
+    type Value = Option<Tree>;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("any value")
+    }
+
+    fn visit_unit<E: de::Error>(self) -> Result<Self::Value, E> {
+        Ok(None)
+    }
+
+    fn visit_i128<E: de::Error>(self, _: i128) -> Result<Self::Value, E> {
+        Ok(None)
+    }
+
+    fn visit_u64<E: de::Error>(self, number: u64) -> Result<Self::Value, E> {
+        Ok(Some(Tree::Uint(number)))
+    }
+
+    fn visit_i64<E: de::Error>(self, number: i64) -> Result<Self::Value, E> {
+        TreeVisitor.visit_i64(number).map(Some)
+    }
+
+    fn visit_bool<E: de::Error>(self, value: bool) -> Result<Self::Value, E> {
+        Ok(Some(Tree::Bool(value)))
+    }
+
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<Self::Value, E> {
+        Ok((!text.is_empty()).then(|| text.into()))
+    }
+
+    fn visit_bytes<E: de::Error>(self, bytes: &[u8]) -> Result<Self::Value, E> {
+        Ok((!bytes.is_empty()).then(|| Tree::Bytes(bytes.to_vec())))
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Self::Value, A::Error> {
+        let mut list = Vec::new();
+        while let Some(Lossy(item)) = items.next_element()? {
+            list.extend(item);
+        }
+        Ok((!list.is_empty()).then_some(Tree::List(list)))
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut pairs: A) -> Result<Self::Value, A::Error> {
+        let mut map = TreeMap::default();
+        while let Some(pair) = pairs.next_entry()? {
+            if let (Lossy(Some(Tree::Text(key))), Lossy(Some(value))) = pair {
+                map.insert(key, value);
+            }
+        }
+        Ok((!map.is_empty()).then_some(Tree::Map(map)))
     }
 }
 

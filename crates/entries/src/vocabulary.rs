@@ -1,7 +1,7 @@
 //! The closed vocabularies of the format, with German and English labels.
 //!
-//! Values are stable and English; labels are for people. A new value needs a new version of the
-//! entry format, so an unknown value breaks a rule.
+//! Values are stable and English; labels are for people. Authors must use a listed
+//! value. Readers show an unknown one as text.
 
 mod synonyms;
 mod tables;

@@ -17,7 +17,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
             .min(rest.len());
         let (frame, rest) = rest.split_at(length);
         if let Ok(response) = Response::decode(frame) {
-            assert_eq!(response.encode(), frame, "a frame has one form");
+            assert_eq!(Response::decode(&response.encode()), Ok(response));
         }
         node.frame(frame);
         answer = rest;

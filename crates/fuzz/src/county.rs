@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
-use kreisnetz_catalog::{Change, Head, Leaf, LeafTree, NetworkFile, Revision, seen_root};
+use kreisnetz_catalog::{Admission, Change, Head, Leaf, LeafTree, Revision, seen_root};
 use kreisnetz_identity::{
     Class, Digest, FIRST_EPOCH, Identity, NetworkId, PublisherId, SecretKey, Signer, Timestamp,
     Verified,
@@ -27,21 +27,16 @@ pub struct County {
     newest: Option<Verified<Head>>,
 }
 
-/// Returns the network that all founders are in.
+/// Returns the id of the network.
 #[must_use]
-pub fn network() -> NetworkFile {
-    let founder = |number| {
-        format!(
-            "[[founder]]\npublisher = \"{}\"\n",
-            County::of(number).publisher()
-        )
-    };
-    let founders: String = (0..FOUNDERS).map(founder).collect();
-    NetworkFile::parse(&format!(
-        "name = \"fuzzed\"\nsalt = \"{}\"\n{founders}",
-        "07".repeat(16)
-    ))
-    .expect("a valid network file")
+pub fn network() -> NetworkId {
+    NetworkId::derive("fuzzed", &[7; 16])
+}
+
+/// Returns the admission in which all founders are members.
+#[must_use]
+pub fn admission() -> Admission {
+    Admission::starting_from((0..FOUNDERS).map(|number| County::of(number).publisher()))
 }
 
 /// Returns the bytes of a small entry.

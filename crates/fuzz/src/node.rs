@@ -7,7 +7,7 @@ use kreisnetz_protocol::{
     Config, Engine, Input, Knowledge, Moment, Output, RequestId, StreamToken,
 };
 
-use crate::county::{County, START, entry, network};
+use crate::county::{County, START, admission, entry};
 
 const PEER: u8 = 1;
 
@@ -21,8 +21,7 @@ pub struct Node {
 
 impl Default for Node {
     fn default() -> Self {
-        static ADMISSION: LazyLock<Arc<Admission>> =
-            LazyLock::new(|| Arc::new(Admission::of(&network())));
+        static ADMISSION: LazyLock<Arc<Admission>> = LazyLock::new(|| Arc::new(admission()));
         let (own, known) = (County::of(0), County::of(1));
         let now = Moment {
             millis: 0,

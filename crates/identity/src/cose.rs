@@ -3,13 +3,15 @@
 //! `COSE_Sign1` (§4.2) holds a head: one signature by the delegated key. `COSE_Sign` (§4.1) holds
 //! an inception or a delegation: several keys sign. The algorithm is fixed by the version of the format,
 //! compared as bytes, never negotiated; unprotected headers are empty, payloads attached, tags
-//! required.
+//! required. A `COSE_Sign` may carry additional signatures of other algorithms, which are skipped. A
+//! `COSE_Sign1` has no room for unsigned additions, so nobody but the signer can change its digest.
 
 use std::collections::BTreeMap;
 
 use ciborium::tag::Required;
 use coset::{ProtectedHeader, SignatureContext};
-use serde::de::DeserializeOwned;
+use kreisnetz_canonical::decode_extensible;
+use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
@@ -48,6 +50,86 @@ pub enum CoseError {
     Payload(kreisnetz_canonical::DecodeError),
 }
 
+/// Size up to which a statement of a later version is recognised as such.
+pub const STATEMENT_BYTES_MAX: usize = 64 * 1024;
+
+/// The feature of a later version that makes a statement unreadable. It is no fault of the sender.
+#[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
+pub enum Unsupported {
+    /// The value of `v`.
+    #[error("version {0}")]
+    Version(u64),
+    /// No signature has the algorithm and the protected header of this version.
+    #[error("an unknown signature algorithm")]
+    Algorithm,
+    /// The publisher's class is unknown.
+    #[error("an unknown class")]
+    Class,
+    /// The statement exceeds the limit of its type.
+    #[error("{0} bytes")]
+    Size(usize),
+}
+
+/// Checks `v` and the algorithm of a statement, before anything else is parsed. Malformed bytes pass
+/// and are left to the parser.
+///
+/// # Errors
+///
+/// [`Unsupported::Version`] or [`Unsupported::Algorithm`].
+pub fn check_version(bytes: &[u8], version: u64) -> Result<(), Unsupported> {
+    #[derive(Deserialize)]
+    struct Versioned {
+        v: u64,
+    }
+    fn read<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
+        decode_extensible(bytes, STATEMENT_BYTES_MAX).ok()
+    }
+    let Some((tag, envelope)) = kreisnetz_canonical::split_tag(bytes) else {
+        return Ok(());
+    };
+    let Some((protected, IgnoredAny, payload)) = read::<(ByteBuf, _, ByteBuf)>(envelope) else {
+        return Ok(());
+    };
+    match read(&payload) {
+        Some(Versioned { v }) if v > version => return Err(Unsupported::Version(v)),
+        Some(_) => {}
+        None => return Ok(()),
+    }
+    let is_unknown = match tag {
+        SIGN1_TAG => protected.as_slice() != SIGN1_PROTECTED,
+        SIGN_TAG => read::<(IgnoredAny, IgnoredAny, IgnoredAny, Vec<(ByteBuf,)>)>(envelope)
+            .is_some_and(|(.., signers)| {
+                !signers.is_empty() && !signers.iter().any(|(header,)| is_ed25519(header))
+            }),
+        _ => false,
+    };
+    if is_unknown {
+        Err(Unsupported::Algorithm)
+    } else {
+        Ok(())
+    }
+}
+
+/// Like [`check_version`], and a statement beyond the limit of its type is unsupported, too.
+///
+/// # Errors
+///
+/// [`Unsupported`].
+pub fn check_supported<T: Payload>(bytes: &[u8], version: u64) -> Result<(), Unsupported> {
+    check_version(bytes, version)?;
+    let is_tagged = kreisnetz_canonical::split_tag(bytes).is_some();
+    if is_tagged && (T::BYTES_MAX + 1..=STATEMENT_BYTES_MAX).contains(&bytes.len()) {
+        return Err(Unsupported::Size(bytes.len()));
+    }
+    Ok(())
+}
+
+/// Whether the protected header of a signer is `{1: -19, 4: …}`. Other signatures are skipped.
+#[must_use]
+pub fn is_ed25519(protected: &[u8]) -> bool {
+    protected.starts_with(&[0xa2, 0x01, 0x32, 0x04])
+}
+
 /// A type that can be signed.
 pub trait Payload: Serialize + DeserializeOwned {
     /// The `external_aad`, by which a signature for one type is none for another.
@@ -78,7 +160,7 @@ pub fn sign1<T: Payload>(payload: &T, key: &SecretKey) -> Vec<u8> {
 /// [`CoseError`]: which part is not exactly of the form.
 pub fn parse_sign1<T: Payload>(bytes: &[u8]) -> Result<Signed<T>, CoseError> {
     let (payload, _) = open_sign1(bytes, T::BYTES_MAX)?;
-    let claims = kreisnetz_canonical::decode(&payload, T::BYTES_MAX).map_err(CoseError::Payload)?;
+    let claims = decode_extensible(&payload, T::BYTES_MAX).map_err(CoseError::Payload)?;
     Ok(Signed::new(bytes, claims))
 }
 
@@ -142,11 +224,16 @@ pub fn sign<T: Payload>(payload: &T, keys: &[&SecretKey]) -> Vec<u8> {
 /// Parses the payload of a `COSE_Sign`, without looking at its signatures.
 pub(crate) fn parse_sign<T: Payload>(bytes: &[u8]) -> Result<Signed<T>, CoseError> {
     let payload = sign_payload(bytes, T::BYTES_MAX)?;
-    let claims = kreisnetz_canonical::decode(&payload, T::BYTES_MAX).map_err(CoseError::Payload)?;
+    let claims = decode_extensible(&payload, T::BYTES_MAX).map_err(CoseError::Payload)?;
     Ok(Signed::new(bytes, claims))
 }
 
-pub(crate) fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
+/// Returns the payload bytes of a `COSE_Sign`, without looking at its signatures.
+///
+/// # Errors
+///
+/// [`CoseError`], but never [`CoseError::Payload`].
+pub fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
     let Required((protected, Empty {}, payload, _)) =
         kreisnetz_canonical::decode::<Sign>(bytes, limit).map_err(CoseError::Envelope)?;
     if protected.is_empty() {
@@ -156,7 +243,7 @@ pub(crate) fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseEr
     }
 }
 
-/// Verifies all signatures of a `COSE_Sign`. `is_authorised` gets the sorted keys first, so that
+/// Verifies all Ed25519 signatures of a `COSE_Sign`. `is_authorised` gets the sorted keys first, so that
 /// superfluous signatures cost no verification.
 pub(crate) fn verify_sign<T: Payload>(
     signed: &Signed<T>,
@@ -167,6 +254,7 @@ pub(crate) fn verify_sign<T: Payload>(
             .map_err(|_| BadSignature)?;
     let cosigners: Vec<Cosigner> = signatures
         .iter()
+        .filter(|(protected, ..)| is_ed25519(protected))
         .map(|(protected, Empty {}, signature)| parse_cosigner(protected, signature))
         .collect::<Result<_, _>>()
         .map_err(|_| BadSignature)?;
@@ -243,4 +331,49 @@ fn protected(bytes: &[u8]) -> ProtectedHeader {
         original_data: Some(bytes.to_vec()),
         header: coset::Header::default(),
     }
+}
+
+/// Adds signatures to a `COSE_Sign`, replacing earlier ones of the same keys. All others stay.
+///
+/// # Errors
+///
+/// [`CoseError::Envelope`] if `bytes` is not a `COSE_Sign`.
+pub fn cosign(bytes: &[u8], domain: &str, keys: &[&SecretKey]) -> Result<Vec<u8>, CoseError> {
+    let Required((protected, unprotected, payload, mut signatures)) =
+        kreisnetz_canonical::decode::<Sign>(bytes, bytes.len()).map_err(CoseError::Envelope)?;
+    for key in keys {
+        let header = cosigner_protected(&key.public());
+        let signature = key.sign(&sign_structure(domain, &header, &payload));
+        signatures.retain(|(other, ..)| **other != header);
+        let signature = ByteBuf::from(*signature.as_bytes());
+        signatures.push((ByteBuf::from(header), Empty {}, signature));
+    }
+    signatures.sort_by(|(a, ..), (b, ..)| a.cmp(b));
+    let body = (protected, unprotected, payload, signatures);
+    Ok(kreisnetz_canonical::encode(&Required::<_, SIGN_TAG>(body)))
+}
+
+/// Returns those of `keys` that have signed a `COSE_Sign`. Other signatures are skipped, and only the
+/// first signature of each key is verified.
+#[must_use]
+pub fn valid_signers(
+    bytes: &[u8],
+    domain: &str,
+    keys: &std::collections::BTreeSet<PublicKey>,
+) -> Vec<PublicKey> {
+    let Ok(Required((_, _, payload, signatures))) =
+        kreisnetz_canonical::decode::<Sign>(bytes, bytes.len())
+    else {
+        return Vec::new();
+    };
+    let has_signed = |key: &PublicKey| {
+        let header = cosigner_protected(key);
+        let found = signatures.iter().find(|(other, ..)| **other == header);
+        let signature = found.and_then(|(.., signature)| parse_signature(signature).ok());
+        signature.is_some_and(|signature| {
+            let message = sign_structure(domain, &header, &payload);
+            key.verify(&message, &signature).is_ok()
+        })
+    };
+    keys.iter().copied().filter(has_signed).collect()
 }

@@ -9,8 +9,9 @@ use serde_bytes::ByteBuf;
 use crate::cose::{self, CoseError};
 use crate::{Identity, PublicKey, PublisherId, SecretKey, Signed, Timestamp};
 
-/// Maximum size of a signed delegation. With one root key it has about 330 bytes.
-pub const DELEGATION_BYTES_MAX: usize = 800;
+/// Maximum size of a signed delegation. With one root key it has about 330 bytes; the rest is
+/// for later versions.
+pub const DELEGATION_BYTES_MAX: usize = 12 * 1024;
 /// Epoch of a new publisher.
 pub const FIRST_EPOCH: u64 = 1;
 const VERSION: u64 = 1;
@@ -18,7 +19,6 @@ const VERSION: u64 = 1;
 /// Payload of a delegation. Exactly [`Identity::threshold`] root keys and the signing key sign it as
 /// a `COSE_Sign` (RFC 9052 §4.1).
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
 pub struct Delegation {
     v: u64,
     /// Epoch of the heads that the key signs, at least 1.

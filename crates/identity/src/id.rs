@@ -55,7 +55,7 @@ impl NetworkId {
     /// Returns the id of the network of this name and salt: SHA-256 over CBOR
     /// `["kreisnetz/network/1", name, salt]`.
     ///
-    /// It does not depend on the founders, so that the founders' own inceptions can carry it.
+    /// Test networks draw a random salt.
     #[must_use]
     pub fn derive(name: &str, salt: &[u8; 16]) -> Self {
         let bytes =
@@ -63,13 +63,11 @@ impl NetworkId {
         Self(*Digest::of(&bytes).as_bytes())
     }
 
-    /// Returns the digits that are compared over a second channel before a network is trusted:
-    /// those of SHA-256 over CBOR `[id, [founders' ids, sorted]]`.
+    /// Returns the id of the real network: that of the name `kreisnetz` and a salt of zeros. It is
+    /// fixed, so that networks that were founded apart can merge.
     #[must_use]
-    pub fn check_digits(&self, founders: impl IntoIterator<Item = PublisherId>) -> CheckDigits {
-        let mut founders: Vec<PublisherId> = founders.into_iter().collect();
-        founders.sort_unstable();
-        check_digits(Digest::of(&kreisnetz_canonical::encode(&(self, founders))).as_bytes())
+    pub fn real() -> Self {
+        Self::derive("kreisnetz", &[0; 16])
     }
 }
 
@@ -120,16 +118,5 @@ mod tests {
         assert_eq!(id, NetworkId::derive("kreisnetz", &[1; 16]));
         assert_ne!(id, NetworkId::derive("kreisnetz", &[2; 16]));
         assert_ne!(id, NetworkId::derive("kreisnet", &[1; 16]));
-    }
-
-    #[test]
-    fn founders_in_another_order_give_the_same_digits() {
-        let id = NetworkId::derive("kreisnetz", &[1; 16]);
-        let [a, b] = [
-            PublisherId::from_bytes([1; 32]),
-            PublisherId::from_bytes([2; 32]),
-        ];
-        assert_eq!(id.check_digits([a, b]), id.check_digits([b, a]));
-        assert_ne!(id.check_digits([a, b]), id.check_digits([a]));
     }
 }

@@ -1,12 +1,14 @@
 //! The inception: the statement that creates a publisher and fixes its root keys.
 
+use kreisnetz_canonical::decode_extensible;
+use serde::de::value::{self, StrDeserializer};
 use serde::{Deserialize, Serialize};
 
-use crate::cose::{self, CoseError};
+use crate::cose::{self, CoseError, Unsupported};
 use crate::{Ags, NetworkId, PublicKey, PublisherId, SecretKey, Verified};
 
-/// Maximum size of a signed inception.
-pub const INCEPTION_BYTES_MAX: usize = 2 * 1024;
+/// Maximum size of a signed inception. Five root keys take 1 KiB; the rest is for later versions.
+pub const INCEPTION_BYTES_MAX: usize = 16 * 1024;
 /// Maximum number of root keys. Every head carries signatures of these keys.
 pub const ROOT_KEYS_MAX: usize = 5;
 const NAME_BYTES_MAX: usize = 200;
@@ -26,7 +28,6 @@ pub enum Class {
 
 /// Payload of an inception, which all root keys sign as a `COSE_Sign` (RFC 9052 §4.1).
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
 pub struct Inception {
     v: u64,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -56,6 +57,7 @@ impl Inception {
         let keys = (1..=ROOT_KEYS_MAX).contains(&count) && self.keys.is_sorted_by(|a, b| a < b);
         let threshold = (count / 2 + 1..=count).contains(&self.threshold);
         let rules = [
+            ("v", self.v == VERSION),
             ("ags", ags),
             ("name", name),
             ("keys", keys),
@@ -75,8 +77,8 @@ pub enum IdentityError {
     #[error(transparent)]
     Cose(#[from] CoseError),
     /// A later version of the format, which is not the sender's fault.
-    #[error("an inception of version {0}, which needs a newer kreisnetz")]
-    UnknownVersion(u64),
+    #[error("an inception with {0}, which needs a newer kreisnetz")]
+    UnknownVersion(#[from] Unsupported),
     /// The named field is invalid.
     #[error("the field `{0}` is outside its bounds")]
     Bounds(&'static str),
@@ -144,14 +146,15 @@ impl Identity {
     /// [`IdentityError`], but never [`IdentityError::Network`].
     pub fn verify_in_any_network(bytes: &[u8]) -> Result<Self, IdentityError> {
         #[derive(Deserialize)]
-        struct Version {
-            v: u64,
+        struct Classed {
+            class: String,
         }
+        cose::check_supported::<Inception>(bytes, VERSION)?;
         let payload = cose::sign_payload(bytes, INCEPTION_BYTES_MAX)?;
-        let Version { v } =
-            kreisnetz_canonical::peek(&payload, INCEPTION_BYTES_MAX).map_err(CoseError::Payload)?;
-        if v != VERSION {
-            return Err(IdentityError::UnknownVersion(v));
+        if let Ok(Classed { class }) = decode_extensible(&payload, payload.len())
+            && Class::deserialize(StrDeserializer::<value::Error>::new(&class)).is_err()
+        {
+            return Err(Unsupported::Class.into());
         }
         let signed = cose::parse_sign::<Inception>(bytes)?;
         signed.claims().check()?;

@@ -24,8 +24,8 @@ pub enum AddressSource {
     Settings,
     /// The peer's own `node` entry.
     Entry,
-    /// The network file.
-    NetworkFile,
+    /// The charter.
+    Charter,
     /// A dial for another peer, at whose address this one answered.
     Answered,
 }
@@ -146,7 +146,7 @@ mod tests {
     #[test]
     fn a_source_replaces_only_what_it_said_itself() {
         let mut addresses = PeerAddresses::default();
-        assert!(addresses.learn(AddressSource::NetworkFile, &[address(1)]));
+        assert!(addresses.learn(AddressSource::Charter, &[address(1)]));
         assert!(addresses.learn(AddressSource::Entry, &[address(2), address(1)]));
         assert!(!addresses.learn(AddressSource::Entry, &[]));
         assert_eq!(addresses.all(), [address(1)]);
@@ -186,7 +186,7 @@ mod tests {
             &(11..19).map(address).collect::<Vec<_>>(),
         );
         addresses.learn(
-            AddressSource::NetworkFile,
+            AddressSource::Charter,
             &(21..29).map(address).collect::<Vec<_>>(),
         );
         addresses.reached(address(99));
@@ -203,7 +203,7 @@ mod tests {
     #[test]
     fn an_address_where_somebody_else_answers_keeps_no_dial_from_the_right_one() {
         let (mut addresses, rules) = (PeerAddresses::default(), DialRules::default());
-        addresses.learn(AddressSource::NetworkFile, &[address(1), address(2)]);
+        addresses.learn(AddressSource::Charter, &[address(1), address(2)]);
         assert!(addresses.misled(address(1), &rules));
         assert_eq!(addresses.for_dial(&rules), [address(2)]);
         addresses.failed();

@@ -125,9 +125,18 @@ impl Client {
     ///
     /// As [`Self::ask`], and if the response has ended.
     pub async fn next_frame(&mut self, stream: &mut SyncStream) -> io::Result<Response> {
-        let read = frames::read(stream, FRAME_BYTES_MAX, Instant::now() + IDLE);
-        let frame = self.drive(read).await.map_err(io::Error::other)?;
-        Response::decode(&frame.ok_or(io::ErrorKind::UnexpectedEof)?).map_err(io::Error::other)
+        let deadline = Instant::now() + IDLE;
+        loop {
+            let read = frames::read(stream, FRAME_BYTES_MAX, deadline);
+            let frame = self.drive(read).await.map_err(io::Error::other)?;
+            let frame = frame.ok_or(io::ErrorKind::UnexpectedEof)?;
+            if !Response::is_unknown(&frame) {
+                return Response::decode(&frame).map_err(io::Error::other);
+            }
+            if Instant::now() >= deadline {
+                return Err(io::ErrorKind::TimedOut.into());
+            }
+        }
     }
 
     async fn open(&mut self) -> io::Result<SyncStream> {

@@ -2,7 +2,7 @@
 //! the peer's key after it.
 //!
 //! Guests are peers whose key no admitted publisher names. A county not yet admitted searches and
-//! adopts, so guests are welcome, but few. Whoever holds most places, by IP block, gives one up for
+//! adopts, so guests are welcome, but few, and some slots are reserved for them. Whoever holds most places, by IP block, gives one up for
 //! a newcomer from elsewhere; among equals a guest yields that was silent for long. Which member
 //! gives way to another stands in [`super::places`].
 //!
@@ -33,6 +33,7 @@ use super::ip_block::{IpBlock, ip_of};
 use super::limits::{
     CONNECTIONS_PER_PEER_MAX, GUEST_IDLE, GUESTS_MAX, GUESTS_PER_BLOCK_MAX, PENDING_CROWDED,
     PENDING_IN_MAX, PENDING_OUT_MAX, PENDING_PER_BLOCK_MAX, PENDING_UNKNOWN_MAX,
+    reserved_for_guests,
 };
 use super::places::{Place, Places};
 use super::reputation::{Sentence, Standing};
@@ -222,23 +223,43 @@ impl ConnectionLimits {
             return Ok(());
         }
         let same_way = connections().filter(|other| other.is_inbound == is_inbound);
-        let has_room = room(same_way.count(), most, "connections");
-        let is_member = is_inbound && self.members.contains(peer);
-        if has_room.is_err() && is_member && self.gives_way(*peer) {
+        let count = same_way.count();
+        if !is_inbound {
+            return room(count, most, "connections");
+        }
+        // `judge_guest` applies the limit of guests.
+        if !self.members.contains(peer) {
             return Ok(());
         }
-        has_room
+        let members_max = most - reserved_for_guests(most);
+        if self.inbound_members() >= members_max {
+            let is_replaced = self.replace_member(*peer);
+            return is_replaced
+                .then_some(())
+                .ok_or(Refused::TooMany("connections"));
+        }
+        if count >= most {
+            self.close_idlest_guest();
+        }
+        Ok(())
     }
 
-    /// Closes the connection of a guest, or else of a member, for a member that needs the slot.
-    /// Returns whether one was closed. Nothing refuses the new member after this.
-    fn gives_way(&mut self, peer: PeerId) -> bool {
+    fn inbound_members(&self) -> usize {
+        let inbound = self.connections.values().filter(|it| it.is_inbound);
+        inbound.count() - self.guests().count()
+    }
+
+    fn close_idlest_guest(&mut self) {
         let guest = self.guests().min_by_key(|(_, guest)| guest.active);
         if let Some((id, guest)) = guest.map(|(id, guest)| (*id, guest.peer)) {
             self.connections.remove(&id);
             self.close(guest, CloseConnection::One(id));
-            return true;
         }
+    }
+
+    /// Closes the connection of a member for another that needs the slot. Returns whether one was
+    /// closed. Nothing refuses the new member after this.
+    fn replace_member(&mut self, peer: PeerId) -> bool {
         let members = self.connections.iter().filter(|(_, other)| {
             other.is_inbound
                 && self.members.contains(&other.peer)
@@ -275,7 +296,8 @@ impl ConnectionLimits {
 
     /// Returns the guest that has to yield to a new one, if there is no place left.
     fn yielding(&self, newcomer: IpBlock) -> Result<Option<ConnectionId>, Refused> {
-        if self.guests().count() < GUESTS_MAX {
+        let free = self.inbound_max.saturating_sub(self.inbound_members());
+        if self.guests().count() < free.clamp(reserved_for_guests(self.inbound_max), GUESTS_MAX) {
             return Ok(None);
         }
         let mut blocks: BTreeMap<IpBlock, usize> = BTreeMap::new();

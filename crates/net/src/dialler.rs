@@ -12,7 +12,7 @@
 //! All nodes learn of a new address at the same moment. So that they do not all rush at it, a node
 //! that has the connections it needs and a choice of peers dials a further one only every minute or two.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 use std::time::Duration;
 
@@ -110,6 +110,8 @@ struct Known {
     left_alone: Duration,
     /// How the last dial failed, by address.
     failures: Vec<(Multiaddr, DialFailure)>,
+    /// Its addresses at which another peer answered.
+    occupants: BTreeMap<Multiaddr, PeerId>,
 }
 
 /// The state of all dialling.
@@ -119,6 +121,8 @@ pub struct Dialler {
     rules: DialRules,
     contacts: BTreeMap<PeerId, Known>,
     links: BTreeMap<PeerId, Link>,
+    /// Nodes of silent publishers. Their addresses are probably dead, so they are dialled last.
+    silent: BTreeSet<PeerId>,
     backoff: Backoff<PeerId>,
     tokens: u32,
     refilled: Duration,
@@ -135,6 +139,7 @@ impl Dialler {
             rules,
             contacts: BTreeMap::new(),
             links: BTreeMap::new(),
+            silent: BTreeSet::new(),
             backoff: Backoff::new(FAILED_PEERS_MAX),
             tokens: DIALS_AT_ONCE,
             refilled: now,
@@ -167,6 +172,7 @@ impl Dialler {
                 tried: None,
                 left_alone: Duration::ZERO,
                 failures: Vec::new(),
+                occupants: BTreeMap::new(),
             });
             if known.addresses.learn(source, contact.addresses()) {
                 self.backoff.forget(&peer);
@@ -176,6 +182,11 @@ impl Dialler {
                 .iter()
                 .any(|address| self.rules.judge(address).is_ok());
         }
+    }
+
+    /// Sets the nodes of silent publishers.
+    pub fn set_silent(&mut self, peers: BTreeSet<PeerId>) {
+        self.silent = peers;
     }
 
     /// Keeps peers as anchors that were so before a restart.
@@ -196,9 +207,9 @@ impl Dialler {
         let peer = self
             .due(now, &is_refused)
             .or_else(|| self.least_recently_tried(now, &is_refused))?;
+        let addresses = self.unoccupied(self.contacts.get(&peer)?);
         let known = self.contacts.get_mut(&peer)?;
         known.tried = Some(now);
-        let addresses = known.addresses.for_dial(&self.rules);
         self.tokens -= 1;
         self.last_dial = now;
         if !known.is_anchor {
@@ -247,7 +258,10 @@ impl Dialler {
                     DialFailure::Ourselves
                 };
                 known.failures = vec![(address.clone(), failure)];
-                let is_of_a_file = [AddressSource::NetworkFile, AddressSource::Settings]
+                known.occupants.extend(by.map(|by| (address.clone(), by)));
+                let current = known.addresses.all();
+                known.occupants.retain(|it, _| current.contains(it));
+                let is_of_a_file = [AddressSource::Charter, AddressSource::Settings]
                     .iter()
                     .any(|source| known.addresses.of(*source).contains(&address));
                 if !known.addresses.misled(address.clone(), &self.rules) {
@@ -453,7 +467,9 @@ impl Dialler {
             .filter(|(peer, known)| self.wait(peer, known, outbound) <= now)
             .min_by_key(|(peer, known)| {
                 (
+                    self.silent.contains(peer),
                     !known.is_anchor,
+                    known.addresses.of(AddressSource::Settings).is_empty(),
                     self.is_in(&full, known),
                     known.rank,
                     **peer,
@@ -492,7 +508,22 @@ impl Dialler {
 
     /// Says whether a peer could be dialled.
     fn is_open(&self, peer: &PeerId, known: &Known) -> bool {
-        known.is_dialable && !self.links.contains_key(peer)
+        known.is_dialable
+            && !self.links.contains_key(peer)
+            && (known.occupants.is_empty() || !self.unoccupied(known).is_empty())
+    }
+
+    /// Returns the addresses to dial, without those at which a connected peer answered. That peer would
+    /// take a second handshake as proof that the first connection is dead.
+    fn unoccupied(&self, known: &Known) -> Vec<Multiaddr> {
+        let mut addresses = known.addresses.for_dial(&self.rules);
+        addresses.retain(|it| {
+            !known
+                .occupants
+                .get(it)
+                .is_some_and(|by| self.is_connected(by))
+        });
+        addresses
     }
 
     fn is_connected(&self, peer: &PeerId) -> bool {
@@ -630,6 +661,17 @@ mod tests {
             .unwrap()
     }
 
+    #[test]
+    fn configured_peers_are_dialled_first_and_silent_ones_last() {
+        let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
+        dialler.learn(AddressSource::Entry, (1..=40).map(contact), || 0);
+        dialler.learn(AddressSource::Entry, [contact(41)], || 1);
+        dialler.learn(AddressSource::Settings, [contact(42)], || 2);
+        dialler.set_silent((1..=40).map(numbered).collect());
+        let dialled = [(); 3].map(|()| dialler.next(at(0), |_| false).unwrap().peer);
+        assert_eq!(dialled[..2], [numbered(42), numbered(41)]);
+    }
+
     fn contact(number: u64) -> Contact {
         Contact::of(
             &numbered(number).to_string(),
@@ -641,14 +683,10 @@ mod tests {
     fn dialler(contacts: u64) -> Dialler {
         let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
         let mut drawn = 0;
-        dialler.learn(
-            AddressSource::NetworkFile,
-            (0..contacts).map(contact),
-            || {
-                drawn += 1;
-                drawn
-            },
-        );
+        dialler.learn(AddressSource::Charter, (0..contacts).map(contact), || {
+            drawn += 1;
+            drawn
+        });
         dialler
     }
 
@@ -690,7 +728,7 @@ mod tests {
     fn nobody_is_dialled_twice_nor_ourselves_nor_the_refused_nor_the_connected() {
         let mut dialler = dialler(4);
         let own = Contact::of(&peer(UELZEN).to_string(), ["/ip4/84.10.0.9/tcp/4480"]).unwrap();
-        dialler.learn(AddressSource::NetworkFile, [own], || 0);
+        dialler.learn(AddressSource::Charter, [own], || 0);
         dialler.connected(at(0), numbered(1), None);
         let refused = numbered(2);
         let dialled: Vec<_> = std::iter::from_fn(|| dialler.next(at(0), |peer| *peer == refused))
@@ -813,7 +851,7 @@ mod tests {
     }
 
     #[test]
-    fn a_peer_whose_own_entry_names_no_address_is_dialled_where_the_network_file_says() {
+    fn falls_back_to_the_charter_address() {
         let mut dialler = dialler(2);
         dialler.connected(at(0), numbered(0), Some(&address(0)));
         dialler.connected(at(0), numbered(1), None);
@@ -888,7 +926,23 @@ mod tests {
     }
 
     #[test]
-    fn a_node_with_a_new_key_is_found_at_the_address_that_the_network_file_names() {
+    fn old_key_is_not_dialled_while_the_new_one_is_connected() {
+        let mut dialler = dialler(1);
+        dialler.next(at(0), anyone).unwrap();
+        let answered = DialEnd::Answered {
+            address: address(0),
+            by: Some(numbered(7)),
+        };
+        dialler.failed(at(0), numbered(0), answered, || 0);
+        dialler.connected(at(1), numbered(7), None);
+        assert_eq!(dialler.next(at(9_000), anyone), None);
+        dialler.disconnected(at(9_000), numbered(7), 0);
+        let mut dials = std::iter::from_fn(|| dialler.next(at(9_000), anyone));
+        assert!(dials.any(|dial| dial.peer == numbered(0)));
+    }
+
+    #[test]
+    fn finds_a_new_key_at_the_charter_address() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         let answered = DialEnd::Answered {

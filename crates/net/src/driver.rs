@@ -26,7 +26,7 @@ use std::time::Duration;
 use futures::StreamExt;
 use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;
-use kreisnetz_catalog::Admission;
+use kreisnetz_catalog::{Admission, Chain};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_protocol::{
     Config, Engine, Input, Knowledge, Moment, NodeOwners, RequestId, StreamToken,
@@ -82,6 +82,8 @@ pub struct DriverSettings {
     pub network: NetworkSettings,
     /// The engine's part.
     pub engine: Config,
+    /// The charter in force.
+    pub charter: Arc<Chain>,
     /// Who the members are.
     pub admission: Arc<Admission>,
     /// Which peers are nodes of which members.
@@ -281,6 +283,8 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
             owners: settings.owners,
         },
     );
+    let chain = settings.charter;
+    engine.handle(clocks.moment(), Input::CharterChanged { chain });
     let driver = Driver {
         engine,
         swarm,

@@ -14,15 +14,17 @@ use libp2p::gossipsub::{
 };
 
 /// Bytes of one gossiped message.
-pub const MESSAGE_BYTES_MAX: usize = kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
+pub const MESSAGE_BYTES_MAX: usize = kreisnetz_protocol::limits::GOSSIP_RECEIVED_BYTES_MAX;
 
 /// Bytes of protobuf around a message: topic name and lengths.
 const FRAMING_BYTES_MAX: usize = 128;
 
 /// Bytes of one RPC. gossipsub compares this with its whole read buffer of 8 KiB steps, not with
-/// one message: at 4 KiB, 100 messages of 1 kB sent at once vanished without an error; at 16 KiB
-/// 400 of 400 arrived.
-const RPC_BYTES_MAX: usize = 16 * 1024;
+/// one message, and drops the stream without an error if the buffer is larger.
+const RPC_BYTES_MAX: usize = MESSAGE_BYTES_MAX + 16 * 1024;
+
+/// Bytes of the control messages in one RPC.
+const CONTROL_BYTES_MAX: usize = 16 * 1024;
 
 /// Message ids in one IHAVE. The default of 5,000 makes one that the receiver refuses.
 const IDS_SENT_MAX: usize = 600;
@@ -31,11 +33,11 @@ const IDS_SENT_MAX: usize = 600;
 const ID_BYTES: usize = 20;
 
 const _: () = assert!(
-    IDS_SENT_MAX * (ID_BYTES + 2) + 256 <= RPC_BYTES_MAX,
+    IDS_SENT_MAX * (ID_BYTES + 2) + 256 <= CONTROL_BYTES_MAX,
     "the longest IHAVE we send is one that we would take"
 );
 
-/// Messages waiting for one slow peer; 3 MiB of the largest.
+/// Messages waiting for one slow peer; 3.5 MiB of changes, or 16 MiB of the largest heads.
 const QUEUE_MAX: usize = 1024;
 
 /// Messages taken from one RPC.
@@ -112,7 +114,7 @@ fn config(topic: &Topic) -> Result<Config, libp2p::gossipsub::ConfigBuilderError
         .validate_messages()
         .message_id_fn(|message: &Message| message_id(&message.topic, &message.data))
         .max_transmit_size(RPC_BYTES_MAX)
-        .max_control_message_size(RPC_BYTES_MAX)
+        .max_control_message_size(CONTROL_BYTES_MAX)
         .max_control_messages_sent(IDS_SENT_MAX)
         .max_publish_messages(MESSAGES_PER_RPC_MAX)
         .connection_handler_queue_len(QUEUE_MAX)

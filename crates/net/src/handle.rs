@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use kreisnetz_catalog::{Admission, FrontierItem, Head, Position};
+use kreisnetz_catalog::{Admission, Chain, FrontierItem, Head, Position};
 use kreisnetz_identity::{Identity, PublisherId, Signed, Timestamp, Verified};
 use kreisnetz_protocol::{
     ClockDifference, DialledBack, NodeOwners, Offence, Reason, Request, Response, SmallDelta,
@@ -71,6 +71,14 @@ pub(super) enum Command {
         publishers: Vec<PublisherId>,
         done: oneshot::Sender<()>,
     },
+    Charter {
+        chain: Arc<Chain>,
+        done: oneshot::Sender<()>,
+    },
+    CatalogDeleted {
+        publisher: PublisherId,
+        done: oneshot::Sender<()>,
+    },
     Admission {
         admission: Arc<Admission>,
         owners: NodeOwners<PeerId>,
@@ -79,6 +87,10 @@ pub(super) enum Command {
     Learn {
         source: AddressSource,
         contacts: Vec<Contact>,
+        done: oneshot::Sender<()>,
+    },
+    SetSilent {
+        peers: BTreeSet<PeerId>,
         done: oneshot::Sender<()>,
     },
     ReconcileNow {
@@ -159,6 +171,8 @@ pub struct NetworkStatus {
     pub publishers: usize,
     /// Newer catalogs known and not held yet.
     pub lag: usize,
+    /// Catalogs and charters that need a newer version of the program.
+    pub left_out: usize,
     /// Whether the first catalogs of many members are coming in.
     pub is_catching_up: bool,
     /// How far this machine's wall clock is from those of other members; nothing while none is
@@ -391,6 +405,25 @@ impl NetworkHandle {
         .await
     }
 
+    /// Sets the charter that is offered to peers. It must be durable.
+    ///
+    /// # Errors
+    ///
+    /// [`NetworkStopped`].
+    pub async fn set_charter(&self, chain: Arc<Chain>) -> Result<(), NetworkStopped> {
+        self.ask(|done| Command::Charter { chain, done }).await
+    }
+
+    /// Reports that the store has deleted a publisher's catalog.
+    ///
+    /// # Errors
+    ///
+    /// [`NetworkStopped`].
+    pub async fn catalog_deleted(&self, publisher: PublisherId) -> Result<(), NetworkStopped> {
+        self.ask(|done| Command::CatalogDeleted { publisher, done })
+            .await
+    }
+
     /// Tells who the members are, and which peers are their nodes; all others are guests.
     ///
     /// # Errors
@@ -440,6 +473,15 @@ impl NetworkHandle {
             done,
         })
         .await
+    }
+
+    /// Sets the nodes of silent publishers, which are dialled last.
+    ///
+    /// # Errors
+    ///
+    /// [`NetworkStopped`].
+    pub async fn set_silent(&self, peers: BTreeSet<PeerId>) -> Result<(), NetworkStopped> {
+        self.ask(|done| Command::SetSilent { peers, done }).await
     }
 
     /// Tells which publishers offer something that is in use here, and which nodes their entries

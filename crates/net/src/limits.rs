@@ -147,6 +147,13 @@ pub const GUESTS_PER_BLOCK_MAX: usize = 16;
 /// Inbound connections from peers that no admitted publisher names.
 pub const GUESTS_MAX: usize = 32;
 
+/// Returns the number of inbound connections that members cannot take, so that a county can still join
+/// a network whose open nodes are full: an eighth of the limit, and at most 8.
+#[must_use]
+pub fn reserved_for_guests(inbound_max: usize) -> usize {
+    (inbound_max / 8).min(8)
+}
+
 /// How much of something may come at once, and in a second from then on.
 #[derive(Clone, Copy, Debug)]
 pub struct Rate {
@@ -164,7 +171,7 @@ impl Rate {
     }
 }
 
-/// Gossip budgets, in messages; a packet without messages counts as one. A network of ten thousand publishers has a
+/// Gossip budgets, in messages of up to 3,584 bytes; a packet without messages counts as one. A network of ten thousand publishers has a
 /// new head every few seconds.
 pub struct GossipRate;
 

@@ -10,6 +10,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 use std::task::{Context, Poll};
 
+use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 use kreisnetz_protocol::{Bucket, Taken};
 use libp2p::core::Endpoint;
 use libp2p::core::transport::PortUse;
@@ -138,8 +139,8 @@ impl MeteredGossip {
         true
     }
 
-    /// Removes from a packet what exceeds the peer's budget. Each message costs one token, and so
-    /// does a packet without any. Returns `false` if the whole packet is to be dropped.
+    /// Removes from a packet what exceeds the peer's budget. A packet without messages costs
+    /// one token. Returns `false` if the whole packet is to be dropped.
     fn meter(&mut self, peer: &PeerId, event: &mut HandlerEvent) -> bool {
         let HandlerEvent::Message {
             rpc,
@@ -155,13 +156,19 @@ impl MeteredGossip {
         }
         // gossipsub would cache a message of a foreign topic for a minute, and never ask for a verdict.
         rpc.messages.retain(|message| {
-            self.charge(peer) && self.gossip.topics().any(|topic| *topic == message.topic)
+            self.charge_message(peer, message.data.len())
+                && self.gossip.topics().any(|topic| *topic == message.topic)
         });
         invalid_messages.retain(|_| self.charge(peer));
         !rpc.messages.is_empty()
             || !invalid_messages.is_empty()
             || self.is_free(peer)
             || self.charge(peer)
+    }
+
+    /// Takes a token for every started [`GOSSIP_MESSAGE_BYTES_MAX`], so that the budgets bound bytes.
+    fn charge_message(&mut self, peer: &PeerId, bytes: usize) -> bool {
+        (0..bytes.div_ceil(GOSSIP_MESSAGE_BYTES_MAX).max(1)).all(|_| self.charge(peer))
     }
 
     /// Takes one token from a peer's budget. Returns `false` if there is none.
@@ -352,6 +359,18 @@ mod tests {
 
     fn heard(gossip: &mut MeteredGossip, peer: &PeerId, times: u32) -> u32 {
         (0..times).map(|_| u32::from(gossip.charge(peer))).sum()
+    }
+
+    #[tokio::test]
+    async fn large_messages_cost_more() {
+        let mut gossip = MeteredGossip::new(
+            build(&Topic::new("heads")).unwrap(),
+            crate::dial_rules::DialRules::default(),
+            Clock::new(|| Duration::from_secs(1)),
+        );
+        assert!(arrive(&mut gossip, "127.0.0.1", numbered(1)));
+        let passed = (0..200).filter(|_| gossip.charge_message(&numbered(1), 64 * 1024));
+        assert_eq!(passed.count(), GossipRate::BLOCK.burst as usize / 19);
     }
 
     #[tokio::test]

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use futures::future::BoxFuture;
-use kreisnetz_catalog::{Conflict, Delta, Head};
+use kreisnetz_catalog::{Chain, Conflict, Delta, Head};
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::{Offence, Reading, StoreOutcome};
 use libp2p::PeerId;
@@ -27,6 +27,12 @@ pub enum StoreJob {
     ForgetIdentity {
         /// Whose.
         publisher: PublisherId,
+    },
+    /// Extend the stored charter by these versions and their rival, then call
+    /// [`NetworkHandle::set_charter`](crate::handle::NetworkHandle::set_charter).
+    Charter {
+        /// The chain that was last set, extended by versions from a peer.
+        chain: Arc<Chain>,
     },
     /// Store a pair of conflicting heads.
     Conflict {

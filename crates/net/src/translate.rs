@@ -1,5 +1,6 @@
 //! Between libp2p's words and the engine's; nothing here does anything.
 
+use kreisnetz_identity::cose::STATEMENT_BYTES_MAX;
 use kreisnetz_protocol::{Failure, Offence, Reason, Verdict};
 use libp2p::Multiaddr;
 use libp2p::core::ConnectedPoint;
@@ -66,6 +67,8 @@ pub fn open_failure(error: &OpenError) -> Failure {
 /// does not.
 pub fn request_offence(error: &FrameError) -> Option<Offence> {
     match error {
+        // It may offer a head of a later version.
+        FrameError::TooLarge { bytes, .. } if *bytes <= STATEMENT_BYTES_MAX + 1024 => None,
         FrameError::TooLarge { .. } => Some(Offence::of(Reason::TooLarge)),
         FrameError::Deadline => Some(Offence::of(Reason::Timeout)),
         FrameError::Truncated | FrameError::Trailing | FrameError::Io(_) => None,
@@ -124,7 +127,10 @@ mod tests {
 
     #[test]
     fn silence_and_length_are_told_from_a_broken_line() {
-        let too_large = FrameError::TooLarge { bytes: 9, limit: 5 };
+        let too_large = FrameError::TooLarge {
+            bytes: 1 << 20,
+            limit: 5,
+        };
         assert_eq!(failure(&FrameError::Deadline), Failure::Timeout);
         assert_eq!(failure(&too_large), Failure::TooLarge);
         assert_eq!(failure(&FrameError::Truncated), Failure::Broken);

@@ -14,6 +14,7 @@ pub(crate) struct Row {
     pub(crate) expires: i64,
     pub(crate) adopters: u32,
     pub(crate) is_evaluated: bool,
+    pub(crate) was_in_use: bool,
     /// The alphabetical position of its reference within its segment.
     pub(crate) reference: u32,
 }
@@ -27,6 +28,7 @@ pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Vec<Row>> {
         let expires = columns.i64(column::EXPIRES)?;
         let adopters = columns.u64(column::ADOPTERS)?;
         let evaluated = columns.bool(column::EVALUATED)?;
+        let was_in_use = columns.bool(column::WAS_IN_USE)?;
         let references = columns.str(column::REFERENCE)?;
         let narrow = |number: Option<u64>| number.unwrap_or(0).try_into().unwrap_or(u32::MAX);
         rows.extend((0..segment.max_doc()).map(|document| {
@@ -35,6 +37,7 @@ pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Vec<Row>> {
                 expires: expires.first(document).unwrap_or(i64::MAX),
                 adopters: narrow(adopters.first(document)),
                 is_evaluated: evaluated.first(document).unwrap_or_default(),
+                was_in_use: was_in_use.first(document).unwrap_or_default(),
                 reference: narrow(
                     references
                         .as_ref()

@@ -29,12 +29,14 @@ pub struct Document {
     pub links: Vec<String>,
     /// Last change, in seconds since 1970.
     pub updated: i64,
-    /// The last second of its use, in seconds since 1970; behind it, it is stale.
+    /// The last second of its use, in seconds since 1970; after it, it has expired.
     pub expires: Option<i64>,
     /// Counties that use it, confirmed; more of them lift a hit.
     pub adopters_confirmed: u64,
     /// Whether somebody independent evaluated it; that lifts a hit a little, whatever the result.
     pub is_evaluated: bool,
+    /// Whether a county put it into operation and has neither confirmed nor ended that for a year.
+    pub was_in_use: bool,
 }
 
 /// Links between documents. The caller chooses the numbers, and must choose them so that no

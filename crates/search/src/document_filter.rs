@@ -1,5 +1,5 @@
 //! Decides which documents may be found: live ones of admitted publishers. Also tells
-//! which of them are stale.
+//! which of them have expired.
 
 use std::collections::BTreeSet;
 
@@ -14,11 +14,11 @@ use crate::snapshot::Snapshot;
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Age {
     Shown,
-    /// It is stale, and the query hides what is stale.
+    /// It has expired, and the query hides such documents.
     Hidden,
 }
 
-/// Returns for each document whether it is live and its publisher admitted.
+/// Returns for each document whether it is live, not excluded, and its publisher admitted.
 pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut admitted = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {
@@ -33,38 +33,44 @@ pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Ve
         }
         admitted.append(&mut live);
     }
+    for (publisher, slug) in &query.excluded {
+        let term = snapshot.fields.key_term(publisher, slug);
+        snapshot.for_each_with(&term, |document| admitted[document] = false)?;
+    }
     Ok(admitted)
 }
 
 /// Returns the age of each document that matches and has changed since the time that the query
-/// names. A document is stale if it is too old, has expired, or its publisher's catalog has.
+/// names.
 pub(crate) fn ages(
     snapshot: &Snapshot,
     query: &Query,
     matches: impl Fn(usize) -> bool,
 ) -> tantivy::Result<Vec<Option<Age>>> {
-    let [since, stale_before, now] =
-        [query.updated_since, query.stale_before, query.now].map(|time| time.unwrap_or(i64::MIN));
-    let mut ages = Vec::with_capacity(snapshot.len());
-    for (first, segment) in snapshot.segments() {
-        let rows = snapshot.rows()?[first..]
-            .iter()
-            .zip(published_by(segment, &query.stale_publishers)?);
-        ages.extend(
-            rows.enumerate()
-                .map(|(document, (row, in_expired_catalog))| {
-                    let is_stale =
-                        in_expired_catalog | (row.updated < stale_before) | (row.expires < now);
-                    let age = if query.hide_stale & is_stale {
-                        Age::Hidden
-                    } else {
-                        Age::Shown
-                    };
-                    (matches(first + document) & (row.updated >= since)).then_some(age)
-                }),
-        );
+    let [since, now] = [query.updated_since, query.now].map(|time| time.unwrap_or(i64::MIN));
+    let rows = snapshot.rows()?.iter().enumerate();
+    let ages = rows.map(|(document, row)| {
+        let age = if query.hide_expired & (row.expires < now) {
+            Age::Hidden
+        } else {
+            Age::Shown
+        };
+        (matches(document) & (row.updated >= since)).then_some(age)
+    });
+    Ok(ages.collect())
+}
+
+/// Returns for each document whether its publisher is silent and nobody confirms its use.
+pub(crate) fn abandoned(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
+    let mut abandoned = Vec::with_capacity(snapshot.len());
+    for (_, segment) in snapshot.segments() {
+        abandoned.append(&mut published_by(segment, &query.silent_publishers)?);
     }
-    Ok(ages)
+    for (publisher, slug) in &query.still_used {
+        let key = snapshot.fields.key_term(publisher, slug);
+        snapshot.for_each_with(&key, |document| abandoned[document] = false)?;
+    }
+    Ok(abandoned)
 }
 
 /// Returns for each document of a segment whether its publisher is in a set.

@@ -26,6 +26,7 @@ pub(crate) fn stored(document: &Document, fields: &Fields) -> TantivyDocument {
     }
     stored.add_u64(fields.adopters, document.adopters_confirmed);
     stored.add_bool(fields.evaluated, document.is_evaluated);
+    stored.add_bool(fields.was_in_use, document.was_in_use);
     let labels = analysis::words(&document.labels, Language::German);
     stored.add_text(fields.labels, stems(&labels));
     for name in names::of_document(document) {

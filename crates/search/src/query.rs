@@ -35,6 +35,8 @@ pub struct Query {
     pub updated_since: Option<i64>,
     /// Publishers that are searched; `None` searches all of them.
     pub allowed_publishers: Option<BTreeSet<PublisherKey>>,
+    /// Entries that count as absent, also for corrections, suggestions and counts.
+    pub excluded: Vec<(PublisherKey, String)>,
     /// Order of the hits.
     pub sort: Sort,
     /// Entries, by publisher and slug, that come before all other hits, the highest weight first.
@@ -43,13 +45,12 @@ pub struct Query {
     pub limit: usize,
     /// Hits skipped, at most [`crate::limits::OFFSET_MAX`].
     pub offset: usize,
-    /// What was last changed before this time is stale.
-    pub stale_before: Option<i64>,
-    /// Publishers whose catalog has expired: all of theirs is stale, without a new index entry for
-    /// each.
-    pub stale_publishers: BTreeSet<PublisherKey>,
-    /// Leaves out what is stale and counts it in [`Answer::hidden_stale`].
-    pub hide_stale: bool,
+    /// Publishers whose documents rank lower. This depends on the time, so it is not indexed.
+    pub silent_publishers: BTreeSet<PublisherKey>,
+    /// Documents of silent publishers that keep their rank, by publisher and slug.
+    pub still_used: Vec<(PublisherKey, String)>,
+    /// Leaves out expired documents and counts them in [`Answer::hidden_expired`].
+    pub hide_expired: bool,
     /// Shows a solution in the place of the documents that are part of it; see [`crate::Family`].
     pub fold: bool,
     /// The time of asking, for the lift of fresh hits; without it there is none.
@@ -73,8 +74,8 @@ pub struct Answer {
     pub suggestions: Vec<String>,
     /// Documents that match, those on other pages too, hidden ones not.
     pub total: u64,
-    /// Documents that match but are stale and were left out.
-    pub hidden_stale: u64,
+    /// Documents that match but have expired and were left out.
+    pub hidden_expired: u64,
     /// Facet name to values with counts, most frequent first, then by value.
     ///
     /// The count of a value is the `total` of the same query with this facet's filter replaced by

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use crate::columns::Row;
+use crate::document_filter::abandoned;
 use crate::limits::HITS_MAX;
 use crate::matching::{Match, Tier};
 use crate::query::{Query, Sort};
@@ -15,12 +16,19 @@ use crate::snapshot::Snapshot;
 const LIFT_PER_DOUBLING: f64 = 0.8;
 const LIFT_BY_ADOPTERS_MAX: f64 = 2.0;
 
+/// Lift of what is in operation somewhere, but not confirmed; less than one confirmed adopter gives.
+const LIFT_BY_UNCONFIRMED_USE: f64 = 0.6;
+
 /// Lift of what somebody independent evaluated.
 const LIFT_BY_EVALUATION: f64 = 0.1;
 
 /// Lift of what changed just now; it fades to nothing within [`FRESH_SECONDS`].
 const LIFT_BY_FRESHNESS: f64 = 0.1;
 const FRESH_SECONDS: f64 = 365.0 * 86_400.0;
+
+/// Factor for an entry of a silent publisher that nobody confirms using. It falls behind comparable
+/// hits, but stays ahead of those that only mention the words.
+const ABANDONED_FACTOR: f64 = 0.8;
 
 /// Scores are compared in steps of this size, so that rounding within the engine decides no order.
 const SCORE_STEPS: f64 = 1_000.0;
@@ -48,6 +56,7 @@ pub(crate) fn page(
     }
     let keep = query.offset + query.limit.min(HITS_MAX);
     let (rows, weights) = (snapshot.rows()?, weights(snapshot, query)?);
+    let abandoned = abandoned(snapshot, query)?;
     let mut ranked: Vec<(Reverse<SortKey>, String, usize)> = Vec::new();
     for (first, segment) in snapshot.segments() {
         let here;
@@ -66,6 +75,11 @@ pub(crate) fn page(
             let lift = lift(row, query.now);
             // Use says little for an entry that may be about something else.
             let lift = if found.is_partial { lift.sqrt() } else { lift };
+            let lift = if abandoned[document] {
+                lift * ABANDONED_FACTOR
+            } else {
+                lift
+            };
             let key = SortKey {
                 weight: weights.get(document).copied().unwrap_or_default(),
                 chosen: match query.sort {
@@ -119,6 +133,7 @@ fn weights(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<u32>> {
 #[allow(clippy::cast_precision_loss)]
 fn lift(row: &Row, now: Option<i64>) -> f64 {
     let by_adopters = match row.adopters {
+        0 if row.was_in_use => LIFT_BY_UNCONFIRMED_USE,
         0 => 0.0,
         _ => (LIFT_PER_DOUBLING * (1.0 + f64::from(row.adopters)).log2()).min(LIFT_BY_ADOPTERS_MAX),
     };

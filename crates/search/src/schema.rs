@@ -10,7 +10,7 @@ use crate::document::PublisherKey;
 
 /// Raised with every change of the fields, of the analysis or of what goes into them: what an older
 /// version wrote is rebuilt, not read.
-pub(crate) const INDEX_VERSION: u32 = 6;
+pub(crate) const INDEX_VERSION: u32 = 7;
 
 /// Stands between the name of a facet and its value.
 pub(crate) const FACET_SEPARATOR: char = '\u{1f}';
@@ -106,6 +106,7 @@ pub(crate) struct Fields {
     pub(crate) expires: Field,
     pub(crate) adopters: Field,
     pub(crate) evaluated: Field,
+    pub(crate) was_in_use: Field,
     /// Stems of the labels of a document. They are in no vocabulary: *Wald* is not to find
     /// whatever the county Waldeck publishes.
     pub(crate) labels: Field,
@@ -152,6 +153,7 @@ pub(crate) mod column {
     pub(crate) const EXPIRES: &str = "expires";
     pub(crate) const ADOPTERS: &str = "adopters";
     pub(crate) const EVALUATED: &str = "evaluated";
+    pub(crate) const WAS_IN_USE: &str = "was_in_use";
     pub(crate) const ANCHOR: &str = "anchor";
     pub(crate) const PART_OF: &str = "part_of";
     pub(crate) const REPORT_ON: &str = "report_on";
@@ -201,6 +203,7 @@ pub(crate) fn schema() -> (Schema, Fields) {
         expires: builder.add_i64_field(column::EXPIRES, FAST),
         adopters: builder.add_u64_field(column::ADOPTERS, FAST),
         evaluated: builder.add_bool_field(column::EVALUATED, FAST),
+        was_in_use: builder.add_bool_field(column::WAS_IN_USE, FAST),
         name: builder.add_text_field("name", STRING),
         anchor: builder.add_u64_field(column::ANCHOR, FAST),
         part_of: builder.add_u64_field(column::PART_OF, FAST),

@@ -33,7 +33,7 @@ struct Search<'a> {
 struct Selection {
     shown: Vec<usize>,
     folded: Vec<Member>,
-    hidden_stale: u64,
+    hidden_expired: u64,
 }
 
 pub(crate) fn answer(
@@ -73,7 +73,7 @@ pub(crate) fn answer(
         .map(|(document, score)| search.hit(document, score, &selection));
     Ok(Answer {
         total: selection.shown.len() as u64,
-        hidden_stale: selection.hidden_stale,
+        hidden_expired: selection.hidden_expired,
         facets: search.facets(&selection)?,
         hits: hits.collect::<tantivy::Result<_>>()?,
         suggestions: search.suggestions(&interpreter)?,
@@ -113,7 +113,7 @@ impl Search<'_> {
         Ok(Selection {
             shown: positions(&passing, |age| *age == Some(Age::Shown)),
             folded,
-            hidden_stale: passing
+            hidden_expired: passing
                 .iter()
                 .filter(|age| **age == Some(Age::Hidden))
                 .count() as u64,

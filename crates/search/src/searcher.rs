@@ -1,5 +1,6 @@
 //! Answers queries from the last commit.
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, PoisonError, RwLock};
 
 use tantivy::schema::{IndexRecordOption, Value};
@@ -141,6 +142,32 @@ impl Searcher {
             }
         }
         Ok(found)
+    }
+
+    /// Returns the slugs of a publisher's documents that are still on disk, including removed ones
+    /// that were not purged. With `slug`, looks for that entry only.
+    ///
+    /// # Errors
+    ///
+    /// [`SearchError::Unreadable`].
+    pub fn on_disk(
+        &self,
+        publisher: &PublisherKey,
+        slug: Option<&str>,
+    ) -> Result<BTreeSet<String>, SearchError> {
+        let term = match slug {
+            Some(slug) => self.fields.key_term(publisher, slug),
+            None => Term::from_field_bytes(self.fields.publisher, publisher),
+        };
+        let (snapshot, mut documents) = (self.snapshot(), Vec::new());
+        snapshot.for_each_with(&term, |document| documents.push(document))?;
+        let mut slugs = BTreeSet::new();
+        for document in documents {
+            let stored = snapshot.stored(document)?;
+            let slug = stored.get_first(self.fields.slug);
+            slugs.extend(slug.and_then(|value| value.as_str()).map(str::to_owned));
+        }
+        Ok(slugs)
     }
 
     fn snapshot(&self) -> Arc<Snapshot> {

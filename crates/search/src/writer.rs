@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use tantivy::directory::error::LockError;
+use tantivy::index::{SegmentId, SegmentMeta};
 use tantivy::indexer::IndexWriterOptions;
+use tantivy::query::AllQuery;
 use tantivy::{IndexWriter, TantivyDocument, TantivyError, Term};
 
 use crate::document::{Document, PublisherKey};
@@ -11,6 +13,11 @@ use crate::entry;
 use crate::limits::WRITER_BYTES;
 use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
+
+/// Ends the payload of a commit while a purge is due.
+const PURGE_MARK: &str = " purge";
+/// Failed merges after which a purge gives up.
+const PURGE_FAILURES_MAX: u32 = 16;
 
 /// Why something could not be written; the index on disk is still that of the last commit.
 #[derive(Debug, thiserror::Error)]
@@ -40,6 +47,8 @@ pub struct Writer {
     inner: IndexWriter<TantivyDocument>,
     fields: Fields,
     searcher: Searcher,
+    /// Stored with each commit, so that a restart does not forget it.
+    needs_purge: bool,
 }
 
 impl std::fmt::Debug for Writer {
@@ -54,7 +63,9 @@ impl Writer {
         // A process that was killed within a commit leaves files whose names the next commit would
         // choose again, and find taken.
         inner.garbage_collect_files().wait()?;
+        let payload = index.load_metas()?.payload;
         Ok(Self {
+            needs_purge: payload.is_some_and(|payload| payload.ends_with(PURGE_MARK)),
             inner,
             fields: schema::schema().1,
             searcher,
@@ -86,6 +97,17 @@ impl Writer {
             .delete_term(Term::from_field_bytes(self.fields.publisher, publisher));
     }
 
+    /// Removes every document, and requests a purge if there was any.
+    ///
+    /// # Errors
+    ///
+    /// [`WriteError::Failed`].
+    pub fn remove_all(&mut self) -> Result<(), WriteError> {
+        self.needs_purge |= self.searcher.documents() > 0;
+        self.inner.delete_query(Box::new(AllQuery))?;
+        Ok(())
+    }
+
     /// Makes all changes durable and visible at once, with a number that says how far the index
     /// follows the store.
     ///
@@ -96,11 +118,51 @@ impl Writer {
     /// [`WriteError::Failed`]; the last commit stays as it was.
     pub fn commit(&mut self, watermark: u64) -> Result<(), WriteError> {
         let mut prepared = self.inner.prepare_commit()?;
-        prepared.set_payload(&payload(watermark));
+        let mark = if self.needs_purge { PURGE_MARK } else { "" };
+        prepared.set_payload(&(payload(watermark) + mark));
         prepared.commit()?;
         self.searcher
             .reload()
             .map_err(|error| WriteError::Failed(error.to_string()))
+    }
+
+    /// Records with the next commit that a removed document must also leave the disk.
+    pub fn request_purge(&mut self) {
+        self.needs_purge = true;
+    }
+
+    /// Whether a purge was requested and has not happened yet.
+    pub fn needs_purge(&self) -> bool {
+        self.needs_purge
+    }
+
+    /// Commits, and rewrites the segments that have removed documents: until then their words and
+    /// passages stay in the files. Blocks, for about as long as copying these segments takes.
+    ///
+    /// # Errors
+    ///
+    /// [`WriteError::Failed`]; a requested purge is still due afterwards.
+    pub fn purge(&mut self, watermark: u64) -> Result<(), WriteError> {
+        self.commit(watermark)?;
+        let mut failures = 0;
+        while let Some(segment) = self.segment_with_deletes()? {
+            // Fails if a background merge has replaced the segment meanwhile.
+            if let Err(error) = self.inner.merge(&[segment]).wait() {
+                failures += 1;
+                if failures == PURGE_FAILURES_MAX {
+                    return Err(error.into());
+                }
+            }
+        }
+        self.inner.garbage_collect_files().wait()?;
+        self.needs_purge = false;
+        self.commit(watermark)
+    }
+
+    fn segment_with_deletes(&self) -> tantivy::Result<Option<SegmentId>> {
+        let segments = self.inner.index().searchable_segment_metas()?;
+        let found = segments.iter().find(|segment| segment.has_deletes());
+        Ok(found.map(SegmentMeta::id))
     }
 
     /// Waits until merging of segments has ended and closes the writer; for measurements and

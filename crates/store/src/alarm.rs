@@ -3,17 +3,16 @@
 //! They come from a restored snapshot, a clone or a thief, and only a person can tell which. Until
 //! one acknowledges them, the catalog without their changes is kept for `recover`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_catalog::{Head, Leaf, Rank, Ranked};
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{Digest, Timestamp, Verified};
-use redb::{Key, ReadTransaction, ReadableTable, WriteTransaction};
+use kreisnetz_identity::{Digest, PublisherId, Timestamp, Verified};
+use redb::{ReadTransaction, ReadableTable, WriteTransaction};
 use serde::{Deserialize, Serialize};
 
-use crate::apply::stored_head;
-use crate::rows::{decode_leaf, leaves_of};
-use crate::tables::{LEAVES, LOST, META, META_ALARM, OWN_HEADS, TRUSTED};
+use crate::rows::{blocked_slugs, decode_leaf, leaves_of, masked, stored_head};
+use crate::tables::{BLOCKED, Id, LEAVES, LOST, META, META_ALARM, OWN_HEADS, TRUSTED};
 use crate::{ReadError, Reader, StorageFault, entries, record};
 
 /// Maximum number of listed foreign heads; further ones are counted.
@@ -96,11 +95,11 @@ pub(crate) fn record(
         // Otherwise anybody could offer it to revive a recall that its successor has lifted.
         own_heads.insert(prev.as_bytes(), true)?;
     }
-    let stored = stored_head(transaction, head)?;
+    let stored = stored_head(transaction, &head.publisher)?;
     let stored_seq = stored.as_ref().map_or(0, |stored| stored.claims().seq);
     if alarm.heads.count == 0 && stored.is_some() {
         let leaves = leaves_of(&transaction.open_table(LEAVES)?, &head.publisher)?;
-        trust(transaction, &leaves)?;
+        trust(transaction, &head.publisher, &leaves)?;
         alarm.has_trusted = true;
     }
     let mut foreign = ForeignHead {
@@ -146,10 +145,11 @@ pub(crate) fn record(
 /// Adds the changes of a person on this machine to the trusted catalog, if there is one.
 pub(crate) fn published(
     transaction: &WriteTransaction,
+    own: &PublisherId,
     changed: &[Leaf],
 ) -> Result<(), StorageFault> {
     if read(&transaction.open_table(META)?)?.has_trusted {
-        trust(transaction, changed)?;
+        trust(transaction, own, changed)?;
     }
     Ok(())
 }
@@ -166,7 +166,7 @@ pub(crate) fn end(
     }
     meta.remove(META_ALARM)?;
     let mut trusted = transaction.open_table(TRUSTED)?;
-    entries::release(transaction, &leaves(&trusted)?)?;
+    entries::release(transaction, &retained_of(trusted_rows(&trusted)?))?;
     trusted.retain(|_, _| false)?;
     Ok(true)
 }
@@ -200,17 +200,68 @@ fn keep_lost(transaction: &WriteTransaction, merged: &Merged<'_>) -> Result<(), 
     entries::retain(transaction, &added, merged.entries)
 }
 
-/// Adds leaves whose entries are stored to the trusted catalog.
-fn trust(transaction: &WriteTransaction, leaves: &[Leaf]) -> Result<(), StorageFault> {
+/// Adds leaves whose entries are stored or blocked to the trusted catalog.
+fn trust(
+    transaction: &WriteTransaction,
+    own: &PublisherId,
+    leaves: &[Leaf],
+) -> Result<(), StorageFault> {
+    let blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, own)?;
+    let leaves = Vec::from_iter(leaves.iter().map(|leaf| masked(leaf.clone(), &blocked)));
     let mut table = transaction.open_table(TRUSTED)?;
     let mut replaced = Vec::new();
-    for leaf in leaves {
-        if let Some(old) = table.insert(leaf.slug().as_str(), leaf.encode().as_slice())? {
-            replaced.push(decode_leaf(old.value())?);
+    for leaf in &leaves {
+        if let Some(old) = table.insert(leaf.slug().as_str(), (leaf.encode().as_slice(), true))?
+            && let (old, true) = old.value()
+        {
+            replaced.push(decode_leaf(old)?);
         }
     }
-    entries::retain(transaction, leaves, &BTreeMap::new())?;
+    entries::retain(transaction, &leaves, &BTreeMap::new())?;
     entries::release(transaction, &replaced)
+}
+
+/// Marks the bytes of these slugs as omitted from the trusted catalog. Returns the leaves whose uses
+/// the caller has to release.
+pub(crate) fn omit_trusted(
+    transaction: &WriteTransaction,
+    slugs: &BTreeSet<Slug>,
+) -> Result<Vec<Leaf>, StorageFault> {
+    let mut table = transaction.open_table(TRUSTED)?;
+    let mut leaves = retained_of(trusted_rows(&table)?);
+    leaves.retain(|leaf| slugs.contains(leaf.slug()));
+    for leaf in &leaves {
+        table.insert(leaf.slug().as_str(), (leaf.encode().as_slice(), false))?;
+    }
+    Ok(leaves)
+}
+
+/// Releases the lost entries with these slugs, so that they never become drafts.
+pub(crate) fn drop_lost(
+    transaction: &WriteTransaction,
+    slugs: &BTreeSet<Slug>,
+) -> Result<(), StorageFault> {
+    let mut lost = lost_leaves(&transaction.open_table(LOST)?)?;
+    lost.retain(|leaf| slugs.contains(leaf.slug()));
+    forget_lost(transaction, &lost)
+}
+
+/// Returns each leaf, and whether it counts as a use of its entry.
+fn trusted_rows(
+    table: &impl ReadableTable<&'static str, (&'static [u8], bool)>,
+) -> Result<Vec<(Leaf, bool)>, StorageFault> {
+    let mut rows = Vec::new();
+    for row in table.iter()? {
+        let (_, value) = row?;
+        let (leaf, is_retained) = value.value();
+        rows.push((decode_leaf(leaf)?, is_retained));
+    }
+    Ok(rows)
+}
+
+fn retained_of(rows: Vec<(Leaf, bool)>) -> Vec<Leaf> {
+    let retained = rows.into_iter().filter(|(_, is_retained)| *is_retained);
+    retained.map(|(leaf, _)| leaf).collect()
 }
 
 fn read(meta: &impl ReadableTable<&'static str, &'static [u8]>) -> Result<Alarm, StorageFault> {
@@ -221,9 +272,7 @@ fn read(meta: &impl ReadableTable<&'static str, &'static [u8]>) -> Result<Alarm,
         .map_err(|_| StorageFault::damaged("the list of foreign heads"))
 }
 
-fn leaves<K: Key + 'static>(
-    table: &impl ReadableTable<K, &'static [u8]>,
-) -> Result<Vec<Leaf>, StorageFault> {
+fn lost_leaves(table: &impl ReadableTable<Id, &'static [u8]>) -> Result<Vec<Leaf>, StorageFault> {
     table
         .iter()?
         .map(|row| decode_leaf(row?.1.value()))
@@ -232,8 +281,8 @@ fn leaves<K: Key + 'static>(
 
 /// Returns the trusted and the lost leaves.
 pub(crate) fn retained(transaction: &ReadTransaction) -> Result<Vec<Leaf>, StorageFault> {
-    let trusted = leaves(&transaction.open_table(TRUSTED)?)?;
-    Ok([trusted, leaves(&transaction.open_table(LOST)?)?].concat())
+    let trusted = retained_of(trusted_rows(&transaction.open_table(TRUSTED)?)?);
+    Ok([trusted, lost_leaves(&transaction.open_table(LOST)?)?].concat())
 }
 
 impl Reader {
@@ -247,7 +296,8 @@ impl Reader {
     }
 
     /// During an alarm, returns the own catalog from before the first foreign head, with everything
-    /// that this machine has published since. Sorted by slug; the entries are stored.
+    /// that this machine has published since. Sorted by slug. The entries are stored, except that
+    /// erased ones are in the [quarantine](Self::quarantined) until it ends.
     ///
     /// # Errors
     ///
@@ -257,7 +307,8 @@ impl Reader {
         if !read(&transaction.open_table(META)?)?.has_trusted {
             return Ok(None);
         }
-        Ok(Some(leaves(&transaction.open_table(TRUSTED)?)?))
+        let rows = trusted_rows(&transaction.open_table(TRUSTED)?)?;
+        Ok(Some(rows.into_iter().map(|(leaf, _)| leaf).collect()))
     }
 
     /// Returns the live leaves that lost a merge. Their entries are stored until
@@ -267,7 +318,7 @@ impl Reader {
     ///
     /// [`ReadError`].
     pub fn lost_entries(&self) -> Result<Vec<Leaf>, ReadError> {
-        Ok(leaves(&self.begin()?.open_table(LOST)?)?)
+        Ok(lost_leaves(&self.begin()?.open_table(LOST)?)?)
     }
 
     /// Whether this machine has signed or merged the head with this digest.

@@ -3,20 +3,21 @@
 //! Refusals are found before the first write, so other updates in the same transaction can
 //! continue. The module `difference` computes what changes.
 
+use std::collections::BTreeSet;
 use std::ops::Bound;
 
-use kreisnetz_catalog::{Head, Position, Ranked, VerifiedUpdate, is_fork, parse_head, verify_head};
+use kreisnetz_catalog::{Head, Position, Ranked, VerifiedUpdate, is_fork, verify_head};
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{Signed, Verified};
+use kreisnetz_identity::{Signed, Timestamp, Verified};
 use redb::{ReadableTable, WriteTransaction};
 
 use crate::difference::Difference;
-use crate::rows::leaves_of;
+use crate::rows::{blocked_slugs, leaves_of, stored_head};
 use crate::tables::{
-    CONFLICTS, ENTRY_PLACES, HEAD_HISTORY, HEADS, HISTORY_HEADS_MAX, IDENTITIES, LEAVES, META,
-    META_OWN,
+    BLOCKED, CONFLICTS, ENTRY_PLACES, HEAD_HISTORY, HEADS, HISTORY_HEADS_MAX, IDENTITIES, LEAVES,
+    LOSERS, META, META_OWN,
 };
-use crate::{Base, LOSERS_MAX, StorageFault, changes, entries, identities, losers, record};
+use crate::{Base, LOSERS_MAX, StorageFault, changes, entries, erasure, identities, past, record};
 
 /// What became of an update.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -66,9 +67,10 @@ pub(crate) fn apply(
     update: &VerifiedUpdate,
     base: Base,
     on_fork: OnFork,
+    now: Timestamp,
 ) -> Result<Result<Applied, Refusal>, StorageFault> {
     let head = update.head();
-    let previous = stored_head(transaction, head)?;
+    let previous = stored_head(transaction, &head.publisher)?;
     match previous.as_ref().map(Ranked::rank) {
         Some(held) if held == head.rank() => return Ok(Ok(Applied::Held)),
         Some(held) if held > head.rank() => {
@@ -84,25 +86,29 @@ pub(crate) fn apply(
     let held = previous
         .as_ref()
         .map_or(Base::NOTHING, |held| Base::on(held.bytes()));
+    let blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, &head.publisher)?;
     let difference = if held == Base::NOTHING {
-        Difference::of_first(update)
+        Difference::of_first(update, &blocked)
     } else if base == held {
-        Difference::as_verified(transaction, update)?
+        Difference::as_verified(transaction, update, &blocked)?
     } else {
-        Difference::found(transaction, update)?
+        Difference::found(transaction, update, &blocked)?
     };
-    if let Some(slug) = missing_entry(transaction, update, &difference)? {
+    if let Some(slug) = missing_entry(transaction, update, &difference, &blocked)? {
         return Ok(Err(Refusal::EntryMissing(slug)));
     }
     let is_new_epoch = previous
         .as_ref()
         .is_some_and(|held| held.claims().epoch < head.epoch);
-    let has_loser = match previous {
+    let has_loser = match previous.clone() {
         Some(previous) if on_fork == OnFork::KeepLoser && !is_new_epoch => {
             keep_if_forked(transaction, previous, update)?
         }
         _ => false,
     };
+    if let Some(previous) = &previous {
+        erasure::erase(transaction, previous, &difference, now)?;
+    }
     if held == Base::NOTHING {
         append_leaves(transaction, update)?;
     } else {
@@ -116,33 +122,20 @@ pub(crate) fn apply(
     )?;
     // Only now, because the update may name entries that only an old loser retained.
     if has_loser {
-        losers::trim(transaction, &head.publisher, LOSERS_MAX)?;
+        past::trim(transaction, LOSERS, &head.publisher, LOSERS_MAX)?;
     } else if is_new_epoch {
         transaction
             .open_table(CONFLICTS)?
             .remove(head.publisher.as_bytes())?;
-        losers::trim(transaction, &head.publisher, 0)?;
+        past::trim(transaction, LOSERS, &head.publisher, 0)?;
     }
     write_head(transaction, head)?;
-    let sequence = changes::append(transaction, update.head(), &difference)?;
+    let sequence = changes::append(transaction, update.head(), &difference, &blocked)?;
     Ok(Ok(Applied::Newer {
         sequence,
         changed: difference.put.len() + difference.gone.len(),
         has_loser,
     }))
-}
-
-pub(crate) fn stored_head(
-    transaction: &WriteTransaction,
-    head: &Head,
-) -> Result<Option<Signed<Head>>, StorageFault> {
-    let heads = transaction.open_table(HEADS)?;
-    let stored = heads
-        .get(head.publisher.as_bytes())?
-        .map(|bytes| parse_head(bytes.value()));
-    stored
-        .transpose()
-        .map_err(|_| StorageFault::damaged("a head"))
 }
 
 /// Keeps the stored catalog as a loser if the update does not descend from it. Returns whether it
@@ -163,7 +156,8 @@ fn keep_if_forked(
     let leaves = leaves_of(&transaction.open_table(LEAVES)?, &head.publisher)?;
     let is_loser = is_fork((&stored, &leaves), (head, update.leaves()));
     if is_loser {
-        losers::keep(transaction, &stored, &leaves)?;
+        let key = (head.publisher, stored.digest());
+        past::keep(transaction, LOSERS, key, (stored.bytes(), leaves), None)?;
     }
     Ok(is_loser)
 }
@@ -174,10 +168,11 @@ fn missing_entry(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,
     difference: &Difference<'_>,
+    blocked: &BTreeSet<Slug>,
 ) -> Result<Option<Slug>, StorageFault> {
     let places = transaction.open_table(ENTRY_PLACES)?;
     for leaf in &difference.put {
-        let Some((digest, _)) = leaf.entry() else {
+        let Some((digest, _)) = leaf.entry().filter(|_| !blocked.contains(leaf.slug())) else {
             continue;
         };
         if !update.entries().contains_key(&digest) && !entries::is_held(&places, &digest)? {

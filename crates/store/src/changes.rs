@@ -3,7 +3,9 @@
 //! A stored catalog appends one row for up to a thousand leaves, so that a first sync does not
 //! write a row for each of them.
 
-use kreisnetz_catalog::{Content, Head};
+use std::collections::BTreeSet;
+
+use kreisnetz_catalog::{BLOCKED_REASON, Content, Head};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use redb::{ReadTransaction, ReadableTable, WriteTransaction};
@@ -33,7 +35,7 @@ pub struct Changed {
     pub rev: Option<u64>,
     /// Whether a live entry with this slug was stored before.
     pub replaces: bool,
-    /// The reason, if the new leaf is a tombstone.
+    /// The reason, if the new leaf is a tombstone or blocked.
     pub withdrawn: Option<String>,
 }
 
@@ -51,11 +53,12 @@ pub(crate) fn append(
     transaction: &WriteTransaction,
     head: &Head,
     difference: &Difference<'_>,
+    blocked: &BTreeSet<Slug>,
 ) -> Result<u64, StorageFault> {
     let put = difference.put.iter().map(|leaf| {
         let reason = match leaf.content() {
             Content::Withdrawn { reason } => Some(reason.as_str()),
-            Content::Live { .. } => None,
+            Content::Live { .. } => blocked.contains(leaf.slug()).then_some(BLOCKED_REASON),
         };
         let is_renumbered = difference.renumbered.contains(leaf.slug());
         (

@@ -4,13 +4,20 @@
 use std::fs::OpenOptions;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
-use redb::{Builder, Database, Durability, ReadOnlyDatabase, StorageBackend, WriteTransaction};
+use redb::{
+    Builder, Database, Durability, ReadOnlyDatabase, ReadableDatabase, StorageBackend,
+    WriteTransaction,
+};
 
 use crate::{OpenError, StorageFault};
 
 /// Bytes of file pages kept in memory: small, since hundreds of nodes may share a machine.
 const CACHE_BYTES: usize = 8 * 1024 * 1024;
+
+/// Dropping the last clone closes the file, which fails the reads that are still under way.
+pub(crate) type OpenDatabase = Arc<dyn ReadableDatabase + Send + Sync>;
 
 fn builder() -> Builder {
     let mut builder = Builder::new();
@@ -30,14 +37,7 @@ pub(crate) fn create(
         return Err(OpenError::Exists);
     }
     let unfinished = unfinished_name(path);
-    match std::fs::remove_file(&unfinished) {
-        Err(error) if error.kind() != ErrorKind::NotFound => {
-            return Err(StorageFault::from(error).into());
-        }
-        _ => {}
-    }
-    create_empty(&unfinished)?;
-    let database = builder().create(&unfinished)?;
+    let database = create_unfinished(&unfinished)?;
     fill(&database)?;
     // A link, not a rename: it refuses a name that was taken meanwhile.
     std::fs::hard_link(&unfinished, path).map_err(StorageFault::from)?;
@@ -46,7 +46,19 @@ pub(crate) fn create(
     Ok(database)
 }
 
-fn unfinished_name(path: &Path) -> PathBuf {
+/// Creates an empty database in place of whatever an earlier attempt left.
+pub(crate) fn create_unfinished(path: &Path) -> Result<Database, OpenError> {
+    match std::fs::remove_file(path) {
+        Err(error) if error.kind() != ErrorKind::NotFound => {
+            return Err(StorageFault::from(error).into());
+        }
+        _ => {}
+    }
+    create_empty(path)?;
+    Ok(builder().create(path)?)
+}
+
+pub(crate) fn unfinished_name(path: &Path) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(".unfinished");
     name.into()
@@ -98,7 +110,7 @@ pub(crate) fn begin_write(database: &Database) -> Result<WriteTransaction, Stora
 }
 
 /// Makes the name of a new file durable, not only its content.
-fn sync_folder(path: &Path) -> Result<(), StorageFault> {
+pub(crate) fn sync_folder(path: &Path) -> Result<(), StorageFault> {
     let Some(folder) = path.parent() else {
         return Ok(());
     };

@@ -12,6 +12,7 @@ use crate::rows::{decode_leaf, leaf_range};
 use crate::tables::LEAVES;
 
 /// What has to be written of an update.
+#[derive(Default)]
 pub(crate) struct Difference<'a> {
     /// New or changed leaves, sorted by slug.
     pub(crate) put: Vec<&'a Leaf>,
@@ -27,10 +28,10 @@ pub(crate) struct Difference<'a> {
 
 impl<'a> Difference<'a> {
     /// Takes all leaves, for a publisher of which nothing is held.
-    pub(crate) fn of_first(update: &'a VerifiedUpdate) -> Self {
+    pub(crate) fn of_first(update: &'a VerifiedUpdate, blocked: &BTreeSet<Slug>) -> Self {
         let put: Vec<&Leaf> = update.leaves().iter().collect();
         Self {
-            uses: uses(&put, &[]),
+            uses: uses(&put, &[], blocked),
             put,
             gone: Vec::new(),
             replaced: BTreeSet::new(),
@@ -43,6 +44,7 @@ impl<'a> Difference<'a> {
     pub(crate) fn as_verified(
         transaction: &WriteTransaction,
         update: &'a VerifiedUpdate,
+        blocked: &BTreeSet<Slug>,
     ) -> Result<Self, StorageFault> {
         let table = transaction.open_table(LEAVES)?;
         let mut old: Vec<Leaf> = Vec::new();
@@ -57,7 +59,7 @@ impl<'a> Difference<'a> {
             }
         }
         let put: Vec<&Leaf> = update.changed().iter().collect();
-        let uses = uses(&put, &old);
+        let uses = uses(&put, &old, blocked);
         Ok(Self {
             renumbered: renumbered(&put, &old),
             put,
@@ -72,6 +74,7 @@ impl<'a> Difference<'a> {
     pub(crate) fn found(
         transaction: &WriteTransaction,
         update: &'a VerifiedUpdate,
+        blocked: &BTreeSet<Slug>,
     ) -> Result<Self, StorageFault> {
         let table = transaction.open_table(LEAVES)?;
         let mut before: BTreeMap<Slug, Leaf> = BTreeMap::new();
@@ -91,7 +94,7 @@ impl<'a> Difference<'a> {
         }
         let gone = before.keys().cloned().collect();
         old.extend(before.into_values());
-        let uses = uses(&put, &old);
+        let uses = uses(&put, &old, blocked);
         Ok(Self {
             renumbered: renumbered(&put, &old),
             put,
@@ -119,18 +122,19 @@ fn renumbered(new: &[&Leaf], old: &[Leaf]) -> BTreeSet<Slug> {
         .collect()
 }
 
-fn uses(new: &[&Leaf], old: &[Leaf]) -> BTreeMap<Digest, i64> {
+fn uses(new: &[&Leaf], old: &[Leaf], blocked: &BTreeSet<Slug>) -> BTreeMap<Digest, i64> {
+    let stored = |leaf: &Leaf| leaf.entry().filter(|_| !blocked.contains(leaf.slug()));
     // A map is built faster from sorted keys.
     let mut named: Vec<Digest> = new
         .iter()
-        .filter_map(|leaf| Some(leaf.entry()?.0))
+        .filter_map(|leaf| Some(stored(leaf)?.0))
         .collect();
     named.sort_unstable();
     let mut uses: BTreeMap<Digest, i64> = named
         .chunk_by(Digest::eq)
         .map(|same| (same[0], same.len() as i64))
         .collect();
-    for (digest, _) in old.iter().filter_map(Leaf::entry) {
+    for (digest, _) in old.iter().filter_map(stored) {
         *uses.entry(digest).or_default() -= 1;
     }
     uses

@@ -3,8 +3,8 @@
 use kreisnetz_catalog::parse_head;
 use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata};
 
-use crate::tables::{ENTRY_PLACES, HEADS, LEAVES, META, META_SEQUENCE};
-use crate::{ReadError, Reader, StorageFault, alarm, entries, kept, losers, record};
+use crate::tables::{ENTRY_PLACES, HEADS, KEPT, LEAVES, LOSERS, META, META_SEQUENCE, SNAPSHOTS};
+use crate::{ReadError, Reader, StorageFault, alarm, entries, kept, past, record};
 
 /// How much the store holds.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
@@ -58,9 +58,14 @@ impl Reader {
 
 /// Counts the entries that a catalog lists, as opposed to those that are only retained.
 fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
-    let retained = [losers::leaves(transaction)?, alarm::retained(transaction)?].concat();
+    let retained = [
+        past::retained(transaction, LOSERS)?,
+        past::retained(transaction, SNAPSHOTS)?,
+        alarm::retained(transaction)?,
+    ]
+    .concat();
     let mut references = entries::references(&retained, 1);
-    for digest in kept::digests(transaction)? {
+    for (_, _, digest) in kept::versions(&transaction.open_table(KEPT)?)? {
         *references.entry(digest).or_default() += 1;
     }
     let places = transaction.open_table(ENTRY_PLACES)?;

@@ -1,7 +1,7 @@
 //! Groups changes into one commit, so that they share the cost of writing to disk.
 
 use kreisnetz_catalog::VerifiedUpdate;
-use kreisnetz_identity::Identity;
+use kreisnetz_identity::{Identity, Timestamp};
 use redb::WriteTransaction;
 
 use crate::apply::OnFork;
@@ -14,14 +14,20 @@ pub struct Group<'store> {
     transaction: WriteTransaction,
     is_changed: bool,
     leaf_cache: &'store LeafCache,
+    now: Timestamp,
 }
 
 impl<'store> Group<'store> {
-    pub(crate) const fn new(transaction: WriteTransaction, leaf_cache: &'store LeafCache) -> Self {
+    pub(crate) const fn new(
+        transaction: WriteTransaction,
+        leaf_cache: &'store LeafCache,
+        now: Timestamp,
+    ) -> Self {
         Self {
             transaction,
             is_changed: false,
             leaf_cache,
+            now,
         }
     }
 
@@ -66,7 +72,7 @@ impl<'store> Group<'store> {
         base: Base,
         on_fork: OnFork,
     ) -> Result<Result<Applied, Refusal>, StorageFault> {
-        let applied = apply::apply(&self.transaction, update, base, on_fork)?;
+        let applied = apply::apply(&self.transaction, update, base, on_fork, self.now)?;
         if matches!(applied, Ok(Applied::Newer { .. })) {
             self.is_changed = true;
             self.leaf_cache.insert(update);

@@ -5,6 +5,7 @@ use kreisnetz_catalog::{
     Change, FrontierItem, Head, Leaf, LeafTree, Revision, RevisionError, TOMBSTONE_SECONDS,
     VerifiedUpdate, seen_root,
 };
+use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Signer, Timestamp};
 
 use crate::tables::{META, META_OWN, OWN_HEADS};
@@ -34,6 +35,9 @@ pub enum PublishError {
         /// Epoch of the stored catalog.
         epoch: u64,
     },
+    /// A charter has blocked this slug, which can only be withdrawn.
+    #[error("the entry {0} is blocked")]
+    Blocked(Slug),
     /// The changes are invalid or exceed a limit.
     #[error(transparent)]
     Revision(#[from] RevisionError),
@@ -63,7 +67,15 @@ pub fn publish(
         issued,
         seen,
     } = publication;
+    store.set_time(issued);
     let reader = store.reader();
+    let blocked = reader.blocked_slugs(&signer.publisher())?;
+    let mut puts = changes
+        .iter()
+        .filter(|change| matches!(change, Change::Put { .. }));
+    if let Some(put) = puts.find(|put| blocked.contains(put.slug())) {
+        return Err(PublishError::Blocked(put.slug().clone()));
+    }
     let (prev, held) = (
         reader.head_of(signer.identity())?,
         reader.held(&signer.publisher())?,
@@ -79,7 +91,11 @@ pub fn publish(
     let own = OwnUpdate::sign(reader, signer, revision, &held, issued, seen)?;
     let mut group = store.group()?;
     own.put(&mut group, signer)?;
-    alarm::published(group.transaction(), own.update.changed())?;
+    alarm::published(
+        group.transaction(),
+        &signer.publisher(),
+        own.update.changed(),
+    )?;
     group.commit()?;
     Ok(own.update)
 }
@@ -97,6 +113,7 @@ pub fn recover(
     entries: Vec<Vec<u8>>,
     issued: Timestamp,
 ) -> Result<VerifiedUpdate, PublishError> {
+    store.set_time(issued);
     let reader = store.reader();
     if let Some(head) = reader
         .head_of(signer.identity())?
@@ -134,7 +151,8 @@ impl OwnUpdate {
         held: &HeldCatalog,
         issued: Timestamp,
         mut seen: Vec<FrontierItem>,
-    ) -> Result<Self, RevisionError> {
+    ) -> Result<Self, PublishError> {
+        let revision = revision.without(reader.blocked_slugs(&signer.publisher())?);
         seen.sort_by_key(|item| item.publisher);
         let entry = |digest: &_| reader.entry(digest).ok().flatten();
         let update = revision.sign(signer, issued, seen_root(&seen), held.tree(), entry)?;

@@ -1,33 +1,45 @@
 //! Reads the store, from any number of threads.
 
+use std::collections::BTreeSet;
 use std::fmt;
 use std::path::Path;
-use std::sync::Arc;
+use std::sync::{Arc, PoisonError, RwLock};
 
 use kreisnetz_catalog::{Head, Leaf, LeafTree, Since, parse_head};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, Identity, NetworkId, PublisherId, Timestamp, Verified};
-use redb::{ReadTransaction, ReadableDatabase, ReadableTable};
+use redb::{ReadTransaction, ReadableTable};
 
+use crate::database::OpenDatabase;
 use crate::layout::require_current;
 use crate::leaf_cache::LeafCache;
-use crate::rows::{decode_leaf, leaf_range, read_entry, verified_head};
+use crate::rows::{blocked_slugs, decode_leaf, leaf_range, masked, read_entry, verified_head};
 use crate::tables::{
-    ENTRIES, ENTRY_PLACES, HEAD_HISTORY, HEADS, IDENTITIES, LEAVES, META, META_NETWORK, META_OWN,
-    META_SEQUENCE, PEER_MEMORY,
+    BLOCKED, ENTRIES, ENTRY_PLACES, HEAD_HISTORY, HEADS, IDENTITIES, KEPT, LEAVES, META,
+    META_NETWORK, META_OWN, META_SEQUENCE, PEER_MEMORY,
 };
 use crate::{
     Base, Changes, HeldCatalog, OpenError, ReadError, Serving, StorageFault, changes, database,
-    entries, identities, record,
+    entries, identities, kept, record,
 };
 
 /// The ground state, open for reading. Each method sees one state of it; several calls may see
 /// several.
 #[derive(Clone)]
 pub struct Reader {
-    database: Arc<dyn ReadableDatabase + Send + Sync>,
+    /// Replaced when the store is rewritten.
+    database: Arc<RwLock<OpenDatabase>>,
     network: NetworkId,
+    /// Blocks that the store has not applied yet; see [`Self::hiding`].
+    hidden: Arc<Hidden>,
     pub(crate) leaf_cache: LeafCache,
+}
+
+#[derive(Default)]
+struct Hidden {
+    entries: BTreeSet<(PublisherId, Slug)>,
+    /// Kept versions, which readers find by their digest alone.
+    versions: BTreeSet<Digest>,
 }
 
 impl Reader {
@@ -43,16 +55,36 @@ impl Reader {
         Ok(Self::of(Arc::new(database))?)
     }
 
-    pub(crate) fn of(
-        database: Arc<dyn ReadableDatabase + Send + Sync>,
-    ) -> Result<Self, StorageFault> {
+    pub(crate) fn of(database: OpenDatabase) -> Result<Self, StorageFault> {
         let network =
             record::read_required(&database.begin_read()?.open_table(META)?, META_NETWORK)?;
         Ok(Self {
-            database,
+            database: Arc::new(RwLock::new(database)),
             network: NetworkId::from_bytes(network),
+            hidden: Arc::default(),
             leaf_cache: LeafCache::default(),
         })
+    }
+
+    /// Hides blocked entries, and the kept versions of blocked publishers, while the node that will
+    /// delete them is stopped.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn hiding(
+        mut self,
+        entries: BTreeSet<(PublisherId, Slug)>,
+        is_blocked: impl Fn(&PublisherId) -> bool,
+    ) -> Result<Self, ReadError> {
+        let mut versions = BTreeSet::new();
+        for (publisher, slug, digest) in kept::versions(&self.begin()?.open_table(KEPT)?)? {
+            if is_blocked(&publisher) || entries.contains(&(publisher, slug)) {
+                versions.insert(digest);
+            }
+        }
+        self.hidden = Arc::new(Hidden { entries, versions });
+        Ok(self)
     }
 
     /// Returns the network whose data this is.
@@ -200,13 +232,14 @@ impl Reader {
         Ok(last)
     }
 
-    /// Returns all leaves of a publisher, sorted by slug: at most 20,000.
+    /// Returns all leaves of a publisher, sorted by slug: at most 20,000. A blocked entry appears as
+    /// a tombstone; [`held`](Self::held) returns the leaves as they were signed.
     ///
     /// # Errors
     ///
     /// [`ReadError`].
     pub fn leaves(&self, publisher: &PublisherId) -> Result<Vec<Leaf>, ReadError> {
-        Ok(leaves_after(&self.begin()?, publisher, 0)?)
+        self.leaves_named(publisher, |_| true)
     }
 
     /// Returns the leaves of a publisher whose slug passes a test, sorted by slug. The others are
@@ -220,15 +253,16 @@ impl Reader {
         publisher: &PublisherId,
         mut is_wanted: impl FnMut(&str) -> bool,
     ) -> Result<Vec<Leaf>, ReadError> {
+        let transaction = self.begin()?;
+        let blocked = self.blocked_in(&transaction, publisher)?;
         let mut leaves = Vec::new();
-        for row in self
-            .begin()?
+        for row in transaction
             .open_table(LEAVES)?
             .range(leaf_range(publisher))?
         {
             let (key, leaf) = row?;
             if is_wanted(key.value().1) {
-                leaves.push(decode_leaf(leaf.value())?);
+                leaves.push(masked(decode_leaf(leaf.value())?, &blocked));
             }
         }
         Ok(leaves)
@@ -254,17 +288,39 @@ impl Reader {
         }
     }
 
-    /// Returns one leaf, live or a tombstone.
+    /// Returns one leaf. A blocked entry appears as a tombstone.
     ///
     /// # Errors
     ///
     /// [`ReadError`].
     pub fn leaf(&self, publisher: &PublisherId, slug: &Slug) -> Result<Option<Leaf>, ReadError> {
-        let leaves = self.begin()?.open_table(LEAVES)?;
+        let transaction = self.begin()?;
+        let leaves = transaction.open_table(LEAVES)?;
         let Some(bytes) = leaves.get((publisher.as_bytes(), slug.as_str()))? else {
             return Ok(None);
         };
-        Ok(Some(decode_leaf(bytes.value())?))
+        let blocked = self.blocked_in(&transaction, publisher)?;
+        Ok(Some(masked(decode_leaf(bytes.value())?, &blocked)))
+    }
+
+    /// Returns the blocked slugs of a publisher, whose bytes are never stored.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn blocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, ReadError> {
+        self.blocked_in(&self.begin()?, publisher)
+    }
+
+    pub(crate) fn blocked_in(
+        &self,
+        transaction: &ReadTransaction,
+        publisher: &PublisherId,
+    ) -> Result<BTreeSet<Slug>, ReadError> {
+        let mut blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, publisher)?;
+        let hidden = self.hidden.entries.iter().filter(|(id, _)| id == publisher);
+        blocked.extend(hidden.map(|(_, slug)| slug.clone()));
+        Ok(blocked)
     }
 
     /// Returns the bytes of an entry, checked against the digest.
@@ -273,6 +329,9 @@ impl Reader {
     ///
     /// [`ReadError::Damaged`] where they do not have it.
     pub fn entry(&self, digest: &Digest) -> Result<Option<Vec<u8>>, ReadError> {
+        if self.hidden.versions.contains(digest) {
+            return Ok(None);
+        }
         let transaction = self.begin()?;
         read_entry(
             &transaction.open_table(ENTRY_PLACES)?,
@@ -324,7 +383,7 @@ impl Reader {
         since: Since,
     ) -> Result<Option<Serving>, ReadError> {
         let publisher = &identity.publisher();
-        let transaction = self.begin()?;
+        let (transaction, database) = self.begin_long()?;
         let heads = transaction.open_table(HEADS)?;
         let Some(bytes) = heads.get(publisher.as_bytes())? else {
             return Ok(None);
@@ -339,14 +398,8 @@ impl Reader {
                 .collect(),
             None => leaves_after(&transaction, publisher, since.seq())?,
         };
-        Ok(Some(Serving::new(
-            head,
-            leaves,
-            (
-                transaction.open_table(ENTRY_PLACES)?,
-                transaction.open_table(ENTRIES)?,
-            ),
-        )))
+        let blocked = self.blocked_in(&transaction, publisher)?;
+        Serving::new(&transaction, database, head, leaves, blocked).map(Some)
     }
 
     /// Returns at most `limit` changes after `watermark`, the number of the last change that the
@@ -385,7 +438,21 @@ impl Reader {
     }
 
     pub(crate) fn begin(&self) -> Result<ReadTransaction, StorageFault> {
-        Ok(self.database.begin_read()?)
+        Ok(self.begin_long()?.0)
+    }
+
+    /// Begins a transaction that may outlast a rewrite, as long as the database is held with it.
+    pub(crate) fn begin_long(&self) -> Result<(ReadTransaction, OpenDatabase), StorageFault> {
+        let database = self.database.read().unwrap_or_else(PoisonError::into_inner);
+        Ok((database.begin_read()?, Arc::clone(&database)))
+    }
+
+    /// Directs this reader and all its clones to another file.
+    pub(crate) fn redirect(&self, database: OpenDatabase) {
+        *self
+            .database
+            .write()
+            .unwrap_or_else(PoisonError::into_inner) = database;
     }
 }
 

@@ -1,6 +1,8 @@
 //! Handles heads of the own publisher that come from outside (docs/protocol.md, "Two heads with one
 //! number").
 
+use std::collections::BTreeSet;
+
 use kreisnetz_catalog::{
     BadCatalog, Conflict, Delta, FrontierItem, Head, Leaf, Merge, Ranked, Revision, RevisionError,
     VerifiedUpdate,
@@ -84,6 +86,7 @@ pub fn repair(
     seen: Vec<FrontierItem>,
 ) -> Result<Repair, PublishError> {
     assert_eq!(delta.head.publisher, signer.publisher());
+    store.set_time(now);
     let reader = store.reader().clone();
     if delta.head.epoch < signer.epoch() || reader.is_merged(&delta.head.digest())? {
         return Ok(Repair::Unchanged);
@@ -92,11 +95,19 @@ pub fn repair(
         reader.head_of(signer.identity())?,
         reader.held(&signer.publisher())?,
     );
-    let foreign = match delta.verify_on(held.tree(), |digest| reader.entry(digest).ok().flatten()) {
+    let is_move = !delta.head.is_under(signer.delegation()) || has_moved(own.as_ref(), signer);
+    let mut omitted = reader.blocked_slugs(&signer.publisher())?;
+    if !is_move {
+        // Holders do not serve what has been erased, and the erasure wins the merge anyway.
+        let is_erased = |slug: &Slug| find(held.leaves(), slug).is_some_and(Leaf::is_erased);
+        omitted.extend(delta.absent().into_iter().filter(is_erased));
+    }
+    let held_entry = |digest: &_| reader.entry(digest).ok().flatten();
+    let foreign = match delta.verify_without(held.tree(), &omitted, held_entry) {
         Ok(foreign) => foreign,
         Err(error) => return Ok(Repair::Invalid(error)),
     };
-    if !foreign.head().is_under(signer.delegation()) || has_moved(own.as_ref(), signer) {
+    if is_move {
         return follow_move(store, foreign, held.base());
     }
     let own = own.filter(|own| own.is_under(signer.delegation()));
@@ -129,7 +140,7 @@ pub fn repair(
         .map_or(winner_leaves, |own| own.update.leaves());
     let merged = Merged {
         changed: changed_slugs(ours, result),
-        lost: lost_leaves([ours, foreign.leaves()], result),
+        lost: lost_leaves([ours, foreign.leaves()], result, &omitted),
         entries: foreign.entries(),
     };
     let is_adopted = winner.digest() == foreign.head().digest();
@@ -189,9 +200,14 @@ fn changed_slugs(before: &[Leaf], after: &[Leaf]) -> Vec<Slug> {
 }
 
 /// Returns the entries that are not in the result and the withdrawals that it undoes, those of this
-/// machine first.
-fn lost_leaves(sides: [&[Leaf]; 2], result: &[Leaf]) -> Vec<Leaf> {
-    let is_lost = |leaf: &&Leaf| find(result, leaf.slug()).and_then(Leaf::entry) != leaf.entry();
+/// machine first. Blocked and erased entries are left out, since they must not become drafts.
+fn lost_leaves(sides: [&[Leaf]; 2], result: &[Leaf], omitted: &BTreeSet<Slug>) -> Vec<Leaf> {
+    let is_lost = |leaf: &&Leaf| {
+        let winner = find(result, leaf.slug());
+        winner.and_then(Leaf::entry) != leaf.entry()
+            && !winner.is_some_and(Leaf::is_erased)
+            && !omitted.contains(leaf.slug())
+    };
     sides
         .into_iter()
         .flatten()

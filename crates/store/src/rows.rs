@@ -1,12 +1,14 @@
 //! Decodes rows of the tables and checks them: heads by their signature, entries by their digest.
 
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use kreisnetz_catalog::{Head, Leaf, parse_head, verify_head};
-use kreisnetz_identity::{Digest, Identity, PublisherId, Verified};
-use redb::ReadableTable;
+use kreisnetz_catalog::{BLOCKED_REASON, Head, Leaf, parse_head, verify_head};
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::{Digest, Identity, PublisherId, Signed, Verified};
+use redb::{ReadableTable, WriteTransaction};
 
-use crate::tables::Id;
+use crate::tables::{HEADS, Id};
 use crate::{ReadError, StorageFault};
 
 /// Bytes of one leaf at most: slug 64, kind and reason 32 each, digest and numbers.
@@ -18,6 +20,52 @@ const AFTER_SLUGS: &str = "~";
 /// Returns the keys of all leaves of a publisher.
 pub(crate) fn leaf_range(publisher: &PublisherId) -> RangeInclusive<(&[u8; 32], &'static str)> {
     (publisher.as_bytes(), "")..=(publisher.as_bytes(), AFTER_SLUGS)
+}
+
+/// Returns the keys of all versions of a publisher's entries.
+pub(crate) fn version_range(
+    publisher: &PublisherId,
+) -> RangeInclusive<(&[u8; 32], &'static str, &'static [u8; 32])> {
+    (publisher.as_bytes(), "", &[0; 32])..=(publisher.as_bytes(), AFTER_SLUGS, &[0; 32])
+}
+
+/// Returns all keys that begin with a publisher and end with an id or a digest.
+pub(crate) fn id_range(publisher: &PublisherId) -> RangeInclusive<(&[u8; 32], &'static [u8; 32])> {
+    (publisher.as_bytes(), &[0; 32])..=(publisher.as_bytes(), &[u8::MAX; 32])
+}
+
+pub(crate) fn decode_slug(text: &str) -> Result<Slug, StorageFault> {
+    text.parse().map_err(|_| StorageFault::damaged("a slug"))
+}
+
+pub(crate) fn blocked_slugs(
+    table: &impl ReadableTable<(Id, &'static str), ()>,
+    publisher: &PublisherId,
+) -> Result<BTreeSet<Slug>, StorageFault> {
+    let rows = table.range(leaf_range(publisher))?;
+    rows.map(|row| decode_slug(row?.0.value().1)).collect()
+}
+
+/// Replaces a live leaf by a tombstone if it is blocked.
+pub(crate) fn masked(leaf: Leaf, blocked: &BTreeSet<Slug>) -> Leaf {
+    if leaf.entry().is_none() || !blocked.contains(leaf.slug()) {
+        return leaf;
+    }
+    let (slug, kind) = (leaf.slug().clone(), leaf.kind().to_owned());
+    Leaf::withdrawn(slug, kind, leaf.rev(), BLOCKED_REASON.to_owned())
+}
+
+pub(crate) fn stored_head(
+    transaction: &WriteTransaction,
+    publisher: &PublisherId,
+) -> Result<Option<Signed<Head>>, StorageFault> {
+    let heads = transaction.open_table(HEADS)?;
+    let stored = heads
+        .get(publisher.as_bytes())?
+        .map(|bytes| parse_head(bytes.value()));
+    stored
+        .transpose()
+        .map_err(|_| StorageFault::damaged("a head"))
 }
 
 /// Reads a leaf that this crate wrote.

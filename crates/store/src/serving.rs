@@ -1,19 +1,17 @@
 //! Reads a catalog, or its changes, from one state of the store and in bounded memory, in order to
 //! send it to a peer.
 
+use std::collections::BTreeSet;
+
 use kreisnetz_catalog::{Head, Leaf};
+use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, Verified};
-use redb::{Range, ReadOnlyTable};
+use redb::{Range, ReadOnlyTable, ReadTransaction};
 
+use crate::database::OpenDatabase;
 use crate::rows::checked_entry;
-use crate::tables::Id;
+use crate::tables::{ENTRIES, ENTRY_PLACES, Id};
 use crate::{ReadError, StorageFault};
-
-/// Where entries lie, and their bytes.
-type Tables = (
-    ReadOnlyTable<Id, (u64, u64)>,
-    ReadOnlyTable<u64, &'static [u8]>,
-);
 
 /// A delta as the store gives it: the head, the leaves, and the entries of the live ones as an
 /// iterator.
@@ -26,6 +24,11 @@ pub struct Serving {
     entries: ReadOnlyTable<u64, &'static [u8]>,
     run: Run,
     next: usize,
+    omitted: BTreeSet<Slug>,
+    /// Entries from the quarantine, which follow the others.
+    pub(crate) quarantined: Vec<Vec<u8>>,
+    /// Keeps the file open if the store is rewritten meanwhile.
+    _database: OpenDatabase,
 }
 
 /// Entries in the order in which they lie. Those of a catalog that came at once lie in the order of
@@ -71,15 +74,31 @@ impl Run {
 }
 
 impl Serving {
-    pub(crate) fn new(head: Verified<Head>, leaves: Vec<Leaf>, (places, entries): Tables) -> Self {
-        Self {
+    pub(crate) fn new(
+        transaction: &ReadTransaction,
+        database: OpenDatabase,
+        head: Verified<Head>,
+        leaves: Vec<Leaf>,
+        omitted: BTreeSet<Slug>,
+    ) -> Result<Self, ReadError> {
+        Ok(Self {
             head,
             leaves,
-            places,
-            entries,
+            places: transaction.open_table(ENTRY_PLACES)?,
+            entries: transaction.open_table(ENTRIES)?,
             run: Run::default(),
             next: 0,
-        }
+            omitted,
+            quarantined: Vec::new(),
+            _database: database,
+        })
+    }
+
+    /// Whether the iterator has the entry of every live leaf: none is blocked or erased.
+    #[must_use]
+    pub fn is_complete(&self) -> bool {
+        let mut live = self.leaves.iter().filter(|leaf| leaf.entry().is_some());
+        !live.any(|leaf| self.omitted.contains(leaf.slug()))
     }
 
     /// Returns the head.
@@ -122,15 +141,18 @@ impl Serving {
 }
 
 /// The bytes of the entries in the order of their leaves, each checked against its digest;
-/// tombstones have none.
+/// tombstones, blocked and erased entries have none.
 impl Iterator for Serving {
     type Item = Result<Vec<u8>, ReadError>;
 
     fn next(&mut self) -> Option<Self::Item> {
         loop {
-            let leaf = self.leaves.get(self.next)?;
+            let Some(leaf) = self.leaves.get(self.next) else {
+                return self.quarantined.pop().map(Ok);
+            };
             self.next += 1;
-            let Some((digest, _)) = leaf.entry() else {
+            let Some((digest, _)) = leaf.entry().filter(|_| !self.omitted.contains(leaf.slug()))
+            else {
                 continue;
             };
             return Some(self.read(&digest));

@@ -5,18 +5,19 @@ use std::path::Path;
 use std::sync::Arc;
 
 use kreisnetz_catalog::{Conflict, Leaf, VerifiedUpdate, VerifiedWitness};
-use kreisnetz_identity::{Digest, Identity, NetworkId, PublisherId, Timestamp};
+use kreisnetz_identity::{Identity, NetworkId, PublisherId, Timestamp};
 use redb::{Database, StorageBackend};
 
 use crate::open::needs_migration;
 use crate::tables::{
-    CHANGES, CONFLICTS, ENTRIES, ENTRY_PLACES, FORMAT, HEAD_HISTORY, HEADS, IDENTITIES, LEAVES,
-    LOSERS, LOST, META, META_FORMAT, META_NETWORK, META_OWN, META_SEQUENCE, OWN_HEADS, PEER_MEMORY,
-    TRUSTED,
+    BLOCKED, CHANGES, CONFLICTS, ENTRIES, ENTRY_PLACES, ERASURES, FORMAT, FORMER, HEAD_HISTORY,
+    HEADS, IDENTITIES, INHERITED, LEAVES, LOSERS, LOST, META, META_FORMAT, META_NETWORK, META_OWN,
+    META_SEQUENCE, OWN_HEADS, PEER_MEMORY, QUARANTINE, SNAPSHOTS, TRUSTED,
 };
 use crate::{
-    Applied, Base, Group, OpenError, Reader, Refusal, StorageFault, WitnessKept, alarm, conflicts,
-    database, identities, kept, layout, losers, migrations, own_frontiers, record, witnesses,
+    Applied, Base, Group, KeptVersion, OpenError, Reader, Refusal, StorageFault, WitnessKept,
+    alarm, conflicts, database, erasure, identities, kept, layout, losers, migrations,
+    own_frontiers, record, witnesses,
 };
 
 /// The ground state, open for writing. There is one in a process, and one process for a file.
@@ -28,6 +29,7 @@ use crate::{
 pub struct Store {
     database: Arc<Database>,
     reader: Reader,
+    now: Timestamp,
 }
 
 /// Why an update was not stored; nothing of it was.
@@ -103,7 +105,32 @@ impl Store {
         }
         let database = Arc::new(database);
         let reader = Reader::of(database.clone())?;
-        Ok(Self { database, reader })
+        Ok(Self {
+            database,
+            reader,
+            now: Timestamp::from_seconds(0),
+        })
+    }
+
+    /// Sets the time of receipt for the erasures that are stored from now on. Without it, their
+    /// quarantine starts with the next call of [`expire_erasures`](Self::expire_erasures).
+    pub const fn set_time(&mut self, now: Timestamp) {
+        self.now = now;
+    }
+
+    /// Deletes erased entries whose quarantine is over; the store then
+    /// [needs a rewrite](Reader::needs_rewrite). Returns when the next quarantine ends.
+    ///
+    /// # Errors
+    ///
+    /// A failing disk: nothing was written.
+    pub fn expire_erasures(&mut self, now: Timestamp) -> Result<Option<Timestamp>, StorageFault> {
+        let transaction = database::begin_write(&self.database)?;
+        let (is_changed, next) = erasure::expire(&transaction, now)?;
+        if is_changed {
+            transaction.commit()?;
+        }
+        Ok(next)
     }
 
     /// Stores a verified catalog in one transaction: head, leaves, entries, history and change log,
@@ -150,16 +177,16 @@ impl Store {
         Ok(kept)
     }
 
-    /// Keeps the bytes of exactly these entries, whatever becomes of them in their catalogs: those
-    /// that own adoptions name. At most [`KEPT_MAX`](crate::KEPT_MAX); one whose bytes are not held
+    /// Keeps the bytes of exactly these entries, unless they are erased or blocked: those that own
+    /// adoptions name. At most [`KEPT_MAX`](crate::KEPT_MAX); one whose bytes are not held
     /// is not waited for. Says whether anything changed.
     ///
     /// # Errors
     ///
     /// A failing disk.
-    pub fn keep_entries(&mut self, digests: &BTreeSet<Digest>) -> Result<bool, StorageFault> {
+    pub fn keep_entries(&mut self, versions: &BTreeSet<KeptVersion>) -> Result<bool, StorageFault> {
         let transaction = database::begin_write(&self.database)?;
-        let is_changed = kept::keep(&transaction, digests)?;
+        let is_changed = kept::keep(&transaction, versions)?;
         if is_changed {
             transaction.commit()?;
         }
@@ -194,6 +221,7 @@ impl Store {
         Ok(Group::new(
             database::begin_write(&self.database)?,
             &self.reader.leaf_cache,
+            self.now,
         ))
     }
 
@@ -306,6 +334,13 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
+    /// Continues in another file with the same rows, and returns the old one.
+    pub(crate) fn redirect(&mut self, database: Database) -> Arc<Database> {
+        let database = Arc::new(database);
+        self.reader.redirect(database.clone());
+        std::mem::replace(&mut self.database, database)
+    }
+
     pub(crate) fn database(&self) -> &Database {
         &self.database
     }
@@ -334,6 +369,12 @@ fn initialise(database: &Database, network: NetworkId) -> Result<(), StorageFaul
     transaction.open_table(OWN_HEADS)?;
     transaction.open_table(TRUSTED)?;
     transaction.open_table(LOST)?;
+    transaction.open_table(BLOCKED)?;
+    transaction.open_table(INHERITED)?;
+    transaction.open_table(ERASURES)?;
+    transaction.open_table(QUARANTINE)?;
+    transaction.open_table(SNAPSHOTS)?;
+    transaction.open_table(FORMER)?;
     own_frontiers::make_tables(&transaction)?;
     witnesses::make_table(&transaction)?;
     kept::make_table(&transaction)?;

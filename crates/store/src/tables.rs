@@ -21,8 +21,8 @@ pub(crate) const HEAD_HISTORY: TableDefinition<'_, (Id, u64, u64), &[u8]> =
 /// newest head.
 pub(crate) const LEAVES: TableDefinition<'_, (Id, &str), &[u8]> = TableDefinition::new("leaves_1");
 
-/// digest → (place, reference count). Live leaves in [`LEAVES`], [`LOSERS`], [`TRUSTED`] and
-/// [`LOST`] count, and so do rows in [`KEPT`].
+/// digest → (place, reference count). Live leaves in [`LEAVES`], [`LOSERS`], [`SNAPSHOTS`],
+/// [`TRUSTED`] and [`LOST`] count unless they are blocked or erased, and so do rows in [`KEPT`].
 pub(crate) const ENTRY_PLACES: TableDefinition<'_, Id, (u64, u64)> =
     TableDefinition::new("entry_places_1");
 
@@ -31,10 +31,37 @@ pub(crate) const ENTRY_PLACES: TableDefinition<'_, Id, (u64, u64)> =
 /// of digests each would have a page of old ones written anew.
 pub(crate) const ENTRIES: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("entries_1");
 
-/// digest → nothing. Entries of others that own adoptions and judgements name, in the version that
-/// they speak of: each is a use in [`ENTRY_PLACES`], so that its bytes stay when its publisher
-/// replaces or withdraws it.
-pub(crate) const KEPT: TableDefinition<'_, Id, ()> = TableDefinition::new("kept_entries_1");
+/// Key of one version of an entry: publisher, slug, digest.
+pub(crate) type Version = (Id, &'static str, Id);
+
+/// version → nothing. Entries of others that own adoptions and judgements name. Each is a use in
+/// [`ENTRY_PLACES`], so that its bytes stay when its publisher replaces or withdraws it.
+pub(crate) const KEPT: TableDefinition<'_, Version, ()> = TableDefinition::new("kept_entries_1");
+
+/// (publisher, slug) → nothing. Entries whose bytes are not stored. A row is permanent unless
+/// [`INHERITED`] has it too.
+pub(crate) const BLOCKED: TableDefinition<'_, (Id, &str), ()> =
+    TableDefinition::new("blocked_entries_1");
+
+/// (publisher, slug) → digest of the publisher's head at the time. Rows of [`BLOCKED`] that stem from
+/// an erasure or block of the same slug at another identity of the county. They go with the catalog.
+pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
+    TableDefinition::new("inherited_blocks_1");
+
+/// version → Unix time of receipt of its erasure. Each head that erases something also has a row,
+/// with an empty slug and its own digest, since freed pages may contain earlier versions.
+pub(crate) const ERASURES: TableDefinition<'_, Version, u64> = TableDefinition::new("erasures_1");
+
+/// version → bytes of an erased entry that [`SNAPSHOTS`] or [`TRUSTED`] lists.
+pub(crate) const QUARANTINE: TableDefinition<'_, Version, &[u8]> =
+    TableDefinition::new("quarantine_1");
+
+/// (publisher, digest of a head) → a catalog as it was before an erasure.
+pub(crate) const SNAPSHOTS: TableDefinition<'_, (Id, Id), PastRow<'_>> =
+    TableDefinition::new("snapshots_1");
+
+/// publisher → Unix time since when it has been no member. Only for stored catalogs.
+pub(crate) const FORMER: TableDefinition<'_, Id, u64> = TableDefinition::new("former_members_1");
 
 /// publisher → bytes of its inception, as signed.
 pub(crate) const IDENTITIES: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("identities_1");
@@ -48,18 +75,20 @@ pub(crate) const PEER_MEMORY: TableDefinition<'_, &str, &[u8]> =
 pub(crate) const CONFLICTS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("conflicts_1");
 
 /// (publisher, digest of a head) → a catalog that lost a fork.
-pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), LoserRow<'_>> =
+pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), PastRow<'_>> =
     TableDefinition::new("losers_1");
 
 /// (Unix time since when it is kept, or `None` until the next expiry run; bytes of the head; encoded
-/// leaves).
-pub(crate) type LoserRow<'a> = (Option<u64>, &'a [u8], Vec<&'a [u8]>);
+/// leaves; slugs whose bytes are blocked or erased).
+pub(crate) type PastRow<'a> = (Option<u64>, &'a [u8], Vec<&'a [u8]>, Vec<&'a str>);
 
 /// digest of a head under the own delegation → whether this machine has signed or merged it.
 pub(crate) const OWN_HEADS: TableDefinition<'_, Id, bool> = TableDefinition::new("own_heads_1");
 
-/// slug → encoded leaf. During an alarm, the own catalog without the changes of foreign heads.
-pub(crate) const TRUSTED: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("trusted_1");
+/// slug → (encoded leaf, whether it is a use in [`ENTRY_PLACES`]). During an alarm, the own catalog
+/// without the changes of foreign heads.
+pub(crate) const TRUSTED: TableDefinition<'_, &str, (&[u8], bool)> =
+    TableDefinition::new("trusted_1");
 
 /// digest of an entry → encoded leaf. Own entries that lost a merge and are not saved as drafts yet.
 pub(crate) const LOST: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("lost_1");
@@ -95,16 +124,12 @@ pub(crate) const OWN_FRONTIER_CHANGES: TableDefinition<'_, (u64, u64, Id), &[u8]
 pub(crate) const WITNESSES: TableDefinition<'_, (Id, Id), &[u8]> =
     TableDefinition::new("witnesses_1");
 
-/// publisher → (1, its AGS or nothing) for a member, (2, the day since when it is none) for a
-/// former one: what the last run of admission left for the next. Replaced as a whole; made with the
-/// first write, so that no layout changes.
-pub(crate) const HOLDS: TableDefinition<'_, Id, (u8, &str)> =
-    TableDefinition::new("admission_holds_1");
-
 /// `u64`: version of the layout, [`FORMAT`].
 pub(crate) const META_FORMAT: &str = "format";
 /// CBOR: the unacknowledged foreign heads; absent if there are none.
 pub(crate) const META_ALARM: &str = "alarm";
+/// Empty: present while the file may contain bytes that have to be destroyed.
+pub(crate) const META_REWRITE: &str = "rewrite";
 /// 32 bytes: the network whose data this is.
 pub(crate) const META_NETWORK: &str = "network";
 /// 32 bytes: the publisher whose heads are all kept; absent until there is one.

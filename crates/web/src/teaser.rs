@@ -2,7 +2,7 @@
 
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::wording::text::line;
-use kreisnetz_api::wording::{adopters, costs, labels};
+use kreisnetz_api::wording::{adopters, costs, labels, notices};
 use kreisnetz_api::{AdoptionCounts, Freshness, SearchHit};
 
 use crate::rich_text::Span;
@@ -40,6 +40,7 @@ impl Teaser {
         if entry.freshness != Freshness::Current {
             facts.push(strong(labels::freshness(language, entry)));
         }
+        facts.extend(notices::unsupported(language, hit).map(strong));
         if entry.adopters != AdoptionCounts::default() {
             facts.push(strong(adopters::in_use(language, entry.adopters, &[])));
         }

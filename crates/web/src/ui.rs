@@ -1,5 +1,6 @@
 //! What every page has: its language, its parameters, its head and foot, and the way to ask.
 
+use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, Language, Value, args, day_of, instant, whole};
 use kreisnetz_api::wording::text::line;
@@ -151,6 +152,17 @@ impl<'a> Ui<'a> {
         self.to(&format!("/entries/{}", segments(reference)))
     }
 
+    /// Returns the members, with one for each disputed AGS: the own publisher, or else the first.
+    pub(crate) fn distinct_members(&self) -> Vec<&Publisher> {
+        let members = &self.overview.members;
+        let is_chosen = |member: &&Publisher| {
+            let all = std::iter::once(&self.overview.own).chain(members);
+            let mut rivals = all.filter(|other| other.disputed && other.ags == member.ags);
+            !member.disputed || rivals.next().is_some_and(|first| first.id == member.id)
+        };
+        members.iter().filter(is_chosen).collect()
+    }
+
     pub(crate) fn publisher_href(&self, publisher: &Publisher) -> String {
         self.to(&format!("/publishers/{}", segments(&publisher.slug)))
     }
@@ -189,7 +201,9 @@ impl<'a> Ui<'a> {
             .iter()
             .filter(|kind| !matches!(kind, Kind::Node | Kind::Vouch));
         SearchRequest {
-            kind: kinds.map(|kind| kind.name().to_owned()).collect(),
+            kind: (kinds.map(|kind| kind.name()).chain([OTHER_KINDS]))
+                .map(str::to_owned)
+                .collect(),
             limit: Some(limit),
             lang: self.lang(),
             ..SearchRequest::default()
@@ -311,7 +325,8 @@ pub(crate) fn county_of(publisher: &Publisher) -> Option<&'static County> {
 
 /// Returns "Landkreis Uelzen".
 pub(crate) fn full_name(publisher: &Publisher) -> String {
-    county_of(publisher).map_or_else(|| line(&publisher.name), County::full_name)
+    let county = county_of(publisher).filter(|_| !publisher.disputed);
+    county.map_or_else(|| line(&publisher.name), County::full_name)
 }
 
 fn address<'p>(

@@ -11,7 +11,7 @@ use kreisnetz_identity::PublisherId;
 use tokio::sync::watch;
 
 use super::fetch::{Chosen, distinct_bytes};
-use super::{AssetFiles, Assets, NamedAsset, false_checksum, write_failure};
+use super::{Assets, NamedAsset, false_checksum, write_failure};
 
 impl Assets {
     /// Plans or makes a fetch. An entry without files is answered at once.
@@ -87,19 +87,6 @@ impl Assets {
             holders: self.named(&holders),
             to: None,
         })
-    }
-
-    /// Counts the other publishers whose nodes hold an asset's files: those that should, by the
-    /// catalogs, and of an own asset those that said so.
-    pub(crate) fn holder_count(&self, files: &AssetFiles) -> u64 {
-        if files.subject.0 == self.store_view.membership().own {
-            return self.copies.count(&files.promised.digest);
-        }
-        self.holders(files)
-            .into_iter()
-            .map(|holder| holder.publisher)
-            .collect::<BTreeSet<_>>()
-            .len() as u64
     }
 
     /// Returns an asset's files with what is held of each; none where their list is not here.

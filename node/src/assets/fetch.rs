@@ -1,6 +1,5 @@
 //! Fetches the files of one asset by carrying out the download plan and reporting back to it.
 
-use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -12,6 +11,7 @@ use kreisnetz_blobs::{Blob, BlobStore, Reason};
 use kreisnetz_catalog::groups::{GROUP_BYTES, Groups};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::PublisherId;
+use kreisnetz_protocol::limits::HOLDERS_MAX;
 use kreisnetz_protocol::{Download, DownloadInput, DownloadOutput};
 use libp2p::PeerId;
 use tokio::sync::{mpsc, watch};
@@ -87,8 +87,7 @@ impl Assets {
         asset: &AssetFiles,
         chosen: &Chosen,
     ) -> Result<FetchPlan, Failure> {
-        let holders = self.holders_in_reach(asset).await;
-        let manifest = self.manifest(asset, &holders).await?;
+        let (manifest, holders) = self.locate(asset).await?;
         let (store, files, wanted) = (self.store.clone(), manifest.clone(), chosen.clone());
         let missing = tokio::task::spawn_blocking(move || missing(&store, &files, &wanted, false))
             .await
@@ -114,31 +113,35 @@ impl Assets {
         reason: Reason,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<Fetched, Failure> {
-        let holders = self.holders_in_reach(asset).await;
-        let manifest = self.manifest(asset, &holders).await?;
+        let (manifest, holders) = self.locate(asset).await?;
         let (store, files, wanted, publisher) = (
             self.store.clone(),
             manifest.clone(),
             chosen.clone(),
             asset.subject.0,
         );
+        let slug = asset.subject.1.clone();
+        let spare = self.spare.clone();
         let prepared = tokio::task::spawn_blocking(move || {
             if store.kept_for(&files.digest()).is_empty() {
                 // The manifest is written first, and must respect the reserve too.
-                store
-                    .require_room(0)
+                spare
+                    .make_room(&store, 0)
                     .map_err(|error| write_failure(&error))?;
             }
-            store
-                .keep(publisher, &files, reason)
+            spare
+                .keep(&store, publisher, &files, reason)
                 .map_err(|error| keep_failure(&error))?;
+            store
+                .attribute(&files.digest(), publisher, &slug)
+                .map_err(|error| write_failure(&error))?;
             let missing = missing(&store, &files, &wanted, true)?;
             let bytes = missing
                 .iter()
                 .map(|(size, groups)| groups.bytes(*size))
                 .sum();
-            store
-                .require_room(bytes)
+            spare
+                .make_room(&store, bytes)
                 .map_err(|error| write_failure(&error))?;
             Ok::<_, Failure>((missing, bytes))
         });
@@ -240,6 +243,8 @@ struct Run<'a> {
     blobs: Vec<Blob>,
     download: Download<PeerId>,
     holders: BTreeMap<PeerId, Holder>,
+    /// How many of `holders` are fallbacks.
+    fallbacks: usize,
     sessions: BTreeMap<PeerId, Session>,
     told: (mpsc::Sender<SessionReport>, mpsc::Receiver<SessionReport>),
     begun: u64,
@@ -270,6 +275,7 @@ impl<'a> Run<'a> {
             blobs: manifest.files().iter().map(Blob::from).collect(),
             download: Download::new(missing),
             holders: BTreeMap::new(),
+            fallbacks: 0,
             sessions: BTreeMap::new(),
             told: mpsc::channel(NEWS_MAX),
             begun: 0,
@@ -326,6 +332,9 @@ impl<'a> Run<'a> {
                         return Err(ErrorCode::Blocked.into());
                     }
                     self.meet(self.assets.holders_in_reach(self.asset).await);
+                    if self.start.elapsed() >= REFRESH_EVERY && self.widen().await {
+                        moved = Instant::now();
+                    }
                     self.feed(DownloadInput::Refresh);
                 }
             }
@@ -342,13 +351,26 @@ impl<'a> Run<'a> {
         Ok(())
     }
 
+    /// Adds fallbacks if no holder has anything to give. Returns whether there were new ones.
+    async fn widen(&mut self) -> bool {
+        if !self.download.is_starved() {
+            return false;
+        }
+        let mut more = self.assets.fallbacks(self.asset).await;
+        more.retain(|holder| !self.holders.contains_key(&holder.contact.peer()));
+        more.truncate(HOLDERS_MAX);
+        let added = more.len();
+        self.fallbacks += added;
+        self.meet(more);
+        added > 0
+    }
+
     fn meet(&mut self, holders: Vec<Holder>) {
         for holder in holders {
             let peer = holder.contact.peer();
-            if let Entry::Vacant(place) = self.holders.entry(peer) {
-                place.insert(holder);
-                self.feed(DownloadInput::Holder { peer });
-            }
+            self.holders.entry(peer).or_insert(holder);
+            // Also if it is known: the download may have had no free slot before.
+            self.feed(DownloadInput::Holder { peer });
         }
     }
 
@@ -490,7 +512,9 @@ impl<'a> Run<'a> {
     fn given_up(&self, total: u64) -> Failure {
         let left = self.download.missing_bytes();
         let slug = match () {
-            () if !self.wrong.is_empty() && self.wrong.len() == self.holders.len() => {
+            () if !self.wrong.is_empty()
+                && self.wrong.len() + self.fallbacks >= self.holders.len() =>
+            {
                 ErrorCode::HashMismatch
             }
             () if left == total

@@ -1,16 +1,17 @@
-//! Finds the publishers that should hold an asset's files, from the catalogs alone.
+//! Finds the publishers that may hold an asset's files, and the candidates for stewards.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use kreisnetz_catalog::{Pledge, stewards};
-use kreisnetz_identity::PublisherId;
+use kreisnetz_catalog::{Candidate, shortlist, stewards};
+use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_net::handle::{Link, PeerReport};
 use kreisnetz_net::peer_address::Contact;
 use libp2p::PeerId;
 use libp2p::multiaddr::Protocol;
 
 use super::{AssetFiles, Assets};
+use crate::derived::copies;
 use crate::network::address_book::PledgingNode;
 
 /// GiB that a member counts with whose `node` entry states none.
@@ -27,69 +28,71 @@ pub(super) struct Holder {
     pub(super) contact: Contact,
 }
 
-/// Returns the stewards of an asset among members, given with what they pledge.
-pub(super) fn among(
-    asset: &AssetFiles,
-    members: &BTreeMap<PublisherId, Pledge>,
-) -> Vec<PublisherId> {
-    stewards(
-        &asset.promised.digest,
-        &asset.subject.0,
-        members.iter().map(|(id, pledge)| (*id, *pledge)),
-    )
-}
-
 impl Assets {
-    /// Returns the nodes that may hold an asset and can be asked, as [`Self::holders`] orders them:
-    /// those that are connected, then those whose address is known.
+    /// Returns the nodes that should hold an asset: those of adopters, confirmed holders, stewards
+    /// and the publisher.
     pub(super) async fn holders_in_reach(&self, asset: &AssetFiles) -> Vec<Holder> {
+        let (publisher, digest) = asset.key();
+        let (derived, now) = (self.store_view.derived(), self.clock.now());
+        let is_live = |id: &PublisherId| !derived.publisher(id).is_some_and(|it| it.is_silent(now));
+        let audit = copies::read(&self.store_view.reader, &publisher).remove(&digest);
+        let mut likely = self.adopters(asset);
+        likely.extend(audit.into_iter().flat_map(|audit| audit.holders));
+        likely.retain(is_live);
+        likely.extend(stewards(&digest, &publisher, self.candidates()));
+        likely.push(publisher);
+        self.in_reach(likely, false).await
+    }
+
+    /// Returns the nodes to ask if the likely holders fail: all connected members, substitutes,
+    /// and the counties that were stewards before others fell silent.
+    pub(super) async fn fallbacks(&self, asset: &AssetFiles) -> Vec<Holder> {
+        let ((publisher, digest), candidates) = (asset.key(), self.candidates());
+        let as_live = candidates.iter().map(|candidate| Candidate {
+            is_silent: false,
+            ..*candidate
+        });
+        let former = shortlist(&digest, &publisher, as_live);
+        let listed = shortlist(&digest, &publisher, candidates);
+        let listed = listed.iter().chain(&former).map(|one| one.publisher);
+        self.in_reach(listed.chain(self.adopters(asset)).collect(), true)
+            .await
+    }
+
+    /// Returns the nodes of these members that can be asked, the connected ones first.
+    async fn in_reach(&self, members: Vec<PublisherId>, adds_connected: bool) -> Vec<Holder> {
         let reports = self.net.peers().await.unwrap_or_default();
         let reports: BTreeMap<PeerId, PeerReport> = reports
             .into_iter()
             .map(|report| (report.peer, report))
             .collect();
+        let (nodes, membership) = (self.nodes(), self.store_view.membership());
+        let rest = nodes
+            .keys()
+            .filter(|_| adds_connected)
+            .map(|id| (*id, false));
+        let mut seen = BTreeSet::from([membership.own]);
         let (mut connected, mut others) = (Vec::new(), Vec::new());
-        for holder in self.holders(asset) {
-            let report = reports.get(&holder.contact.peer());
-            if report.is_some_and(|report| matches!(report.link, Link::Connected { .. })) {
-                connected.push(holder);
-            } else if !holder.contact.addresses().is_empty()
-                || report.is_some_and(|report| !report.addresses.is_empty())
-            {
-                others.push(holder);
+        for (publisher, is_dialled) in members.into_iter().map(|id| (id, true)).chain(rest) {
+            if !seen.insert(publisher) || membership.is_blocked(&publisher) {
+                continue;
+            }
+            for node in nodes.get(&publisher).into_iter().flatten() {
+                let (report, contact) = (reports.get(&node.contact.peer()), node.contact.clone());
+                let has_address = !contact.addresses().is_empty()
+                    || report.is_some_and(|report| !report.addresses.is_empty());
+                if report.is_some_and(|report| matches!(report.link, Link::Connected { .. })) {
+                    connected.push(Holder { publisher, contact });
+                } else if is_dialled && has_address {
+                    others.push(Holder { publisher, contact });
+                }
             }
         }
         connected.append(&mut others);
         connected
     }
 
-    /// Returns the nodes that may hold an asset, adopters first: they are many, and the publisher
-    /// is one.
-    pub(super) fn holders(&self, asset: &AssetFiles) -> Vec<Holder> {
-        let nodes = self.nodes();
-        let own = self.store_view.membership().own;
-        let mut seen = BTreeSet::from([own]);
-        let publishers = self
-            .adopters(asset)
-            .into_iter()
-            .chain(among(asset, &self.pledges(&nodes)))
-            .chain([asset.subject.0]);
-        let once: Vec<PublisherId> = publishers
-            .filter(|publisher| seen.insert(*publisher))
-            .collect();
-        let contacts = |publisher: PublisherId| {
-            let nodes = nodes.get(&publisher).into_iter().flatten();
-            nodes
-                .map(move |node| Holder {
-                    publisher,
-                    contact: node.contact.clone(),
-                })
-                .collect::<Vec<_>>()
-        };
-        once.into_iter().flat_map(contacts).collect()
-    }
-
-    fn adopters(&self, asset: &AssetFiles) -> Vec<PublisherId> {
+    pub(super) fn adopters(&self, asset: &AssetFiles) -> Vec<PublisherId> {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let live = derived
             .ledger
@@ -101,31 +104,34 @@ impl Assets {
         live.map(|adoption| adoption.adopter).collect()
     }
 
-    /// Returns the members that can be stewards, with what each pledges.
-    pub(super) fn members(&self) -> BTreeMap<PublisherId, Pledge> {
-        self.pledges(&self.nodes())
+    pub(super) fn update_candidates(&self) {
+        let candidates = self.candidates();
+        self.stewardship().set_candidates(candidates);
     }
 
-    fn pledges(
-        &self,
-        nodes: &BTreeMap<PublisherId, Vec<PledgingNode>>,
-    ) -> BTreeMap<PublisherId, Pledge> {
+    /// Returns all members as candidates for stewards, sorted by publisher.
+    fn candidates(&self) -> Vec<Candidate> {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
-        // Whom a new node knows so far are few; were these all, it would hold everything for a
-        // while, and let go of it again.
+        let (nodes, now) = (self.nodes(), self.clock.now());
+        // A new node knows few members. If only these counted, it would be a steward of everything.
         let is_new_here = self.started.elapsed() < MEETING_TIME;
-        let is_met = |id: &PublisherId| derived.head(id).is_some();
-        let pledge = |id: &PublisherId| {
-            let nodes = nodes.get(id).map(Vec::as_slice).unwrap_or_default();
+        let candidate = |publisher: PublisherId| {
+            let known = derived.publisher(&publisher);
+            let profile = membership.register.identity(&publisher)?;
+            let nodes = nodes.get(&publisher).map(Vec::as_slice).unwrap_or_default();
             let stated = nodes.iter().filter_map(|node| node.storage_gib);
             let addresses = || nodes.iter().flat_map(|node| node.contact.addresses());
-            Pledge {
+            let is_unmet = is_new_here && derived.head(&publisher).is_none();
+            Some(Candidate {
+                publisher,
+                county: profile.ags().filter(|_| profile.class() == Class::County),
+                is_silent: known.is_some_and(|known| known.is_silent(now)),
                 gib: stated
                     .reduce(u64::saturating_add)
                     .unwrap_or(PLEDGE_UNSTATED),
-                is_reachable: addresses().next().is_some() || is_new_here && !is_met(id),
+                has_address: addresses().next().is_some() || is_unmet,
                 serves_https: addresses().flatten().any(|part| part == Protocol::Https),
-            }
+            })
         };
         let mut members: BTreeSet<PublisherId> = derived
             .publishers
@@ -136,27 +142,14 @@ impl Assets {
         if is_new_here {
             members.extend(membership.admission.members());
         }
-        members.into_iter().map(|id| (id, pledge(&id))).collect()
-    }
-
-    /// Returns the nodes of these publishers.
-    pub(super) fn nodes_of(
-        &self,
-        publishers: impl Iterator<Item = PublisherId>,
-    ) -> BTreeSet<PeerId> {
-        let nodes = self.nodes();
-        publishers
-            .filter_map(|publisher| nodes.get(&publisher))
-            .flatten()
-            .map(|node| node.contact.peer())
-            .collect()
+        members.into_iter().filter_map(candidate).collect()
     }
 
     /// The nodes of all members: as their `node` entries say. Where these name no address, as the
-    /// network file says of founders.
+    /// charter says of trustees.
     pub(super) fn nodes(&self) -> BTreeMap<PublisherId, Vec<PledgingNode>> {
         let mut nodes = self.book.pledging();
-        for (publisher, contact) in self.founders.iter() {
+        for (publisher, contact) in &self.book.trustee_nodes(&self.store_view.membership()) {
             let of_publisher = nodes.entry(*publisher).or_default();
             match of_publisher
                 .iter_mut()

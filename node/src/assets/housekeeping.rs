@@ -1,7 +1,7 @@
 //! Fetches the files that this node should keep and removes those that it need not keep any more.
 //!
 //! The catalogs say why a file is kept: the asset is the county's own, the county adopted it, or
-//! the county is one of its stewards. This is checked after changes, at most every few seconds, and
+//! the county is or was one of its stewards. This is checked after changes, at most every few seconds, and
 //! less often if a check takes long. Entries that break the rules, and those of publishers that are
 //! not admitted or are blocked, give no reason to fetch or serve a file.
 //!
@@ -15,12 +15,12 @@ use std::time::Duration;
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{Kept, Reason};
-use kreisnetz_catalog::{Pledge, Rank, Ranked};
-use kreisnetz_entries::entry::{Conformance, Entry};
-use kreisnetz_entries::schema::Known as Context;
+use kreisnetz_catalog::{Rank, Ranked};
+use kreisnetz_entries::entry::{Entry, Reading, Status};
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::NetworkEvent;
-use libp2p::PeerId;
+use kreisnetz_net::translate::Direction;
 use tokio::runtime::Handle;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::{broadcast, watch};
@@ -44,25 +44,14 @@ const LOOK_AGAIN: Duration = Duration::from_secs(120);
 const COLLECT_EVERY: u64 = 30;
 /// Maximum time spent on one publisher in a round, so that a slow one cannot hold up the others.
 const TURN: Duration = Duration::from_secs(120);
-/// Kind of the entries that have files.
-const ASSET: &str = "asset";
 
 /// The valid assets with files of each member, as of one of its heads.
-type Known = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
-
-/// Of which assets this node is a steward, as long as the members and what they pledge stay the
-/// same.
-#[derive(Debug, Default)]
-struct Stewardship {
-    members: BTreeMap<PublisherId, Pledge>,
-    of: BTreeMap<(Digest, PublisherId), bool>,
-}
+pub(super) type Known = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 
 /// What is known of assets between two looks.
 #[derive(Debug, Default)]
 struct Memory {
     known: Known,
-    stewardship: Stewardship,
     /// Manifests with a false checksum whose files are already deleted.
     rejected: BTreeSet<Digest>,
 }
@@ -91,11 +80,11 @@ pub(super) async fn keep_house(assets: Assets, is_steward: bool, stop: Cancellat
         };
         memory = looked_at;
         let rest = throttle::rest_after(began.elapsed(), LOOK_EVERY);
-        let publishers = assets.nodes_of(missing.iter().map(|(asset, _)| asset.subject.0));
         let round = async {
             if assets.fetch_all(&missing, looks).await {
                 tokio::select! {
-                    () = arrival(&mut events, &publishers) => {}
+                    () = arrival(&mut events), if !missing.is_empty() => {}
+                    () = assets.substituted.notified() => {}
                     Ok(()) = changes.changed() => {}
                     Ok(()) = fork_changes.changed() => {}
                     () = assets.rejected.notified() => {}
@@ -107,10 +96,9 @@ pub(super) async fn keep_house(assets: Assets, is_steward: bool, stop: Cancellat
         // A block takes effect at once, also in the middle of a fetch.
         let has_moved = |now: &Arc<MembershipView>| {
             let derived = assets.store_view.derived();
-            derived
-                .publishers
-                .keys()
-                .any(|id| now.is_searched(id) != membership.is_searched(id))
+            let mut publishers = derived.publishers.keys();
+            now.charter.digest() != membership.charter.digest()
+                || publishers.any(|id| now.is_searched(id) != membership.is_searched(id))
         };
         // So does a recovery. The pause keeps a member with ever new epochs from starving fetches.
         let recovery = async {
@@ -121,6 +109,7 @@ pub(super) async fn keep_house(assets: Assets, is_steward: bool, stop: Cancellat
         tokio::select! {
             () = stop.cancelled() => return,
             true = recovery => {}
+            () = async { sleep(rest).await; assets.blocked.notified().await } => {}
             is_closed = async { memberships.wait_for(has_moved).await.is_err() } => if is_closed { return },
             () = round => {}
         }
@@ -134,23 +123,18 @@ fn has_new_epoch(before: &Derived, now: &Derived) -> bool {
     })
 }
 
-/// Waits until one of these peers has connected. A publisher that nobody can dial comes to its
-/// stewards, and does not stay for long.
-async fn arrival(events: &mut broadcast::Receiver<NetworkEvent>, of: &BTreeSet<PeerId>) {
+/// Waits for an inbound connection. A holder that nobody can dial comes to the stewards, and does
+/// not stay for long.
+async fn arrival(events: &mut broadcast::Receiver<NetworkEvent>) {
     loop {
         match events.recv().await {
-            Ok(NetworkEvent::Connected { peer, .. }) if of.contains(&peer) => return,
+            Ok(NetworkEvent::Connected {
+                direction: Direction::Inbound,
+                ..
+            }) => return,
             Ok(_) | Err(RecvError::Lagged(_)) => {}
             Err(RecvError::Closed) => return std::future::pending().await,
         }
-    }
-}
-
-impl Stewardship {
-    fn is_one(&mut self, asset: &AssetFiles, own: PublisherId) -> bool {
-        let Self { members, of } = self;
-        let role = of.entry((asset.promised.digest, asset.subject.0));
-        *role.or_insert_with(|| super::holders::among(asset, members).contains(&own))
     }
 }
 
@@ -163,11 +147,7 @@ impl Assets {
         is_steward: bool,
         is_due: bool,
     ) -> Vec<(AssetFiles, Reason)> {
-        let Memory {
-            known,
-            stewardship,
-            rejected,
-        } = memory;
+        let Memory { known, rejected } = memory;
         // Read before the catalogs, so that it has no manifest of an entry that they lack.
         let kept = self.store.kept();
         let epochs_before = known
@@ -182,23 +162,18 @@ impl Assets {
         });
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let own = membership.own;
-        let members = if is_steward {
-            self.members()
-        } else {
-            BTreeMap::new()
-        };
-        if stewardship.members != members {
-            *stewardship = Stewardship {
-                members,
-                of: BTreeMap::new(),
-            };
-        }
+        self.update_candidates();
+        let mut spare = Vec::new();
         let mut wanted: BTreeMap<Digest, BTreeSet<Reason>> = BTreeMap::new();
         let mut missing = Vec::new();
         for asset in known.values().flat_map(|(_, assets)| assets) {
             let digest = asset.promised.digest;
             let reason = if asset.subject.0 != own {
-                (is_steward && stewardship.is_one(asset, own)).then_some(Reason::Stewarded)
+                let mut stewardship = self.stewardship();
+                let is_chosen = is_steward
+                    && stewardship.is_shortlisted(asset, own)
+                    && stewardship.stewards(asset).contains(&own);
+                is_chosen.then_some(Reason::Stewarded)
             } else if trusted
                 .as_ref()
                 .is_none_or(|trusted| trusted.contains(&digest))
@@ -210,6 +185,21 @@ impl Assets {
             };
             wanted.entry(digest).or_default().extend(reason);
             missing.extend(reason.map(|reason| (asset.clone(), reason)));
+            let was_steward = |kept: &Kept| kept.reasons.contains(&Reason::Stewarded);
+            if reason.is_none() && kept.get(&digest).is_some_and(was_steward) {
+                let known = derived.publisher(&asset.subject.0);
+                let is_silent = known.is_some_and(|known| known.is_silent(self.clock.now()));
+                spare.push((is_silent, digest));
+            }
+        }
+        // Another entry may name the same files.
+        spare.retain(|(_, digest)| wanted.get(digest).is_none_or(BTreeSet::is_empty));
+        for (_, digest) in &spare {
+            wanted.entry(*digest).or_default().insert(Reason::Stewarded);
+        }
+        self.spare.set(spare);
+        if let Err(error) = self.spare.make_room(&self.store, 0) {
+            tracing::debug!(%error, "the reserve of the disk is not free");
         }
         let live: BTreeSet<Digest> = wanted.keys().copied().collect();
         let mut offered = live.clone();
@@ -239,14 +229,17 @@ impl Assets {
             });
         let withheld = kept.iter().filter(|(digest, kept)| {
             // Own files are stored before their entry is signed.
-            let is_offered = kept.publisher == own || offered.contains(digest);
+            let is_new = kept.publisher == own && kept.retired.is_none() && !kept.is_erased;
+            let is_offered = is_new || offered.contains(digest);
             !is_offered || (doubted.contains(digest) && !live.contains(digest))
         });
         let withheld = Withheld::new(&self.store, withheld.map(|(digest, _)| *digest).collect());
         self.withheld.send_replace(Some(Arc::new(withheld)));
         let invalid = kept.iter().filter(|(_, kept)| kept.valid == Some(false));
         let before = std::mem::replace(rejected, invalid.map(|(digest, _)| *digest).collect());
-        if self.adjust(&wanted) || is_due || *rejected != before {
+        let named = known.values().flat_map(|(_, assets)| assets);
+        let is_discarded = self.settle(&kept, named.chain(&adopted), &wanted);
+        if self.adjust(&wanted) || is_discarded || is_due || *rejected != before {
             collect(&self.store);
         }
         missing.retain(|(asset, reason)| {
@@ -266,10 +259,10 @@ impl Assets {
         let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? else {
             return Ok(None);
         };
-        let assets = leaves.iter().filter(|leaf| leaf.kind() == ASSET);
+        let assets = leaves.iter().filter(|leaf| may_have_files(leaf.kind()));
         let manifests = assets.filter_map(|leaf| {
             let entry = Entry::parse(&reader.entry(&leaf.entry()?.0).ok()??).ok()?;
-            Some(entry.asset()?.manifest()?.digest())
+            Some(entry.manifest()?.digest())
         });
         Ok(Some(manifests.collect()))
     }
@@ -313,7 +306,7 @@ impl Assets {
     }
 
     /// Reads the assets of the publishers whose head is new.
-    fn learn(&self, known: &mut Known) {
+    pub(super) fn learn(&self, known: &mut Known) {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         known.retain(|id, _| derived.publishers.contains_key(id) && membership.is_searched(id));
         for (id, publisher) in &derived.publishers {
@@ -330,6 +323,10 @@ impl Assets {
                 }
             }
         }
+        // The charter blocks an entry without a new head.
+        for (_, assets) in known.values_mut() {
+            assets.retain(|asset| !membership.blocks(&asset.subject));
+        }
     }
 
     /// Returns a publisher's assets with files. Invalid entries of others are left out.
@@ -340,13 +337,13 @@ impl Assets {
         let leaves = reader.leaves(publisher).ok()?;
         let assets = leaves
             .iter()
-            .filter(|leaf| leaf.kind() == ASSET)
+            .filter(|leaf| may_have_files(leaf.kind()))
             .filter_map(|leaf| {
                 let entry = Entry::parse(&reader.entry(&leaf.entry()?.0).ok()??).ok()?;
+                let Reading { entry, status } = entry.read(&writer);
                 let files = AssetFiles::of(*publisher, &entry)?;
-                let is_valid = is_own
-                    || entry.conformance_given(Context::default().with_author(&writer))
-                        == Conformance::Conforming;
+                // Stewards are chosen regardless of their version, so they keep what they cannot read.
+                let is_valid = is_own || !matches!(status, Status::Invalid(_));
                 is_valid.then_some(files)
             });
         Some(assets.collect())
@@ -360,13 +357,13 @@ impl Assets {
             .ledger
             .by(own)
             .filter(|(_, adoption)| adoption.stage != "ended");
-        let files = live.filter_map(|((publisher, _), adoption)| {
+        let files = live.filter_map(|(_, adoption)| {
             let bytes = self
                 .store_view
                 .reader
                 .entry(&adoption.about_digest)
                 .ok()??;
-            AssetFiles::of(*publisher, &Entry::parse(&bytes).ok()?)
+            AssetFiles::of(adoption.named.0, &Entry::parse(&bytes).ok()?)
         });
         files.collect()
     }
@@ -405,7 +402,7 @@ impl Assets {
         is_taken
     }
 
-    fn is_here(&self, digest: &Digest) -> bool {
+    pub(super) fn is_here(&self, digest: &Digest) -> bool {
         let Ok(Some(manifest)) = self.store.manifest(digest) else {
             return false;
         };
@@ -446,4 +443,8 @@ impl Assets {
             }
         }
     }
+}
+
+fn may_have_files(kind: &str) -> bool {
+    matches!(kind.parse(), Ok(Kind::Asset) | Err(_))
 }

@@ -21,13 +21,34 @@ const ASK_NEXT_AFTER: Duration = Duration::from_secs(1);
 const ASKED_MAX: usize = 8;
 
 impl Assets {
+    /// Returns the manifest and the holders to ask for the files. If the likely holders lack the
+    /// manifest, the fallbacks are asked.
+    pub(super) async fn locate(
+        &self,
+        asset: &AssetFiles,
+    ) -> Result<(Manifest, Vec<Holder>), Failure> {
+        let mut holders = self.holders_in_reach(asset).await;
+        let is_among = |holders: &[Holder], one: &Holder| {
+            let mut peers = holders.iter().map(|holder| holder.contact.peer());
+            peers.any(|peer| peer == one.contact.peer())
+        };
+        let mut all = self.fallbacks(asset).await;
+        all.retain(|fallback| !is_among(&holders, fallback));
+        all.splice(..0, holders.iter().cloned());
+        let (manifest, sender) = self.manifest(asset, &all).await?;
+        let sender = sender.filter(|sender| !is_among(&holders, sender));
+        holders.splice(..0, sender);
+        Ok((manifest, holders))
+    }
+
     /// Returns the list of an asset's files, verified against the entry. The holders are asked in
-    /// their order, the next one as soon as one has not got it, or takes long.
+    /// their order, the next one as soon as one has not got it, or takes long. Also returns the
+    /// holder that sent it, unless it was stored here.
     pub(super) async fn manifest(
         &self,
         asset: &AssetFiles,
         holders: &[Holder],
-    ) -> Result<Manifest, Failure> {
+    ) -> Result<(Manifest, Option<Holder>), Failure> {
         let (store, digest) = (self.store.clone(), asset.promised.digest);
         if store.is_valid(&digest) == Some(false) {
             return Err(false_checksum());
@@ -36,7 +57,7 @@ impl Assets {
             .await
             .map_err(Failure::internal)?;
         if let Some(manifest) = held.map_err(|error| write_failure(&error))? {
-            return Ok(manifest);
+            return Ok((manifest, None));
         }
         let ask = |holder| async move {
             let asked = timeout(LIST_WITHIN, self.ask_for_list(holder, asset)).await;
@@ -54,7 +75,7 @@ impl Assets {
                 continue;
             };
             match accept_manifest(&document, &asset.promised) {
-                Ok(manifest) => return Ok(manifest),
+                Ok(manifest) => return Ok((manifest, Some(holder.clone()))),
                 // Whoever sends another list is to blame; for a list that is signed as it is, its
                 // publisher is.
                 Err(ManifestRefused::Digest) => {

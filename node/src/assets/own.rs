@@ -43,6 +43,9 @@ impl OwnFiles {
                 .keep(own, manifest, reason)
                 .map_err(|error| keep_failure(&error))?;
         }
+        self.store
+            .attribute(&manifest.digest(), own, slug)
+            .map_err(|error| write_failure(&error))?;
         let blobs: Vec<Blob> = manifest.files().iter().map(Blob::from).collect();
         let missing: u64 = blobs
             .iter()

@@ -17,7 +17,9 @@ use kreisnetz_net::streams::{OpenError, SyncStream};
 use kreisnetz_protocol::limits::{
     HAVE_BYTES_MAX, IDLE_MS_MAX, REQUESTS_PER_HOLDER, TRANSFER_REQUEST_BYTES_MAX,
 };
-use kreisnetz_protocol::{DownloadInput, TransferAnswer, TransferId, TransferRequest};
+use kreisnetz_protocol::{
+    DownloadInput, MessageError, TransferAnswer, TransferId, TransferRequest,
+};
 use libp2p::PeerId;
 use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
@@ -275,6 +277,8 @@ impl Taker {
             ) if bytes == blob.slice_bytes(groups) => {
                 self.take_groups(*request, blob, groups, incoming)
             }
+            // Bytes of an unknown length may follow, so the stream is useless. That is no offence.
+            (_, Err(MessageError::UnknownType(_))) => Err(Over),
             // Whoever answers with something else cannot be trusted with the next answer either.
             _ => {
                 self.tell(DownloadInput::WrongGroup { peer })?;

@@ -1,5 +1,5 @@
 //! Files that are on disk but must not be served to peers, for example unconfirmed ones, and those
-//! that the county adopted from a publisher it has since blocked.
+//! of removed entries.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -41,6 +41,10 @@ impl Withheld {
             }
         }
         Self { manifests, files }
+    }
+
+    pub(super) const fn manifests(&self) -> &BTreeSet<Digest> {
+        &self.manifests
     }
 
     pub(super) fn covers(&self, request: &TransferRequest) -> bool {

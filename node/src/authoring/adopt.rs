@@ -15,7 +15,6 @@ use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::schema::{Fault, Known};
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE};
-use kreisnetz_identity::PublisherId;
 
 use super::adoption::{Adopted, Wish, compose, previous_stage};
 use super::changes::{ChangeSet, published};
@@ -34,7 +33,7 @@ const PREFIX: &str = "nachnutzung";
 const ADOPTABLE: [Kind; 4] = [Kind::Asset, Kind::Service, Kind::Training, Kind::Strategy];
 /// Bytes of a slug at most.
 const SLUG_BYTES_MAX: usize = 64;
-/// The language of titles that the adoption quotes.
+/// The language of the requirements if the request names none.
 const LANGUAGE: &str = "de";
 
 /// A planned adoption.
@@ -52,6 +51,7 @@ struct Declared {
     licence: Option<String>,
     needs: Option<String>,
     recalled: bool,
+    discontinued: bool,
     files_unconfirmed: bool,
 }
 
@@ -137,6 +137,9 @@ impl<N: Announce> Authoring<N> {
         if declared.files_unconfirmed {
             answer = answer.warn("files_unconfirmed", Some(declared.reference.clone()));
         }
+        if declared.discontinued {
+            answer = answer.warn("discontinued", Some(declared.reference.clone()));
+        }
         if declared.recalled {
             answer = answer.warn("recalled", Some(declared.reference));
         }
@@ -167,9 +170,13 @@ fn plan(
             .detail("reference")
             .with("ref", told));
     }
-    let (provider, known) = provider(&view, &reference, told)?;
-    let subject = (provider, reference.slug().clone());
-    let name = format!("{}/{}", known.slug(), reference.slug());
+    let (subject, known) = provider(&view, &reference, told, wish)?;
+    let name = format!("{}/{}", known.slug(), subject.1);
+    let reference: Reference = match reference.pin() {
+        Some(pin) => format!("{}@{}", subject.1, pin.version()).parse(),
+        None => subject.1.as_str().parse(),
+    }
+    .map_err(Failure::internal)?;
 
     let earlier = view
         .derived
@@ -198,7 +205,6 @@ fn plan(
 
     let root = compose(
         &slug,
-        &own.name(),
         &adopted,
         before.as_ref(),
         wish,
@@ -216,7 +222,7 @@ fn plan(
     let manifest = adopted.files.as_ref().map(|files| files.digest());
     let files_unconfirmed = unconfirmed(&sources.store_view.reader, &view.derived)?
         .iter()
-        .any(|seen| seen.publisher == provider && Some(seen.manifest) == manifest);
+        .any(|seen| seen.publisher == adopted.about.publisher() && Some(seen.manifest) == manifest);
     let declared = Declared {
         files_unconfirmed,
         adoption_ref: format!("{}/{slug}", own.slug()),
@@ -244,6 +250,7 @@ fn plan(
         licence: adopted.licence,
         needs: adopted.needs,
         recalled: adopted.recalled,
+        discontinued: adopted.discontinued && entry.state() != Some("ended"),
         reference: name,
     };
     let plan = Plan::of(sources, view.clone(), next, change_set)?;
@@ -263,11 +270,13 @@ fn goes_on(before: Option<&Entry>, after: &Entry) -> bool {
         && (was.is_none() || was < is || before.and_then(Entry::state) == Some("ended"))
 }
 
+/// Returns the entry that a reference leads to, with its publisher.
 fn provider<'v>(
     view: &'v View,
     reference: &Reference,
     told: &str,
-) -> Result<(PublisherId, &'v KnownPublisher), Failure> {
+    wish: &Wish,
+) -> Result<(Subject, &'v KnownPublisher), Failure> {
     let own_entry = || {
         Failure::new(ErrorCode::Usage)
             .detail("own_entry")
@@ -278,13 +287,19 @@ fn provider<'v>(
         .membership
         .resolve(&view.derived, name)
         .map_err(|error| naming_failure(name, error))?;
+    let (id, slug) = view.derived.follow(&(id, reference.slug().clone()));
+    let known = view.derived.publisher(&id).unwrap_or(known);
     if id == view.own() {
         return Err(own_entry());
     }
-    if view.membership.is_searched(&id) {
-        Ok((id, known))
+    let subject = (id, slug);
+    // An adoption can still be ended after its publisher has lapsed or was blocked.
+    let is_ending = wish.stage.as_deref() == Some("ended")
+        && (view.derived.ledger.by(view.own())).any(|(about, _)| *about == subject);
+    if view.membership.is_searched(&id) || is_ending {
+        Ok((subject, known))
     } else {
-        Err(Failure::new(view.membership.refusal(&id)).with("publisher", known.slug()))
+        Err(view.membership.refusal(&id, &known.slug()))
     }
 }
 
@@ -318,16 +333,6 @@ fn adopted(
     let leaf = leaf
         .or_else(|| held.is_some().then(dropped))
         .ok_or_else(missing)?;
-    let words = |entry: Option<&Entry>| {
-        let title = entry
-            .and_then(Entry::title)
-            .and_then(|title| title.best(LANGUAGE))
-            .map(|(_, title)| title.to_owned());
-        (
-            title.unwrap_or_else(|| reference.slug().to_string()),
-            known.name().into_owned(),
-        )
-    };
     let digest = match leaf.content() {
         Content::Live { digest, .. } => *digest,
         Content::Withdrawn { reason } => {
@@ -351,17 +356,15 @@ fn adopted(
                     .as_ref()
                     .and_then(Entry::asset)
                     .and_then(|asset| asset.manifest());
-                let (title, provider) = words(None);
                 return Ok(Adopted {
                     about,
                     version,
                     offered: None,
-                    title,
-                    provider,
                     files,
                     licence: None,
                     needs: None,
                     recalled,
+                    discontinued: false,
                 });
             }
             let slug = if recalled {
@@ -375,7 +378,8 @@ fn adopted(
                 .with("reason", reason));
         }
     };
-    let current = EntryRef::new(publisher, reference.slug().clone(), leaf.rev(), digest);
+    let current = EntryRef::new(publisher, reference.slug().clone(), leaf.rev(), digest)
+        .with_ags(known.identity.ags());
     let entry = entry_of(sources, &current)?.ok_or_else(missing)?;
     if !entry.kind().is_some_and(|kind| ADOPTABLE.contains(&kind)) {
         return Err(Failure::new(ErrorCode::Usage)
@@ -395,7 +399,18 @@ fn adopted(
             .with("ref", name)
             .with("version", version)
     })?;
-    let takes_present = pinned.is_some() || wish.update;
+    // An adoption moves to a successor's entry by itself if version and files are the same.
+    let is_copy = match &held {
+        Some((about, version)) if about.publisher() != publisher => {
+            let files = |entry: &Entry| entry.asset()?.manifest();
+            entry_of(sources, about)?.is_some_and(|before| {
+                version.as_deref().or(before.content_version()) == offered
+                    && files(&before) == files(&entry)
+            })
+        }
+        _ => false,
+    };
+    let takes_present = pinned.is_some() || wish.update || is_copy;
     let (about, version) = match held.filter(|_| !takes_present) {
         Some((about, Some(version))) => (about, Some(version)),
         Some((about, None)) => {
@@ -405,7 +420,6 @@ fn adopted(
         }
         None => (current, pinned.unwrap_or(offered).map(str::to_owned)),
     };
-    let (title, provider) = words(Some(&entry));
     let asset = entry.asset();
     let licence = asset
         .as_ref()
@@ -422,17 +436,17 @@ fn adopted(
         .as_ref()
         .and_then(Entry::asset)
         .and_then(|asset| asset.manifest());
-    let offered = offered.map(str::to_owned);
+    let discontinued = entry.is_discontinued();
+    let offered = offered.filter(|_| !discontinued).map(str::to_owned);
     Ok(Adopted {
         about,
         version,
         offered,
-        title,
-        provider,
         files,
         licence,
         needs,
         recalled: false,
+        discontinued,
     })
 }
 
@@ -485,12 +499,9 @@ fn last_adopted(view: &View, subject: &Subject, recall_rev: u64) -> Option<Entry
         .into_iter()
         .filter(|adoption| view.membership.is_searched(&adoption.adopter));
     let newest = counted.max_by_key(|adoption| adoption.version_order(recall))?;
-    Some(EntryRef::new(
-        subject.0,
-        subject.1.clone(),
-        newest.about_seq,
-        newest.about_digest,
-    ))
+    let (publisher, slug) = newest.named.clone();
+    let about = EntryRef::new(publisher, slug, newest.about_seq, newest.about_digest);
+    Some(about.with_ags(view.derived.publisher(&publisher)?.identity.ags()))
 }
 
 /// `nachnutzung-<slug>`, with the provider's name where another adoption has that.
@@ -502,7 +513,7 @@ fn free_slug(
 ) -> Result<Slug, Failure> {
     for name in [
         format!("{PREFIX}-{subject}"),
-        format!("{PREFIX}-{}-{subject}", known.slug()),
+        format!("{PREFIX}-{}-{subject}", known.stable_slug()),
     ] {
         let slug: Slug = cut(&name).parse().map_err(Failure::internal)?;
         if published(&sources.store_view.reader, view, &slug)?.is_none() {

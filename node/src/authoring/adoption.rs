@@ -9,30 +9,22 @@ use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::lifecycle::ADOPTION;
 use kreisnetz_entries::schema::VERSION;
-use kreisnetz_entries::text::shortened;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE, Vocabulary};
 use kreisnetz_entries::{Slug, person, text, typed};
 
-/// Clusters of the title and of the adopter's name that a sentence quotes at most.
-const QUOTED_MAX: usize = 40;
-/// Clusters of the provider's name that have room beside them: a summary has 150, and its other
-/// words take 29.
-const PROVIDER_MAX: usize = 150 - 29 - 2 * QUOTED_MAX;
 /// Costs that an adoption states at most.
 const COSTS_MAX: usize = 8;
 /// Person days at most.
 const EFFORT_DAYS_MAX: u64 = 5000;
 
-/// The entry to adopt, with its names in the answer.
+/// The entry to adopt.
 pub(super) struct Adopted {
     pub(super) about: EntryRef,
     /// The version in use, where it is known.
     pub(super) version: Option<String>,
     /// The version that is offered now.
     pub(super) offered: Option<String>,
-    pub(super) title: String,
-    pub(super) provider: String,
     pub(super) files: Option<ManifestSummary>,
     /// Its licence, where it is an asset.
     pub(super) licence: Option<String>,
@@ -40,11 +32,12 @@ pub(super) struct Adopted {
     pub(super) needs: Option<String>,
     /// Whether its publisher recalled it.
     pub(super) recalled: bool,
+    pub(super) discontinued: bool,
 }
 
 /// The checked fields of an adoption request.
 pub(super) struct Wish {
-    stage: Option<String>,
+    pub(super) stage: Option<String>,
     operating_model: Option<String>,
     ended_reason: Option<String>,
     note: Option<String>,
@@ -146,7 +139,6 @@ fn wrong(flag: &str, value: &str, allowed: &str) -> Failure {
 /// Returns the tree of the adoption as it is to be; whether it keeps the rules is asked elsewhere.
 pub(super) fn compose(
     slug: &Slug,
-    adopter: &str,
     adopted: &Adopted,
     before: Option<&Entry>,
     wish: &Wish,
@@ -154,7 +146,7 @@ pub(super) fn compose(
 ) -> Result<TreeMap, Failure> {
     let mut root = match before {
         Some(entry) => entry.root().clone(),
-        None => begin(slug, adopter, adopted, today),
+        None => begin(slug, today),
     };
     let mut body = root.map("body").cloned().unwrap_or_default();
     body.insert("about", adopted.about.to_tree());
@@ -188,35 +180,11 @@ pub(super) fn compose(
     Ok(root)
 }
 
-fn begin(slug: &Slug, adopter: &str, adopted: &Adopted, today: Date) -> TreeMap {
-    let (title, adopter) = (
-        shortened(&adopted.title, QUOTED_MAX),
-        shortened(adopter, QUOTED_MAX),
-    );
-    let provider = shortened(&adopted.provider, PROVIDER_MAX);
-    let words = |de: String, en: String| {
-        Tree::Map(
-            [("de", Tree::from(de)), ("en", Tree::from(en))]
-                .into_iter()
-                .collect(),
-        )
-    };
-    let summary = words(
-        format!("Nachnutzung von {title} aus {provider} durch {adopter}."),
-        format!("Adoption of {title} from {provider} by {adopter}."),
-    );
+fn begin(slug: &Slug, today: Date) -> TreeMap {
     [
         ("v", Tree::Uint(VERSION)),
         ("kind", Tree::from(Kind::Adoption.name())),
         ("slug", Tree::from(slug.as_str())),
-        (
-            "title",
-            words(
-                format!("{title} in {adopter}"),
-                format!("{title} in {adopter}"),
-            ),
-        ),
-        ("summary", summary),
         ("issued", Tree::from(today.to_string())),
     ]
     .into_iter()
@@ -362,54 +330,4 @@ fn set_cost(
 
 fn german(text: &str) -> Tree {
     Tree::Map([("de", Tree::from(text))].into_iter().collect())
-}
-
-#[cfg(test)]
-#[allow(clippy::unwrap_used)]
-mod tests {
-    use jiff::civil::date;
-    use kreisnetz_entries::entry::Conformance;
-    use kreisnetz_identity::{Digest, PublisherId};
-
-    use super::*;
-
-    #[test]
-    fn an_adoption_keeps_the_rules_however_long_the_names_in_it_are() {
-        let about = EntryRef::new(
-            PublisherId::from_bytes([1; 32]),
-            "kuubu".parse().unwrap(),
-            1,
-            Digest::from_bytes([2; 32]),
-        );
-        let long = "Institut ".repeat(11);
-        let (title, provider) = (long.clone(), long.clone());
-        let (version, offered) = (Some("2.1.0".to_owned()), None);
-        let adopted = Adopted {
-            about,
-            version,
-            offered,
-            title,
-            provider,
-            files: None,
-            licence: None,
-            needs: None,
-            recalled: false,
-        };
-        let wish = Wish::of(&AdoptRequest::default()).unwrap();
-        let root = compose(
-            &"nachnutzung".parse().unwrap(),
-            &long,
-            &adopted,
-            None,
-            &wish,
-            date(2026, 11, 23),
-        )
-        .unwrap();
-        assert_eq!(
-            Entry::parse(&Tree::Map(root).encode())
-                .unwrap()
-                .conformance(),
-            Conformance::Conforming
-        );
-    }
 }

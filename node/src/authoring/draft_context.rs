@@ -126,8 +126,13 @@ impl DraftContext {
         })?;
         Some(
             EntryRef::new(subject.0, subject.1, seq, digest)
+                .with_ags(self.ags_of(publisher))
                 .with_part(reference.part().map(str::to_owned)),
         )
+    }
+
+    fn ags_of(&self, publisher: &PublisherId) -> Option<Ags> {
+        self.view.derived.publisher(publisher)?.identity.ags()
     }
 
     /// Returns a live entry with the `rev` of its leaf.
@@ -213,7 +218,11 @@ impl Context for DraftContext {
             return Err(RefError::Part);
         }
         let part = reference.part().map(str::to_owned);
-        Ok(EntryRef::new(publisher, entry.slug().clone(), seq, entry.digest()).with_part(part))
+        Ok(
+            EntryRef::new(publisher, entry.slug().clone(), seq, entry.digest())
+                .with_ags(self.ags_of(&publisher))
+                .with_part(part),
+        )
     }
 
     fn files(&self, slug: &Slug, path: &SafePath) -> Result<Found, FilesError> {

@@ -2,6 +2,7 @@
 //! signing.
 
 mod checkout;
+mod confirm;
 pub mod folder;
 mod images;
 pub mod import;
@@ -16,8 +17,10 @@ mod review;
 #[cfg(test)]
 mod tests;
 mod update;
+pub(crate) mod withdrawn;
 
 pub use crate::authoring::drafts::new_draft::create;
+pub use confirm::confirm;
 pub use import::import;
 pub use lint::lint;
 pub use list::list;

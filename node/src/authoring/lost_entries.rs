@@ -51,7 +51,7 @@ pub fn save_lost_entries(home: &Home, reader: &Reader) -> Result<Vec<Leaf>, Fail
 
 fn save(home: &Home, reader: &Reader, entry: &Entry) -> Result<(), Failure> {
     let (slug, digest) = (entry.slug(), entry.digest().to_string());
-    let folder = home.resolve(FOLDER);
+    let folder = home.conflicts();
     home::create_folder(&folder, FOLDER_MODE)?;
     home::sync_folder_of(&folder)?;
     // Short digests can collide, and a thief can make them.

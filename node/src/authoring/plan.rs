@@ -1,13 +1,16 @@
 //! Plans what publishing drafts would change. Every draft is checked before anything is signed.
 
+use std::collections::BTreeMap;
+
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{DraftText, Problem};
+use kreisnetz_api::{DraftText, Problem, Publisher};
 use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Rank, Revision, RevisionError};
-use kreisnetz_entries::Slug;
 use kreisnetz_entries::draft::{Draft, order};
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_entries::vocabulary::nearest;
+use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_store::Reader;
 
 use super::changes::{ChangeSet, published};
@@ -28,6 +31,8 @@ pub(super) struct Plan {
     pub(super) problems: Vec<Problem>,
     /// The lists of files of the drafts.
     pub(super) manifests: Vec<(Slug, Manifest)>,
+    /// Members that would lapse because the changes end vouches.
+    pub(super) lapsing: Vec<Publisher>,
     /// Root and number of leaves after it.
     pub(super) root: String,
     pub(super) count: u64,
@@ -88,8 +93,10 @@ impl Plan {
         let held: Vec<Leaf> = sources
             .store_view
             .reader
-            .leaves(&view.own())
-            .map_err(read_failure)?;
+            .held(&view.own())
+            .map_err(read_failure)?
+            .leaves()
+            .to_vec();
         let head = view.derived.head(&view.own());
         let floor = head.map_or(0, |head| head.purge_floor);
         // Too many or too long entries are found here; whoever signs checks again.
@@ -105,6 +112,7 @@ impl Plan {
         Ok(Self {
             based_on: view.rank(),
             shown: confirmation::digest(view.own(), &held, &change_set.changes),
+            lapsing: lapsing(&view, &change_set.changes),
             view,
             next,
             changes: change_set.changes,
@@ -115,6 +123,32 @@ impl Plan {
             count: revision.count() as u64,
         })
     }
+}
+
+/// Returns the own vouches after `changes`, in slug order.
+pub(super) fn vouches_after(view: &View, changes: &[Change]) -> Vec<Vouch> {
+    let own = view.own();
+    let given = view.derived.vouches.of(&own);
+    let mut vouches: BTreeMap<_, _> = given.map(|(slug, vouch)| (slug, *vouch)).collect();
+    for change in changes {
+        vouches.remove(change.slug());
+        if let Change::Put { slug, entry, kind } = change
+            && kind == Kind::Vouch.name()
+            && let Some(vouch) = Entry::parse(entry).ok().as_ref().and_then(Vouch::of)
+        {
+            vouches.insert(slug, vouch);
+        }
+    }
+    vouches.into_values().collect()
+}
+
+/// A new vouch can end another one too, because the first slugs count.
+fn lapsing(view: &View, changes: &[Change]) -> Vec<Publisher> {
+    let after = vouches_after(view, changes);
+    if after == vouches_after(view, &[]) {
+        return Vec::new();
+    }
+    view.membership.lapsing_with_vouches(&view.derived, &after)
 }
 
 fn choose<'d>(drafts: &'d [DraftText], slugs: &[String]) -> Result<Vec<&'d DraftText>, Failure> {

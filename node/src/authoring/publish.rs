@@ -12,14 +12,13 @@ use kreisnetz_identity::Verified;
 
 use super::plan::Plan;
 use super::{Announce, Authoring, PLANS_MAX, PlanSources, blocking};
+use crate::derived::SILENT_AFTER_SECONDS;
 use crate::storage::{PublishOrder, Signed};
 
 /// Time between two looks at who holds a head.
 const LOOK_EVERY: Duration = Duration::from_millis(100);
 /// How long a publication waits for its first holder if none is required. Allows three comparisons.
 const FIRST_HOLDER_WITHIN: Duration = Duration::from_millis(2_500);
-/// Age from which others show a catalog as stale. `publish` then signs even if nothing changed.
-const STALE_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// How long a publication waits for others at most.
 const WAIT_MAX: Duration = Duration::from_secs(60);
 /// Changes for which the commands that take them back are spelled out, at most.
@@ -68,7 +67,7 @@ impl<N: Announce> Authoring<N> {
             }
             self.take_files_over(&plan).await?;
             let now = self.sources.clock.now();
-            if plan.changes.is_empty() && !plan.view.is_renewal_due(now, STALE_SECONDS) {
+            if plan.changes.is_empty() && !plan.view.is_renewal_due(now, SILENT_AFTER_SECONDS) {
                 return Ok((plan, None));
             }
             let order = PublishOrder {
@@ -150,6 +149,7 @@ impl<N: Announce> Authoring<N> {
             changes,
             shown: plan.shown,
             problems: plan.problems,
+            lapsing: plan.lapsing,
             held_by,
         };
         let too_few = wait
@@ -217,6 +217,10 @@ fn undo(changes: &[Change]) -> Option<String> {
     for change in changes {
         let slug = change.reference.rsplit('/').next().unwrap_or_default();
         commands.push(match change.op {
+            // Every publisher needs these two entries.
+            Operation::Add if matches!(change.kind.parse(), Ok(Kind::County | Kind::Node)) => {
+                return None;
+            }
             Operation::Add => format!("kreisnetz withdraw {slug} --reason mistake"),
             // Without bytes it was withdrawn before, and only the reason changes.
             Operation::Withdraw if change.bytes > 0 && has_draft(&change.kind) => {

@@ -13,7 +13,7 @@ use std::thread::JoinHandle;
 
 use kreisnetz_api::{AdoptRequest, DraftText, Operation, PublishRequest, WithdrawRequest};
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_catalog::{Delta, NetworkFile, Since};
+use kreisnetz_catalog::{Chain, Delta, Since};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_search::Query;
 use tempfile::TempDir;
@@ -25,7 +25,6 @@ use crate::storage;
 
 /// Polls of the index, 10 ms apart, before a test fails.
 const POLLS_MAX: usize = 40_000;
-const NAME: &str = "name = \"testnet\"\nsalt = \"00112233445566778899aabbccddeeff\"\n";
 const SERVICE: &str = r#"
 kind = "service"
 title = { de = "Bürgerbus Wendland", en = "Citizens' bus Wendland" }
@@ -42,7 +41,6 @@ accessibility = "partial"
 
 const ADOPTION: &str = r#"
 kind = "adoption"
-title = "Bürgerbus in Lüchow-Dannenberg"
 summary = "Einführung mit zwei Vereinen."
 about = "uelzen/buergerbus"
 stage = "rollout"
@@ -82,17 +80,16 @@ fn network<const N: usize>(counties: [&str; N]) -> [Place; N] {
 fn network_founded_by<const N: usize>(founders: usize, counties: [&str; N]) -> [Place; N] {
     let folders = counties.map(|county| {
         let folder = TempDir::new().unwrap();
-        fs::write(folder.path().join("given.toml"), NAME).unwrap();
-        let given = folder.path().join("given.toml");
-        let home = test_home(folder.path(), county, Some(&given));
-        (folder, own_identity(&home).unwrap().publisher())
+        let home = test_home(folder.path(), county, None);
+        (folder, std::sync::Arc::new(own_identity(&home).unwrap()))
     });
-    let mut text = NAME.to_owned();
-    for (_, id) in folders.iter().take(founders) {
-        text.push_str(&format!("[[founder]]\npublisher = \"{id}\"\n"));
-    }
+    let founders: Vec<_> = folders[..founders]
+        .iter()
+        .map(|(_, it)| it.clone())
+        .collect();
+    let charter = crate::home::charter_file::founded_by(&founders).encode();
     folders.map(|(folder, _)| {
-        fs::write(folder.path().join("home/network.toml"), &text).unwrap();
+        fs::write(folder.path().join("home/charter.cbor"), &charter).unwrap();
         open(folder)
     })
 }
@@ -105,11 +102,15 @@ fn open(folder: TempDir) -> Place {
 
 fn open_with(
     folder: TempDir,
-    opened: impl FnOnce(&Home, &NetworkFile, Clock) -> Result<(storage::Storage, StoreView), Failure>,
+    opened: impl FnOnce(
+        &Home,
+        std::sync::Arc<Chain>,
+        Clock,
+    ) -> Result<(storage::Storage, StoreView), Failure>,
 ) -> Place {
     let home = Home::new(folder.path().join("home"));
-    let network = NetworkFile::parse(&fs::read_to_string(home.network()).unwrap()).unwrap();
-    let (storage, store_view) = opened(&home, &network, clock()).unwrap();
+    let network = crate::home::charter_file::of_home(&home).unwrap();
+    let (storage, store_view) = opened(&home, network, clock()).unwrap();
     let (handle, thread) = storage.start().unwrap();
     let drafts = home.drafts();
     let authoring = Authoring::new(drafts, store_view.clone(), handle, clock(), NoNetwork);
@@ -318,12 +319,7 @@ async fn the_drafts_of_init_are_published_as_they_are() {
         ]
     );
     assert!(answer.head.is_some());
-    assert_eq!(
-        answer.undo.as_deref(),
-        Some(
-            "kreisnetz withdraw county --reason mistake && kreisnetz withdraw node --reason mistake"
-        )
-    );
+    assert_eq!(answer.undo, None, "county and node are not to be withdrawn");
 }
 
 #[tokio::test]

@@ -1,16 +1,22 @@
 //! `withdraw`: replaces an entry by a tombstone that gives the reason.
 
+use std::collections::BTreeSet;
+use std::path::Path;
+
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, PublishData, WithdrawRequest, choice};
-use kreisnetz_catalog::{Content, Leaf, Position};
+use kreisnetz_api::{Answer, PublishData, Warning, WithdrawRequest, choice};
+use kreisnetz_catalog::{Change, Content, Leaf, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 
 use super::changes::{ChangeSet, published};
 use super::drafts::mirror::is_same_source;
+use super::drafts::withdrawn;
 use super::plan::Plan;
 use super::publish::require_shown;
-use super::{Announce, Authoring, PlanSources};
+use super::{Announce, Authoring, PlanSources, blocking};
+use crate::derived::is_erasure;
+use crate::home::WITHDRAWN_FOLDER;
 use crate::home::store::read_failure;
 
 #[derive(Clone)]
@@ -54,14 +60,88 @@ impl<N: Announce> Authoring<N> {
             require_shown(shown.as_deref(), || plan.shown.clone())?;
             Ok(plan)
         };
+        let continued = if is_erasure(reason) {
+            self.remaining_originals(slug)?
+        } else {
+            self.continued_entry(slug)
+        };
         let (plan, signed) = self
             .carry_out(request.expect, request.dry_run, make)
             .await?;
+        let mut warnings = Vec::new();
+        if is_erasure(reason) {
+            warnings.push(Warning::new("erasure_limits", None));
+            if signed.is_some() {
+                let slugs = plan.changes.iter().map(Change::slug).cloned().collect();
+                warnings.extend(self.set_drafts_aside(slugs).await?);
+            }
+        }
         let mut answer = self.report(plan, signed, request.dry_run, Some(0)).await?;
-        if request.source.is_some() {
+        answer
+            .warnings
+            .extend(warnings.into_iter().chain(continued));
+        if request.source.is_some() || is_erasure(reason) {
             answer.data.undo = None;
         }
         Ok(answer)
+    }
+
+    /// Names the live entries that an erasure does not reach: the one that it continues, and those
+    /// with its slug at other members with the own AGS.
+    fn remaining_originals(&self, slug: &str) -> Result<Option<Warning>, Failure> {
+        let (view, Ok(slug)) = (self.sources.view(), slug.parse::<Slug>()) else {
+            return Ok(None);
+        };
+        let continued = view
+            .derived
+            .succession
+            .continued_by(&(view.own(), slug.clone()));
+        let continued = continued.map(|named| (named.publisher(), named.slug()));
+        let disputed = view.membership.admission.disputes(&view.own());
+        let mut names = Vec::new();
+        for (id, slug) in disputed.into_iter().map(|id| (id, &slug)).chain(continued) {
+            let leaf = self.sources.store_view.reader.leaf(&id, slug);
+            let is_live = leaf
+                .map_err(read_failure)?
+                .is_some_and(|leaf| leaf.entry().is_some());
+            let known = view.derived.publisher(&id).filter(|_| is_live);
+            names.extend(known.map(|known| format!("{}/{slug}", known.slug())));
+        }
+        Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
+    }
+
+    /// Warns that a predecessor's entry comes back when the one that continues it is withdrawn.
+    fn continued_entry(&self, slug: &str) -> Option<Warning> {
+        let view = self.sources.view();
+        let own = (view.own(), slug.parse().ok()?);
+        let named = view.derived.succession.continued_by(&own)?;
+        let old = view.derived.publisher(&named.publisher())?;
+        let name = format!("{}/{}", old.slug(), named.slug());
+        (view.derived.resolve(named) == own)
+            .then(|| Warning::new("predecessor_returns", Some(name)))
+    }
+
+    /// Returns a warning that says where the drafts are now, if there were any.
+    async fn set_drafts_aside(&self, slugs: BTreeSet<Slug>) -> Result<Option<Warning>, Failure> {
+        let (drafts, now) = (self.sources.drafts.clone(), self.sources.clock.now());
+        blocking(move || {
+            let warning = |name, path: &Path| Warning::new(name, Some(path.display().to_string()));
+            let moved = withdrawn::set_aside(&drafts, &slugs, now).and_then(|()| {
+                match Vec::from_iter(&slugs)[..] {
+                    // The running node may have moved it first.
+                    [slug] => withdrawn::latest(&drafts, slug),
+                    _ => Ok(Some(drafts.join(WITHDRAWN_FOLDER))),
+                }
+            });
+            Ok(match moved {
+                Ok(place) => place.map(|place| warning("draft_set_aside", &place)),
+                Err(failure) => {
+                    tracing::warn!(event = "draft_not_set_aside", %failure, "the draft of a withdrawn entry could not be moved");
+                    Some(warning("draft_not_set_aside", &drafts))
+                }
+            })
+        })
+        .await
     }
 }
 

@@ -7,7 +7,7 @@ use std::path::{Component, Path, PathBuf};
 use kreisnetz_api::failure::Failure;
 
 use crate::config::Loaded;
-use crate::home::{io_failure, is_absent};
+use crate::home::{WITHDRAWN_FOLDER, charter_file, io_failure, is_absent};
 use crate::index::SYNONYMS;
 
 /// A file of a home, and its name in the backup.
@@ -25,7 +25,7 @@ pub(super) struct Members {
     pub(super) outside: Vec<String>,
 }
 
-/// Lists the settings, the county's synonyms, the network file, the policy, and the drafts and
+/// Lists the settings, the county's synonyms, the charter, the policy, and the drafts and
 /// conflicts with their files, each under its path in the home. Links are not followed, and are
 /// reported as outside the home.
 ///
@@ -38,7 +38,7 @@ pub(super) fn of_home(loaded: &Loaded) -> Result<Members, Failure> {
     for path in [
         Path::new("config.toml"),
         Path::new(SYNONYMS),
-        &node.network_file,
+        Path::new(charter_file::NAME),
         &node.policy_file,
     ] {
         match below_home(path) {
@@ -80,8 +80,10 @@ fn below(folder: &Path, name: &str, members: &mut Members) -> Result<(), Failure
         let Some(part) = path.file_name().and_then(|part| part.to_str()) else {
             continue;
         };
-        let name = format!("{name}/{part}");
-        add(path, name, members)?;
+        if part != WITHDRAWN_FOLDER {
+            let name = format!("{name}/{part}");
+            add(path, name, members)?;
+        }
     }
     Ok(())
 }

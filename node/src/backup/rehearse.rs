@@ -13,8 +13,8 @@ use super::restore::restore;
 use super::verify::WholeBackup;
 use crate::config::Loaded;
 use crate::derived::follow::derive;
-use crate::home::{FOLDER_MODE, Home, Scratch, io_failure, store};
-use crate::network::{founding, policy};
+use crate::home::{FOLDER_MODE, Home, Scratch, charter_file, io_failure, store};
+use crate::network::policy;
 use crate::system::clock::{Clock, moment_of};
 
 /// Restores and opens a backup. The home of `loaded` is not changed, and nothing is left behind.
@@ -43,9 +43,9 @@ fn open(loaded: &Loaded, folder: &Path) -> Result<(), Failure> {
     let config = loaded.config_of(folder)?;
     // What lies outside the home is in no backup, and is looked for where a real restore finds it.
     let home_of = |path| Home::new(below_home(path).map_or(loaded.home(), |_| folder));
-    let network = founding::configured(&home_of(&config.node.network_file), &config)?;
+    let charter = charter_file::of_home(&Home::new(folder))?;
     policy::read(&policy::path(&home_of(&config.node.policy_file), &config))?;
     let reader = store::open_reader(&Home::new(folder))?;
-    founding::require_network(&network, &store::own_identity_of(&reader)?)?;
+    charter_file::require_network(&charter, store::own_identity_of(&reader)?.network())?;
     derive(&reader).map(drop)
 }

@@ -48,13 +48,16 @@ pub(super) fn restore(
     if dry_run {
         return Ok(data);
     }
-    let (catalog, _) = backup.read()?;
+    let (catalog, charter) = backup.read()?;
     let (_lock, replaced) = clear_home::clear(&home, &in_the_way, now)?;
     unpack_missing(&home, backup)?;
     write_new(&home.identity(), PLAIN_MODE, backup.identity.bytes())?;
-    store::create(&home, &backup.identity)?
-        .put(&catalog)
-        .map_err(Failure::internal)?;
+    let mut store = store::create(&home, &backup.identity)?;
+    // The backup has no bytes of blocked entries.
+    let blocked = charter.map(|charter| charter.blocked_entries.clone());
+    let blocked = store.block_entries(&blocked.unwrap_or_default());
+    blocked.map_err(|fault| store::fault_failure(&fault))?;
+    store.put(&catalog).map_err(Failure::internal)?;
     data.replaced = replaced;
     data.next = vec!["kreisnetz recover".to_owned()];
     Ok(data)

@@ -1,6 +1,6 @@
 //! Signs the list of checksums in a backup, and checks that signature.
 //!
-//! The catalog in a backup proves itself; settings, policy, network file and drafts do not. Without
+//! The catalog in a backup proves itself; settings, policy, charter and drafts do not. Without
 //! the signature, whoever stores backups for a county could change them and recompute the
 //! checksums. The head in the backup says which key must have signed, so checking needs neither
 //! a key nor a network.

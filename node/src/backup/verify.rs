@@ -7,12 +7,12 @@ use std::path::Path;
 use kreisnetz_api::BackupData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::{Bundle, BundleReport};
-use kreisnetz_catalog::VerifiedUpdate;
+use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain, VerifiedUpdate};
 use kreisnetz_identity::Identity;
 
 use super::archive::{ArchiveError, Sums, text, walk};
 use super::{ABOUT, About, CATALOG, SCHEMA, SMALL_BYTES_MAX, signature};
-use crate::home::{io_failure, open_file};
+use crate::home::{charter_file, io_failure, open_file};
 
 /// The error that ends the check of a backup.
 #[derive(Debug)]
@@ -81,21 +81,23 @@ impl WholeBackup {
         Ok(())
     }
 
-    /// Returns the catalog, and the text of `network.toml` if the backup has one and is signed.
-    pub(crate) fn read(&self) -> Result<(VerifiedUpdate, Option<String>), Failure> {
-        let (mut update, mut network) = (None, None);
+    /// Returns the catalog, and the charter if the backup has one and is signed.
+    pub(crate) fn read(&self) -> Result<(VerifiedUpdate, Option<Chain>), Failure> {
+        let (mut update, mut charter) = (None, None);
         self.walk(|name, member| {
             if name == CATALOG {
                 let reader = kreisnetz_bundle::Reader::open(member).ok();
                 update =
                     reader.and_then(|mut reader| reader.find(&self.identity.publisher()).ok()?);
-            } else if name == "network.toml" && self.data.signed {
-                network = std::io::read_to_string(member.take(SMALL_BYTES_MAX)).ok();
+            } else if name == charter_file::NAME && self.data.signed {
+                let mut bytes = Vec::new();
+                let read = member.take(CHAIN_BYTES_MAX as u64).read_to_end(&mut bytes);
+                charter = read.ok().and_then(|_| Chain::parse(&bytes).ok());
             }
             Ok(())
         })?;
         let (_, update) = update.ok_or_else(|| invalid_catalog(&self.data.file))?;
-        Ok((update, network))
+        Ok((update, charter))
     }
 
     /// Returns the text of `config.toml` if the backup has one and is signed.
@@ -108,6 +110,30 @@ impl WholeBackup {
             Ok(())
         })?;
         Ok(config)
+    }
+
+    /// Refuses a backup that lacks an entry, unless it is signed and its charter blocks the entry.
+    pub(super) fn require_complete(self) -> Result<Self, Failure> {
+        let (update, charter) = self.read()?;
+        let publisher = self.identity.publisher();
+        let is_blocked = |slug| {
+            charter
+                .as_ref()
+                .is_some_and(|it| it.blocks_entry(&publisher, slug))
+        };
+        let absent = update.leaves().iter().find(|leaf| {
+            leaf.entry()
+                .is_some_and(|(digest, _)| !update.entries().contains_key(&digest))
+                && !is_blocked(leaf.slug())
+        });
+        match absent {
+            Some(leaf) => Err(Failure::new(ErrorCode::ProofInvalid)
+                .detail("absent_entry")
+                .hint("backup")
+                .with("file", &self.data.file)
+                .with("slug", leaf.slug())),
+            None => Ok(self),
+        }
     }
 
     /// Refuses a backup that the county's key did not sign.

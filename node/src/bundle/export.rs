@@ -1,12 +1,13 @@
 //! Writes a bundle from the store, one catalog after the other.
 
 use std::io::Write;
+use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Moment, Skipped, Source};
 use kreisnetz_bundle::{Totals, WriteError, Writer};
-use kreisnetz_catalog::Since;
-use kreisnetz_identity::PublisherId;
+use kreisnetz_catalog::{Chain, Since};
+use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_store::{ReadError, Reader};
 use serde::{Deserialize, Serialize};
 use tokio::sync::mpsc;
@@ -21,6 +22,9 @@ pub struct ExportPlan {
     /// Publishers of the catalogs, sorted by id.
     #[serde(skip)]
     pub publishers: Vec<PublisherId>,
+    /// For a single publisher: the head of the snapshot to write, in place of its current catalog.
+    #[serde(skip)]
+    pub snapshot: Option<Digest>,
     /// Number of catalogs.
     pub catalogs: u64,
     /// Publishers that were meant and have no catalog here.
@@ -43,6 +47,7 @@ pub struct Export {
 /// Begins to write a bundle on a thread of its own; `held` is let go when that ends.
 pub(crate) fn start_export(
     reader: Reader,
+    charter: Arc<Chain>,
     plan: ExportPlan,
     source: Source,
     as_of: Moment,
@@ -50,9 +55,10 @@ pub(crate) fn start_export(
 ) -> Export {
     let (sender, chunks) = chunks::queue();
     let mut writer = ChunkWriter::new(sender);
-    let publishers = plan.publishers.clone();
+    let (publishers, snapshot) = (plan.publishers.clone(), plan.snapshot);
     tokio::task::spawn_blocking(move || {
-        let written = catching(|| write_bundle(&reader, &publishers, &mut writer));
+        let written =
+            catching(|| write_bundle(&reader, &charter, &publishers, snapshot, &mut writer));
         match written.unwrap_or_else(|| Err(Failure::new(ErrorCode::StoreDamaged))) {
             Ok(totals) => tracing::info!(
                 event = "exported",
@@ -82,19 +88,24 @@ pub(crate) fn start_export(
 /// `store_damaged` where something stored does not verify any more, or what the target says.
 pub(crate) fn write_bundle(
     reader: &Reader,
+    charter: &Chain,
     publishers: &[PublisherId],
+    snapshot: Option<Digest>,
     mut target: impl Write,
 ) -> Result<Totals, Failure> {
     let target_failed = |error| chunks::failure_of(error, "writing the bundle");
     let mut writer = Writer::begin(&mut target, reader.network()).map_err(target_failed)?;
+    writer.charter(charter).map_err(target_failed)?;
     for publisher in publishers {
         let identity = reader.identity(publisher).map_err(read_failure)?;
-        let catalog = reader
-            .delta(publisher, Since::Nothing)
-            .map_err(read_failure)?;
-        // Nothing that is held is ever removed, and a plan names what is held.
-        let (Some(identity), Some(catalog)) = (identity, catalog) else {
-            return Err(Failure::new(ErrorCode::StoreDamaged));
+        let identity = identity.ok_or(ErrorCode::StoreDamaged)?;
+        let catalog = match &snapshot {
+            Some(head) => reader.snapshot(&identity, head),
+            None => reader.delta_of(&identity, Since::Nothing),
+        };
+        // It may have been blocked since the plan was made.
+        let Some(catalog) = catalog.map_err(read_failure)? else {
+            continue;
         };
         let (head, leaves) = (catalog.head().clone(), catalog.leaves().to_vec());
         writer

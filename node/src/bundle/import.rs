@@ -2,7 +2,8 @@
 //! listed in the answer.
 //!
 //! A catalog that is already held is skipped without reading its body, so an interrupted import can
-//! be repeated and continues where it stopped.
+//! be repeated and continues where it stopped. A check reads every body, and refuses a catalog that
+//! lacks entries even if this node has them.
 
 use std::io::Read;
 use std::sync::Arc;
@@ -10,7 +11,7 @@ use std::sync::Arc;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ImportData, ImportEnd};
 use kreisnetz_bundle::{Body, Ending, OpenError, Opening, Part, ReadError, Reader, Refusal};
-use kreisnetz_catalog::{Head, Leaf, Ranked};
+use kreisnetz_catalog::{BadCatalog, Chain, Head, Leaf, Ranked};
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_store::Reader as StoreReader;
 
@@ -41,6 +42,8 @@ pub(crate) struct Importing<'a> {
     derived: &'a Derived,
     membership: &'a MembershipView,
     deliver: Option<&'a mut Deliver<'a>>,
+    /// In a check: the charter that would be in force after the import.
+    charter: Option<Chain>,
     lot: Vec<(Import, Pending)>,
     lot_bytes: u64,
     data: ImportData,
@@ -62,25 +65,43 @@ impl<'a> Importing<'a> {
             derived,
             membership,
             deliver,
+            charter: None,
             lot: Vec::new(),
             lot_bytes: 0,
             data,
         }
     }
 
+    /// Opens a bundle of the store's network.
+    ///
+    /// # Errors
+    ///
+    /// `import_invalid` for a file that is no bundle, `network_mismatch`, and those of the source.
+    pub(crate) fn open<R: Read>(store: &StoreReader, source: R) -> Result<Reader<R>, Failure> {
+        let reader = Reader::open(source).map_err(open_failure)?;
+        if reader.network() != store.network() {
+            let failure = Failure::new(ErrorCode::NetworkMismatch)
+                .detail("bundle")
+                .with("bundle", reader.network());
+            return Err(failure.with("expected", store.network()));
+        }
+        Ok(reader)
+    }
+
     /// Reads the bundle to its end. What was verified before a source fails is stored.
     ///
     /// # Errors
     ///
-    /// `import_invalid` for a file that is no bundle, `network_mismatch`, and those of the source
-    /// and the disk.
-    pub(crate) fn run(mut self, source: impl Read) -> Result<ImportData, Failure> {
-        let mut reader = Reader::open(source).map_err(open_failure)?;
-        if reader.network() != self.store.network() {
-            let failure = Failure::new(ErrorCode::NetworkMismatch)
-                .detail("bundle")
-                .with("bundle", reader.network());
-            return Err(failure.with("expected", self.store.network()));
+    /// Those of the source and the disk.
+    pub(crate) fn run(mut self, mut reader: Reader<impl Read>) -> Result<ImportData, Failure> {
+        if self.data.check {
+            let charter = self.charter.insert(Chain::clone(&self.membership.charter));
+            charter.extend(
+                reader
+                    .charter()
+                    .iter()
+                    .flat_map(|it| it.versions().cloned()),
+            );
         }
         let read = self.read(&mut reader);
         self.hand_on()?;
@@ -136,8 +157,10 @@ impl<'a> Importing<'a> {
                         summary::old(&identity, self.membership, head.position(), held.position());
                     self.data.old.push(old);
                 }
-                self.data.catalogs.held += 1;
-                return Ok(());
+                if !self.data.check {
+                    self.data.catalogs.held += 1;
+                    return Ok(());
+                }
             }
             expected = Imported::Held;
         }
@@ -152,11 +175,26 @@ impl<'a> Importing<'a> {
         expected: Imported,
     ) -> Result<(), Failure> {
         let (publisher, bytes) = (head.publisher, head.bytes);
-        let held = self.store.leaves(&publisher).map_err(read_failure)?;
+        let held = self.store.held(&publisher).map_err(read_failure)?;
+        let mut blocked = self.store.blocked_slugs(&publisher).map_err(read_failure)?;
+        let named = self
+            .charter
+            .iter()
+            .flat_map(|charter| &charter.blocked_entries);
+        blocked.extend(
+            named
+                .filter(|(id, _)| *id == publisher)
+                .map(|(_, slug)| slug.clone()),
+        );
         let verified = match reader.body(head).map_err(source_failure)? {
             Body::Whole(delta) => {
+                let absent = self.data.check.then(|| &delta.absent() - &blocked);
                 let own = (publisher == self.membership.own).then(|| delta.clone());
-                let update = delta.verify(&held, |digest| self.store.entry(digest).ok().flatten());
+                let held_entry = |digest: &_| self.store.entry(digest).ok().flatten();
+                let update = match absent.and_then(|mut absent| absent.pop_first()) {
+                    Some(slug) => Err(BadCatalog::Missing(slug)),
+                    None => delta.verify_without(held.tree(), &blocked, held_entry),
+                };
                 update.map(|update| (update, own)).map_err(Refusal::Catalog)
             }
             Body::Refused(refusal) => Err(refusal),

@@ -99,7 +99,6 @@ const LISTEN: &str = r#"["/ip4/0.0.0.0/udp/4480/quic-v1", "/ip6/::/udp/4480/quic
 pub const KEYS: &[Key] = &[
     key("node.county", Kind::Text, r#""""#),
     key("node.contact", Kind::Text, r#""""#),
-    key("node.network_file", Kind::Text, r#""network.toml""#),
     live("node.policy_file", Kind::Text, r#""policy.toml""#),
     key("node.drafts", Kind::Text, r#""drafts""#),
     live("node.reserve", Kind::Size, r#""64MiB""#),
@@ -132,12 +131,6 @@ pub const KEYS: &[Key] = &[
     key("assets.upload_rate", Kind::Rate, r#""none""#),
     key("assets.free_min", Kind::Share, r#""5%""#),
     live("search.limit", Kind::Count(1, 1000), "20"),
-    live("search.hide_stale", Kind::Switch, "true"),
-    live(
-        "search.stale_after",
-        Kind::Duration("1d", "36500d"),
-        r#""365d""#,
-    ),
     key("control.socket", Kind::Socket, r#""run/control.sock""#),
     key("control.read_socket", Kind::Socket, r#""run/read.sock""#),
     key("control.requests", Kind::Count(1, 1024), "64"),

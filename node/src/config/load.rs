@@ -176,10 +176,10 @@ impl Loaded {
         finish(layers, self.sources.clone())
     }
 
-    /// Returns `network.toml` beside the machine's settings, if it exists and those apply.
+    /// Returns `charter.cbor` beside the machine's settings, if it exists and those apply.
     #[must_use]
-    pub fn machine_network_file(&self) -> Option<PathBuf> {
-        let file = self.sources.system.join("network.toml");
+    pub fn machine_charter_file(&self) -> Option<PathBuf> {
+        let file = self.sources.system.join(crate::home::charter_file::NAME);
         (!self.sources.place.named && file.symlink_metadata().is_ok()).then_some(file)
     }
 

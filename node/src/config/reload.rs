@@ -85,7 +85,7 @@ mod tests {
         let running = load(sources).unwrap();
         fs::write(
             &file,
-            "[search]\nhide_stale = false\n[network]\nconnections_in = 9\n",
+            "[log]\nlevel = \"debug\"\n[network]\nconnections_in = 9\n",
         )
         .unwrap();
         let Reloaded {
@@ -96,19 +96,16 @@ mod tests {
         assert_eq!(
             (changed, waiting),
             (
-                vec!["search.limit", "search.hide_stale"],
+                vec!["search.limit", "log.level"],
                 vec!["network.connections_in"]
             )
         );
-        assert_eq!(
-            (loaded.config.search.limit, loaded.config.search.hide_stale),
-            (20, false)
-        );
+        assert_eq!(loaded.config.search.limit, 20);
         assert_eq!(loaded.config.network.connections_in, 128);
 
-        fs::write(&file, "[search]\nhide_stale = maybe\n").unwrap();
+        fs::write(&file, "[search]\nlimit = many\n").unwrap();
         loaded.reload().unwrap_err();
-        fs::write(&file, "[search]\nhide_stale = false\n").unwrap();
+        fs::write(&file, "[log]\nlevel = \"debug\"\n").unwrap();
         let again = loaded.reload().unwrap();
         assert_eq!((again.changed, again.waiting), (vec![], vec![]));
     }

@@ -47,8 +47,6 @@ pub struct Node {
     pub county: String,
     /// Role mailbox; empty before `init`.
     pub contact: String,
-    /// The network file, relative to the home.
-    pub network_file: PathBuf,
     /// The local policy, relative to the home.
     pub policy_file: PathBuf,
     /// The folder of drafts, relative to the home.
@@ -71,7 +69,7 @@ pub struct NetworkSettings {
     pub https_proxies: Vec<String>,
     /// Whether the node keeps the published entry `node` true by itself.
     pub publish_addresses: bool,
-    /// Multiaddresses to dial, besides those of the network file.
+    /// Multiaddresses to dial, besides those of the charter.
     pub bootstrap: Vec<String>,
     /// Whether others may connect.
     pub inbound: bool,
@@ -127,10 +125,6 @@ pub struct Assets {
 pub struct Search {
     /// Items in an answer, 1 to 1000.
     pub limit: u32,
-    /// Whether outdated entries are left out.
-    pub hide_stale: bool,
-    /// An entry is outdated after this time without a signed change.
-    pub stale_after: Span,
 }
 
 /// The section `[control]`: the sockets of the control API.

@@ -1,4 +1,4 @@
-//! Runs admission again after a change of the data it reads, and at the beginning of each day.
+//! Runs admission again after a change of identities, vouches or the local policy.
 //!
 //! The storage thread computes the result. This module decides when, and asks peers for missing
 //! identities: of publishers that members vouch for, and of those that people here ask about.
@@ -7,7 +7,6 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 
-use jiff::civil::Date;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::NetworkHandle;
@@ -19,18 +18,14 @@ use crate::derived::MembershipView;
 use crate::home::Home;
 use crate::network::policy;
 use crate::storage::{StorageHandle, StoreView};
-use crate::system::clock::Clock;
 
 /// Changes of this time are admitted together: while catalogs stream in, each of them may be a
 /// change.
 const GATHERED: Duration = Duration::from_secs(1);
-/// A clock that is set, or a machine that slept, is noticed after this time at most; so is a
-/// changed policy file.
+/// Interval for rereading the policy file.
 const LOOK_EVERY: Duration = Duration::from_secs(60);
 /// Publishers that are asked for by id at the same time at most.
 const ASKED_FOR_MAX: usize = 16;
-/// Seconds of a day, all of which have as many in the time that clocks count.
-const DAY_SECONDS: u64 = 24 * 60 * 60;
 
 /// The local policy: the path from the settings in force, and the policy as it was last read.
 #[derive(Clone, Debug)]
@@ -81,18 +76,10 @@ impl AskedFor {
     }
 }
 
-/// What a run depends on besides what is stored.
-#[derive(Clone, Debug, Eq, PartialEq)]
-struct AdmissionInputs {
-    day: Date,
-    policy: Policy,
-}
-
 /// Runs admission whenever it may have changed, until told to stop.
 pub(super) async fn follow(
     (store_view, storage, net, asked_for): (StoreView, StorageHandle, NetworkHandle, AskedFor),
     mut policy: PolicyFile,
-    clock: Clock,
     stop: CancellationToken,
 ) {
     let (mut due, mut settings, mut asked) = (
@@ -100,10 +87,7 @@ pub(super) async fn follow(
         policy.settings.subscribe(),
         asked_for.0.subscribe(),
     );
-    let mut before = Some(AdmissionInputs {
-        day: clock.today(),
-        policy: policy.read.clone(),
-    });
+    let mut before = Some(policy.read.clone());
     if tell(&net, &store_view.membership(), &asked_for)
         .await
         .is_err()
@@ -127,7 +111,7 @@ pub(super) async fn follow(
                 }
                 continue;
             }
-            () = tokio::time::sleep(until_next_look(clock.now().as_seconds())) => false,
+            () = tokio::time::sleep(LOOK_EVERY) => false,
         };
         if is_told {
             tokio::select! {
@@ -136,14 +120,11 @@ pub(super) async fn follow(
             }
             due.mark_unchanged();
         }
-        let now = AdmissionInputs {
-            day: clock.today(),
-            policy: policy.reread(),
-        };
+        let now = policy.reread();
         if !is_told && before.as_ref() == Some(&now) {
             continue;
         }
-        match storage.admit(now.policy.clone()).await {
+        match storage.admit(now.clone()).await {
             Ok(membership) if tell(&net, &membership, &asked_for).await.is_err() => return,
             Ok(_) => before = Some(now),
             Err(failure) => {
@@ -152,11 +133,6 @@ pub(super) async fn follow(
             }
         }
     }
-}
-
-/// Returns how long to wait where nothing is told: until midnight (UTC) at most.
-fn until_next_look(now_seconds: u64) -> Duration {
-    LOOK_EVERY.min(Duration::from_secs(DAY_SECONDS - now_seconds % DAY_SECONDS))
 }
 
 async fn tell(
@@ -177,17 +153,6 @@ async fn tell(
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_new_day_is_not_slept_through() {
-        assert_eq!(until_next_look(0), LOOK_EVERY);
-        assert_eq!(
-            until_next_look(DAY_SECONDS - 5),
-            Duration::from_secs(5),
-            "five seconds before midnight"
-        );
-        assert_eq!(until_next_look(20_000 * DAY_SECONDS + 1), LOOK_EVERY);
-    }
 
     #[test]
     fn people_ask_for_a_few_at_a_time() {

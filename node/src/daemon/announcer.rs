@@ -13,10 +13,10 @@ use tokio::sync::mpsc;
 use tokio::time::sleep_until;
 use tokio_util::sync::CancellationToken;
 
-use crate::assets::Copies;
 use crate::authoring::Announce;
+use crate::derived::copies;
 use crate::network::address_book::AddressBook;
-use crate::storage::Signed;
+use crate::storage::{Signed, StoreView};
 
 /// Heads signed and not announced yet at most; each takes a disk write to make.
 const HEADS_MAX: usize = 64;
@@ -36,7 +36,7 @@ pub(super) struct Announcer {
     holders: Arc<Mutex<Holders>>,
     book: AddressBook,
     network: NetworkHandle,
-    copies: Copies,
+    store_view: StoreView,
 }
 
 #[derive(Debug)]
@@ -58,7 +58,7 @@ impl Announcer {
     pub(super) fn new(
         network: NetworkHandle,
         book: AddressBook,
-        copies: Copies,
+        store_view: StoreView,
         stop: CancellationToken,
     ) -> (Self, impl Future<Output = ()>) {
         let (heads, steps) = mpsc::channel(HEADS_MAX);
@@ -70,7 +70,7 @@ impl Announcer {
                 holders,
                 book,
                 network,
-                copies,
+                store_view,
             },
             work,
         )
@@ -121,7 +121,10 @@ impl Announce for Announcer {
     }
 
     fn files_held_by(&self, manifest: &Digest) -> u64 {
-        self.copies.count(manifest)
+        let own = self.store_view.membership().own;
+        let audit = copies::read(&self.store_view.reader, &own).remove(manifest);
+        let holders = audit.into_iter().flat_map(|audit| audit.holders);
+        holders.filter(|id| *id != own).count() as u64
     }
 
     async fn is_connected(&self) -> bool {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::fs::File;
 use std::ops::Deref;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -13,13 +13,14 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::Part;
 use kreisnetz_api::{
     AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, Answer, CatalogueRequest,
-    DialRequest, EventsData, EventsRequest, ExportRequest, FetchData, FetchProgress, FetchRequest,
-    ImportData, ImportEnd, ImportRequest, InboxData, InboxRequest, Moment, PeerItem, PeersData,
-    PeersRequest, PubliccodeRequest, PublishData, PublishRequest, Publisher, ReachData,
-    ReadRequest, Source, TrafficStatus, TrustData, TrustRequest, VouchData, VouchRequest,
-    WithdrawRequest,
+    CharterData, CharterOperation, DialRequest, EventsData, EventsRequest, ExportRequest,
+    FetchData, FetchProgress, FetchRequest, ImportData, ImportEnd, ImportRequest, InboxData,
+    InboxRequest, Moment, PeerItem, PeersData, PeersRequest, PubliccodeRequest, PublishData,
+    PublishRequest, Publisher, ReachData, ReadRequest, Source, TrafficStatus, TrustData,
+    TrustRequest, VouchData, VouchRequest, WithdrawRequest,
 };
-use kreisnetz_catalog::{Head, NetworkFile, Position, Rank};
+use kreisnetz_catalog::admission::Register;
+use kreisnetz_catalog::{Head, Position, Rank};
 use kreisnetz_entries::ThisNode;
 use kreisnetz_identity::{Digest, PublisherId, Timestamp, Verified};
 use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped};
@@ -32,12 +33,13 @@ use super::admission::AskedFor;
 use super::announcer::Announcer;
 use super::parts::Parts;
 use super::settings::{InForce, Settings};
-use super::{Stored, dial_back, network_memory, peers};
-use crate::assets::{AssetFiles, Assets, Chosen, NamedAsset, OwnFiles};
+use super::{Stored, dial_back, network_memory, peers, take_over};
+use crate::assets::{Assets, Chosen, NamedAsset, OwnFiles};
 use crate::authoring::Authoring;
 use crate::authoring::drafts::{DraftsFolder, Intake};
 use crate::bundle::chunks::ChunkReader;
 use crate::bundle::{Export, Importing};
+use crate::home::charter_file::Update;
 use crate::home::{Home, Room};
 use crate::network::address_book::AddressBook;
 use crate::network::policy;
@@ -46,7 +48,7 @@ use crate::query::{
     QuerySettings, QueryView, Question, READ_MEMORY, Rdf, RunningNode, SignedBytes, SoftwareItem,
 };
 use crate::service::{Reading, Service};
-use crate::storage::{Import, Imported, OpenFiles, StorageHandle, StoreView};
+use crate::storage::{Import, Imported, StorageHandle, StoreView};
 use crate::system::clock::{Clock, moment_of};
 
 /// Questions that read at the same time at most; each has a thread while it does.
@@ -84,7 +86,6 @@ pub(super) struct NodeState {
     settings: InForce,
     home: Home,
     room: Room,
-    network: Arc<NetworkFile>,
     store_view: StoreView,
     authoring: Authoring<Announcer>,
     assets: Assets,
@@ -98,7 +99,6 @@ pub(super) struct NodeState {
     imports: Arc<Semaphore>,
     storage: StorageHandle,
     parts: Parts,
-    files: OpenFiles,
     asked_for: AskedFor,
 }
 
@@ -110,7 +110,7 @@ impl Node {
     ) -> Result<T, Failure> {
         let node = self.clone();
         let config = &self.settings().loaded.config;
-        let home = HomeView::new(&self.home, Arc::clone(&self.network), config);
+        let home = HomeView::new(&self.home, config);
         self.read(move |catalogs| {
             read(&Context {
                 catalogs,
@@ -124,7 +124,6 @@ impl Node {
     pub(super) fn new(
         settings: InForce,
         home: Home,
-        network: NetworkFile,
         stored: &Stored,
         (net, announcer, assets, book, this_node): (
             NetworkHandle,
@@ -147,13 +146,12 @@ impl Node {
         )
         .with_files(OwnFiles::new(Arc::clone(assets.store())))
         .with_node(this_node);
-        let (storage, files) = (stored.handle.clone(), OpenFiles::at([home.store()]));
+        let storage = stored.handle.clone();
         let started = Instant::now();
         Self(Arc::new(NodeState {
             settings,
             home,
             room,
-            network: Arc::new(network),
             store_view,
             authoring,
             assets,
@@ -167,7 +165,6 @@ impl Node {
             imports: Arc::new(Semaphore::new(IMPORTS_MAX)),
             storage,
             parts,
-            files,
             asked_for: AskedFor::default(),
         }))
     }
@@ -319,6 +316,7 @@ impl NodeState {
                 .as_secs(),
             unreached: status.unreached.iter().map(peers::unreached).collect(),
             proxy: status.proxy.clone(),
+            left_out: status.left_out,
             held_by: Some(self.authoring.holders() as u64),
             reconciled_at: status.reconciled_at,
             clock: status.clock,
@@ -331,6 +329,7 @@ impl NodeState {
             },
             failed,
             lost_files: self.lost_files(),
+            is_erasure_overdue: self.store_view.is_erasure_overdue(),
             space: self.room.space(),
             changed_settings: settings.loaded.reload().ok().map(|read| ChangedSettings {
                 to_reload: read.changed,
@@ -340,19 +339,17 @@ impl NodeState {
     }
 
     fn lost_files(&self) -> Vec<String> {
-        let network = self
-            .home
-            .resolve(&self.settings().loaded.config.node.network_file);
         let needed = [
             self.home.signing_key_in_use(),
             self.home.transport_key(),
-            network,
+            self.home.charter(),
             self.home.blobs(),
         ];
         let lost = self
+            .store_view
             .files
             .lost()
-            .map(Path::to_path_buf)
+            .into_iter()
             .chain(needed.into_iter().filter(|path| !path.exists()));
         lost.map(|path| path.display().to_string()).collect()
     }
@@ -384,10 +381,6 @@ impl RunningNode for NodeState {
 
     fn files(&self, asset: NamedAsset) -> Result<Vec<kreisnetz_api::File>, Failure> {
         Handle::current().block_on(self.assets.known_files(asset))
-    }
-
-    fn holders(&self, files: &AssetFiles) -> u64 {
-        self.assets.holder_count(files)
     }
 }
 
@@ -499,7 +492,18 @@ impl Service for Node {
     }
 
     async fn publish(&self, request: PublishRequest) -> Answered<PublishData> {
-        self.authoring.publish(request).await
+        let Some(from) = request.from.clone() else {
+            return self.authoring.publish(request).await;
+        };
+        let (mut answer, entries) = self.authoring.take_over(from, request).await?;
+        if !answer.data.dry_run {
+            let drafts = self
+                .home
+                .resolve(&self.settings().loaded.config.node.drafts);
+            let warnings = take_over::complete(entries, &self.assets, &self.store_view, drafts);
+            answer.warnings.extend(warnings.await);
+        }
+        Ok(answer)
     }
 
     async fn withdraw(&self, request: WithdrawRequest) -> Answered<PublishData> {
@@ -508,6 +512,16 @@ impl Service for Node {
 
     async fn acknowledge(&self, request: AcknowledgeRequest) -> Answered<AcknowledgeData> {
         self.authoring.acknowledge(request).await
+    }
+
+    async fn charter(&self, operation: CharterOperation) -> Answered<CharterData> {
+        let (answer, update) = self
+            .read(move |catalogs| catalogs.charter(&operation))
+            .await?;
+        if let Some(update) = update {
+            self.storage.update_charter(update).await?;
+        }
+        Ok(answer)
     }
 
     async fn adopt(&self, request: AdoptRequest) -> Answered<AdoptData> {
@@ -563,13 +577,19 @@ impl Service for Node {
             return Err(Failure::new(ErrorCode::Usage).detail("vouch_self"));
         }
         let path = self.policy_file();
+        let (file, view, today) = (path.clone(), self.store_view.clone(), self.clock.today());
+        let lapsing = tokio::task::spawn_blocking(move || {
+            let (policy, _) = policy::plan(&file, id, decision, today)?;
+            let change = |register: &mut Register| register.set_policy(policy);
+            Ok::<_, Failure>(view.membership().lapsing(&view.derived(), change))
+        });
+        let mut lapsing = lapsing.await.map_err(Failure::internal)??;
+        lapsing.retain(|other| other.id != before.data.publisher.id);
         if !request.dry_run {
-            let written = path.clone();
-            let today = self.clock.today();
             let storage = self.storage.clone();
             // A client that disconnects cancels this future; a written policy must still apply.
             let applying = tokio::spawn(async move {
-                let decide = move || policy::decide(&written, id, decision, today);
+                let decide = move || policy::decide(&path, id, decision, today);
                 let policy = tokio::task::spawn_blocking(decide).await;
                 storage.admit(policy.map_err(Failure::internal)??).await
             });
@@ -585,6 +605,7 @@ impl Service for Node {
         }
         answer.data.dry_run = request.dry_run;
         answer.data.decided = request.rule;
+        answer.data.lapsing = lapsing;
         answer.data.undo = policy::undo(&before.data, decision);
         Ok(answer)
     }
@@ -695,6 +716,14 @@ impl Service for Node {
         // The thread goes on to the end of what it has, also when nobody waits for the answer any
         // more.
         let data = tokio::task::spawn_blocking(move || {
+            let bundle = Importing::open(&store_view.reader, bundle)?;
+            // The charter comes first, because it decides whose catalogs are taken.
+            let has_new_charter = match bundle.charter().filter(|_| !request.check) {
+                Some(chain) => {
+                    runtime.block_on(storage.update_charter(Update::Extend(chain.into())))?
+                }
+                None => false,
+            };
             let (derived, membership) = (store_view.derived(), store_view.membership());
             let mut deliver = |parts| runtime.block_on(deliver(&storage, &net, parts));
             let importing = Importing::new(
@@ -705,10 +734,15 @@ impl Service for Node {
             let data = importing.run(bundle)?;
             runtime.block_on(storage.settled())?;
             drop(place);
-            Ok::<_, Failure>(data)
+            Ok::<_, Failure>((data, has_new_charter))
         });
-        let data = data.await.map_err(Failure::internal)??;
-        Ok(import_answer(data, moment_of(now)))
+        let (data, has_new_charter) = data.await.map_err(Failure::internal)??;
+        let answer = import_answer(data, moment_of(now));
+        Ok(if has_new_charter {
+            answer.warn("bundle_charter", None)
+        } else {
+            answer
+        })
     }
 
     async fn stop(&self) -> Result<(), Failure> {

@@ -11,7 +11,6 @@ use tokio_util::sync::CancellationToken;
 use super::log::LogControl;
 use super::notify::Notifier;
 use crate::config::{Loaded, Reloaded};
-use crate::storage::StoreView;
 
 /// The settings at one moment.
 #[derive(Clone, Debug)]
@@ -32,7 +31,7 @@ pub(super) fn begin(loaded: Loaded) -> InForce {
 pub(super) async fn follow(
     settings: InForce,
     asked: Arc<Notify>,
-    (log, net, store_view, notifier): (LogControl, NetworkHandle, StoreView, Notifier),
+    (log, net, notifier): (LogControl, NetworkHandle, Notifier),
     stop: CancellationToken,
 ) {
     loop {
@@ -52,9 +51,6 @@ pub(super) async fn follow(
                 changed,
                 waiting,
             }) => {
-                store_view
-                    .index()
-                    .set_stale_after(loaded.config.search.stale_after.duration());
                 let every = loaded.config.replication.reconcile_every.duration();
                 if net.reconcile_every(every).await.is_err() {
                     return;

@@ -8,7 +8,7 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::{Conflict, Delta, Head, Since, VerifiedWitness};
+use kreisnetz_catalog::{Chain, Conflict, Delta, Head, Since, VerifiedWitness};
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_net::exchange::FrameSink;
 use kreisnetz_net::frames::FrameError;
@@ -20,6 +20,7 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
 
+use crate::home::charter_file::Update;
 use crate::storage::{StorageHandle, StorageStopped, StoreView, Writes};
 
 /// Frames read ahead of a slow peer at most.
@@ -101,6 +102,9 @@ async fn hand_over(
             StoreJob::Catalog { delta, reply } => {
                 storing.spawn(keep_catalog(storage.clone(), delta, reply));
             }
+            StoreJob::Charter { chain } => {
+                storing.spawn(keep_charter(storage.clone(), chain));
+            }
             StoreJob::Conflict { conflict } => {
                 storing.spawn(keep_conflict(storage.clone(), conflict));
             }
@@ -149,6 +153,13 @@ async fn keep_catalog(
 async fn keep_conflict(storage: StorageHandle, conflict: Box<Conflict>) -> Option<Arc<Identity>> {
     if let Err(failure) = storage.put_conflict(conflict).await {
         tracing::warn!(event = "conflict_not_stored", %failure, "a conflict was not stored");
+    }
+    None
+}
+
+async fn keep_charter(storage: StorageHandle, chain: Arc<Chain>) -> Option<Arc<Identity>> {
+    if let Err(failure) = storage.update_charter(Update::Extend(chain)).await {
+        tracing::warn!(event = "charter_not_stored", %failure, "a new charter was not stored, so the previous one stays in force");
     }
     None
 }
@@ -250,10 +261,13 @@ impl Serving {
         }
     }
 
-    /// Reads a delta for a batch. One that cannot be read is asked for on its own, and reported then.
+    /// Reads a delta for a batch. One that has a blocked entry or cannot be read is asked for on its own.
     fn read_small(&self, publisher: &PublisherId, since: Since) -> Option<SmallDelta> {
         let identity = self.identity(publisher)?;
         let mut delta = self.store_view.reader.delta_of(&identity, since).ok()??;
+        if !delta.is_complete() {
+            return None;
+        }
         let (head, leaves) = (delta.head().clone(), delta.leaves().to_vec());
         SmallDelta::collect(&head, since, &leaves, BATCH_CATALOG_BYTES_MAX, |_| {
             delta.next()?.ok()

@@ -10,7 +10,7 @@ use jiff::civil::Date;
 use kreisnetz_catalog::Position;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_identity::{Digest, PublisherId, Timestamp};
+use kreisnetz_identity::{Ags, Digest, PublisherId, Timestamp};
 
 use super::Effort;
 use crate::system::clock::day_of;
@@ -33,6 +33,11 @@ pub struct Adoption {
     /// The day of that change, as the entry states it. Orders entries with equal `rev`, as after a
     /// recovery.
     pub modified: Option<Date>,
+    /// The entry that the reference names. The ledger files the adoption under the entry that the
+    /// reference resolves to, which differs after a merger or a new identity.
+    pub named: Subject,
+    /// The AGS that the reference claims.
+    pub named_ags: Option<Ags>,
     /// Number of the provider's head whose entry was adopted.
     pub about_seq: u64,
     /// Bytes of the entry that was adopted.
@@ -81,6 +86,8 @@ impl Adoption {
             slug: entry.slug().clone(),
             rev,
             modified: entry.modified(),
+            named: (about.publisher(), about.slug().clone()),
+            named_ags: about.ags(),
             about_seq: about.seq(),
             about_digest: about.digest(),
             version: view.version().map(str::to_owned),
@@ -157,6 +164,13 @@ impl Ledger {
         Some(subject)
     }
 
+    /// All adoptions, each with the entry that it is filed under.
+    pub(super) fn all(&self) -> impl Iterator<Item = (&Subject, &Adoption)> {
+        self.by_subject.iter().flat_map(|(subject, adoptions)| {
+            adoptions.iter().map(move |adoption| (subject, adoption))
+        })
+    }
+
     /// Returns the adoptions of an entry, one a publisher: of several the one that changed last.
     #[must_use]
     pub fn of(&self, subject: &Subject) -> Vec<&Adoption> {
@@ -226,6 +240,8 @@ mod tests {
             rev,
             modified: None,
             version: None,
+            named: kuubu(),
+            named_ags: None,
             about_seq: 1,
             about_digest: Digest::default(),
             stage: stage.to_owned(),

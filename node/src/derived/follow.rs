@@ -2,20 +2,20 @@
 //! before anybody learns of that change.
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::{Leaf, parse_head};
 use kreisnetz_entries::Vouch;
-use kreisnetz_entries::entry::{Conformance, Entry};
+use kreisnetz_entries::entry::{Entry, Reading};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::schema::Known;
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_store::Reader;
 use memchr::memmem::Finder;
 
 use super::known_publisher::ISSUED_MAX;
+use super::succession::Lineage;
 use super::{Adoption, Derived, Judgement, KnownPublisher, Postdated, Repository, Subject};
 use crate::home::store::read_failure;
 
@@ -89,6 +89,7 @@ fn says_something(kind: &str) -> bool {
 pub(crate) fn is_derived_from(subject: &Subject, kind: Option<&str>, derived: &Derived) -> bool {
     let said = derived.ledger.knows(subject) || derived.judgements.by_entry(subject).is_some();
     let said = said || derived.vouches.by_entry(subject).is_some();
+    let said = said || derived.succession.predecessors(&subject.0).next().is_some();
     kind.is_none_or(says_something) || subject.1.as_str() == Kind::County.name() || said
 }
 
@@ -105,22 +106,25 @@ pub(crate) fn follow_ledger(
     let found = conforming(&known, subject, reader)?;
     if subject.1.as_str() == Kind::County.name() {
         let county = found.as_ref().and_then(|(_, entry)| entry.county());
-        let former = county
-            .as_ref()
-            .map(|county| county.predecessors().collect::<BTreeSet<_>>());
-        derived
-            .predecessors
-            .insert(subject.0, former.unwrap_or_default());
+        let lineage = county.as_ref().map(Lineage::of).unwrap_or_default();
+        if derived.succession.set_lineage(subject.0, lineage) {
+            for leaf in reader.leaves(&subject.0).map_err(read_failure)? {
+                follow_continues(&known, &(subject.0, leaf.slug().clone()), derived, reader)?;
+            }
+        }
+        let confirmed_on = county.and_then(|county| county.confirmed_on());
         let rural_type =
             county.and_then(|county| county.rural_type().map(|(_, code)| code.to_owned()));
-        derived
-            .publishers
-            .entry(subject.0)
-            .and_modify(|known| known.rural_type = rural_type);
+        derived.publishers.entry(subject.0).and_modify(|known| {
+            (known.rural_type, known.confirmed_on) = (rural_type, confirmed_on)
+        });
     }
-    let vouch = found
-        .as_ref()
-        .and_then(|(_, entry)| Vouch::of(&known.writer(), entry).ok());
+    follow_continues(&known, subject, derived, reader)?;
+    // Admission does not depend on conformance, which differs between versions of the program.
+    let vouch = match &found {
+        Some((leaf, _)) if leaf.kind() != Kind::Vouch.name() => None,
+        _ => live(subject, reader)?.and_then(|(_, entry)| Vouch::of(&entry)),
+    };
     derived.vouches.set(subject, vouch);
     let said = found
         .as_ref()
@@ -138,7 +142,24 @@ pub(crate) fn follow_ledger(
     Ok(changed)
 }
 
-/// Notes the repository that an entry names. Returns the mirrors whose place it may have taken
+/// Records the `continues` of an entry. It has no effect unless its publisher names a predecessor,
+/// so the entries of all others are not read.
+fn follow_continues(
+    known: &KnownPublisher,
+    subject: &Subject,
+    derived: &mut Derived,
+    reader: &Reader,
+) -> Result<(), Failure> {
+    let entry = match derived.succession.predecessors(&subject.0).next() {
+        Some(_) => conforming(known, subject, reader)?,
+        None => None,
+    };
+    let named = entry.and_then(|(_, entry)| entry.continues());
+    derived.succession.set_continues(subject, named);
+    Ok(())
+}
+
+/// Notes the repository that an entry names, and whether the entry is left out. Returns the mirrors whose place it may have taken
 /// until now. Entries that are not `at_hand` are read from the store.
 ///
 /// The rules of its kind are checked only once it meets a mirror, which few assets do.
@@ -152,16 +173,22 @@ pub(crate) fn follow_repository(
     static KEY: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("repository"));
 
     let released = derived.mirrors_of(subject).collect();
-    let asset = leaf.filter(|leaf| leaf.kind() == Kind::Asset.name());
-    let bytes = match asset.and_then(Leaf::entry) {
+    let is_of = |kind: Kind| leaf.is_some_and(|leaf| leaf.kind() == kind.name());
+    let bytes = match leaf.and_then(Leaf::entry) {
         Some((digest, _)) => match at_hand.get(&digest) {
             Some(bytes) => Some(Cow::from(bytes)),
             None => reader.entry(&digest).map_err(read_failure)?.map(Cow::from),
         },
         None => None,
     };
+    // Admission reads a vouch of any version, so none is left out.
+    if !is_of(Kind::Vouch) && bytes.as_deref().is_some_and(needs_upgrade) {
+        derived.left_out.insert(subject.clone());
+    } else {
+        derived.left_out.remove(subject);
+    }
     // Only software names a repository, and parsing an entry takes longer than storing it.
-    let bytes = bytes.filter(|bytes| KEY.find(bytes).is_some());
+    let bytes = bytes.filter(|bytes| is_of(Kind::Asset) && KEY.find(bytes).is_some());
     let (mirrored, original) = match bytes.and_then(|bytes| Entry::parse(&bytes).ok()) {
         Some(entry) if entry.mirror().is_some() => (Repository::of(&entry), None),
         Some(entry) => (None, Repository::of(&entry)),
@@ -172,15 +199,24 @@ pub(crate) fn follow_repository(
     Ok(released)
 }
 
-/// Returns an entry that is live and keeps the rules of its kind.
+/// Parses only the rare entries that mention `crit` or do not begin with `v: 1`.
+fn needs_upgrade(bytes: &[u8]) -> bool {
+    static CRIT: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(b"\x64crit"));
+
+    let is_plain = matches!(bytes, [_, 0x61, b'v', 1, ..]) && CRIT.find(bytes).is_none();
+    !is_plain && Entry::parse(bytes).is_ok_and(|entry| entry.needs_upgrade())
+}
+
+/// Returns the readable part of a live entry, unless readers leave the entry out.
 pub(crate) fn conforming(
     known: &KnownPublisher,
     subject: &Subject,
     reader: &Reader,
 ) -> Result<Option<(Leaf, Entry)>, Failure> {
     let writer = known.writer();
-    Ok(live(subject, reader)?.filter(|(_, entry)| {
-        entry.conformance_given(Known::default().with_author(&writer)) == Conformance::Conforming
+    Ok(live(subject, reader)?.and_then(|(leaf, entry)| {
+        let Reading { entry, status } = entry.read(&writer);
+        status.is_readable().then_some((leaf, entry))
     }))
 }
 

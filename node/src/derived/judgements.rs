@@ -54,9 +54,9 @@ pub struct Judgement {
     pub audience: Option<String>,
     /// Who commissioned an evaluation.
     pub client: Option<Client>,
-    /// The entries it speaks of; for a reply, what it replies to.
+    /// The entries that `pins` resolve to.
     pub about: Vec<Subject>,
-    /// The same, each pinned to the version it speaks of.
+    /// The entries it speaks of, in the version it speaks of; for a reply, what it replies to.
     pub pins: Vec<EntryRef>,
     /// Whether it is a reply.
     pub is_reply: bool,
@@ -184,6 +184,10 @@ impl Judgements {
     #[must_use]
     pub fn by_entry(&self, entry: &Subject) -> Option<&Judgement> {
         self.by_entry.get(entry)
+    }
+
+    pub(super) fn all(&self) -> impl Iterator<Item = &Judgement> {
+        self.by_entry.values()
     }
 
     /// Returns what a publisher says of others.

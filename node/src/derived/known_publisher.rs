@@ -3,17 +3,20 @@
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
+use jiff::civil::Date;
 use jiff::tz::TimeZone;
+use kreisnetz_api::DISPUTED_INFIX;
 use kreisnetz_catalog::{Conflict, FrontierItem, Head};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::entry::{Entry, Writer};
-use kreisnetz_entries::{confusable, text};
-use kreisnetz_identity::{Class, FIRST_EPOCH, Identity, Timestamp, Verified};
+use kreisnetz_entries::naming::{Claim, short_id};
+use kreisnetz_entries::text;
+use kreisnetz_identity::{Ags, Class, FIRST_EPOCH, Identity, Timestamp, Verified};
 
-use super::own_slug::own_slug;
 use super::{Postdated, Received};
+use crate::system::clock::day_of;
 
 /// Age of its newest head from which a publisher is silent.
 pub const SILENT_AFTER_SECONDS: u64 = 30 * 24 * 60 * 60;
@@ -43,13 +46,15 @@ pub struct KnownPublisher {
     /// When its heads came, since this node started.
     pub received: Arc<Received>,
     pub(crate) postdated: Option<Postdated>,
-    /// Made once, because that compares its name with those of all counties.
-    pub(super) own_slug: Arc<OnceLock<String>>,
+    /// Whether it is a member and another member has the same AGS.
+    pub is_disputed: bool,
     /// Two heads with one number, of the epoch of `head`.
     pub conflict: Option<Arc<Conflict>>,
     /// The type of rural area that its own entry states: others look for what was made in counties
     /// like theirs.
     pub rural_type: Option<String>,
+    /// The day on which it last confirmed its entries, as its `county` entry states.
+    pub confirmed_on: Option<Date>,
 }
 
 impl KnownPublisher {
@@ -62,9 +67,10 @@ impl KnownPublisher {
             issued: Arc::default(),
             received: Arc::default(),
             postdated: None,
-            own_slug: Arc::default(),
+            is_disputed: false,
             conflict: None,
             rural_type: None,
+            confirmed_on: None,
         }
     }
 
@@ -112,11 +118,17 @@ impl KnownPublisher {
         })
     }
 
-    /// Whether its newest head is older than [`SILENT_AFTER_SECONDS`].
+    /// Returns the date of its newest head if that is older than [`SILENT_AFTER_SECONDS`].
+    #[must_use]
+    pub fn silent_since(&self, now: Timestamp) -> Option<Timestamp> {
+        self.last_signed()
+            .filter(|signed| now.since(*signed) > SILENT_AFTER_SECONDS)
+    }
+
+    /// Whether it has signed no head for [`SILENT_AFTER_SECONDS`].
     #[must_use]
     pub fn is_silent(&self, now: Timestamp) -> bool {
-        self.last_signed()
-            .is_some_and(|signed| now.since(signed) > SILENT_AFTER_SECONDS)
+        self.silent_since(now).is_some()
     }
 
     /// Returns the county of the official list that it claims to be or to lie in.
@@ -125,32 +137,67 @@ impl KnownPublisher {
         self.identity.ags().and_then(county::by_ags)
     }
 
-    /// Returns what people type: the slug of the official list, else one made of its own name.
+    /// Returns what its inception claims.
+    #[must_use]
+    pub fn claim(&self) -> Claim<'_> {
+        Claim::of(&self.identity)
+    }
+
+    /// Returns the slug for references that people read and type. In a dispute it is marked, because
+    /// some lists show nothing else: `uelzen-umstritten-3e579776`.
     #[must_use]
     pub fn slug(&self) -> String {
-        match (self.identity.class(), self.county()) {
-            (Class::County, Some(county)) => county.slug().to_owned(),
-            _ => self
-                .own_slug
-                .get_or_init(|| {
-                    own_slug(
-                        self.identity.name(),
-                        self.identity.ags(),
-                        &self.identity.publisher(),
-                    )
-                })
-                .clone(),
+        if self.is_disputed {
+            self.disputed_slug()
+        } else {
+            self.stable_slug()
         }
     }
 
-    /// Returns the name of the official list, else its own, which is text of others; what is not
-    /// Latin script in it is spelled out.
+    /// Returns the slug that a dispute does not change, for the index, file names and signed text.
+    #[must_use]
+    pub fn stable_slug(&self) -> String {
+        self.claim().slug(&self.identity.publisher())
+    }
+
+    /// Returns the slug that tells identities of one AGS apart: `uelzen-3e579776`.
+    #[must_use]
+    pub fn slug_with_id(&self) -> String {
+        let id = short_id(&self.identity.publisher());
+        format!("{}-{id}", self.stable_slug())
+    }
+
+    /// Whether `slug` is one of the forms that end with the id. They are accepted at any time.
+    #[must_use]
+    pub fn has_exact_slug(&self, slug: &str) -> bool {
+        slug == self.slug_with_id() || slug == self.disputed_slug()
+    }
+
+    fn disputed_slug(&self) -> String {
+        let id = short_id(&self.identity.publisher());
+        format!("{}{DISPUTED_INFIX}{id}", self.stable_slug())
+    }
+
+    /// Returns the name to display. See [`Claim::name`].
     #[must_use]
     pub fn name(&self) -> Cow<'_, str> {
-        match (self.identity.class(), self.county()) {
-            (Class::County, Some(county)) => county.name().into(),
-            _ => confusable::spelled_out(self.identity.name()).into(),
+        self.marked(self.claim().name()).into()
+    }
+
+    /// Returns the name with a county's designation. See [`Claim::full_name`].
+    #[must_use]
+    pub fn full_name(&self) -> String {
+        self.marked(self.claim().full_name())
+    }
+
+    /// Adds the mark of a dispute. It is part of the name so that no output can omit it, and
+    /// bilingual because names are not translated.
+    fn marked(&self, name: String) -> String {
+        if !self.is_disputed {
+            return name;
         }
+        let id = short_id(&self.identity.publisher());
+        format!("{name} [umstritten/disputed {id}]")
     }
 
     /// Says whether a name that somebody wrote means it: its slug, its own name or the official
@@ -162,22 +209,15 @@ impl KnownPublisher {
             .split_once('-')
             .filter(|(office, _)| OFFICES.contains(office))
             .map(|(_, county)| county);
-        let official = self
-            .county()
-            .filter(|_| self.identity.class() == Class::County)
-            .map(County::full_name);
-        let (slug, name) = (self.slug(), self.name());
+        let claim = self.claim();
         let names = [
-            Some(self.identity.name()),
-            Some(&*name),
-            official.as_deref(),
+            claim.name.to_owned(),
+            claim.name(),
+            claim.full_name(),
+            self.stable_slug(),
         ];
-        wanted == slug
-            || bare == Some(slug.as_str())
-            || names
-                .into_iter()
-                .flatten()
-                .any(|own| text::slug_of(own) == wanted)
+        (names.iter().map(|name| text::slug_of(name)))
+            .any(|own| own == wanted || bare == Some(own.as_str()))
     }
 
     /// Returns when an entry last changed: when the head of its `rev` was issued, else the day that
@@ -201,6 +241,22 @@ impl KnownPublisher {
             .map(|claimed| self.corrected(rev, claimed))
             .or_else(|| self.last_signed())
             .unwrap_or_default()
+    }
+
+    /// The day of its last confirmation, unless that lies after its newest head.
+    #[must_use]
+    pub fn last_confirmed(&self) -> Option<Date> {
+        let limit = day_of(self.last_signed()?);
+        self.confirmed_on.filter(|day| *day <= limit)
+    }
+
+    /// Whether its vouch for `other` can count: only counties vouch, and a municipality needs its
+    /// own county.
+    #[must_use]
+    pub fn may_vouch_for(&self, other: &Self) -> bool {
+        let municipality = other.identity.ags().filter(Ags::is_municipality);
+        self.identity.class() == Class::County
+            && municipality.is_none_or(|ags| Some(ags.county()) == self.identity.ags())
     }
 
     /// Returns who it is for the rules of entries.

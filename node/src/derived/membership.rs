@@ -1,74 +1,87 @@
 //! Who belongs to the network, as this node sees it.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
-use kreisnetz_api::failure::ErrorCode;
+use kreisnetz_api::Publisher;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::admission::Register;
-use kreisnetz_catalog::{Admission, Membership, NetworkFile};
+use kreisnetz_catalog::{Admission, Chain, Membership};
 use kreisnetz_identity::{Class, PublisherId};
 
 use super::KnownPublisher;
 
-/// Who belongs to the network in this node's view, and which publisher is the node's own.
+/// The result of admission on this node, with its input.
 #[derive(Clone, Debug)]
 pub struct MembershipView {
     /// The node's own publisher.
     pub own: PublisherId,
+    /// The charter in force.
+    pub charter: Arc<Chain>,
     /// Who belongs to the network.
     pub admission: Admission,
-    /// What admission was computed from.
+    /// The input of `admission`.
     pub register: Arc<Register>,
+    sole_supports: OnceLock<Vec<PublisherId>>,
 }
 
 impl MembershipView {
-    /// Returns how a node sees publishers that knows nothing but the network file.
+    /// Runs admission on a register that was made for `charter`.
     #[must_use]
-    pub fn founded(own: PublisherId, network: &NetworkFile) -> Self {
+    pub fn new(own: PublisherId, charter: Arc<Chain>, register: Arc<Register>) -> Self {
         Self {
             own,
-            admission: Admission::of(network),
-            register: Arc::new(Register::new(network)),
+            charter,
+            admission: register.admit(),
+            register,
+            sole_supports: OnceLock::new(),
         }
     }
 
-    /// Returns how somebody sees publishers who knows of no network but itself.
+    /// Returns the view of a node that knows nothing but the charter.
     #[must_use]
-    pub fn alone(own: PublisherId) -> Self {
-        Self {
-            own,
-            admission: Admission::default(),
-            register: Arc::default(),
-        }
+    pub fn founded(own: PublisherId, charter: Arc<Chain>) -> Self {
+        let register = Arc::new(Register::new(&charter));
+        Self::new(own, charter, register)
     }
 
-    /// Says whether the catalog of a publisher is searched here: those of members, and one's own.
+    /// Whether a publisher's catalog is searched here: those of members, and the own one.
     #[must_use]
     pub fn is_searched(&self, id: &PublisherId) -> bool {
         *id == self.own || self.admission.membership(id).is_member()
     }
 
-    /// Whether the local policy blocks a publisher.
+    /// Whether the charter or the local policy blocks a publisher.
     #[must_use]
     pub fn is_blocked(&self, id: &PublisherId) -> bool {
         self.admission.membership(id) == Membership::Blocked
     }
 
-    /// The error code for a publisher whose catalog is not searched here.
+    /// The error for a publisher whose catalog is not searched here; `slug` is its name.
     #[must_use]
-    pub fn refusal(&self, id: &PublisherId) -> ErrorCode {
-        if self.is_blocked(id) {
-            ErrorCode::Blocked
+    pub fn refusal(&self, id: &PublisherId, slug: &str) -> Failure {
+        let failure = if self.charter.blocked.contains(id) {
+            Failure::new(ErrorCode::Blocked).detail("charter")
+        } else if self.is_blocked(id) {
+            Failure::new(ErrorCode::Blocked).hint("policy")
         } else {
-            ErrorCode::NotAdmitted
-        }
+            Failure::new(ErrorCode::NotAdmitted)
+        };
+        failure.with("publisher", slug)
+    }
+
+    /// Returns the members whose loss alone would end the own membership. The result is cached,
+    /// because it takes many runs of admission and monitoring polls `status`.
+    pub fn sole_supports(&self) -> &[PublisherId] {
+        self.sole_supports
+            .get_or_init(|| self.register.sole_supports(&self.own))
     }
 
     /// Returns a publisher as documents show it.
     #[must_use]
-    pub fn publisher(&self, known: &KnownPublisher) -> kreisnetz_api::Publisher {
+    pub fn publisher(&self, known: &KnownPublisher) -> Publisher {
         let id = known.identity.publisher();
         let ags = known.identity.ags();
-        kreisnetz_api::Publisher {
+        Publisher {
             id: id.to_string(),
             ags: ags.map(|ags| ags.to_string()),
             slug: known.slug(),
@@ -83,10 +96,10 @@ impl MembershipView {
                 _ if id == self.own => kreisnetz_api::Admission::Own,
                 Membership::Founding => kreisnetz_api::Admission::Founding,
                 Membership::Allowed | Membership::Admitted => kreisnetz_api::Admission::Admitted,
-                Membership::Pending | Membership::Lapsed => kreisnetz_api::Admission::Pending,
-                Membership::Conflict => kreisnetz_api::Admission::Conflict,
+                Membership::Pending => kreisnetz_api::Admission::Pending,
                 Membership::Blocked => kreisnetz_api::Admission::Blocked,
             },
+            disputed: known.is_disputed,
         }
     }
 }

@@ -12,18 +12,14 @@ use super::follow::conforming;
 use super::{Derived, MembershipView, Repository, SILENT_AFTER_SECONDS, Subject};
 use crate::system::clock::day_of;
 
-/// The default of the setting `search.stale_after`.
-pub(crate) const STALE_AFTER_SECONDS: u64 = 365 * 24 * 60 * 60;
-
 /// Returns the entry that takes the place of a mirrored one; of several, the one that was issued
-/// first. An invalid one, or one that is stale by the end of today, supersedes nothing.
+/// first. An invalid one, or one whose publisher is silent by the end of today, supersedes nothing.
 pub(crate) fn superseded_by(
     mirror: &Entry,
     reader: &Reader,
     derived: &Derived,
     membership: &MembershipView,
     today: Date,
-    stale_after_seconds: u64,
 ) -> Result<Option<Subject>, Failure> {
     let Some(repository) = Repository::of(mirror) else {
         return Ok(None);
@@ -35,9 +31,7 @@ pub(crate) fn superseded_by(
             && known
                 .last_signed()
                 .is_some_and(|signed| day_of(signed.plus(SILENT_AFTER_SECONDS)) > today)
-            && let Some((leaf, entry)) = conforming(known, &subject, reader)?
-            && let updated = known.updated(leaf.rev(), Some(&entry))
-            && day_of(updated.plus(stale_after_seconds)) > today
+            && let Some((_, entry)) = conforming(known, &subject, reader)?
         {
             originals.push((entry.issued(), subject));
         }
@@ -53,19 +47,9 @@ pub(crate) fn is_retired(
     derived: &Derived,
     membership: &MembershipView,
     today: Date,
-    stale_after_seconds: u64,
 ) -> Result<bool, Failure> {
     let Some(mirror) = entry.mirror() else {
         return Ok(false);
     };
-    Ok(mirror.is_delisted()
-        || superseded_by(
-            entry,
-            reader,
-            derived,
-            membership,
-            today,
-            stale_after_seconds,
-        )?
-        .is_some())
+    Ok(mirror.is_delisted() || superseded_by(entry, reader, derived, membership, today)?.is_some())
 }

@@ -1,5 +1,7 @@
 //! Finds the publisher that a person means by a name, a slug, an official key or an id.
 
+use std::collections::BTreeSet;
+
 use kreisnetz_entries::county::{self, CountyError};
 use kreisnetz_entries::text;
 use kreisnetz_identity::{Class, PublisherId};
@@ -24,15 +26,31 @@ pub enum NamingError {
     /// Several are called so.
     #[error("several publishers are called so")]
     Ambiguous {
-        /// Their slugs, or their ids where the slugs are equal.
+        /// A name for each that [`MembershipView::resolve`] accepts.
         slugs: Vec<String>,
     },
+}
+
+impl NamingError {
+    /// Returns the error that offers each candidate under the shortest name that tells them apart.
+    pub(crate) fn among<'a>(candidates: impl Iterator<Item = &'a KnownPublisher> + Clone) -> Self {
+        let forms: [fn(&KnownPublisher) -> String; 2] =
+            [KnownPublisher::slug, KnownPublisher::slug_with_id];
+        let slugs = (forms.into_iter())
+            .map(|form| candidates.clone().map(form).collect::<BTreeSet<_>>())
+            .find(|slugs| slugs.len() == candidates.clone().count());
+        let ids = || (candidates.map(|known| known.identity.publisher().to_string())).collect();
+        Self::Ambiguous {
+            slugs: slugs.map_or_else(ids, Vec::from_iter),
+        }
+    }
 }
 
 impl MembershipView {
     /// Returns the publisher that a text means: a slug, an AGS, a name, or an id of 64 hex digits.
     ///
-    /// One that belongs to the network is preferred to one that merely claims the same county.
+    /// A member is preferred to a publisher that merely claims the same AGS. A disputed AGS is
+    /// ambiguous.
     ///
     /// # Errors
     ///
@@ -49,7 +67,10 @@ impl MembershipView {
         {
             return Ok((*id, known));
         }
-        let found = self.preferred(derived, |known| is_called(known, name));
+        let (ags, slug) = (county::official_key(name), text::slug_of(name));
+        let found = self.preferred(derived, |known| {
+            ags.is_some() && known.identity.ags() == ags || has_slug(known, &slug)
+        });
         if !found.is_empty() {
             return one_of(found);
         }
@@ -59,9 +80,7 @@ impl MembershipView {
                     known.identity.class() == Class::County
                         && known.identity.ags() == Some(county.ags())
                 };
-                let found = self.preferred(derived, |known| {
-                    claims(known) || declares(derived, known, name)
-                });
+                let found = self.preferred(derived, claims);
                 if found.is_empty() {
                     Err(NamingError::NoCatalog {
                         slug: county.slug().to_owned(),
@@ -74,7 +93,9 @@ impl MembershipView {
                 slugs: slugs.into_iter().map(str::to_owned).collect(),
             }),
             Err(CountyError::NotFound { nearest }) => {
-                let found = self.preferred(derived, |known| declares(derived, known, name));
+                let found = self.preferred(derived, |known| {
+                    declares(derived, known, name) || known.claim().is_short_name(name)
+                });
                 if found.is_empty() {
                     Err(NamingError::Unknown {
                         nearest: nearest.map(str::to_owned),
@@ -106,25 +127,23 @@ impl MembershipView {
     }
 }
 
-/// Municipalities and partners are not in the official list of counties.
-fn is_called(known: &KnownPublisher, name: &str) -> bool {
-    let own = county::official_key(name).is_some_and(|ags| known.identity.ags() == Some(ags));
-    own || known.identity.class() != Class::County && known.slug() == text::slug_of(name)
+fn has_slug(known: &KnownPublisher, slug: &str) -> bool {
+    slug.strip_prefix(&known.stable_slug())
+        .is_some_and(|rest| rest.is_empty() || known.has_exact_slug(slug))
 }
 
-/// A former key leads to the county that declares it.
+/// A key that is not in the official list leads to the county that names it as its predecessor.
 fn declares(derived: &Derived, known: &KnownPublisher, name: &str) -> bool {
-    let former = derived.predecessors.get(&known.identity.publisher());
-    county::official_key(name)
-        .is_some_and(|ags| former.is_some_and(|former| former.contains(&ags.county())))
+    let publisher = known.identity.publisher();
+    let mut former = derived.succession.predecessors(&publisher);
+    county::official_key(name).is_some_and(|ags| former.any(|former| former == ags.county()))
 }
 
 fn one_of(
     mut found: Vec<(PublisherId, &KnownPublisher)>,
 ) -> Result<(PublisherId, &KnownPublisher), NamingError> {
     if found.len() > 1 {
-        let ids = found.iter().map(|(id, _)| id.to_string()).collect();
-        return Err(NamingError::Ambiguous { slugs: ids });
+        return Err(NamingError::among(found.iter().map(|(_, known)| *known)));
     }
     found.pop().ok_or(NamingError::Unknown { nearest: None })
 }

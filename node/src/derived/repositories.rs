@@ -23,6 +23,11 @@ impl Repository {
         links::source(&url.to_lowercase()).map(|link| Self(Digest::of(link.as_bytes())))
     }
 
+    /// Returns the digest of the normalised address.
+    pub(crate) const fn digest(self) -> Digest {
+        self.0
+    }
+
     pub(crate) fn of(entry: &Entry) -> Option<Self> {
         Self::at(entry.asset()?.repository()?)
     }

@@ -4,13 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 use kreisnetz_catalog::{FrontierItem, Head};
+use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_identity::{Ags, Class, PublisherId, Verified};
+use kreisnetz_identity::{Ags, Class, PublisherId, Timestamp, Verified};
 
+use super::succession::Resolver;
 use super::{
     Adoption, AdoptionClass, Client, Judgement, Judgements, KnownPublisher, Ledger, MembershipView,
-    Repositories, Subject, Vouches,
+    Repositories, Subject, Succession, Vouches,
 };
+
+/// Running members sign weekly, so a connected node always holds a head that is younger than this.
+const IN_TOUCH_SECONDS: u64 = 9 * 24 * 60 * 60;
 
 /// Everything that is derived from the store. A change replaces the whole value, so a reader keeps
 /// a consistent one.
@@ -28,8 +33,12 @@ pub struct Derived {
     pub mirrors: Repositories,
     /// All other live assets that name a repository, faulty ones included.
     pub originals: Repositories,
-    /// Former keys that county entries declare, five digits each, by whose entry says so.
-    pub predecessors: BTreeMap<PublisherId, BTreeSet<Ags>>,
+    /// Live entries that need a newer version of the program.
+    pub left_out: BTreeSet<Subject>,
+    /// Predecessors, successors and `continues`.
+    pub succession: Succession,
+    /// The entries of members whose references resolve to a successor's entry.
+    pub(super) continued: BTreeSet<Subject>,
 }
 
 impl Derived {
@@ -43,6 +52,22 @@ impl Derived {
     #[must_use]
     pub fn head(&self, id: &PublisherId) -> Option<&Verified<Head>> {
         self.publishers.get(id)?.head.as_ref()
+    }
+
+    /// Returns the date of the newest head of any other member, if even that is old. The node may
+    /// then have been offline itself, and cannot tell who is silent.
+    #[must_use]
+    pub fn out_of_touch_since(
+        &self,
+        membership: &MembershipView,
+        now: Timestamp,
+    ) -> Option<Timestamp> {
+        self.publishers
+            .iter()
+            .filter(|(id, _)| **id != membership.own && membership.is_searched(id))
+            .filter_map(|(_, known)| known.last_signed())
+            .max()
+            .filter(|newest| now.since(*newest) > IN_TOUCH_SECONDS)
     }
 
     /// Returns the frontier items of all publishers but one, in the order of their ids: what
@@ -63,7 +88,102 @@ impl Derived {
     /// Returns all former keys that are declared.
     #[must_use]
     pub fn former_keys(&self) -> BTreeSet<Ags> {
-        self.predecessors.values().flatten().copied().collect()
+        let publishers = self.succession.publishers();
+        publishers
+            .flat_map(|publisher| self.succession.predecessors(publisher))
+            .collect()
+    }
+
+    const fn resolver(&self) -> Resolver<'_> {
+        Resolver {
+            succession: &self.succession,
+            publishers: &self.publishers,
+        }
+    }
+
+    /// Returns the entry that a signed reference leads to, across mergers and new identities.
+    #[must_use]
+    pub fn resolve(&self, reference: &EntryRef) -> Subject {
+        let resolver = self.resolver();
+        let (publisher, slug) =
+            resolver.resolve(reference.publisher(), reference.ags(), reference.slug());
+        (publisher, slug.clone())
+    }
+
+    /// As [`Self::resolve`], for an entry of a publisher that is known here.
+    #[must_use]
+    pub fn follow(&self, subject: &Subject) -> Subject {
+        let (publisher, slug) = self.resolver().resolve(subject.0, None, &subject.1);
+        (publisher, slug.clone())
+    }
+
+    /// Whether a successor's entry has taken the place of this one.
+    #[must_use]
+    pub fn is_continued(&self, subject: &Subject) -> bool {
+        self.continued.contains(subject)
+    }
+
+    /// The successors of a county on which both sides agree.
+    pub fn successors(&self, county: PublisherId) -> impl Iterator<Item = PublisherId> {
+        self.resolver().successors(county)
+    }
+
+    /// The entries that some entry claims to continue, whether or not their publishers agree.
+    pub(crate) fn claimed(&self) -> impl Iterator<Item = Subject> {
+        self.succession.claims().map(|named| {
+            let publisher = (self.resolver()).current_identity(named.publisher(), named.ags());
+            (publisher, named.slug().clone())
+        })
+    }
+
+    /// Resolves all references again under a new membership. Returns the entries to index again.
+    pub(crate) fn redirect(&mut self, membership: &MembershipView) -> Vec<Subject> {
+        self.succession.set_membership(membership);
+        self.relink()
+    }
+
+    /// Files adoptions and judgements under the entries that their references resolve to now.
+    /// Returns the entries to index again.
+    pub(crate) fn relink(&mut self) -> Vec<Subject> {
+        let continued = self.claimed().filter(|entry| self.follow(entry) != *entry);
+        let continued: BTreeSet<Subject> = continued.collect();
+        let changed = continued.symmetric_difference(&self.continued);
+        let mut touched: Vec<Subject> = changed.cloned().collect();
+        // A continued adoption or judgement stops counting, or counts again.
+        let mut about = Vec::new();
+        for entry in &touched {
+            about.extend(self.ledger.about(entry).cloned());
+            let judgement = self.judgements.by_entry(entry).into_iter();
+            about.extend(judgement.flat_map(|judgement| judgement.about.iter().cloned()));
+        }
+        touched.append(&mut about);
+        self.continued = continued;
+
+        let resolver = self.resolver();
+        let adoptions = self.ledger.all().filter_map(|(filed, adoption)| {
+            let (publisher, slug) = &adoption.named;
+            let (publisher, slug) = resolver.resolve(*publisher, adoption.named_ags, slug);
+            ((publisher, slug) != (filed.0, &filed.1))
+                .then(|| ((publisher, slug.clone()), adoption.clone()))
+        });
+        let adoptions: Vec<_> = adoptions.collect();
+        let judgements = self.judgements.all().filter_map(|judgement| {
+            let about: Vec<Subject> = judgement.pins.iter().map(|pin| self.resolve(pin)).collect();
+            (about != judgement.about).then(|| Judgement {
+                about,
+                ..judgement.clone()
+            })
+        });
+        let judgements: Vec<_> = judgements.collect();
+        for (subject, adoption) in adoptions {
+            touched.push((adoption.adopter, adoption.slug.clone()));
+            touched.extend(self.ledger.put(subject, adoption));
+        }
+        for judgement in judgements {
+            touched.push(judgement.entry());
+            touched.extend(self.judgements.put(judgement));
+        }
+        touched
     }
 
     /// Returns who counts among the adopters of an entry on a day, one a county, each in its best
@@ -82,13 +202,17 @@ impl Derived {
         let provider = self.publisher(&subject.0).and_then(area);
         let mut best: BTreeMap<Ags, (&KnownPublisher, &Adoption, AdoptionClass)> = BTreeMap::new();
         for adoption in self.ledger.of(subject) {
-            if !membership.is_searched(&adoption.adopter) {
+            if !membership.is_searched(&adoption.adopter)
+                || self.is_continued(&(adoption.adopter, adoption.slug.clone()))
+            {
                 continue;
             }
             let Some(known) = self.publisher(&adoption.adopter) else {
                 continue;
             };
-            let Some(county) = area(known).filter(|county| Some(*county) != provider) else {
+            let maker = self.publisher(&adoption.named.0).and_then(area);
+            let is_other = |county: &Ags| ![provider, maker].contains(&Some(*county));
+            let Some(county) = area(known).filter(is_other) else {
                 continue;
             };
             let class = adoption.class(today);
@@ -114,6 +238,7 @@ impl Derived {
             let known = self.publisher(&judgement.author)?;
             (membership.is_searched(&judgement.author)
                 && judgement.kind != Kind::Service
+                && !self.is_continued(&judgement.entry())
                 && judgement.state.as_deref() != Some("superseded"))
             .then_some(known)
         };
@@ -130,7 +255,7 @@ impl Derived {
         self.judgements
             .of(subject)
             .into_iter()
-            .any(|judgement| judgement.kind == Kind::Service)
+            .any(|judgement| judgement.kind == Kind::Service && judgement.author == subject.0)
     }
 
     /// Says whether an evaluation is independent: neither its author nor who commissioned it
@@ -140,17 +265,24 @@ impl Derived {
         let area = |id: &PublisherId| self.publisher(id)?.identity.ags().map(|ags| ags.county());
         let own = area(&judgement.author);
         let is_client = |publisher: &PublisherId| match &judgement.client {
-            Some(Client::Publisher(client)) => client == publisher,
+            Some(Client::Publisher(client)) => {
+                self.resolver().current_identity(*client, None) == *publisher || client == publisher
+            }
             Some(Client::Named(name)) => self
                 .publisher(publisher)
                 .is_some_and(|known| known.is_named(name)),
             None => false,
         };
-        let judges_itself = |(publisher, _): &Subject| {
+        let judges_itself = |publisher: &PublisherId| {
             *publisher == judgement.author
                 || is_client(publisher)
                 || own.is_some_and(|own| area(publisher) == Some(own))
         };
-        !judgement.about.iter().any(judges_itself)
+        // A merger does not make an evaluation of the old county's own entry independent.
+        let named = judgement.pins.iter().map(EntryRef::publisher);
+        let resolved = judgement.about.iter().map(|(publisher, _)| *publisher);
+        !named
+            .chain(resolved)
+            .any(|publisher| judges_itself(&publisher))
     }
 }

@@ -1,4 +1,4 @@
-//! `identity.cbor`: a signed inception. It is public; founders exchange it for `network found`.
+//! `identity.cbor`: a signed inception. It is public; founders exchange it for `charter propose`.
 
 use std::path::Path;
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::{DELEGATION_BYTES_MAX, Delegation, Identity, KeyRole, Signed, Signer};
 
-use super::{Home, SECRET_MODE, io_failure, read_beginning, replace, write_key};
+use super::{Home, SECRET_MODE, io_failure, read_beginning, replace, sync_folder_of, write_key};
 
 impl Home {
     /// Reads the signing key and verifies its delegation.
@@ -64,5 +64,17 @@ impl Home {
     pub fn write_signer(&self, signer: &Signer) -> Result<(), Failure> {
         write_key(&self.signing_key(), KeyRole::Signing, signer.key())?;
         replace(&self.delegation(), SECRET_MODE, signer.delegation().bytes())
+    }
+
+    /// Deletes the signing key and its delegation, if there are any.
+    pub(crate) fn remove_signer(&self) -> Result<(), Failure> {
+        for path in [self.signing_key(), self.delegation()] {
+            match std::fs::remove_file(&path) {
+                Ok(()) => sync_folder_of(&path)?,
+                Err(error) if error.kind() == ErrorKind::NotFound => {}
+                Err(error) => return Err(io_failure(&path, &error)),
+            }
+        }
+        Ok(())
     }
 }

@@ -98,6 +98,33 @@ impl StoreCopy {
     }
 }
 
+/// Deletes every copy of the store, because it contains bytes that have to be destroyed: the one from
+/// before a migration, and damaged stores that `recover` has set aside.
+pub(crate) fn discard_all(home: &Home) -> Result<(), Failure> {
+    let copy = StoreCopy::of(home);
+    let failed = |error| io_failure(home.root(), &error);
+    for file in fs::read_dir(home.root()).map_err(failed)? {
+        let file = file.map_err(failed)?;
+        let is_damaged = (file.file_name().to_str())
+            .is_some_and(|name| name.starts_with("store.damaged-") && name.ends_with(".redb"));
+        if is_damaged || file.path() == copy.path {
+            remove(&file.path())?;
+            tracing::warn!(event = "store_copy_deleted", path = %file.path().display(), "a copy of the store was deleted, because it may contain blocked or erased entries");
+        }
+    }
+    copy.discard()?;
+    // An interrupted rewrite takes the space that the next one needs.
+    remove(&copy.store.with_added_extension("unfinished"))
+}
+
+/// Fails with `disk_full` unless a new file of this size fits into the home.
+pub(crate) fn require_free(home: &Home, bytes: u64) -> Result<(), Failure> {
+    match free_bytes(home.root()) {
+        Some(free) if free < bytes + SPARE_BYTES => Err(Failure::new(ErrorCode::DiskFull)),
+        _ => Ok(()),
+    }
+}
+
 fn remove(path: &Path) -> Result<(), Failure> {
     match fs::remove_file(path) {
         Err(error) if error.kind() != ErrorKind::NotFound => Err(io_failure(path, &error)),

@@ -180,7 +180,7 @@ fn text(data: &StatusData) -> Result<String, Failure> {
     let standings = [
         ("admitted", members.admitted),
         ("pending", members.pending),
-        ("conflict", members.conflict),
+        ("disputed", members.disputed),
     ];
     let standings = standings.map(|(admission, count)| (admission.to_owned(), whole(count)));
     figures.many(

@@ -13,7 +13,6 @@ use std::time::{Duration, Instant};
 use kreisnetz_api::failure::Failure;
 
 use crate::derived::Subject;
-use crate::derived::mirrors::STALE_AFTER_SECONDS;
 
 /// The index leaves the processor to an ingest until nothing was stored for this long.
 const QUIET: Duration = Duration::from_millis(400);
@@ -57,8 +56,6 @@ struct State {
     /// Entries to look at whatever the log of changes says.
     touched: BTreeSet<Subject>,
     recount: bool,
-    /// The setting `search.stale_after`, where it is not the default.
-    stale_after_seconds: Option<u64>,
     /// How long the last commit took.
     commit: Duration,
     /// Who waits for `touched`.
@@ -168,6 +165,11 @@ impl Backlog {
         (state.visible, state.is_filling, state.awaited) = (seen, !is_complete, None);
     }
 
+    /// Returns the number of the last change that searches reflect.
+    pub(crate) fn visible(&self) -> u64 {
+        self.lock().visible
+    }
+
     /// Tells how long a commit of the index took.
     pub(crate) fn committed(&self, took: Duration) {
         self.lock().commit = took.min(COMMIT_TAKEN_MAX);
@@ -177,21 +179,6 @@ impl Backlog {
     pub(crate) fn recount(&self) {
         self.lock().recount = true;
         self.0.1.notify_one();
-    }
-
-    /// Returns the age from which on an entry no longer takes the place of its mirrors.
-    pub(crate) fn stale_after_seconds(&self) -> u64 {
-        self.lock()
-            .stale_after_seconds
-            .unwrap_or(STALE_AFTER_SECONDS)
-    }
-
-    /// Sets that age; if it changed, the mirrors are indexed again.
-    pub(crate) fn set_stale_after(&self, age: Duration) {
-        if age.as_secs() != self.stale_after_seconds() {
-            self.lock().stale_after_seconds = Some(age.as_secs());
-            self.recount();
-        }
     }
 
     /// Leaves the index where it is from now on, but for what a person waits for.

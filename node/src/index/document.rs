@@ -8,17 +8,18 @@ pub(crate) use programme::last_day;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::facets::MIN_ADOPTERS;
+use kreisnetz_api::facets::{MIN_ADOPTERS, OTHER_KINDS};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::county::CountyType;
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::schema::licence;
 use kreisnetz_identity::{Class, Timestamp};
 use kreisnetz_search::{Document, LocalText};
 
 use crate::derived::evidence::EVALUATED;
-use crate::derived::{KnownPublisher, Subject, links};
+use crate::derived::{Derived, KnownPublisher, Subject, links};
 
 /// Numbers of confirmed adopters that a search can ask for at least.
 pub const MIN_ADOPTERS_MAX: u64 = 100;
@@ -47,6 +48,8 @@ pub mod hidden {
 pub(crate) struct Adopters {
     /// Counties that confirmed it.
     pub confirmed: u64,
+    /// Whether a county runs it and has not confirmed that for a year.
+    pub has_unconfirmed: bool,
     /// Slugs of all that adopted it and have not ended it.
     pub slugs: Vec<String>,
     /// Whether somebody evaluated it.
@@ -66,6 +69,7 @@ pub(crate) fn document(
     updated: Timestamp,
     adopters: &Adopters,
     programmes: &[Entry],
+    derived: &Derived,
 ) -> Document {
     let mut facets = facets(publisher, entry);
     let reached = (1..=adopters.confirmed.min(MIN_ADOPTERS_MAX)).map(|number| number.to_string());
@@ -96,9 +100,9 @@ pub(crate) fn document(
         slug: leaf.slug().to_string(),
         reference: format!("{}/{}", publisher.slug(), leaf.slug()),
         labels: labels::of(publisher, entry, programmes),
-        family: family::of(publisher.identity.publisher(), entry),
-        kind: leaf.kind().to_owned(),
-        texts: texts(entry),
+        family: family::of(publisher.identity.publisher(), entry, derived),
+        kind: entry.kind().map_or(OTHER_KINDS, Kind::name).to_owned(),
+        texts: texts(publisher, entry),
         facets,
         links: entry
             .asset()
@@ -109,6 +113,7 @@ pub(crate) fn document(
         expires: programme::expires(entry),
         updated: i64::try_from(updated.as_seconds()).unwrap_or(i64::MAX),
         adopters_confirmed: adopters.confirmed,
+        was_in_use: adopters.has_unconfirmed,
         is_evaluated: adopters.evidence.contains(&EVALUATED),
     }
 }
@@ -132,7 +137,7 @@ fn facets(publisher: &KnownPublisher, entry: &Entry) -> BTreeMap<String, Vec<Str
             facets.insert(name.to_owned(), values);
         }
     };
-    add("publisher", vec![publisher.slug()]);
+    add("publisher", vec![publisher.stable_slug()]);
     add(
         "land",
         publisher
@@ -187,6 +192,7 @@ fn facets(publisher: &KnownPublisher, entry: &Entry) -> BTreeMap<String, Vec<Str
             "licence_family",
             asset
                 .licence()
+                .filter(|licence| licence::is_known(licence))
                 .map(|licence| licence::family(licence).name().to_owned())
                 .into_iter()
                 .collect(),
@@ -344,19 +350,26 @@ fn judging(entry: &Entry, add: &mut impl FnMut(&str, Vec<String>)) {
 /// language only.
 fn languages(entry: &Entry) -> BTreeSet<&str> {
     let texts = [entry.title(), entry.summary(), entry.description()];
+    let of_adoption = entry.adoption().map(|_| entry.body_texts());
+    let texts = texts.into_iter().flatten();
     texts
-        .into_iter()
-        .flatten()
+        .chain(of_adoption.into_iter().flatten())
         .flat_map(|text| text.iter().map(|(language, _)| language))
+        .chain(entry.adoption().map(|_| "de"))
         .collect()
 }
 
-fn texts(entry: &Entry) -> Vec<LocalText> {
+fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
     let get = |map: Option<LangMap<'_>>, language: &str| {
         map.and_then(|map| map.get(language))
             .unwrap_or_default()
             .to_owned()
     };
+    // Only the slug of the adopted entry is indexed, so that its erasure concerns one document.
+    let adoption_title = entry.adoption().map(|adoption| {
+        let slug = adoption.about().slug().as_str().replace('-', " ");
+        format!("{slug} in {}", publisher.claim().name())
+    });
     let languages = languages(entry);
     let first = languages.get("de").or(languages.first()).copied();
     languages
@@ -378,7 +391,7 @@ fn texts(entry: &Entry) -> Vec<LocalText> {
                 .map(str::to_owned);
             LocalText {
                 lang: (*language).to_owned(),
-                title: get(entry.title(), language),
+                title: (adoption_title.clone()).unwrap_or_else(|| get(entry.title(), language)),
                 summary: get(entry.summary(), language),
                 description: described(entry, language),
                 other: other

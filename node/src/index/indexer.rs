@@ -35,6 +35,18 @@ const RETRY_MAX: Duration = Duration::from_secs(5 * 60);
 /// Time between two looks at a full disk.
 const ROOM_LOOK_EVERY: Duration = Duration::from_secs(5);
 
+/// Minimum time between two purges for withdrawals, so that no member can keep the index busy. The
+/// daily recount ensures that a waiting purge is not forgotten.
+const PURGE_EVERY: Duration = Duration::from_secs(24 * 60 * 60);
+
+/// What the index thread remembers about purges while one index is open.
+#[derive(Default)]
+struct Purges {
+    /// The view whose blocked entries are known to be gone from the disk.
+    checked: Option<Arc<MembershipView>>,
+    last: Option<Instant>,
+}
+
 /// The state of the index thread: the writer, and everything that it reads.
 #[derive(Debug)]
 pub(crate) struct Indexer {
@@ -104,7 +116,11 @@ impl Indexer {
             None => self.open()?,
         };
         self.backlog.shows(indexing.seen(), indexing.is_complete());
+        let mut purges = Purges::default();
         loop {
+            if indexing.uncommitted() == 0 {
+                self.purge(&mut indexing, &mut purges)?;
+            }
             match self.backlog.next(indexing.seen()) {
                 Work::Now {
                     touched,
@@ -129,6 +145,26 @@ impl Indexer {
                 Work::End => return self.commit(&mut indexing),
             }
         }
+    }
+
+    /// Deletes blocked entries from the disk at once, and erased ones if no purge was recent.
+    fn purge(&self, indexing: &mut Indexing, purges: &mut Purges) -> Result<(), IndexingError> {
+        let membership = self.membership.borrow().clone();
+        let checked = purges.checked.replace(Arc::clone(&membership));
+        let has_blocked = checked.is_none_or(|checked| !Arc::ptr_eq(&checked, &membership))
+            && self.round(|round| indexing.remove_blocked(round))?;
+        let is_allowed = purges.last.is_none_or(|last| last.elapsed() >= PURGE_EVERY);
+        if has_blocked || (is_allowed && indexing.needs_purge()) {
+            let began = Instant::now();
+            indexing.purge()?;
+            purges.last = Some(began);
+            tracing::info!(
+                event = "index_purged",
+                took_ms = began.elapsed().as_millis(),
+                "removed entries were deleted from the files of the search index"
+            );
+        }
+        Ok(())
     }
 
     /// Opens the index again after a failure. The first may be the disk's mood; if another one
@@ -209,7 +245,6 @@ impl Indexer {
             derived: &derived,
             membership: &membership,
             today: self.clock.today(),
-            stale_after_seconds: self.backlog.stale_after_seconds(),
         })
     }
 }

@@ -18,6 +18,7 @@ use kreisnetz_search::{Index, OpenError, Searcher, Synonyms, WriteError, Writer}
 use kreisnetz_store::{Changes, Reader};
 
 use super::document::{Adopters, document, funding};
+use crate::derived::erasure::is_deletion;
 use crate::derived::evidence::evidence;
 use crate::derived::follow::conforming;
 use crate::derived::links::funded_by;
@@ -151,7 +152,6 @@ pub(crate) struct Round<'a> {
     pub(crate) derived: &'a Derived,
     pub(crate) membership: &'a MembershipView,
     pub(crate) today: Date,
-    pub(crate) stale_after_seconds: u64,
 }
 
 impl Indexing {
@@ -251,6 +251,8 @@ impl Indexing {
             .map_err(read_failure)?
         {
             Changes::Rebuild => {
+                // The missed changes may include erasures, and catalogs that are gone.
+                self.writer.remove_all()?;
                 // Changes after this number are looked at twice, which does no harm.
                 self.fill(round.reader.sequence().map_err(read_failure)?, round);
                 Ok(true)
@@ -261,6 +263,9 @@ impl Indexing {
                     .into_iter()
                     .take_while(|change| change.sequence <= upto)
                 {
+                    if change.withdrawn.as_deref().is_some_and(is_deletion) {
+                        self.writer.request_purge();
+                    }
                     self.look_at(&(change.publisher, change.slug), round)?;
                     self.seen = change.sequence;
                 }
@@ -351,6 +356,19 @@ impl Indexing {
         subject: &Subject,
         round: &Round<'_>,
     ) -> Result<(), IndexingError> {
+        match self.index_alone(subject, round)? {
+            // A removed entry may have been a programme, whose title labels what it funds.
+            None | Some(Kind::Programme) => self.index_funded(subject, round),
+            Some(_) => Ok(()),
+        }
+    }
+
+    /// Replaces or removes one document. Returns the kind of the entry if it is indexed.
+    fn index_alone(
+        &mut self,
+        subject: &Subject,
+        round: &Round<'_>,
+    ) -> Result<Option<Kind>, IndexingError> {
         let (publisher, slug) = subject;
         let derived = round.derived;
         (self.is_dirty, self.uncommitted) = (true, self.uncommitted + 1);
@@ -358,7 +376,7 @@ impl Indexing {
         let found = derived.publisher(publisher).map(held).transpose()?;
         let Some((known, Some((leaf, entry)))) = found else {
             self.writer.remove(publisher.as_bytes(), slug.as_str());
-            return Ok(());
+            return Ok(None);
         };
         let programmes = self.programmes(subject, &entry, round)?;
         let adopters = adopters(subject, round);
@@ -369,12 +387,10 @@ impl Indexing {
             known.updated(leaf.rev(), Some(&entry)),
             &adopters,
             &programmes,
+            derived,
         );
         self.writer.replace(&document)?;
-        if entry.kind() == Some(Kind::Programme) {
-            self.index_funded(subject, round)?;
-        }
-        Ok(())
+        Ok(entry.kind())
     }
 
     /// Returns the programmes that fund an entry, as far as they are held.
@@ -386,7 +402,9 @@ impl Indexing {
     ) -> Result<Vec<Entry>, Failure> {
         let mut programmes = Vec::new();
         for programme in funding(entry) {
-            if let Some(known) = round.derived.publisher(&programme.0) {
+            if let Some(known) = round.derived.publisher(&programme.0)
+                && !round.membership.blocks(&programme)
+            {
                 programmes
                     .extend(conforming(known, &programme, round.reader)?.map(|(_, entry)| entry));
             }
@@ -417,16 +435,46 @@ impl Indexing {
                 .filter_map(|(key, slug)| Some((PublisherId::from_bytes(key), slug.parse().ok()?))),
         );
         for subject in funded {
-            // Programmes that fund each other would be indexed without end.
-            let leaf = round
-                .reader
-                .leaf(&subject.0, &subject.1)
-                .map_err(read_failure)?;
-            if leaf.is_some_and(|leaf| leaf.kind() != Kind::Programme.name()) {
-                self.index_subject(&subject, round)?;
-            }
+            self.index_alone(&subject, round)?;
         }
         Ok(())
+    }
+
+    /// Removes the blocked entries that are still on disk. Returns whether there were any.
+    pub(crate) fn remove_blocked(&mut self, round: &Round<'_>) -> Result<bool, IndexingError> {
+        let (membership, searcher) = (round.membership, self.index.searcher());
+        let charter = &membership.charter;
+        let publishers = (charter.blocked.iter())
+            .chain(round.derived.publishers.keys())
+            .filter(|publisher| membership.blocks_catalog(publisher))
+            .map(|publisher| (publisher, None));
+        let entries = membership.blocked_entries(round.derived);
+        let entries = entries
+            .iter()
+            .map(|(publisher, slug)| (publisher, Some(slug.as_str())));
+        let mut is_found = false;
+        for (publisher, slug) in publishers.chain(entries) {
+            let slugs = searcher
+                .on_disk(publisher.as_bytes(), slug)
+                .map_err(|error| IndexingError::Index(error.to_string()))?;
+            for slug in slugs.iter().filter_map(|slug| slug.parse().ok()) {
+                is_found = true;
+                self.writer.request_purge();
+                self.look_at(&(*publisher, slug), round)?;
+            }
+        }
+        Ok(is_found)
+    }
+
+    /// Whether the words of an erased entry may still be on disk.
+    pub(crate) fn needs_purge(&self) -> bool {
+        self.writer.needs_purge()
+    }
+
+    /// Commits, and deletes all removed documents from the disk.
+    pub(crate) fn purge(&mut self) -> Result<(), IndexingError> {
+        self.commit()?;
+        Ok(self.writer.purge(self.seen)?)
     }
 
     /// Makes everything looked at durable and visible to searches; says whether there was anything.
@@ -449,7 +497,6 @@ pub(crate) fn index_in_memory(
     derived: &Derived,
     membership: &MembershipView,
     today: Date,
-    stale_after_seconds: u64,
     give_way: impl Fn() -> Result<(), Failure>,
 ) -> Result<Searcher, Failure> {
     let index = Index::in_memory().map_err(IndexingError::from)?;
@@ -471,7 +518,6 @@ pub(crate) fn index_in_memory(
         derived,
         membership,
         today,
-        stale_after_seconds,
     };
     for publisher in derived.publishers.keys() {
         for leaf in reader.leaves(publisher).map_err(read_failure)? {
@@ -492,6 +538,12 @@ fn held(
     subject: &Subject,
     round: &Round<'_>,
 ) -> Result<Option<(Leaf, Entry)>, Failure> {
+    if round.membership.blocks(subject) {
+        return Ok(None);
+    }
+    if round.derived.is_continued(subject) {
+        return Ok(None);
+    }
     match conforming(known, subject, round.reader)? {
         Some((leaf, entry)) => {
             let is_retired = is_retired(
@@ -500,7 +552,6 @@ fn held(
                 round.derived,
                 round.membership,
                 round.today,
-                round.stale_after_seconds,
             )?;
             Ok((!is_retired).then_some((leaf, entry)))
         }
@@ -526,8 +577,9 @@ fn adopters(subject: &Subject, round: &Round<'_>) -> Adopters {
         .counted(subject, round.membership, round.today);
     for (known, _, class) in counted {
         adopters.confirmed += u64::from(class == AdoptionClass::Confirmed);
+        adopters.has_unconfirmed |= class == AdoptionClass::Unconfirmed;
         if class != AdoptionClass::Ended {
-            adopters.slugs.push(known.slug());
+            adopters.slugs.push(known.stable_slug());
         }
     }
     adopters.evidence = evidence(round.derived, round.membership, subject, adopters.confirmed);

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, LazyLock, OnceLock};
-use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::Slug;
@@ -95,13 +94,6 @@ impl IndexView {
         }
     }
 
-    /// Passes the setting `search.stale_after` on to the index thread.
-    pub(crate) fn set_stale_after(&self, age: Duration) {
-        if let Some(backlog) = &self.backlog {
-            backlog.set_stale_after(age);
-        }
-    }
-
     /// Waits for a sign of life from the index thread, if there is one.
     pub(crate) async fn ping(&self) {
         if let Some(backlog) = &self.backlog {
@@ -125,6 +117,18 @@ impl IndexView {
                 }),
             );
             let _ = answer.await;
+        }
+    }
+
+    /// Returns the last change that searches reflect; `None` for a stopped node, which never lags.
+    pub(crate) fn visible(&self) -> Option<u64> {
+        self.backlog.as_ref().map(Backlog::visible)
+    }
+
+    /// Blocks until the index has the latest changes, if it lacks only a few; once for each view.
+    pub(crate) fn catch_up(&self) {
+        if let Some(backlog) = &self.backlog {
+            self.caught_up.get_or_init(|| backlog.catch_up());
         }
     }
 
@@ -173,9 +177,7 @@ impl IndexView {
         let Some(searcher) = &self.searcher else {
             return Err(SearchError::Unreadable("it is being made anew".to_owned()));
         };
-        if let Some(backlog) = &self.backlog {
-            self.caught_up.get_or_init(|| backlog.catch_up());
-        }
+        self.catch_up();
         let found = catch_unwind(AssertUnwindSafe(|| question(searcher)));
         let found = found.unwrap_or_else(|panic| Err(SearchError::Unreadable(panic_text(&*panic))));
         if let (Err(SearchError::Unreadable(why)), Some(backlog)) = (&found, &self.backlog) {

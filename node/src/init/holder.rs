@@ -139,14 +139,6 @@ impl Holder {
         }
     }
 
-    /// Returns the name by which lists call it.
-    pub(crate) fn name(&self) -> String {
-        match self {
-            Self::County(county) => county.name().to_owned(),
-            Self::Municipality { name, .. } | Self::Partner { name } => name.clone(),
-        }
-    }
-
     /// Returns what stands for it in the settings: the official key, for a partner the slug of its
     /// name.
     pub(crate) fn key(&self) -> String {
@@ -165,8 +157,8 @@ fn named(name: &str, flag: &str) -> Result<String, Failure> {
         return Ok(name);
     }
     Err(Failure::new(ErrorCode::Usage)
-        .detail("name")
-        .hint("name")
+        .detail("name_invalid")
+        .hint("name_invalid")
         .with("flag", flag)
         .with("value", confusable::spelled_out(&name)))
 }

@@ -1,32 +1,30 @@
 //! Checks the request of `init` and looks up what it names, before anything is made.
 
-use std::path::Path;
-
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Admission, Publisher};
-use kreisnetz_catalog::NetworkFile;
+use kreisnetz_catalog::Chain;
+use kreisnetz_entries::naming::Claim;
 use kreisnetz_entries::person;
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{NetworkId, PublisherId};
 use kreisnetz_net::proxy::Proxy;
 
 use super::holder::Holder;
-use crate::derived::own_slug;
-use crate::home::{Home, io_failure, read_text};
+use crate::home::{Home, charter_file};
 use crate::init::InitRequest;
-use crate::network::founding::FILE_BYTES_MAX;
 
 /// What is shown as examples of mailboxes of an office, never of a person.
 const ROLE_MAILBOXES: &str = "digital@…, it@…, poststelle@…";
-/// The network that comes with the program: an example that founds nothing.
-const SHIPPED_NETWORK: &str = include_str!("../../../config/network.toml");
+/// Name of the real network until its founders choose one.
+const NETWORK_NAME: &str = "kreisnetz";
 
 /// The checked input for a new identity.
 pub(super) struct Plan {
     pub(super) holder: Holder,
-    pub(super) network: NetworkFile,
-    pub(super) network_text: String,
-    /// The file lies in the home already and is not written again.
-    pub(super) network_is_there: bool,
+    pub(super) charter: Chain,
+    /// Whether the home already has a charter, which `init` never replaces.
+    pub(super) has_charter: bool,
+    /// Whether the file of `--network` has a version that the home's charter lacks.
+    pub(super) is_file_unused: bool,
 }
 
 impl Plan {
@@ -40,37 +38,35 @@ impl Plan {
                 .with("value", proxy));
         }
         let home = Home::new(&request.home);
-        let own = home.network();
-        let source = request.network.clone().unwrap_or_else(|| own.clone());
-        let network_text = match &request.network {
-            None if !own.exists() => SHIPPED_NETWORK.to_owned(),
-            _ => read_text(&source, FILE_BYTES_MAX).map_err(|error| io_failure(&source, &error))?,
-        };
-        let network = parse_network(&source, &network_text)?;
-        let network_is_there = own.exists();
-        if network_is_there && source != own {
-            let text = read_text(&own, FILE_BYTES_MAX).map_err(|error| io_failure(&own, &error))?;
-            let there = parse_network(&own, &text)?;
-            if there.id() != network.id() {
-                return Err(Failure::new(ErrorCode::NetworkMismatch)
-                    .with("expected", there.id())
-                    .with("found", network.id()));
-            }
+        let given = request.network.as_deref().map(read_given).transpose()?;
+        let held = home.charter().exists();
+        let held = held.then(|| charter_file::of_home(&home)).transpose()?;
+        let mut is_file_unused = false;
+        if let (Some(held), Some(given)) = (&held, &given) {
+            charter_file::require_network(given, held.network())?;
+            is_file_unused = !held.contains(&given.digest());
         }
         Ok(Self {
             holder,
-            network,
-            network_text,
-            network_is_there,
+            has_charter: held.is_some(),
+            is_file_unused,
+            charter: (held.as_deref().cloned().or(given))
+                .unwrap_or_else(|| Chain::unfounded(NetworkId::real(), NETWORK_NAME)),
         })
     }
 }
 
-fn parse_network(path: &Path, text: &str) -> Result<NetworkFile, Failure> {
-    NetworkFile::parse(text).map_err(|error| {
-        Failure::new(ErrorCode::ConfigInvalid)
-            .with("reason", format!("{}: {error}", path.display()))
-    })
+/// Refuses a proposal, which no node of the network follows yet.
+fn read_given(path: &std::path::Path) -> Result<Chain, Failure> {
+    let chain = charter_file::read(path)?;
+    let approvals = chain.approvals();
+    if !approvals.is_empty() && approvals.iter().all(|it| it.signers.len() < it.needed) {
+        return Err(Failure::new(ErrorCode::SignaturesMissing)
+            .detail("charter_proposal")
+            .hint("charter_proposal")
+            .with("file", path.display()));
+    }
+    Ok(chain)
 }
 
 fn check_contact(contact: &str) -> Result<(), Failure> {
@@ -92,19 +88,19 @@ fn check_contact(contact: &str) -> Result<(), Failure> {
 /// Returns the publisher as its own node shows it.
 pub(super) fn publisher(plan: &Plan, id: &PublisherId) -> Publisher {
     let holder = &plan.holder;
-    let slug = match holder {
-        Holder::County(county) => county.slug().to_owned(),
-        Holder::Municipality { name, .. } | Holder::Partner { name } => {
-            own_slug(name, holder.ags(), id)
-        }
+    let claim = Claim {
+        class: holder.class(),
+        ags: holder.ags(),
+        name: &holder.full_name(),
     };
     Publisher {
         id: id.to_string(),
         ags: holder.ags().map(|ags| ags.to_string()),
-        slug,
-        name: holder.name().as_str().into(),
+        slug: claim.slug(id),
+        name: claim.name().into(),
         land: holder.ags().map(|ags| ags.land().to_owned()),
         kind: holder.kind(),
         admission: Admission::Own,
+        disputed: false,
     }
 }

@@ -25,7 +25,7 @@ pub struct InitRequest {
     pub sheet: Option<PathBuf>,
     /// Language of the sheet.
     pub language: Language,
-    /// The network file; the one that comes with the program if absent.
+    /// The charter file. Without one, the identity is for the real network, and has no charter yet.
     pub network: Option<PathBuf>,
     /// The proxy: `env`, `none` or an address.
     pub proxy: String,

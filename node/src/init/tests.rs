@@ -11,11 +11,7 @@ use tempfile::TempDir;
 use super::*;
 use crate::sheet::Sheet;
 
-const NETWORK: &str = "name = \"testnet\"\nsalt = \"00112233445566778899aabbccddeeff\"\n";
-
 fn request(folder: &Path) -> InitRequest {
-    let network = folder.join("given.toml");
-    fs::write(&network, NETWORK).unwrap();
     InitRequest {
         home: folder.join("home"),
         county: "Uelzen".to_owned(),
@@ -25,7 +21,7 @@ fn request(folder: &Path) -> InitRequest {
         contact: "digital@uelzen.example".to_owned(),
         sheet: Some(folder.join("sheet.txt")),
         language: Language::English,
-        network: Some(network),
+        network: None,
         proxy: "none".to_owned(),
         dry_run: false,
     }
@@ -35,7 +31,7 @@ fn request(folder: &Path) -> InitRequest {
 pub(crate) fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> Home {
     let mut request = request(folder);
     county.clone_into(&mut request.county);
-    request.network = network.map(Path::to_owned).or(request.network);
+    request.network = network.map(Path::to_owned);
     init(&request, clock(), &mut Unattended).unwrap();
     Home::new(request.home)
 }
@@ -140,11 +136,17 @@ fn a_second_run_that_asks_for_something_else_is_refused() {
             (ErrorCode::AlreadyInitialised, 5)
         );
     }
+    let other = kreisnetz_identity::NetworkId::derive("other", &[1; 16]);
+    let given = folder.path().join("given.cbor");
     fs::write(
-        folder.path().join("given.toml"),
-        NETWORK.replace("0011", "ffff"),
+        &given,
+        kreisnetz_catalog::Chain::unfounded(other, "other").encode(),
     )
     .unwrap();
+    let first = InitRequest {
+        network: Some(given),
+        ..first
+    };
     assert_eq!(
         seeded(&first).unwrap_err().slug(),
         ErrorCode::NetworkMismatch
@@ -260,8 +262,16 @@ fn what_cannot_be_used_is_refused_before_anything_is_written() {
     for (wrong, slug) in cases {
         assert_eq!(seeded(&wrong).unwrap_err().slug(), slug, "{wrong:?}");
     }
-    fs::write(folder.path().join("given.toml"), "name = 1").unwrap();
-    assert_eq!(seeded(&good).unwrap_err().slug(), ErrorCode::ConfigInvalid);
+    let given = folder.path().join("given.cbor");
+    fs::write(&given, "name = 1").unwrap();
+    let damaged = InitRequest {
+        network: Some(given),
+        ..good.clone()
+    };
+    assert_eq!(
+        seeded(&damaged).unwrap_err().slug(),
+        ErrorCode::ImportInvalid
+    );
     assert!(!good.home.exists() && !good.sheet.unwrap().exists());
 }
 
@@ -347,7 +357,7 @@ fn a_municipality_and_a_partner_name_themselves() {
     let publisher = &made.publisher;
     assert_eq!(
         (publisher.ags.as_deref(), publisher.slug.as_str()),
-        (Some("03360025"), "uelzen-03360025"),
+        (Some("03360025"), "gemeinde-uelzen-03360025"),
         "uelzen is the county"
     );
     assert_eq!(
@@ -371,8 +381,8 @@ fn a_municipality_and_a_partner_name_themselves() {
     };
     let made = seeded(&partner).unwrap().data;
     assert_eq!(
-        (made.publisher.ags, made.publisher.slug.as_str()),
-        (None, "netzwerk-laendliche-raeume-e-v")
+        (made.publisher.ags, made.publisher.name.as_untrusted()),
+        (None, "Partner „Netzwerk ländliche Räume e. V.“")
     );
     assert_eq!(
         store::own_identity(&Home::new(&partner.home))
@@ -414,9 +424,18 @@ fn an_interrupted_run_can_be_run_again() {
     let again = seeded(&request).unwrap();
     assert!(!again.unchanged && home.is_initialised() && !home.unfinished().exists());
     assert!(
-        home.network().exists(),
+        home.charter().exists(),
         "what the first run had left was not taken for a person's"
     );
+}
+
+#[test]
+fn defaults_to_the_real_network_without_trustees() {
+    let folder = TempDir::new().unwrap();
+    let data = seeded(&request(folder.path())).unwrap().data;
+    let real = kreisnetz_identity::NetworkId::real().to_string();
+    assert_eq!((data.network.id, data.network.trustees), (real, 0));
+    assert_eq!(data.next[0], "kreisnetz charter take FILE");
 }
 
 #[test]

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use kreisnetz_catalog::{Leaf, Rank, Ranked};
+use kreisnetz_catalog::{Chain, Leaf, Rank, Ranked, Trustee};
 use kreisnetz_entries::ThisNode;
 use kreisnetz_entries::entry::{Entry, OnePeer};
-use kreisnetz_identity::{Digest, FIRST_EPOCH, PublisherId};
+use kreisnetz_identity::{Digest, FIRST_EPOCH, PublisherId, Timestamp};
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStopped};
 use kreisnetz_net::peer_address::Contact;
@@ -18,11 +18,14 @@ use tokio_util::sync::CancellationToken;
 
 use crate::derived::{MembershipView, in_use};
 use crate::storage::{StoreView, throttle};
+use crate::system::clock::Clock;
 
 /// Slug of the entry that names a publisher's nodes.
-const NODE: &str = "node";
+pub(crate) const NODE: &str = "node";
 /// Changes of this time are told together: while catalogs stream in, each of them may be a change.
 const GATHERED: Duration = Duration::from_millis(250);
+/// Interval for updating which nodes belong to silent publishers.
+const SILENT_EVERY: Duration = Duration::from_secs(60);
 
 /// A node of a member, as its `node` entry says.
 #[derive(Clone, Debug)]
@@ -36,8 +39,6 @@ pub(crate) struct PledgingNode {
 #[derive(Clone, Debug)]
 pub(crate) struct AddressBook {
     store_view: StoreView,
-    /// The nodes that the network file names.
-    founders: Arc<[(PublisherId, PeerId)]>,
     pages: Arc<Mutex<BTreeMap<PublisherId, Page>>>,
 }
 
@@ -45,23 +46,42 @@ pub(crate) struct AddressBook {
 #[derive(Debug)]
 struct Page {
     at: Rank,
+    /// Digest of the charter, which confirms nodes without a proof.
+    charter: Digest,
     /// Digest of its entry `node`.
     entry: Option<Digest>,
     nodes: Vec<PledgingNode>,
 }
 
 impl AddressBook {
-    /// Opens the book of what is held, beside the nodes that the network file names; nothing is
-    /// read before it is asked for.
-    pub(crate) fn new(
-        store_view: StoreView,
-        founders: impl IntoIterator<Item = (PublisherId, PeerId)>,
-    ) -> Self {
+    /// Reads entries lazily.
+    pub(crate) fn new(store_view: StoreView) -> Self {
         Self {
             store_view,
-            founders: founders.into_iter().collect(),
             pages: Arc::default(),
         }
+    }
+
+    /// Returns the nodes that the charter names. A trustee that has recovered is left out: the
+    /// charter may name the transport key that was stolen, and its entry names the new one.
+    pub(crate) fn trustee_nodes(&self, membership: &MembershipView) -> Vec<(PublisherId, Contact)> {
+        let derived = self.store_view.derived();
+        let has_recovered = |id| derived.head(&id).is_some_and(|it| it.epoch != FIRST_EPOCH);
+        let trustees = membership.charter.trustees.iter();
+        trustees
+            .filter(|it| membership.is_searched(&it.publisher()) && !has_recovered(it.publisher()))
+            .flat_map(|it| {
+                contacts_of(it)
+                    .into_iter()
+                    .map(|node| (it.publisher(), node))
+            })
+            .collect()
+    }
+
+    /// Returns the charter's addresses to dial. Those of a recovered trustee may be current, and a
+    /// thief that answers there is a guest.
+    pub(crate) fn charter_contacts(charter: &Chain) -> Vec<Contact> {
+        charter.trustees.iter().flat_map(contacts_of).collect()
     }
 
     /// Returns the nodes of the members, with what they pledge.
@@ -81,25 +101,16 @@ impl AddressBook {
             .collect()
     }
 
-    /// Returns which peers are nodes of which members, as the network file and the members' entries
+    /// Returns which peers are nodes of which members, as the charter and the members' entries
     /// say; all others are guests.
     pub(crate) fn owners(&self, membership: &MembershipView) -> NodeOwners<PeerId> {
         let pages = self.up_to_date(membership);
         let named = pages
             .iter()
             .flat_map(|(id, page)| page.contacts().map(|contact| (contact.peer(), *id)));
-        let founders = self
-            .founders
-            .iter()
-            .filter(|(id, _)| membership.is_searched(id))
-            // After a recovery, the transport key in the network file may be a thief's.
-            .filter(|(id, _)| {
-                pages
-                    .get(id)
-                    .is_none_or(|page| page.at.epoch == FIRST_EPOCH)
-            })
-            .map(|(id, peer)| (*peer, *id));
-        founders.chain(named).collect()
+        let trustees = self.trustee_nodes(membership).into_iter();
+        let trustees = trustees.map(|(id, contact)| (contact.peer(), id));
+        trustees.chain(named).collect()
     }
 
     /// Returns the other members whose nodes these peers are, one for each peer.
@@ -131,6 +142,18 @@ impl AddressBook {
         providers.into_iter().filter_map(nodes_of).collect()
     }
 
+    /// Returns the nodes of silent publishers.
+    fn silent(&self, now: Timestamp) -> BTreeSet<PeerId> {
+        let derived = self.store_view.derived();
+        let is_silent =
+            |id: &PublisherId| derived.publisher(id).is_some_and(|it| it.is_silent(now));
+        let pages = self.up_to_date(&self.store_view.membership());
+        let silent = pages.iter().filter(|(id, _)| is_silent(id));
+        silent
+            .flat_map(|(_, page)| page.contacts().map(Contact::peer))
+            .collect()
+    }
+
     /// Returns the digests of the members' entries `node`.
     fn entries(&self, membership: &MembershipView) -> Vec<(PublisherId, Option<Digest>)> {
         self.up_to_date(membership)
@@ -146,7 +169,9 @@ impl AddressBook {
         let derived = self.store_view.derived();
         // A page is written whole: a panic of another reader leaves nothing half done.
         let mut pages = self.pages.lock().unwrap_or_else(PoisonError::into_inner);
-        pages.retain(|id, _| membership.is_searched(id));
+        let charter = &membership.charter;
+        let digest = charter.digest();
+        pages.retain(|id, page| membership.is_searched(id) && page.charter == digest);
         for (id, known) in derived
             .publishers
             .iter()
@@ -156,7 +181,7 @@ impl AddressBook {
                 continue;
             };
             if pages.get(id).is_none_or(|page| page.at != at) {
-                match self.read(id, at, pages.get(id)) {
+                match self.read(id, at, charter, pages.get(id)) {
                     Ok(page) => drop(pages.insert(*id, page)),
                     // What it said before is kept, and it is read again with the next question.
                     Err(error) => {
@@ -169,15 +194,23 @@ impl AddressBook {
     }
 
     /// Returns the nodes that an entry names and that are its publisher's: by their own word, or by
-    /// that of the network file. A member that names another one's key would lead everybody astray
+    /// that of the charter. A member that names another one's key would lead everybody astray
     /// who looks for that.
-    fn nodes(&self, publisher: &PublisherId, entry: &Entry) -> Vec<PledgingNode> {
+    pub(crate) fn nodes(
+        publisher: &PublisherId,
+        entry: &Entry,
+        charter: &Chain,
+    ) -> Vec<PledgingNode> {
         let Some(view) = entry.node() else {
             return Vec::new();
         };
+        let confirmed = charter
+            .trustee(publisher)
+            .map(contacts_of)
+            .unwrap_or_default();
         let node = |node: OnePeer<'_>| {
             let contact = Contact::of(node.peer_id()?, node.addresses()).ok()?;
-            let is_its_own = self.founders.contains(&(*publisher, contact.peer()))
+            let is_its_own = confirmed.iter().any(|it| it.peer() == contact.peer())
                 || node.proof().is_some_and(|proof| {
                     contact.has_signed(&ThisNode::statement(publisher), &proof)
                 });
@@ -189,7 +222,13 @@ impl AddressBook {
         view.nodes().filter_map(node).collect()
     }
 
-    fn read(&self, id: &PublisherId, at: Rank, before: Option<&Page>) -> Result<Page, ReadError> {
+    fn read(
+        &self,
+        id: &PublisherId,
+        at: Rank,
+        charter: &Chain,
+        before: Option<&Page>,
+    ) -> Result<Page, ReadError> {
         let reader = &self.store_view.reader;
         let leaf = NODE
             .parse()
@@ -203,12 +242,23 @@ impl AddressBook {
             (_, Some(digest)) => reader
                 .entry(&digest)?
                 .and_then(|bytes| Entry::parse(&bytes).ok())
-                .map(|entry| self.nodes(id, &entry))
+                .map(|entry| Self::nodes(id, &entry, charter))
                 .unwrap_or_default(),
             (_, None) => Vec::new(),
         };
-        Ok(Page { at, entry, nodes })
+        Ok(Page {
+            at,
+            charter: charter.digest(),
+            entry,
+            nodes,
+        })
     }
+}
+
+/// Skips addresses that this version cannot parse.
+fn contacts_of(trustee: &Trustee) -> Vec<Contact> {
+    let addresses = trustee.addresses.iter();
+    Contact::merged(addresses.filter_map(|address| Contact::parse(address).ok()))
 }
 
 impl Page {
@@ -217,9 +267,14 @@ impl Page {
     }
 }
 
-/// Tells the network of every change: new addresses, who is a member's node, and whom to ask
-/// whatever others say.
-pub(crate) async fn follow(book: AddressBook, network: NetworkHandle, stop: CancellationToken) {
+/// Keeps the network up to date: the charter, addresses, the owners of peers, and the peers to
+/// follow. `charter` is the one that the network started with.
+pub(crate) async fn follow(
+    book: AddressBook,
+    network: NetworkHandle,
+    mut charter: Arc<Chain>,
+    stop: CancellationToken,
+) {
     let (mut changes, mut memberships) = (book.store_view.changes(), book.store_view.memberships());
     let reading = book.clone();
     let Ok(mut followed) = tokio::task::spawn_blocking(move || reading.providers()).await else {
@@ -243,7 +298,9 @@ pub(crate) async fn follow(book: AddressBook, network: NetworkHandle, stop: Canc
             let membership = reading.store_view.membership();
             let entries = Some(reading.entries(&membership));
             // Most changes are of other entries.
-            let is_new = entries != before || membership.admission != admitted.admission;
+            let is_new = entries != before
+                || membership.admission != admitted.admission
+                || !Arc::ptr_eq(&membership.charter, &admitted.charter);
             let news = is_new.then(|| (reading.contacts(), reading.owners(&membership)));
             (entries, news, reading.providers(), membership)
         });
@@ -252,6 +309,12 @@ pub(crate) async fn follow(book: AddressBook, network: NetworkHandle, stop: Canc
         };
         let rest = throttle::rest_after(began.elapsed(), GATHERED);
         let told = async {
+            if !Arc::ptr_eq(&charter, &membership.charter) {
+                charter = Arc::clone(&membership.charter);
+                network.set_charter(Arc::clone(&charter)).await?;
+                let contacts = AddressBook::charter_contacts(&charter);
+                network.learn(AddressSource::Charter, contacts).await?;
+            }
             if let Some((contacts, owners)) = news {
                 network.learn(AddressSource::Entry, contacts).await?;
                 network
@@ -272,5 +335,18 @@ pub(crate) async fn follow(book: AddressBook, network: NetworkHandle, stop: Canc
             () = stop.cancelled() => return,
             () = tokio::time::sleep(rest) => {}
         }
+    }
+}
+
+/// Keeps the dialler informed of the nodes of silent publishers, until the network stops.
+pub(crate) async fn follow_silence(book: AddressBook, network: NetworkHandle, clock: Clock) {
+    loop {
+        let reading = book.clone();
+        let silent = tokio::task::spawn_blocking(move || reading.silent(clock.now()));
+        let Ok(silent) = silent.await else { return };
+        if network.set_silent(silent).await.is_err() {
+            return;
+        }
+        tokio::time::sleep(SILENT_EVERY).await;
     }
 }

@@ -177,6 +177,22 @@ pub fn decide(
     decision: Decision,
     today: Date,
 ) -> Result<Policy, Failure> {
+    let (policy, text) = plan(path, publisher, decision, today)?;
+    crate::home::replace(path, 0o600, text.as_bytes())?;
+    Ok(policy)
+}
+
+/// Returns the policy after a decision and the text of its file, without writing it.
+///
+/// # Errors
+///
+/// Those of [`read`].
+pub fn plan(
+    path: &Path,
+    publisher: PublisherId,
+    decision: Decision,
+    today: Date,
+) -> Result<(Policy, String), Failure> {
     read(path)?;
     let wrong = |why: String| {
         Failure::new(ErrorCode::ConfigInvalid)
@@ -191,8 +207,7 @@ pub fn decide(
     };
     let text = decided(&text, publisher, decision, today).map_err(wrong)?;
     let (policy, _) = parse(&text).map_err(wrong)?;
-    crate::home::replace(path, 0o600, text.as_bytes())?;
-    Ok(policy)
+    Ok((policy, text))
 }
 
 fn decided(

@@ -1,17 +1,19 @@
 //! Answers `pending`, `trust` and the list of vouches: who belongs to the network, why, and what
 //! others lack.
 
-use jiff::civil::Date;
+use std::collections::BTreeMap;
+
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::health::{CheckId, Checks};
+use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
-    AdmissionPath, AdmissionRule, Answer, LackNote, LackWhat, LocalRule, PendingData, PendingNote,
-    PendingRequest, PendingStanding, Publisher, TrustData, TrustRequest, VouchCounts, VouchData,
-    VouchNote, VoucherNote, VouchesRequest,
+    AdmissionPath, AdmissionRule, Answer, LackNote, LackWhat, LocalRule, Members, PendingData,
+    PendingNote, PendingRequest, PendingStanding, Publisher, TrustData, TrustRequest, VouchCounts,
+    VouchData, VouchNote, VouchesRequest,
 };
-use kreisnetz_catalog::admission::{
-    Admission, Counting, Lack, Membership, Reason, Register, VOUCHES_A_YEAR, Voucher,
-};
-use kreisnetz_identity::PublisherId;
+use kreisnetz_catalog::admission::{Counting, Lack, Membership, Reason, VOUCHES_ADVISED};
+use kreisnetz_entries::{Slug, Vouch};
+use kreisnetz_identity::{Class, PublisherId};
 
 use super::{Answered, Context, QueryView, Question};
 use crate::derived::{Derived, KnownPublisher, MembershipView};
@@ -24,41 +26,30 @@ impl QueryView {
     ///
     /// `not_initialised`.
     pub fn vouches(&self) -> Result<Answer<VouchData>, Failure> {
-        let (own, register) = (self.own()?, &self.membership.register);
-        let id = own.identity.publisher();
         Ok(self.answer(VouchData {
             dry_run: false,
-            own: self.membership.publisher(own),
-            own_check_digits: id.check_digits().to_string(),
+            own: self.membership.publisher(self.own()?),
+            own_check_digits: self.membership.own.check_digits().to_string(),
             given: None,
-            items: vouch_notes(&self.derived, &self.membership, register, self.today()),
-            budget: VOUCHES_A_YEAR as u64,
-            budget_left: register.budget_left(&id, self.today()) as u64,
+            items: vouch_notes(&self.derived, &self.membership),
         }))
     }
 
-    /// Lists everybody who is known, or vouched for, and does not belong to the network; this
-    /// node's own publisher first.
+    /// Lists everybody who is known or vouched for and is no member, the own publisher first.
     #[must_use]
     pub fn pending(&self) -> Answer<PendingData> {
         let admission = &self.membership.admission;
-        let mut items: Vec<PendingNote> = admission
-            .all()
-            .filter(|(_, reason)| !Membership::from(*reason).is_member())
-            .map(|(id, reason)| self.lacking(id, reason))
+        let mut bearers: BTreeMap<String, usize> = BTreeMap::new();
+        for known in self.derived.publishers.values() {
+            *bearers.entry(known.stable_slug()).or_default() += 1;
+        }
+        // Identities that arrived after the last run of admission.
+        let new =
+            (self.derived.publishers.keys().copied()).filter(|id| admission.reason(id).is_none());
+        let mut items: Vec<PendingNote> = (admission.all().map(|(id, _)| id).chain(new))
+            .filter(|id| !admission.membership(id).is_member())
+            .map(|id| self.pending_note(id, &bearers))
             .collect();
-        // Those that policy or vouches do not name yet: admission has not been run since they came.
-        let listed = |id: &PublisherId| admission.reason(id).is_some();
-        let new = self.derived.publishers.keys().filter(|id| !listed(id));
-        items.extend(new.map(|id| {
-            self.lacking(
-                *id,
-                &Reason::Pending {
-                    vouchers: Vec::new(),
-                    lacks: Vec::new(),
-                },
-            )
-        }));
         let own = self.membership.own.to_string();
         let slug = |item: &PendingNote| {
             item.publisher
@@ -99,116 +90,191 @@ impl QueryView {
             put_off_until: None,
             decided: None,
             file,
+            lapsing: Vec::new(),
             undo: None,
         }))
     }
 
-    /// Returns why a publisher belongs to the network, or what it lacks.
+    /// Returns why a publisher is a member, or what it lacks.
     pub(super) fn path(&self, known: &KnownPublisher) -> AdmissionPath {
-        let (admission, publisher) = (&self.membership.admission, known.identity.publisher());
-        let reason = admission.reason(&publisher);
-        let rule = match admission.membership(&publisher) {
+        let id = known.identity.publisher();
+        let rule = match self.membership.admission.membership(&id) {
             Membership::Founding => AdmissionRule::Founding,
             Membership::Allowed => AdmissionRule::Allowed,
             Membership::Admitted => AdmissionRule::Vouched,
-            Membership::Pending
-            | Membership::Lapsed
-            | Membership::Conflict
-            | Membership::Blocked => AdmissionRule::None,
+            Membership::Pending | Membership::Blocked => AdmissionRule::None,
         };
-        let given = self.voucher_notes(reason.map_or(&[], Reason::vouchers));
         AdmissionPath {
             rule,
-            vouchers: admission
-                .path(&publisher)
-                .iter()
-                .filter_map(|voucher| self.shown(&voucher.publisher))
-                .collect(),
-            standing: reason.and_then(standing),
-            since: reason.and_then(since).map(Into::into),
-            given,
-            lacks: reason.map(lacks).unwrap_or_default(),
-            chains: self.chains(admission, &publisher),
+            vouchers: self.vouchers(&id),
+            standing: (rule == AdmissionRule::None).then(|| self.standing(&id)),
+            lacks: self.lacks(&id),
         }
     }
 
-    fn chains(&self, admission: &Admission, publisher: &PublisherId) -> Vec<Vec<Publisher>> {
-        let chain =
-            |chain: Vec<PublisherId>| chain.iter().filter_map(|id| self.shown(id)).collect();
-        admission
-            .disjoint_paths(publisher)
-            .into_iter()
-            .map(chain)
-            .collect()
+    /// Counts members for `status`, and reports what the own membership depends on.
+    pub(super) fn members(&self, own: &KnownPublisher) -> Members {
+        let (membership, admission) = (&self.membership, &self.membership.admission);
+        let known = || self.derived.publishers.iter();
+        let is_first_of_ags =
+            |id: &PublisherId| admission.disputes(id).iter().all(|other| id < other);
+        let is_vouched = admission.membership(&membership.own) == Membership::Admitted;
+        // More vouches do not help a municipality: only that of its county counts.
+        let advised = is_vouched && own.identity.class() != Class::Municipality;
+        let lapsed = known().filter(|(id, _)| {
+            !admission.membership(id).is_member() && self.standing(id) == PendingStanding::Lapsed
+        });
+        Members {
+            admitted: admission.members().filter(is_first_of_ags).count() as u64,
+            pending: known()
+                .filter(|(id, _)| admission.membership(id) == Membership::Pending)
+                .filter(|(id, _)| self.standing(id) != PendingStanding::Replaced)
+                .count() as u64,
+            disputed: known()
+                .filter(|(id, known)| known.is_disputed && is_first_of_ags(id))
+                .count() as u64,
+            lapsed: membership.publishers(&self.derived, lapsed.map(|(id, _)| *id)),
+            vouches: admission.vouchers(&membership.own).len() as u64,
+            vouches_advised: advised.then_some(VOUCHES_ADVISED as u64),
+            sole_supports: if is_vouched {
+                membership.publishers(&self.derived, membership.sole_supports().iter().copied())
+            } else {
+                Vec::new()
+            },
+        }
     }
 
-    fn shown(&self, id: &PublisherId) -> Option<Publisher> {
-        self.derived
-            .publisher(id)
-            .map(|known| self.membership.publisher(known))
+    /// Reports that the own publisher is no member, and disputes that concern it or its vouches.
+    pub(super) fn check_membership(&self, checks: &mut Checks, own: &KnownPublisher) {
+        let (id, admission) = (self.membership.own, &self.membership.admission);
+        if !admission.membership(&id).is_member() {
+            let rival = (own.identity.ags()).and_then(|ags| admission.with_ags(ags).first());
+            let cause = match admission.reason(&id) {
+                Some(Reason::Blocked { by_charter: true }) => "charter",
+                _ if self.membership.charter.trustees.is_empty() => "unfounded",
+                _ if rival.is_some() => "rival",
+                _ => "vouches",
+            };
+            let rival = rival.map(ToString::to_string).unwrap_or_default();
+            checks.report(
+                CheckId::NotAdmitted,
+                &args!["cause" => cause, "rival" => rival],
+            );
+        }
+        let vouched = self.derived.vouches.of(&id).map(|(_, it)| it.publisher());
+        let disputed: Vec<_> = (std::iter::once(id).chain(vouched))
+            .filter_map(|id| self.derived.publisher(&id))
+            .filter(|known| known.is_disputed)
+            .collect();
+        if let Some(first) = disputed.first() {
+            let names: Vec<_> = disputed.iter().map(|known| known.claim().name()).collect();
+            let args = args!["names" => names.join(", "), "first" => first.slug()];
+            checks.report(CheckId::Disputed, &args);
+        }
     }
 
-    fn voucher_notes(&self, vouchers: &[Voucher]) -> Vec<VoucherNote> {
-        let note = |voucher: &Voucher| {
-            Some(VoucherNote {
-                publisher: self.shown(&voucher.publisher)?,
-                issued: voucher.issued.into(),
-                counts_from: voucher.counts_from.into(),
-                expires: voucher.expires.into(),
-            })
-        };
-        vouchers.iter().filter_map(note).collect()
+    fn vouchers(&self, id: &PublisherId) -> Vec<Publisher> {
+        let vouchers = self.membership.admission.vouchers(id);
+        (self.membership).publishers(&self.derived, vouchers.iter().copied())
     }
 
-    fn lacking(&self, id: PublisherId, reason: &Reason) -> PendingNote {
-        let known = self.derived.publisher(&id);
-        let standing = match known {
-            Some(_) => standing(reason).unwrap_or(PendingStanding::Pending),
-            None => PendingStanding::Unknown,
+    /// Returns the standing of a publisher that is no member.
+    fn standing(&self, id: &PublisherId) -> PendingStanding {
+        match (
+            self.membership.admission.reason(id),
+            self.derived.publisher(id),
+        ) {
+            (Some(Reason::Blocked { by_charter: true }), _) => PendingStanding::BlockedByCharter,
+            (Some(Reason::Blocked { .. }), _) => PendingStanding::Blocked,
+            (_, None) => PendingStanding::Unknown,
+            (_, Some(known)) if known.head.is_some() && *id != self.membership.own => {
+                match self.member_with_ags(known) {
+                    Some(_) => PendingStanding::Replaced,
+                    None => PendingStanding::Lapsed,
+                }
+            }
+            (_, Some(_)) => PendingStanding::Pending,
+        }
+    }
+
+    fn member_with_ags(&self, known: &KnownPublisher) -> Option<&PublisherId> {
+        self.membership
+            .admission
+            .with_ags(known.identity.ags()?)
+            .first()
+    }
+
+    fn lacks(&self, id: &PublisherId) -> Vec<LackNote> {
+        if self.standing(id) == PendingStanding::Replaced {
+            return Vec::new();
+        }
+        let Some(Reason::Pending { lacks }) = self.membership.admission.reason(id) else {
+            return Vec::new();
         };
-        let held_by = match reason {
-            Reason::Conflict { with } => Some(with.to_string()),
-            _ => None,
+        let note = |lack: &Lack| {
+            let (what, have, need) = match lack {
+                Lack::Counties { have, need } => (LackWhat::Counties, *have, *need),
+                Lack::Laender { have, need } => (LackWhat::Laender, *have, *need),
+                Lack::OwnCounty => (LackWhat::OwnCounty, 0, 1),
+                Lack::Capacity => (LackWhat::Capacity, 0, 1),
+            };
+            LackNote {
+                what,
+                have: have as u64,
+                need: need as u64,
+            }
         };
+        lacks.iter().map(note).collect()
+    }
+
+    /// `bearers` counts the known identities for each slug.
+    fn pending_note(&self, id: PublisherId, bearers: &BTreeMap<String, usize>) -> PendingNote {
+        let (known, standing) = (self.derived.publisher(&id), self.standing(&id));
         PendingNote {
             id: id.to_string(),
             publisher: known.map(|known| self.membership.publisher(known)),
             check_digits: id.check_digits().to_string(),
             standing,
-            since: since(reason).map(Into::into),
-            held_by,
-            vouchers: self.voucher_notes(reason.vouchers()),
-            lacks: lacks(reason),
-            next: known.and_then(|known| self.next(known, standing)),
+            held_by: known
+                .and_then(|known| self.member_with_ags(known))
+                .map(ToString::to_string),
+            vouchers: self.vouchers(&id),
+            lacks: self.lacks(&id),
+            next: known.and_then(|known| {
+                let slug = known.stable_slug();
+                let is_unique = bearers.get(&slug) == Some(&1);
+                let name = if is_unique { slug } else { id.to_string() };
+                self.next(known, &name, standing)
+            }),
         }
     }
 
-    /// Returns the command that comes next at this node: none where others have to act.
-    fn next(&self, known: &KnownPublisher, standing: PendingStanding) -> Option<String> {
-        let id = known.identity.publisher();
+    /// Returns the next command at this node, or `None` if others have to act.
+    fn next(
+        &self,
+        known: &KnownPublisher,
+        name: &str,
+        standing: PendingStanding,
+    ) -> Option<String> {
+        let (id, own) = (known.identity.publisher(), self.own().ok()?);
         if id == self.membership.own {
             return Some("kreisnetz help admission".to_owned());
         }
-        let named = self
-            .membership
-            .resolve(&self.derived, &known.slug())
-            .is_ok_and(|(named, _)| named == id);
-        let name = if named { known.slug() } else { id.to_string() };
-        let own = self
-            .membership
-            .register
-            .vouches(&self.membership.own, self.today());
-        let has_vouched = own
-            .iter()
-            .any(|(vouch, counting)| vouch.publisher() == id && *counting == Counting::Counts);
         match standing {
-            PendingStanding::Pending | PendingStanding::Lapsed if has_vouched => None,
             PendingStanding::Pending | PendingStanding::Lapsed => {
-                Some(format!("kreisnetz vouch {name}"))
+                // A vouch is for one identity of an AGS. Only the county itself can ask to move it.
+                let ags = known.identity.ags();
+                let is_same = |other, other_ags| other == id || (ags.is_some() && other_ags == ags);
+                let mut given = self.derived.vouches.of(&self.membership.own);
+                let is_taken = self.member_with_ags(known).is_some()
+                    || is_same(self.membership.own, own.identity.ags())
+                    || given.any(|(_, vouch)| is_same(vouch.publisher(), vouch.ags()));
+                (own.may_vouch_for(known) && !is_taken).then(|| format!("kreisnetz vouch {name}"))
             }
-            PendingStanding::Conflict => Some(format!("kreisnetz publisher show {id}")),
             PendingStanding::Blocked => Some(format!("kreisnetz trust {name} --forget")),
-            PendingStanding::Unknown => None,
+            PendingStanding::Replaced
+            | PendingStanding::BlockedByCharter
+            | PendingStanding::Unknown => None,
         }
     }
 }
@@ -255,88 +321,30 @@ impl Question for TrustRequest {
     }
 }
 
-/// Returns the live vouches of this node's own publisher, with whether each counts on a day.
-pub(crate) fn vouch_notes(
-    derived: &Derived,
-    membership: &MembershipView,
-    register: &Register,
-    today: Date,
-) -> Vec<VouchNote> {
+/// Returns the own vouches, and whether each counts.
+pub(crate) fn vouch_notes(derived: &Derived, membership: &MembershipView) -> Vec<VouchNote> {
     let own = membership.own;
     let slug = derived
         .publisher(&own)
         .map(KnownPublisher::slug)
         .unwrap_or_default();
-    let judged = register.vouches(&own, today);
-    let note = |(entry, given): (&kreisnetz_entries::Slug, &kreisnetz_entries::Vouch)| {
-        let counting = judged
-            .iter()
-            .find(|(vouch, _)| vouch.digest() == given.digest())
-            .map(|(_, counting)| *counting);
-        let publisher = given.publisher();
-        VouchNote {
-            reference: format!("{slug}/{entry}"),
-            id: publisher.to_string(),
-            publisher: derived
-                .publisher(&publisher)
-                .map(|known| membership.publisher(known)),
-            check_digits: publisher.check_digits().to_string(),
-            issued: given.issued().into(),
-            expires: given.expires().into(),
-            counts: counting.map_or(VouchCounts::Unknown, counts),
-        }
+    let note = |(entry, (vouch, counting)): (&Slug, (Vouch, Counting))| VouchNote {
+        reference: format!("{slug}/{entry}"),
+        id: vouch.publisher().to_string(),
+        publisher: derived
+            .publisher(&vouch.publisher())
+            .map(|known| membership.publisher(known)),
+        check_digits: vouch.publisher().check_digits().to_string(),
+        counts: match counting {
+            Counting::Counts => VouchCounts::Yes,
+            Counting::Duplicate => VouchCounts::Duplicate,
+            Counting::OverLimit => VouchCounts::OverLimit,
+            Counting::Unknown => VouchCounts::Unknown,
+            Counting::Mismatch => VouchCounts::Mismatch,
+            Counting::NotEligible => VouchCounts::NotEligible,
+        },
     };
-    derived.vouches.of(&own).map(note).collect()
-}
-
-const fn counts(counting: Counting) -> VouchCounts {
-    match counting {
-        Counting::Counts => VouchCounts::Yes,
-        Counting::OfItself => VouchCounts::OfItself,
-        Counting::NotYet => VouchCounts::NotYet,
-        Counting::Expired => VouchCounts::Expired,
-        Counting::TooLong => VouchCounts::TooLong,
-        Counting::Unknown => VouchCounts::Unknown,
-        Counting::Mismatch => VouchCounts::Mismatch,
-        Counting::Superseded => VouchCounts::Superseded,
-        Counting::OverBudget => VouchCounts::OverBudget,
-    }
-}
-
-const fn standing(reason: &Reason) -> Option<PendingStanding> {
-    match reason {
-        Reason::Founding | Reason::Allowed | Reason::Vouched { .. } => None,
-        Reason::Pending { .. } => Some(PendingStanding::Pending),
-        Reason::Lapsed { .. } => Some(PendingStanding::Lapsed),
-        Reason::Conflict { .. } => Some(PendingStanding::Conflict),
-        Reason::Blocked => Some(PendingStanding::Blocked),
-    }
-}
-
-/// Since when it is a member by vouches, or was one.
-const fn since(reason: &Reason) -> Option<Date> {
-    match reason {
-        Reason::Vouched { since, .. } | Reason::Lapsed { since, .. } => Some(*since),
-        _ => None,
-    }
-}
-
-fn lacks(reason: &Reason) -> Vec<LackNote> {
-    let (Reason::Pending { lacks, .. } | Reason::Lapsed { lacks, .. }) = reason else {
-        return Vec::new();
-    };
-    let note = |lack: &Lack| {
-        let (what, have, need) = match lack {
-            Lack::Counties { have, need } => (LackWhat::Counties, *have, *need),
-            Lack::Laender { have, need } => (LackWhat::Laender, *have, *need),
-            Lack::OwnCounty => (LackWhat::OwnCounty, 0, 1),
-            Lack::AnotherVoucher => (LackWhat::AnotherVoucher, 0, 1),
-        };
-        LackNote {
-            what,
-            have: have as u64,
-            need: need as u64,
-        }
-    };
-    lacks.iter().map(note).collect()
+    let slugs = derived.vouches.of(&own).map(|(slug, _)| slug);
+    let judged = membership.current_register(derived).vouches(&own);
+    slugs.zip(judged).map(note).collect()
 }

@@ -13,6 +13,7 @@ use super::finding::Found;
 use super::{Answered, Context, QueryView, Question};
 use crate::derived::{Adoption, Effort, Subject};
 use crate::home::store::read_failure;
+use crate::system::clock::moment_of;
 
 /// What stands in for the state of an entry that its publisher recalled.
 const RECALLED: &str = "recalled";
@@ -22,6 +23,10 @@ const WITHDRAWN: &str = "withdrawn";
 const CONFIRMED_MONTHS: i32 = 12;
 /// The language of notes where an adoption has several.
 const LANGUAGE: &str = "de";
+/// The state of an entry whose publisher is a former member.
+const NOT_ADMITTED: &str = "not_admitted";
+/// The state of an entry that the charter or the local policy blocks.
+const BLOCKED: &str = "blocked";
 
 impl QueryView {
     /// Lists what this county adopted, by reference.
@@ -45,7 +50,8 @@ impl QueryView {
             }
         }
         items.sort_by(|a, b| (&a.reference, &a.adoption_ref).cmp(&(&b.reference, &b.adoption_ref)));
-        Ok(self.answer(AdoptionsData { items }))
+        let has_silent = items.iter().any(|item| item.silent_since.is_some());
+        Ok(self.qualify_silence(self.answer(AdoptionsData { items }), has_silent))
     }
 
     fn adoption_item(
@@ -60,7 +66,7 @@ impl QueryView {
             .confirmed_on
             .filter(|_| adoption.stage == "operation");
         let files_unconfirmed = match self.adopted_entry(adoption)? {
-            Some(entry) => self.has_unconfirmed_files(subject.0, &entry)?,
+            Some(entry) => self.has_unconfirmed_files(adoption.named.0, &entry)?,
             None => false,
         };
         Ok(AdoptionItem {
@@ -70,9 +76,11 @@ impl QueryView {
             publisher: self.provider(subject),
             stage: adoption.stage.clone(),
             since: adoption.since.map(Day::from),
-            newer: provided
-                .as_ref()
-                .is_some_and(|provided| !provided.is_recalled() && is_newer(provided, adoption)),
+            newer: match &provided {
+                Some(provided) => self.is_newer(provided, adoption)?,
+                None => false,
+            },
+            notices: self.notices(subject, adoption, LANGUAGE)?,
             version: self.version_in_use(adoption)?,
             latest_version: provided
                 .as_ref()
@@ -89,15 +97,53 @@ impl QueryView {
             cost: cost(&adoption.effort),
             held_bytes: 0,
             total_bytes: provided.as_ref().and_then(total_bytes).unwrap_or_default(),
+            silent_since: (provided.as_ref())
+                .and_then(|provided| provided.known.silent_since(self.now))
+                .map(moment_of),
             provider_state: match &provided {
+                _ if self.membership.blocks(subject) => Some(BLOCKED.to_owned()),
                 Some(provided) if provided.is_recalled() => Some(RECALLED.to_owned()),
                 Some(provided) => provided.entry.state().map(str::to_owned),
+                None if self.derived.head(&subject.0).is_some()
+                    && !self.membership.is_searched(&subject.0) =>
+                {
+                    Some(NOT_ADMITTED.to_owned())
+                }
+                // Not withdrawn: a notice says why it is unavailable.
+                None if (adoption.named != *subject
+                    || !self.membership.is_searched(&subject.0))
+                    && (self.reader.leaf(&subject.0, &subject.1))
+                        .map_err(read_failure)?
+                        .is_none() =>
+                {
+                    None
+                }
                 None => self
                     .derived
                     .publisher(&subject.0)
                     .map(|_| WITHDRAWN.to_owned()),
             },
         })
+    }
+
+    /// Whether there is something to update to. A successor's copy has other bytes in any case, so
+    /// only its version counts.
+    pub(super) fn is_newer(
+        &self,
+        provided: &Found<'_>,
+        adoption: &Adoption,
+    ) -> Result<bool, Failure> {
+        if provided.is_recalled() || provided.entry.is_discontinued() {
+            return Ok(false);
+        }
+        if adoption.named == provided.subject() && provided.entry.digest() != adoption.about_digest
+        {
+            return Ok(true);
+        }
+        let versions = self
+            .version_in_use(adoption)?
+            .zip(provided.entry.content_version());
+        Ok(versions.is_some_and(|(in_use, offered)| in_use.as_untrusted() != offered))
     }
 
     pub(super) fn adopted_entry(&self, adoption: &Adoption) -> Result<Option<Entry>, Failure> {
@@ -114,7 +160,7 @@ impl QueryView {
         for (subject, adoption) in self.derived.ledger.by(self.membership.own) {
             let mut of_publisher = sightings
                 .iter()
-                .filter(|seen| seen.publisher == subject.0)
+                .filter(|seen| seen.publisher == adoption.named.0)
                 .peekable();
             if adoption.stage != "ended"
                 && of_publisher.peek().is_some()
@@ -139,6 +185,7 @@ impl QueryView {
                 land: None,
                 kind: PublisherKind::Partner,
                 admission: Admission::Pending,
+                disputed: false,
             },
             |known| self.membership.publisher(known),
         )
@@ -167,19 +214,6 @@ impl Question for AdoptionsRequest {
         }
         Ok(answer)
     }
-}
-
-/// Whether its publisher offers other bytes, or another version than the one
-/// in use.
-pub(super) fn is_newer(provided: &Found<'_>, adoption: &Adoption) -> bool {
-    let changed = provided.entry.digest() != adoption.about_digest;
-    changed
-        || adoption.version.as_deref().is_some_and(|version| {
-            provided
-                .entry
-                .content_version()
-                .is_some_and(|offered| offered != version)
-        })
 }
 
 fn total_bytes(provided: &Found<'_>) -> Option<u64> {

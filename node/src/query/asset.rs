@@ -2,12 +2,13 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::Leaf;
-use kreisnetz_entries::entry::{Conformance, Entry};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_identity::{Digest, PublisherId};
 
 use super::QueryView;
 use crate::assets::{NamedAsset, unconfirmed};
-use crate::derived::KnownPublisher;
+use crate::derived::{KnownPublisher, in_use};
 use crate::home::store::read_failure;
 use crate::storage::versions_named;
 
@@ -20,8 +21,20 @@ impl QueryView {
     /// `blocked`, `not_admitted`, `files_unconfirmed` and `encoding_invalid` if the files are refused;
     /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `store_damaged`.
     pub(crate) fn asset(&self, text: &str, digest: Option<Digest>) -> Result<NamedAsset, Failure> {
-        let (known, reference) = self.catalog_of(text)?;
+        let (mut known, mut reference) = self.current_of(text)?;
+        // The adopted version may be that of a predecessor or an earlier identity.
+        let subject = (known.identity.publisher(), reference.slug().clone());
+        if let Some(adoption) = in_use(&self.derived, self.membership.own, &subject)
+            && digest == Some(adoption.about_digest)
+            && let Some(named) = self.derived.publisher(&adoption.named.0)
+        {
+            (known, reference) = (named, Reference::new(None, adoption.named.1.clone()));
+        }
         let name = format!("{}/{}", known.slug(), reference.slug());
+        self.membership.require_unblocked(
+            &(known.identity.publisher(), reference.slug().clone()),
+            &name,
+        )?;
         let entry = match digest {
             None => match self.find(text) {
                 Err(failure) if failure.slug() == ErrorCode::NotFound => {
@@ -81,15 +94,15 @@ impl QueryView {
         let is_pinned = versions_named(&self.derived, own, &(id, entry.slug().clone()))
             .iter()
             .any(|(_, digest)| *digest == entry.digest());
-        let refused = |code| Err(Failure::new(code).with("publisher", known.slug()));
+        let refused = || Err(self.membership.refusal(&id, &known.slug()));
         match current {
             // The store finds entries by digest alone, so this may be another publisher's.
             None if !is_pinned => Err(Failure::new(ErrorCode::NotFound).with("ref", name)),
             None if self.has_unconfirmed_files(id, entry)? => Err(files_unconfirmed(name)),
             _ if id == own => Ok(()),
-            _ if self.membership.is_blocked(&id) => refused(ErrorCode::Blocked),
-            _ if !is_pinned && !self.membership.is_searched(&id) => refused(ErrorCode::NotAdmitted),
-            _ if self.conformance(known, entry) != Conformance::Conforming => {
+            _ if self.membership.is_blocked(&id) => refused(),
+            _ if !is_pinned && !self.membership.is_searched(&id) => refused(),
+            _ if !entry.clone().read(&known.writer()).status.is_readable() => {
                 Err(Failure::new(ErrorCode::EncodingInvalid)
                     .detail("entry_files")
                     .with("ref", name))

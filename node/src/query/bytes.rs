@@ -58,7 +58,12 @@ impl QueryView {
     /// As [`Self::signed_bytes`].
     pub fn leaves_cbor(&self, county: &str) -> Result<Vec<u8>, Failure> {
         let id = self.publisher(county)?.identity.publisher();
-        let leaves: Vec<Leaf> = self.reader.leaves(&id).map_err(read_failure)?;
+        let leaves: Vec<Leaf> = self
+            .reader
+            .held(&id)
+            .map_err(read_failure)?
+            .leaves()
+            .to_vec();
         Ok(kreisnetz_canonical::encode(&leaves))
     }
 

@@ -185,7 +185,9 @@ impl QueryView {
             }
             match self.going_out(known, leaf.slug())? {
                 Some(found)
-                    if is_of(&found.entry, programme) && !self.is_retired(&found.entry)? =>
+                    if is_of(&found.entry, programme)
+                        && !self.derived.is_continued(&found.subject())
+                        && !self.is_retired(&found.entry)? =>
                 {
                     chosen.entries.push(self.going(found.entry)?)
                 }

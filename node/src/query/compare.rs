@@ -77,7 +77,8 @@ impl QueryView {
         for one in found.iter().filter(|one| one.is_recalled()) {
             answer = answer.warn("recalled", Some(one.reference()));
         }
-        Ok(answer)
+        let is_silent = found.iter().any(|one| one.known.is_silent(self.now));
+        Ok(self.qualify_silence(answer, is_silent))
     }
 
     fn cells(
@@ -142,7 +143,7 @@ impl QueryView {
         let programmes = view
             .iter()
             .flat_map(CountyView::programmes)
-            .map(|(of, _)| self.name_of(&of.publisher(), of.slug()));
+            .map(|(of, _)| self.target_of(&of));
         Ok(vec![
             (
                 "population",

@@ -13,7 +13,7 @@ use crate::derived::in_use;
 use crate::home::store::read_failure;
 
 /// Fields that change with every version and say nothing.
-const SILENT: [&str; 2] = ["modified", "v"];
+const SILENT: [&str; 3] = ["continues", "modified", "v"];
 
 impl QueryView {
     /// Compares field by field; lists of single values are compared as one.
@@ -38,7 +38,7 @@ impl QueryView {
             .and_then(|bytes| Entry::parse(&bytes).ok())
             .ok_or_else(|| missing("adopted_version"))?;
         Ok(differences(
-            &self.fields(&before),
+            &self.fields(&before.read(&found.known.writer()).entry),
             &self.fields(&found.entry),
         ))
     }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Answer, EventItem, EventKind, EventsData, EventsRequest, Foreign, choice};
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_store::{Changed, Changes};
@@ -31,9 +32,11 @@ impl QueryView {
     pub fn events(&self, request: &EventsRequest) -> Result<Answer<EventsData>, Failure> {
         let filter = self.filter(request)?;
         let newest = self.reader.sequence().map_err(read_failure)?;
+        let notices = self.notice_events(&filter, newest)?;
         let Some(after) = request.after else {
             return Ok(self.answer(EventsData {
                 items: Vec::new(),
+                notices,
                 next: newest,
             }));
         };
@@ -45,6 +48,7 @@ impl QueryView {
             Changes::Rebuild => Ok(self
                 .answer(EventsData {
                     items: Vec::new(),
+                    notices,
                     next: newest,
                 })
                 .warn("events_lost", None)),
@@ -54,7 +58,11 @@ impl QueryView {
                 for change in &changes {
                     items.extend(self.event(change, &filter)?);
                 }
-                Ok(self.answer(EventsData { items, next }))
+                Ok(self.answer(EventsData {
+                    items,
+                    notices,
+                    next,
+                }))
             }
         }
     }
@@ -73,7 +81,7 @@ impl QueryView {
         let reference = request
             .reference
             .as_deref()
-            .map(|name| self.subject(name))
+            .map(|name| self.subject(name).map(|named| self.derived.follow(&named)))
             .transpose()?;
         Ok(EventFilter {
             publishers,
@@ -81,6 +89,34 @@ impl QueryView {
             reference,
             mine: request.mine,
         })
+    }
+
+    fn notice_events(&self, filter: &EventFilter, number: u64) -> Result<Vec<EventItem>, Failure> {
+        let mut events = Vec::new();
+        for (subject, notice) in self.unread_notices("de")? {
+            let held = self.live_of(&subject)?;
+            let entry = held.as_ref().map(|held| &held.entry);
+            let kind = entry.map(Entry::kind_name).unwrap_or_default();
+            if let Some(publisher) = notice.publisher.clone()
+                && filter.admits(&subject, kind, &[])
+            {
+                events.push(EventItem {
+                    event: EventKind::Notice,
+                    number,
+                    signed_at: notice.at,
+                    reference: notice.reference.clone(),
+                    kind: kind.to_owned(),
+                    publisher,
+                    title: notice.title.clone(),
+                    version: entry.and_then(Entry::content_version).map(Foreign::from),
+                    about: Vec::new(),
+                    state: entry.and_then(Entry::state).map(str::to_owned),
+                    reason: None,
+                    notice: Some(notice),
+                });
+            }
+        }
+        Ok(events)
     }
 
     fn event(&self, change: &Changed, filter: &EventFilter) -> Result<Option<EventItem>, Failure> {
@@ -97,14 +133,7 @@ impl QueryView {
             return Ok(None);
         };
         let about = self.about(&subject);
-        let is_wanted = (filter.publishers.is_empty()
-            || filter.publishers.contains(&change.publisher))
-            && (filter.kinds.is_empty()
-                || filter.kinds.iter().any(|kind| kind.name() == leaf.kind()))
-            && filter
-                .reference
-                .as_ref()
-                .is_none_or(|reference| *reference == subject || about.contains(reference))
+        let is_wanted = filter.admits(&subject, leaf.kind(), &about)
             && (!filter.mine || self.is_mine(&subject, &about));
         if !is_wanted || !self.membership.is_searched(&change.publisher) {
             return Ok(None);
@@ -134,10 +163,7 @@ impl QueryView {
             reference: self.name_of(&subject.0, &subject.1),
             kind: leaf.kind().to_owned(),
             publisher: self.membership.publisher(known),
-            title: entry
-                .and_then(|entry| entry.title())
-                .and_then(|title| title.best("de"))
-                .map(|(_, title)| Foreign::from(title)),
+            title: held.as_ref().map(|held| self.title(held, "de")),
             version: entry
                 .and_then(|entry| entry.content_version())
                 .map(Foreign::from),
@@ -148,6 +174,7 @@ impl QueryView {
                 .collect(),
             state: entry.and_then(|entry| entry.state()).map(str::to_owned),
             reason: change.withdrawn.clone(),
+            notice: None,
         }))
     }
 
@@ -178,4 +205,13 @@ struct EventFilter {
     kinds: Vec<Kind>,
     reference: Option<Subject>,
     mine: bool,
+}
+
+impl EventFilter {
+    fn admits(&self, subject: &Subject, kind: &str, about: &[Subject]) -> bool {
+        (self.publishers.is_empty() || self.publishers.contains(&subject.0))
+            && (self.kinds.is_empty() || self.kinds.iter().any(|wanted| wanted.name() == kind))
+            && (self.reference.as_ref())
+                .is_none_or(|reference| reference == subject || about.contains(reference))
+    }
 }

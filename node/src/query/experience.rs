@@ -75,9 +75,7 @@ impl QueryView {
             contact: self.contact(&found, lang)?,
             lessons: best(view.lessons(), lang),
             ended_reason: view.ended_reason().map(str::to_owned),
-            replaced_by: view
-                .replaced_by()
-                .map(|by| self.name_of(&by.publisher(), by.slug())),
+            replaced_by: view.replaced_by().map(|by| self.target_of(&by)),
             ..known
         })
     }

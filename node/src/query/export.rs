@@ -1,12 +1,15 @@
 //! Chooses the catalogs for a bundle.
 
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ExportRequest, Skipped};
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{Digest, PublisherId};
 
 use super::QueryView;
 use crate::bundle::{Export, ExportPlan, start_export};
 use crate::derived::KnownPublisher;
+use crate::home::store::read_failure;
 
 /// Reason for which a known publisher is not in a bundle: it never published.
 const NO_CATALOG: &str = "no_catalog";
@@ -47,10 +50,35 @@ impl QueryView {
             reason: NO_CATALOG.to_owned(),
         };
         let publishers: Vec<_> = held.iter().map(|(id, _)| *id).collect();
+        let day = request.before_erasure.as_deref();
         Ok(ExportPlan {
+            snapshot: day.map(|day| self.snapshot(request, day)).transpose()?,
             catalogs: publishers.len() as u64,
             publishers,
             skipped: missing.iter().map(skip).collect(),
+        })
+    }
+
+    /// Returns the head that the requested publisher had before the first erasure that was received
+    /// on or after `day`.
+    fn snapshot(&self, request: &ExportRequest, day: &str) -> Result<Digest, Failure> {
+        let start = day
+            .parse::<Date>()
+            .and_then(|day| day.to_zoned(TimeZone::system()));
+        let ([name], Ok(start)) = (request.publisher.as_slice(), start) else {
+            return Err(Failure::new(ErrorCode::Usage).detail("before_erasure"));
+        };
+        let start = u64::try_from(start.timestamp().as_second()).unwrap_or(0);
+        let known = self.publisher(name)?;
+        let taken = self.reader.snapshots(&known.identity.publisher());
+        let mut taken = taken.map_err(read_failure)?.into_iter();
+        let first = taken.find(|(at, _)| at.as_seconds() >= start);
+        first.map(|(_, head)| head).ok_or_else(|| {
+            Failure::new(ErrorCode::NotFound)
+                .detail("snapshot")
+                .hint("snapshot")
+                .with("publisher", known.slug())
+                .with("day", day)
         })
     }
 
@@ -67,6 +95,7 @@ impl QueryView {
         let plan = self.export_plan(request)?;
         Ok(start_export(
             self.reader.clone(),
+            self.membership.charter.clone(),
             plan,
             self.source,
             self.as_of,

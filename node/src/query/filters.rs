@@ -104,7 +104,7 @@ impl QueryView {
             (LICENCE, _) => self.licences(flag, typed),
             ("publisher", _) => typed
                 .iter()
-                .map(|name| Ok(self.publisher(name.trim())?.slug()))
+                .map(|name| self.indexed_slug(name.trim()))
                 .collect(),
             (_, Some(facet)) => facet
                 .rejoin(typed)
@@ -115,9 +115,17 @@ impl QueryView {
         }
     }
 
+    /// Returns a publisher's value in the index. Disputed members share one, which facets link to.
+    fn indexed_slug(&self, name: &str) -> Result<String, Failure> {
+        if (self.searched()).any(|(_, known)| known.is_disputed && known.stable_slug() == name) {
+            return Ok(name.to_owned());
+        }
+        Ok(self.publisher(name)?.stable_slug())
+    }
+
     fn add_use(&self, request: &SearchRequest, filters: &mut Filters) -> Result<(), Failure> {
         if let Some(name) = &request.adopted_by {
-            let slug = self.publisher(name)?.slug();
+            let slug = self.indexed_slug(name)?;
             filters.add("adopted_by", hidden::ADOPTED_BY, vec![slug.clone()], slug);
         }
         match request.min_adopters {
@@ -221,7 +229,9 @@ impl Licence {
 
     fn is(&self, expression: &str) -> bool {
         match self {
-            Self::Family(family) => licence::family(expression) == *family,
+            Self::Family(family) => {
+                licence::is_known(expression) && licence::family(expression) == *family
+            }
             Self::Expression(wanted) => {
                 let mut words = expression.split([' ', '(', ')']);
                 expression == wanted || words.any(|word| word == wanted)

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Content, Head, Leaf};
-use kreisnetz_entries::entry::{Conformance, Entry};
+use kreisnetz_entries::entry::{Entry, EntryRef, Reading, Status};
 use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::{Slug, county};
 use kreisnetz_identity::{PublisherId, Verified};
@@ -19,10 +19,23 @@ pub(crate) struct Found<'a> {
     pub(super) known: &'a KnownPublisher,
     pub(super) head: &'a Verified<Head>,
     pub(super) leaf: Leaf,
+    /// Without unknown and invalid fields.
     pub(super) entry: Entry,
+    pub(super) status: Status,
 }
 
-impl Found<'_> {
+impl<'a> Found<'a> {
+    fn read(known: &'a KnownPublisher, head: &'a Verified<Head>, leaf: Leaf, entry: Entry) -> Self {
+        let Reading { entry, status } = entry.read(&known.writer());
+        Self {
+            known,
+            head,
+            leaf,
+            entry,
+            status,
+        }
+    }
+
     pub(super) fn reference(&self) -> String {
         format!("{}/{}", self.known.slug(), self.leaf.slug())
     }
@@ -48,7 +61,7 @@ impl QueryView {
         if self.membership.is_searched(&id) || name.parse() == Ok(id) {
             return Ok(known);
         }
-        Err(Failure::new(self.membership.refusal(&id)).with("publisher", known.slug()))
+        Err(self.membership.refusal(&id, &known.slug()))
     }
 
     /// Returns the publisher that a text means, one too that is not searched here.
@@ -94,6 +107,26 @@ impl QueryView {
         Ok((known, reference))
     }
 
+    /// As [`Self::catalog_of`], but follows a reference without a version to a successor or a new
+    /// identity.
+    pub(super) fn current_of(&self, text: &str) -> Result<(&KnownPublisher, Reference), Failure> {
+        let (known, reference) = self.catalog_of(text)?;
+        let named = (known.identity.publisher(), reference.slug().clone());
+        let (publisher, slug) = self.derived.follow(&named);
+        Ok(match self.derived.publisher(&publisher) {
+            Some(current) if publisher != named.0 && reference.pin().is_none() => {
+                (current, Reference::new(Some(publisher.to_string()), slug))
+            }
+            _ => (known, reference),
+        })
+    }
+
+    /// Returns `county/slug` of the entry that a signed reference leads to.
+    pub(super) fn target_of(&self, reference: &EntryRef) -> String {
+        let (publisher, slug) = self.derived.resolve(reference);
+        self.name_of(&publisher, &slug)
+    }
+
     fn suggesting(&self, text: &str, failure: Failure) -> Failure {
         let suggester = Suggester {
             reader: &self.reader,
@@ -133,9 +166,9 @@ impl QueryView {
     }
 
     /// Returns the live entry that a reference means; one that was recalled while this county uses
-    /// it as it was adopted.
+    /// it as it was adopted. A reference without a version leads to the entry that continues it.
     pub(crate) fn find(&self, text: &str) -> Result<Found<'_>, Failure> {
-        let (known, reference) = self.catalog_of(text)?;
+        let (known, reference) = self.current_of(text)?;
         let name = format!("{}/{}", known.slug(), reference.slug());
         let found = self
             .live(known, reference.slug(), &name)
@@ -156,6 +189,8 @@ impl QueryView {
         name: &str,
     ) -> Result<Found<'a>, Failure> {
         let missing = || Failure::new(ErrorCode::NotFound).with("ref", name);
+        self.membership
+            .require_unblocked(&(known.identity.publisher(), slug.clone()), name)?;
         let head = known.head.as_ref().ok_or_else(missing)?;
         let leaf = self
             .reader
@@ -168,12 +203,7 @@ impl QueryView {
                 if let Some((leaf, entry)) =
                     recalled(&self.reader, &self.derived, self.membership.own, &subject)?
                 {
-                    return Ok(Found {
-                        known,
-                        head,
-                        leaf,
-                        entry,
-                    });
+                    return Ok(Found::read(known, head, leaf, entry));
                 }
                 return Err(Failure::new(ErrorCode::Withdrawn)
                     .detail("reason")
@@ -190,23 +220,22 @@ impl QueryView {
             .ok_or_else(missing)?;
         let entry = Entry::parse(&bytes)
             .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", name))?;
-        Ok(Found {
-            known,
-            head,
-            leaf,
-            entry,
-        })
+        Ok(Found::read(known, head, leaf, entry))
     }
 
-    /// Returns a live entry by its key; nothing where it was withdrawn or its publisher is unknown.
+    /// Returns a live entry by its key; `None` if it was withdrawn or its publisher is no member.
     pub(super) fn live_of(&self, subject: &Subject) -> Result<Option<Found<'_>>, Failure> {
-        let Some(known) = self.derived.publisher(&subject.0) else {
+        let known = self.derived.publisher(&subject.0);
+        let Some(known) = known.filter(|_| self.membership.is_searched(&subject.0)) else {
             return Ok(None);
         };
         match self.live(known, &subject.1, subject.1.as_str()) {
             Ok(found) => Ok(Some(found)),
             Err(failure)
-                if matches!(failure.slug(), ErrorCode::NotFound | ErrorCode::Withdrawn) =>
+                if matches!(
+                    failure.slug(),
+                    ErrorCode::NotFound | ErrorCode::Withdrawn | ErrorCode::Blocked
+                ) =>
             {
                 Ok(None)
             }
@@ -222,9 +251,7 @@ impl QueryView {
         slug: &Slug,
     ) -> Result<Option<Found<'a>>, Failure> {
         let found = self.live_of(&(known.identity.publisher(), slug.clone()))?;
-        Ok(found.filter(|found| {
-            !found.is_recalled() && self.conformance(known, &found.entry) == Conformance::Conforming
-        }))
+        Ok(found.filter(|found| !found.is_recalled() && found.status.is_readable()))
     }
 
     /// Returns `county/slug`; with the id where the publisher is not known.

@@ -49,8 +49,12 @@ impl QueryView {
             checks.report(CheckId::ClockOff, &args!["own" => own, "others" => others]);
         }
         check_own_catalog(&mut checks, own, keys, self.now);
-        self.check_standing(&mut checks, own);
+        self.check_membership(&mut checks, own);
+        self.check_charter(&mut checks);
         self.check_others(&mut checks, own);
+        self.check_copies(&mut checks);
+        self.check_version(&mut checks, context.node);
+        self.check_upkeep(&mut checks, own);
         check_disk(&mut checks, disk, context.thresholds.disk_free_min);
         self.check_backup(&mut checks, own, context, home);
         checks.finish(context.node.is_some())
@@ -71,6 +75,9 @@ impl QueryView {
                 CheckId::FilesLost,
                 &args!["files" => node.lost_files.join(", ")],
             );
+        }
+        if node.is_erasure_overdue {
+            checks.report(CheckId::ErasureOverdue, &Args::default());
         }
         if !failed.is_empty() {
             checks.report(CheckId::PartFailed, &args!["parts" => failed.join(", ")]);
@@ -161,21 +168,15 @@ impl QueryView {
         }
     }
 
-    /// Checks how this county stands in the network.
-    fn check_standing(&self, checks: &mut Checks, own: &KnownPublisher) {
-        if !self
-            .membership
-            .admission
-            .membership(&own.identity.publisher())
-            .is_member()
-        {
-            checks.report(CheckId::NotAdmitted, &Args::default());
-        }
-        if let Some(days) = self.leaves_within() {
-            checks.report(
-                CheckId::VouchesExpiring,
-                &args!["days" => days.unsigned_abs() as usize],
-            );
+    fn check_version(&self, checks: &mut Checks, node: Option<&NetworkView>) {
+        let is_searched = |subject: &&Subject| {
+            self.membership.is_searched(&subject.0) && !self.membership.blocks(subject)
+        };
+        let entries = self.derived.left_out.iter().filter(is_searched).count();
+        let statements = node.map_or(0, |node| node.left_out);
+        if entries + statements > 0 {
+            let args = args!["entries" => entries, "statements" => statements];
+            checks.report(CheckId::UpgradeNeeded, &args);
         }
     }
 

@@ -1,9 +1,6 @@
 //! The files and settings of a home that answers depend on.
 
 use std::path::PathBuf;
-use std::sync::Arc;
-
-use kreisnetz_catalog::NetworkFile;
 
 use crate::config::{Config, Health, Share};
 use crate::home::Home;
@@ -12,8 +9,6 @@ use crate::network::policy;
 /// The files and settings of a home that answers depend on.
 #[derive(Clone, Debug)]
 pub struct HomeView {
-    /// The network the home belongs to.
-    pub network: Arc<NetworkFile>,
     /// Path of the store.
     pub store: PathBuf,
     /// The folder of backups, where one is set.
@@ -31,9 +26,8 @@ pub struct HomeView {
 impl HomeView {
     /// Reads from the settings where everything is.
     #[must_use]
-    pub fn new(home: &Home, network: impl Into<Arc<NetworkFile>>, config: &Config) -> Self {
+    pub fn new(home: &Home, config: &Config) -> Self {
         Self {
-            network: network.into(),
             store: home.store(),
             backups: config.backup.folder(home),
             drafts: home.resolve(&config.node.drafts),

@@ -12,7 +12,7 @@ use kreisnetz_api::{
     Answer, Foreign, InboxData, InboxItem, InboxKind, InboxRequest, Moment, Problem,
 };
 use kreisnetz_catalog::Content;
-use kreisnetz_entries::entry::{Conformance, Entry};
+use kreisnetz_entries::entry::{Entry, Status};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::Digest;
 
@@ -95,8 +95,10 @@ impl QueryView {
         let own = self.own()?;
         let mut items = Vec::new();
         for (subject, adoption) in self.derived.ledger.by(self.membership.own) {
-            if adoption.stage != "ended" {
+            if adoption.stage != "ended" && subject.0 != self.membership.own {
                 self.of_adoption(subject, adoption, lang, &mut items)?;
+                items.extend(self.notices(subject, adoption, lang)?);
+                items.extend(self.of_predecessor(subject, adoption)?);
             }
         }
         for seen in unconfirmed(&self.reader, &self.derived)? {
@@ -104,7 +106,6 @@ impl QueryView {
         }
         self.of_own_entries(own, lang, &mut items)?;
         self.of_judgements(lang, &mut items)?;
-        items.extend(self.vouches_ending());
         items.sort_by(|a, b| (a.what, b.at, &a.id).cmp(&(b.what, a.at, &b.id)));
         items.dedup_by(|a, b| a.id == b.id);
         items.truncate(ITEMS_MAX);
@@ -116,7 +117,7 @@ impl QueryView {
         Ok((items, done))
     }
 
-    fn read_already(&self) -> Result<BTreeSet<String>, Failure> {
+    pub(super) fn read_already(&self) -> Result<BTreeSet<String>, Failure> {
         let kept = self.reader.memory(READ_MEMORY).map_err(read_failure)?;
         // Whatever cannot be read was read by nobody: messages come twice rather than never.
         Ok(kept
@@ -134,7 +135,7 @@ impl QueryView {
         let mut item = self.message(InboxKind::FilesUnconfirmed, &name, Some(known), at, &key);
         item.version_before = seen.version.map(Foreign::from);
         item.next = "kreisnetz help files_unconfirmed".to_owned();
-        let subject = (seen.publisher, seen.slug);
+        let subject = self.derived.follow(&(seen.publisher, seen.slug));
         if let Some(adoption) = crate::derived::in_use(&self.derived, self.membership.own, &subject)
             && let Some(entry) = self.adopted_entry(adoption)?
             && let Some(manifest) = entry.asset().and_then(|asset| asset.manifest())
@@ -163,9 +164,13 @@ impl QueryView {
             .reader
             .leaf(&subject.0, &subject.1)
             .map_err(read_failure)?;
+        // A block has a notice of its own.
+        let leaf = leaf.filter(|_| !self.membership.blocks(subject));
         if let (Some(known), Some(leaf)) = (known, leaf) {
             let held = self.live_of(subject)?.filter(|held| !held.is_recalled());
             let at = moment_of(known.updated(leaf.rev(), held.as_ref().map(|held| &held.entry)));
+            let is_newer = held.as_ref().map(|held| self.is_newer(held, adoption));
+            let is_newer = is_newer.transpose()?.unwrap_or_default();
             let from = |what, key: &str| {
                 let key = format!("{key} {}", adoption.about_digest);
                 self.message(what, &name, Some(known), at, &key)
@@ -179,7 +184,11 @@ impl QueryView {
                     };
                     let mut item = from(what, reason);
                     item.title = self.title_of(&adoption.about_digest, lang)?;
-                    item.next = format!("kreisnetz show {name}");
+                    // Only a recalled entry can still be shown.
+                    item.next = match what {
+                        InboxKind::Recall => format!("kreisnetz show {name}"),
+                        _ => "kreisnetz help withdrawn".to_owned(),
+                    };
                     items.push(InboxItem {
                         about: Some(about.clone()),
                         version_before: before.clone(),
@@ -187,10 +196,16 @@ impl QueryView {
                         ..item
                     });
                 }
-                Content::Live { digest, .. } if *digest != adoption.about_digest => {
-                    let mut item = from(InboxKind::NewVersion, &digest.to_string());
+                Content::Live { digest, .. } if *digest != adoption.about_digest && is_newer => {
+                    let after = self.version_of(digest)?;
+                    let what = if after.is_some() && after == before {
+                        InboxKind::Revised
+                    } else {
+                        InboxKind::NewVersion
+                    };
+                    let mut item = from(what, &digest.to_string());
                     item.title = self.title_of(digest, lang)?;
-                    item.version_after = self.version_of(digest)?;
+                    item.version_after = after.filter(|_| what == InboxKind::NewVersion);
                     item.next = format!("kreisnetz show {name} --diff");
                     items.push(InboxItem {
                         about: Some(about.clone()),
@@ -225,6 +240,35 @@ impl QueryView {
         Ok(())
     }
 
+    /// Returns the recall of the adopted entry by a county whose successor continues it.
+    fn of_predecessor(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let (publisher, slug) = &adoption.named;
+        let known = self.derived.publisher(publisher);
+        let is_predecessor = adoption.named != *subject && self.membership.is_searched(publisher);
+        let Some(known) = known.filter(|_| is_predecessor) else {
+            return Ok(None);
+        };
+        let leaf = self.reader.leaf(publisher, slug).map_err(read_failure)?;
+        let recall = leaf.filter(
+            |leaf| matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL),
+        );
+        Ok(recall.map(|leaf| {
+            let name = self.name_of(publisher, slug);
+            let at = moment_of(known.updated(leaf.rev(), None));
+            let key = format!("{RECALL} {}", adoption.about_digest);
+            InboxItem {
+                about: Some(self.name_of(&adoption.adopter, &adoption.slug)),
+                reason: Some(RECALL.to_owned()),
+                next: format!("kreisnetz show {name}"),
+                ..self.message(InboxKind::Recall, &name, Some(known), at, &key)
+            }
+        }))
+    }
+
     /// Adopters of own entries, and own entries that other nodes do not search.
     fn of_own_entries(
         &self,
@@ -244,14 +288,17 @@ impl QueryView {
                 let Some(held) = self.live_of(&(adoption.adopter, adoption.slug.clone()))? else {
                     continue;
                 };
-                let at = moment_of(known.updated(adoption.rev, Some(&held.entry)));
-                let mut item = self.message(
-                    InboxKind::Adoption,
-                    &adopted,
-                    Some(known),
-                    at,
-                    &held.entry.digest().to_string(),
-                );
+                // The yearly confirmation of an operation is no news.
+                let mut at = moment_of(known.updated(adoption.rev, Some(&held.entry)));
+                if let Some(since) = adoption.since
+                    && held.entry.issued() < adoption.modified
+                    && Some(since) < adoption.modified
+                {
+                    at = midnight(since.max(held.entry.issued().unwrap_or(since)));
+                }
+                let (stage, since) = (&adoption.stage, adoption.since);
+                let key = format!("{stage} {since:?} {:?}", adoption.version);
+                let mut item = self.message(InboxKind::Adoption, &adopted, Some(known), at, &key);
                 item.version_before = self.version_in_use(adoption)?;
                 item.title = leaf
                     .entry()
@@ -268,7 +315,7 @@ impl QueryView {
             let Some(held) = self.live_of(&subject)? else {
                 continue;
             };
-            if let Conformance::Broken(faults) = self.conformance(own, &held.entry) {
+            if let Status::Invalid(faults) = &held.status {
                 let rules: Vec<String> = faults
                     .iter()
                     .map(|fault| format!("{}: {}", fault.path(), fault.slug()))
@@ -360,6 +407,7 @@ impl QueryView {
             version_after: None,
             stage: None,
             reason: None,
+            other_users: Vec::new(),
             problems: Vec::new(),
             read: false,
             next: String::new(),

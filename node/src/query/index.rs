@@ -2,9 +2,12 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_search::limits::{FILTER_VALUES_MAX, OFFSET_MAX, QUERY_BYTES_MAX, QUERY_WORDS_MAX};
-use kreisnetz_search::{Answer as Found, Query, SearchError};
+use kreisnetz_search::{Answer as Found, PublisherKey, Query, SearchError};
+use kreisnetz_store::Changes;
 
 use super::QueryView;
+use crate::derived::erasure::is_deletion;
+use crate::home::store::read_failure;
 
 impl QueryView {
     /// Returns what the index finds.
@@ -13,10 +16,37 @@ impl QueryView {
     ///
     /// `usage` for a query beyond the limits of the index, `node_busy` while it cannot be read.
     pub(super) fn search_index(&self, query: &Query) -> Result<Found, Failure> {
-        self.index
-            .opened()?
-            .search(query)
-            .map_err(|error| search_failure(&error))
+        let index = self.index.opened()?;
+        index.catch_up();
+        let query = Query {
+            excluded: self.gone_but_indexed()?,
+            ..query.clone()
+        };
+        index.search(&query).map_err(|error| search_failure(&error))
+    }
+
+    /// Returns the blocked and erased entries that the index may still contain. Filtering the hits is
+    /// not enough: their words would appear in corrections, suggestions and facets.
+    fn gone_but_indexed(&self) -> Result<Vec<(PublisherKey, String)>, Failure> {
+        let mut gone = Vec::from_iter(self.membership.blocked_entries(&self.derived));
+        if let Some(visible) = self.index.visible() {
+            let missed = self.reader.changes_since(visible, usize::MAX);
+            match missed.map_err(read_failure)? {
+                Changes::Since(changes) => gone.extend(
+                    changes
+                        .into_iter()
+                        .filter(|change| change.withdrawn.as_deref().is_some_and(is_deletion))
+                        .map(|change| (change.publisher, change.slug)),
+                ),
+                // A new index is being filled from the store.
+                Changes::Rebuild if visible == 0 => {}
+                Changes::Rebuild => return Err(Failure::new(ErrorCode::NodeBusy).detail("index")),
+            }
+        }
+        Ok(gone
+            .into_iter()
+            .map(|(publisher, slug)| (*publisher.as_bytes(), slug.to_string()))
+            .collect())
     }
 }
 

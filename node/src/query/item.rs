@@ -1,20 +1,23 @@
 //! Builds the summary of an entry that every list shows.
 
+use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{AdoptionCounts, FileCounts, Foreign, Freshness};
-use kreisnetz_entries::entry::{Conformance, Entry};
-use kreisnetz_entries::schema::Known;
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{AdoptionCounts, Answer, Document, FileCounts, Foreign, Freshness};
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Digest, Timestamp};
 
 use super::QueryView;
 use super::finding::Found;
-use crate::derived::{Adoption, AdoptionClass, KnownPublisher, Subject};
+use crate::derived::{Adoption, AdoptionClass, Subject};
 use crate::home::store::read_failure;
 use crate::index::last_day;
-use crate::system::clock::moment_of;
+use crate::system::clock::{day_of, moment_of};
 
 /// The language of titles where none is asked for.
 const LANGUAGE: &str = "en";
+/// Age from which lists point out how long an entry has been unchanged.
+const UNCHANGED_AFTER_SECONDS: u64 = 365 * 24 * 60 * 60;
 
 /// Returns the title of an entry, or its slug if it has no title that can be seen.
 pub(super) fn title(entry: &Entry, language: &str) -> Foreign {
@@ -27,7 +30,47 @@ pub(super) fn title(entry: &Entry, language: &str) -> Foreign {
         .into()
 }
 
+/// Returns the language of generated texts for a language tag.
+fn wording(language: &str) -> Language {
+    if language.starts_with("de") {
+        Language::German
+    } else {
+        Language::English
+    }
+}
+
 impl QueryView {
+    /// Returns the title to display. That of an adoption is built from the adopted entry.
+    pub(super) fn title(&self, found: &Found<'_>, language: &str) -> Foreign {
+        if found.entry.county().is_some() {
+            // The signed title is a name that nobody has checked.
+            return found.known.full_name().into();
+        }
+        self.about_adoption(found, "adoption-title", language)
+            .unwrap_or_else(|| title(&found.entry, language))
+    }
+
+    /// Fills a sentence about an adoption. An entry that cannot be shown is named by its reference.
+    fn about_adoption(&self, found: &Found<'_>, key: &str, language: &str) -> Option<Foreign> {
+        let adoption = found.entry.adoption()?;
+        let (provider, slug) = self.derived.resolve(adoption.about());
+        let adopted = self.live_of(&(provider, slug.clone())).ok().flatten();
+        let name = adopted.map_or_else(
+            || self.name_of(&provider, &slug).into(),
+            |adopted| title(&adopted.entry, language),
+        );
+        let provider = self
+            .derived
+            .publisher(&provider)
+            .map_or_else(|| provider.to_string(), |known| known.name().to_string());
+        let names = args![
+            "title" => &name,
+            "provider" => provider,
+            "adopter" => found.known.name().to_string(),
+        ];
+        Some(wording(language).text(key, &names).into())
+    }
+
     pub(super) fn item(&self, found: &Found<'_>, language: Option<&str>) -> kreisnetz_api::Entry {
         let entry = &found.entry;
         let language = language.unwrap_or(LANGUAGE);
@@ -37,7 +80,10 @@ impl QueryView {
             .summary()
             .or(entry.title())
             .and_then(|text| text.best(language));
-        let lang = shown.map_or(LANGUAGE, |(lang, _)| lang);
+        let generated = entry
+            .adoption()
+            .map_or(LANGUAGE, |_| wording(language).tag());
+        let lang = shown.map_or(generated, |(lang, _)| lang);
         let summary = entry
             .summary()
             .and_then(|summary| summary.best(lang))
@@ -46,8 +92,10 @@ impl QueryView {
         kreisnetz_api::Entry {
             reference: found.reference(),
             kind: entry.kind_name().to_owned(),
-            title: title(entry, lang),
-            summary: summary.map(Foreign::from),
+            title: self.title(found, lang),
+            summary: summary
+                .map(Foreign::from)
+                .or_else(|| self.about_adoption(found, "adoption-summary", lang)),
             lang: lang.to_owned(),
             version: entry.content_version().map(Foreign::from),
             seq: found.leaf.rev(),
@@ -55,6 +103,7 @@ impl QueryView {
             publisher: self.membership.publisher(found.known),
             state: entry.state().map(str::to_owned),
             freshness: self.freshness(found, updated),
+            silent_since: found.known.silent_since(self.now).map(moment_of),
             recalled: found.is_recalled(),
             mirror: self.mirror(entry),
             updated: moment_of(updated),
@@ -81,21 +130,31 @@ impl QueryView {
         if found.is_recalled() {
             return Freshness::Withdrawn;
         }
-        let is_over = last_day(&found.entry).is_some_and(|last| last < self.today());
-        if is_over || updated < self.stale_before() || found.known.is_silent(self.now) {
-            Freshness::Stale
+        if last_day(&found.entry).is_some_and(|last| last < self.today()) {
+            Freshness::Expired
+        } else if found.known.is_silent(self.now) {
+            Freshness::Silent
+        } else if self.now.since(updated) > UNCHANGED_AFTER_SECONDS
+            && (found.known.last_confirmed())
+                .is_none_or(|day| day.saturating_add(1.year()) < self.today())
+        {
+            Freshness::Unchanged
         } else {
             Freshness::Current
         }
     }
 
-    /// Returns the moment before which a last change is too long ago.
-    pub(super) fn stale_before(&self) -> Timestamp {
-        Timestamp::from_seconds(
-            self.now
-                .as_seconds()
-                .saturating_sub(self.settings.stale_after_seconds),
-        )
+    /// Adds a warning if an answer calls a publisher silent, but this node may have been offline.
+    pub(super) fn qualify_silence<T: Document>(
+        &self,
+        answer: Answer<T>,
+        is_shown: bool,
+    ) -> Answer<T> {
+        let since = is_shown.then(|| self.derived.out_of_touch_since(&self.membership, self.now));
+        match since.flatten() {
+            Some(since) => answer.warn("out_of_touch", Some(day_of(since).to_string())),
+            None => answer,
+        }
     }
 
     pub(super) fn adoption_counts(&self, subject: &Subject) -> AdoptionCounts {
@@ -112,11 +171,6 @@ impl QueryView {
             } += 1;
         }
         counts
-    }
-
-    /// Returns whether an entry keeps the rules of its kind, as every node judges it.
-    pub(super) fn conformance(&self, known: &KnownPublisher, entry: &Entry) -> Conformance {
-        entry.conformance_given(Known::default().with_author(&known.writer()))
     }
 
     /// Returns what the publisher called the version that has these bytes, as long as they are

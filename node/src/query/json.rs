@@ -15,7 +15,7 @@ impl QueryView {
             .map(|(key, value)| (key.to_owned(), self.value(value)))
             .collect();
         if let Some(reference) = EntryRef::of(body) {
-            let name = self.name_of(&reference.publisher(), reference.slug());
+            let name = self.target_of(&reference);
             fields.insert("ref".to_owned(), Value::String(name));
         }
         fields

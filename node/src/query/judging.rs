@@ -1,6 +1,6 @@
 //! Collects what others say about an entry, and the effort that its users state.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{EvaluationNote, Foreign, JudgementNote, ReplyNote, Stated, StatedRange};
@@ -16,13 +16,17 @@ use crate::system::clock::moment_of;
 const SERVICES_MAX: usize = 200;
 
 impl QueryView {
-    /// Returns how many evaluations of members there are.
+    /// Counts the evaluations by members. Of members with one AGS, the one with the most counts.
     pub(super) fn evaluation_count(&self, subject: &Subject) -> u64 {
-        let judged = self.derived.judged(subject, &self.membership);
-        judged
-            .iter()
-            .filter(|(_, judgement)| judgement.kind == Kind::Evaluation)
-            .count() as u64
+        let mut counts: BTreeMap<_, BTreeMap<_, u64>> = BTreeMap::new();
+        for (known, judgement) in self.derived.judged(subject, &self.membership) {
+            if judgement.kind == Kind::Evaluation {
+                let voice = known.identity.ags().ok_or(judgement.author);
+                let of_voice = counts.entry(voice).or_default();
+                *of_voice.entry(judgement.author).or_default() += 1;
+            }
+        }
+        counts.values().filter_map(|it| it.values().max()).sum()
     }
 
     /// Returns what members say of an entry, the latest first; replies to itself where it is a
@@ -72,7 +76,7 @@ impl QueryView {
             if uses
                 .iter()
                 .flatten()
-                .any(|used| (used.publisher(), used.slug()) == (asset.0, &asset.1))
+                .any(|used| self.derived.resolve(used) == *asset)
             {
                 notes.extend(self.judgements(subject, lang)?);
             }

@@ -56,7 +56,7 @@ impl QueryView {
             allowed_publishers: Some(self.searched().map(|(id, _)| *id.as_bytes()).collect()),
             limit: HITS_MAX,
             now: i64::try_from(self.now.as_seconds()).ok(),
-            hide_stale: true,
+            hide_expired: true,
             ..Query::default()
         };
         let found = self.search_index(&query)?;

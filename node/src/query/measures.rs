@@ -48,9 +48,7 @@ impl QueryView {
             .iter()
             .filter_map(Tree::as_map)
             .filter_map(EntryRef::of);
-        let mut subjects: Vec<Subject> = named
-            .map(|to| (to.publisher(), to.slug().clone()))
-            .collect();
+        let mut subjects: Vec<Subject> = named.map(|to| self.derived.resolve(&to)).collect();
         for (_, pilot) in pilots
             .iter()
             .filter(|(of, pilot)| of == id && !subjects.contains(pilot))

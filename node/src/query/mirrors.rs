@@ -20,7 +20,6 @@ impl QueryView {
             &self.derived,
             &self.membership,
             self.today(),
-            self.settings.stale_after_seconds,
         )
         .unwrap_or_default();
         let repository = entry.asset().and_then(|asset| asset.repository());
@@ -41,7 +40,6 @@ impl QueryView {
             &self.derived,
             &self.membership,
             self.today(),
-            self.settings.stale_after_seconds,
         )
     }
 }

@@ -56,16 +56,13 @@ impl QueryView {
                 warnings.extend(answer.warnings);
             }
         }
-        let own = self.own()?;
-        let county = own
-            .county()
-            .filter(|county| Some(county.ags()) == own.identity.ags())
-            .map_or_else(|| own.name().into_owned(), |county| county.full_name());
+        let county = self.own()?.claim().full_name();
         let mut answer = self.answer(PaperData {
             county: county.into(),
             day: self.today().into(),
             items,
         });
+        warnings.dedup();
         answer.warnings.extend(warnings);
         Ok(answer)
     }
@@ -79,15 +76,13 @@ impl QueryView {
             .or_else(|| entry.evaluation()?.about().into_iter().next())
             .or_else(|| entry.feedback()?.about())
             .or_else(|| self.software_behind(found))?;
-        Some(self.name_of(&about.publisher(), about.slug()))
+        Some(self.target_of(&about))
     }
 
     /// A service states neither costs nor licence nor maintenance; its software does.
     fn software_behind(&self, found: &Found<'_>) -> Option<EntryRef> {
         let [used] = <[EntryRef; 1]>::try_from(found.entry.service()?.uses()).ok()?;
-        let asset = self
-            .find(&self.name_of(&used.publisher(), used.slug()))
-            .ok()?;
+        let asset = self.find(&self.target_of(&used)).ok()?;
         let is_adopted = self.adoption_counts(&found.subject()) != AdoptionCounts::default();
         (!is_adopted && asset.entry.asset()?.asset_type() == Some("software")).then_some(used)
     }
@@ -104,8 +99,9 @@ impl Question for PaperRequest {
 
 fn open_points(shown: &ShowData, entry: &Entry, today: Date) -> Vec<OpenPoint> {
     let freshness = match shown.entry.freshness {
-        Freshness::Current => None,
-        Freshness::Stale => Some(OpenPoint::Stale),
+        Freshness::Current | Freshness::Silent => None,
+        Freshness::Unchanged => Some(OpenPoint::Unchanged(shown.entry.updated.day())),
+        Freshness::Expired => Some(OpenPoint::Expired),
         Freshness::Withdrawn => Some(OpenPoint::Recalled),
     };
     let state = match entry.state() {
@@ -124,6 +120,7 @@ fn open_points(shown: &ShowData, entry: &Entry, today: Date) -> Vec<OpenPoint> {
         .is_some_and(|sum| sum.sureness >= Sureness::PartlyEstimated);
     let points = [
         freshness,
+        (shown.entry.silent_since).map(|since| OpenPoint::Silent(since.day())),
         state,
         shown.entry.mirror.as_ref().map(|_| OpenPoint::Mirrored),
         (!is_used).then_some(OpenPoint::Unused),

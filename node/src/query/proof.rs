@@ -28,6 +28,8 @@ impl QueryView {
     pub fn proof(&self, text: &str) -> Result<Vec<u8>, Failure> {
         let (publisher, slug) = self.subject(text)?;
         let (known, reference) = self.catalog_of(text)?;
+        self.membership
+            .require_unblocked(&(publisher, slug.clone()), &self.name_of(&publisher, &slug))?;
         if reference.pin().is_some() {
             self.find(text)?;
         }

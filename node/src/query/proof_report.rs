@@ -12,7 +12,7 @@ use kreisnetz_catalog::{
     Content, Proof, ProofError, ProofReport, ProvenClaim, ProvenPublisher, ProvenWitness,
 };
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::{county, text};
+use kreisnetz_entries::naming;
 use kreisnetz_identity::Class;
 
 use crate::system::clock::moment_of;
@@ -107,7 +107,9 @@ pub fn summarize(report: &ProofReport, lang: &str) -> Shown {
         claim,
         reference: format!("{}/{}", publisher.slug, report.slug),
         kind: leaf.map(|leaf| leaf.kind().to_owned()),
+        // The title of a `county` entry is a name that nobody has checked.
         title: entry
+            .filter(|entry| entry.county().is_none())
             .and_then(|entry| entry.title()?.best(lang))
             .map(|(_, title)| title.into()),
         version: entry
@@ -152,22 +154,17 @@ fn witness(witness: &ProvenWitness) -> ShownWitness {
     }
 }
 
-/// Names a publisher as a node would: a county by the official list, others by their own name.
 fn publisher(proven: &ProvenPublisher) -> ShownPublisher {
-    let county = proven
-        .ags
-        .and_then(county::by_ags)
-        .filter(|_| proven.class == Class::County);
+    let claim = naming::Claim {
+        class: proven.class,
+        ags: proven.ags,
+        name: &proven.name,
+    };
     ShownPublisher {
         id: proven.id.to_string(),
         ags: proven.ags.map(|ags| ags.to_string()),
-        slug: county.map_or_else(
-            || text::slug_of(&proven.name),
-            |county| county.slug().to_owned(),
-        ),
-        name: county
-            .map_or(proven.name.as_str(), |county| county.name())
-            .into(),
+        slug: claim.slug(&proven.id),
+        name: claim.name().into(),
         kind: match proven.class {
             Class::County => PublisherKind::County,
             Class::Municipality => PublisherKind::Municipality,

@@ -68,12 +68,12 @@ impl QueryView {
                 .counted(&found.subject(), &self.membership, self.today())
         {
             if class == AdoptionClass::Confirmed {
-                users.push(full_name(known));
+                users.push(known.full_name());
             }
         }
         users.sort_unstable();
         let profile = self.profile_of(found.known)?;
-        let name = full_name(found.known);
+        let name = found.known.full_name();
         let contractor = self.contractor(&found.entry)?;
         let context = Around {
             id: found.known.identity.publisher(),
@@ -124,14 +124,7 @@ impl QueryView {
             return Ok(None);
         };
         Ok(self
-            .live_of(&(by.publisher(), by.slug().clone()))?
+            .live_of(&self.derived.resolve(&by))?
             .map(|found| found.entry))
     }
-}
-
-fn full_name(known: &KnownPublisher) -> String {
-    let listed = known
-        .county()
-        .filter(|_| known.identity.class() == kreisnetz_identity::Class::County);
-    listed.map_or_else(|| known.name().into_owned(), |county| county.full_name())
 }

@@ -25,14 +25,16 @@ impl QueryView {
         request: &PublisherRequest,
     ) -> Result<Answer<PublisherData>, Failure> {
         let known = self.named(&request.county)?;
-        Ok(self.answer(PublisherData {
+        let answer = self.answer(PublisherData {
+            silent_since: known.silent_since(self.now).map(moment_of),
             publisher: self.membership.publisher(known),
             check_digits: known.identity.publisher().check_digits().to_string(),
             path: self.path(known),
             heads: self.head_notes(known)?,
             rivals: self.rivals(known),
             conflict: known.conflict.as_deref().map(conflict_note),
-        }))
+        });
+        Ok(self.qualify_silence(answer, known.is_silent(self.now)))
     }
 
     fn rivals(&self, known: &KnownPublisher) -> Vec<Publisher> {

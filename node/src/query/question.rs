@@ -2,9 +2,10 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    AdoptersRequest, AdoptionsRequest, Answer, CompareRequest, Document, InboxRequest,
-    MirrorsRequest, OverviewRequest, PaperRequest, PeersRequest, PendingRequest, PublisherRequest,
-    Query, SearchRequest, ShowRequest, StatusRequest, TrustRequest, VouchesRequest,
+    AdoptersRequest, AdoptionsRequest, Answer, CharterRequest, CompareRequest, Document,
+    InboxRequest, MirrorsRequest, OverviewRequest, PaperRequest, PeersRequest, PendingRequest,
+    PublisherRequest, Query, SearchRequest, ShowRequest, StatusRequest, TrustRequest,
+    VouchesRequest,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -73,4 +74,5 @@ pub fn each(visitor: &mut impl Visitor) {
     visitor.visit::<VouchesRequest>();
     visitor.visit::<PendingRequest>();
     visitor.visit::<TrustRequest>();
+    visitor.visit::<CharterRequest>();
 }

@@ -10,7 +10,7 @@ use kreisnetz_catalog::Position;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_protocol::ClockDifference;
 
-use crate::assets::{AssetFiles, NamedAsset};
+use crate::assets::NamedAsset;
 use crate::home::Space;
 
 /// Data that only a running node has.
@@ -26,8 +26,6 @@ pub trait RunningNode: fmt::Debug + Sync {
     fn heard(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure>;
     /// Returns the files of an asset, with how much of each is here.
     fn files(&self, asset: NamedAsset) -> Result<Vec<File>, Failure>;
-    /// Returns how many nodes should hold the files of an asset.
-    fn holders(&self, files: &AssetFiles) -> u64;
 }
 
 /// The state of a running node and its connections.
@@ -47,6 +45,8 @@ pub struct NetworkView {
     pub unreached: Vec<Unreached>,
     /// Host and port of the proxy between this node and the others, where there is one.
     pub proxy: Option<String>,
+    /// Catalogs and charters that need a newer version of the program.
+    pub left_out: usize,
     /// Connected nodes of other members that hold the newest own head, where they were asked.
     pub held_by: Option<u64>,
     /// Last time the frontier was compared with a peer.
@@ -59,6 +59,8 @@ pub struct NetworkView {
     pub failed: Vec<Part>,
     /// Files that the next start needs and will not find.
     pub lost_files: Vec<String>,
+    /// Whether bytes that should have been destroyed are still in the store's file.
+    pub is_erasure_overdue: bool,
     /// How much room there is on the disk.
     pub space: Space,
     /// Settings that are not in force yet; nothing where the files hold something that is not

@@ -78,7 +78,7 @@ impl QueryView {
             named: asset
                 .same_as()
                 .iter()
-                .map(|to| (to.publisher(), to.slug().clone()))
+                .map(|to| self.derived.resolve(to))
                 .collect(),
             ..Same::default()
         };

@@ -1,6 +1,6 @@
 //! Answers `search`: entries of the own catalog and of all members, from the index.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
 use kreisnetz_api::failure::Failure;
@@ -11,7 +11,7 @@ use kreisnetz_search::{Answer as Found, Hit, PublisherKey, Query, as_written};
 
 use super::filters::{SIMILAR, not_among, sort};
 use super::{Answered, Context, QueryView, Question};
-use crate::derived::KnownPublisher;
+use crate::derived::{Adoption, AdoptionClass, KnownPublisher};
 use crate::index::{IndexState, hidden};
 
 impl QueryView {
@@ -24,11 +24,16 @@ impl QueryView {
     pub fn search(&self, request: &SearchRequest) -> Result<Answer<SearchData>, Failure> {
         let begun = Instant::now();
         let filters = self.filters(request)?;
+        let silent = self
+            .searched()
+            .filter(|(_, known)| known.is_silent(self.now));
+        let silent = silent.map(|(id, _)| *id.as_bytes()).collect();
         let query = Query {
             text: request.q.clone(),
             filters: filters.facets,
             updated_since: filters.updated_since,
             allowed_publishers: Some(self.searched().map(|(id, _)| *id.as_bytes()).collect()),
+            excluded: Vec::new(),
             sort: sort(request.sort.as_deref())?,
             weights: match request.sort.as_deref() {
                 Some(SIMILAR) => self.use_by_similar_counties()?,
@@ -40,13 +45,9 @@ impl QueryView {
                 HITS_MAX,
             )?,
             offset: bounded("--offset", request.offset, OFFSET_MAX)?,
-            stale_before: i64::try_from(self.stale_before().as_seconds()).ok(),
-            stale_publishers: self
-                .searched()
-                .filter(|(_, known)| known.is_silent(self.now))
-                .map(|(id, _)| *id.as_bytes())
-                .collect(),
-            hide_stale: self.settings.hide_stale && !request.all,
+            still_used: self.still_used(&silent),
+            silent_publishers: silent,
+            hide_expired: !request.all,
             // Without words the answer is a list, and a list is complete.
             fold: !request.q.trim().is_empty(),
             now: i64::try_from(self.now.as_seconds()).ok(),
@@ -72,7 +73,7 @@ impl QueryView {
             suggestions: self.suggestions(&found.suggestions, &query)?,
             filters: filters.given,
             total: found.total,
-            hidden_stale: found.hidden_stale,
+            hidden_expired: found.hidden_expired,
             catalogs: self
                 .searched()
                 .filter(|(_, known)| known.head.is_some())
@@ -81,12 +82,32 @@ impl QueryView {
             facets: shown(found.facets),
             items,
         };
-        let answer = self.answer(data);
+        let is_silent = data
+            .items
+            .iter()
+            .any(|hit| hit.entry.silent_since.is_some());
+        let answer = self.qualify_silence(self.answer(data), is_silent);
         Ok(if self.index.state() == IndexState::Complete {
             answer
         } else {
             answer.warn("index_rebuilding", None)
         })
+    }
+
+    /// Returns the entries of silent publishers whose use is confirmed by a member that is not silent.
+    fn still_used(&self, silent: &BTreeSet<PublisherKey>) -> Vec<(PublisherKey, String)> {
+        let (ledger, today) = (&self.derived.ledger, self.today());
+        let confirms = |adoption: &Adoption| {
+            adoption.class(today) == AdoptionClass::Confirmed
+                && self.membership.is_searched(&adoption.adopter)
+                && !silent.contains(adoption.adopter.as_bytes())
+        };
+        ledger
+            .subjects()
+            .filter(|subject| silent.contains(subject.0.as_bytes()))
+            .filter(|subject| ledger.of(subject).into_iter().any(confirms))
+            .map(|(publisher, slug)| (*publisher.as_bytes(), slug.to_string()))
+            .collect()
     }
 
     /// Returns what is adopted, with its confirmed adopters in millionths, each weighted by how much

@@ -4,7 +4,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     Answer, FileCounts, Foreign, Link, ShowData, ShowRequest, Signed, VersionNote, Warning,
 };
-use kreisnetz_entries::entry::Conformance;
+use kreisnetz_entries::entry::Status;
 use kreisnetz_entries::kind::Kind;
 
 use super::finding::Found;
@@ -62,7 +62,7 @@ impl QueryView {
             // The list of files is a document of its own; until it is fetched, the entry tells
             // their number and size.
             files: Vec::new(),
-            holders: None,
+            copies: self.copies(&found),
             adopters_list,
             ended_list,
             costs: usage.costs,
@@ -101,17 +101,25 @@ impl QueryView {
             signed: signed(&found),
             entry,
         };
-        let mut answer = self.answer(data);
+        let is_silent = data.entry.silent_since.is_some();
+        let mut answer = self.qualify_silence(self.answer(data), is_silent);
         answer
             .warnings
             .extend(super::mirrors::warnings(&answer.data.entry));
+        let named = self.subject(&request.reference)?;
+        if named.0 != subject.0 && self.membership.is_searched(&named.0) {
+            answer = answer.warn("continued", Some(self.name_of(&named.0, &named.1)));
+        }
+        let successors = self.derived.successors(subject.0);
+        let successors = successors.filter_map(|id| Some(self.derived.publisher(&id)?.slug()));
+        let successors: Vec<String> = successors.collect();
+        if !successors.is_empty() {
+            answer = answer.warn("succeeded", Some(successors.join(", ")));
+        }
         if found.is_recalled() {
             answer = answer.warn("recalled", Some(found.reference()));
         }
-        answer.warnings.extend(remarks(
-            &found,
-            &self.conformance(found.known, &found.entry),
-        ));
+        answer.warnings.extend(remarks(&found));
         Ok(answer)
     }
 }
@@ -138,12 +146,9 @@ impl Context<'_> {
         let files = self
             .catalogs
             .asset(&shown.entry.reference, None)
-            .and_then(|asset| {
-                let holders = asset.files.as_ref().map(|files| node.holders(files));
-                Ok((holders, node.files(asset)?))
-            });
+            .and_then(|asset| node.files(asset));
         match files {
-            Ok(files) => (shown.holders, shown.files) = files,
+            Ok(files) => shown.files = files,
             Err(failure) => {
                 return match failure.slug() {
                     ErrorCode::HashMismatch => Ok(answer.warn("false_checksum", None)),
@@ -200,15 +205,23 @@ fn signed(found: &Found<'_>) -> Signed {
     }
 }
 
-/// Returns what keeps the entry out of search and counts, with its place.
-fn remarks(found: &Found<'_>, conformance: &Conformance) -> Vec<Warning> {
-    match conformance {
-        Conformance::Conforming => Vec::new(),
-        Conformance::UnknownKind => vec![Warning::new("unknown_kind", Some(found.reference()))],
-        Conformance::NewerVersion => vec![Warning::new("newer_version", Some(found.reference()))],
-        Conformance::Broken(faults) => faults
+/// Returns why the entry, or a part of it, is left out.
+fn remarks(found: &Found<'_>) -> Vec<Warning> {
+    let reference = found.reference();
+    match &found.status {
+        Status::NeedsUpgrade => vec![Warning::new("newer_version", Some(reference))],
+        Status::Invalid(faults) => faults
             .iter()
-            .map(|fault| Warning::broken(&found.reference(), fault))
+            .map(|fault| Warning::broken(&reference, fault))
             .collect(),
+        Status::Readable { hidden } => {
+            let place = |path| Some(format!("{reference}: {path}"));
+            let hidden = hidden
+                .iter()
+                .map(|fault| Warning::new("field_hidden", place(fault.path())));
+            let kind = (found.entry.kind().is_none())
+                .then(|| Warning::new("unknown_kind", Some(reference.clone())));
+            kind.into_iter().chain(hidden).collect()
+        }
     }
 }

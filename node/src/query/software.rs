@@ -72,6 +72,10 @@ impl QueryView {
         for (_, known) in self.searched() {
             all.extend(self.software_of(known)?);
         }
+        all.retain(|one| {
+            let subject = (one.known.identity.publisher(), one.entry.slug().clone());
+            !self.derived.is_continued(&subject)
+        });
         all.sort_by(|a, b| a.id.cmp(&b.id));
         Ok(all)
     }

@@ -6,10 +6,10 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::state_of;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Answer, BackupStatus, CatalogStatus, ForeignHead, ForeignHeads, Inbox, KeysStatus, Members,
-    Network, PeerCounts, Replica, StatusData, StatusRequest, StoreStatus,
+    Answer, BackupStatus, CatalogStatus, ForeignHead, ForeignHeads, Inbox, KeysStatus, Network,
+    PeerCounts, Replica, StatusData, StatusRequest, StoreStatus,
 };
-use kreisnetz_catalog::{Content, Leaf, Membership, NetworkFile};
+use kreisnetz_catalog::{Content, Leaf};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::FIRST_EPOCH;
 use kreisnetz_store::Reader;
@@ -25,8 +25,6 @@ use crate::system::clock::moment_of;
 /// The input of a status besides the stored catalogs.
 #[derive(Clone, Copy, Debug)]
 pub struct StatusContext<'a> {
-    /// The network the home belongs to.
-    pub network: &'a NetworkFile,
     /// Path of the store.
     pub store: &'a Path,
     /// The folder of backups, where one is set.
@@ -61,14 +59,15 @@ impl QueryView {
             uptime_s: node.map(|node| node.uptime_seconds),
             publisher: self.membership.publisher(known),
             network: Network {
-                id: context.network.id().to_string(),
-                name: context.network.name().to_owned(),
+                id: self.membership.charter.network().to_string(),
+                name: self.membership.charter.name.clone(),
+                charter: self.charter_status(),
             },
             peers: node.map(peer_counts).unwrap_or_default(),
             traffic: node.map(|node| node.traffic),
             catalog: self.own_catalog(known, node)?,
             replica: self.replica(node)?,
-            members: self.members(),
+            members: self.members(known),
             inbox: Inbox {
                 unread: Some(self.unread()?),
             },
@@ -105,7 +104,7 @@ impl QueryView {
         folder: Option<&Path>,
     ) -> BackupStatus {
         let now = moment_of(self.now);
-        let last_at = folder.and_then(|folder| newest(folder, &known.slug(), now));
+        let last_at = folder.and_then(|folder| newest(folder, &known.stable_slug(), now));
         let age_s = last_at.map(|made| u64::try_from(now.unix() - made.unix()).unwrap_or_default());
         BackupStatus { last_at, age_s }
     }
@@ -140,21 +139,6 @@ impl QueryView {
             lag_s: reconciled.map(|at| self.now.since(at)),
         })
     }
-
-    fn members(&self) -> Members {
-        let admission = &self.membership.admission;
-        let count = |wanted: &[Membership]| {
-            let publishers = self.derived.publishers.keys();
-            publishers
-                .filter(|id| wanted.contains(&admission.membership(id)))
-                .count() as u64
-        };
-        Members {
-            admitted: admission.members().count() as u64,
-            pending: count(&[Membership::Pending, Membership::Lapsed]),
-            conflict: count(&[Membership::Conflict]),
-        }
-    }
 }
 
 impl Question for StatusRequest {
@@ -164,7 +148,6 @@ impl Question for StatusRequest {
     fn answer(&self, context: &Context<'_>) -> Answered<StatusData> {
         let node = context.node.map(RunningNode::status).transpose()?;
         context.catalogs.status(&StatusContext {
-            network: &context.home.network,
             store: &context.home.store,
             backups: context.home.backups.as_deref(),
             drafts: &context.home.drafts,

@@ -6,7 +6,7 @@ use std::time::UNIX_EPOCH;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Moment, Source};
-use kreisnetz_catalog::NetworkFile;
+use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_search::{Index, Searcher};
@@ -14,7 +14,7 @@ use kreisnetz_store::Reader;
 
 use crate::derived::derive;
 use crate::home::store::{open_reader, own_identity_of, read_failure};
-use crate::home::{Home, HomeLock};
+use crate::home::{Home, HomeLock, charter_file};
 use crate::index::{IndexView, index_in_memory, synonyms};
 use crate::query::{QuerySettings, QueryView};
 use crate::storage::membership_of;
@@ -30,22 +30,24 @@ use crate::system::clock::{day_of, moment_of};
 /// `store_damaged`, `store_newer`, `migration_needed`, `permission_denied`.
 pub fn open_stopped(
     home: &Home,
-    network: &NetworkFile,
+    charter: Arc<Chain>,
     policy: Policy,
     settings: QuerySettings,
     now: Timestamp,
 ) -> Result<QueryView, Failure> {
     HomeLock::require_no_writer(home)?;
     let reader = open_reader(home)?;
-    if reader.network() != network.id() {
-        let failure = Failure::new(ErrorCode::NetworkMismatch)
-            .with("expected", reader.network())
-            .with("found", network.id());
-        return Err(failure.with("name", network.name()));
-    }
+    charter_file::require_network(&charter, reader.network())?;
     let own = own_identity_of(&reader)?.publisher();
-    let derived = derive(&reader)?;
-    let membership = membership_of(own, network, policy, (&derived, &reader), day_of(now))?;
+    let is_blocked = |id: &_| *id != own && (charter.blocked.contains(id) || policy.blocks(id));
+    let reader = reader.hiding(charter.blocked_entries.clone(), is_blocked);
+    let reader = reader.map_err(read_failure)?;
+    let mut derived = derive(&reader)?;
+    let membership = membership_of(own, charter, policy, &mut derived);
+    // Which identities are replaced is known only after admission.
+    let is_blocked = |id: &_| membership.blocks_catalog(id);
+    let reader = reader.hiding(membership.blocked_entries(&derived), is_blocked);
+    let reader = reader.map_err(read_failure)?;
     let (derived, membership) = (Arc::new(derived), Arc::new(membership));
     let index = {
         let (home, reader) = (home.clone(), reader.clone());
@@ -58,14 +60,7 @@ pub fn open_stopped(
                 HomeLock::require_no_writer(&home)
                     .map_err(|_| Failure::new(ErrorCode::NodeStarting))
             };
-            let searcher = index_in_memory(
-                &reader,
-                &derived,
-                &membership,
-                day_of(now),
-                settings.stale_after_seconds,
-                give_way,
-            )?;
+            let searcher = index_in_memory(&reader, &derived, &membership, day_of(now), give_way)?;
             Ok(searcher.with_synonyms(synonyms(&home.index())))
         })
     };

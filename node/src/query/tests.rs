@@ -3,12 +3,14 @@
 #![allow(clippy::unwrap_used)]
 
 mod catalogue;
+mod charter;
 mod costs;
 mod counting;
 mod deciding;
 mod demo;
 mod entries;
 mod judging;
+mod later_versions;
 #[allow(unreachable_pub)]
 mod new_question;
 mod offices;
@@ -22,4 +24,6 @@ mod same;
 mod searching;
 mod standing;
 mod staying;
+mod succession;
+mod upkeep;
 mod world;

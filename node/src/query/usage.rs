@@ -7,6 +7,7 @@ use kreisnetz_entries::kind::Kind;
 use super::QueryView;
 use super::finding::Found;
 use super::judging::range;
+use super::notices::maintained_until;
 use crate::derived::{AdoptionClass, Effort};
 
 impl QueryView {
@@ -55,6 +56,8 @@ impl QueryView {
                 population,
             ),
             used_by,
+            maintenance_ended: maintained_until(&found.entry)
+                .is_some_and(|last| last < self.today()),
             contact: self.contact(found, lang.unwrap_or("en"))?,
         })
     }

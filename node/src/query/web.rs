@@ -8,7 +8,7 @@ use kreisnetz_api::{
     StatusRequest,
 };
 
-use super::{Answered, Context, Question, item};
+use super::{Answered, Context, Question};
 
 impl Context<'_> {
     /// Refuses references to a publisher that is not admitted. The command line shows its entries to
@@ -77,6 +77,6 @@ impl kreisnetz_web::Source for Context<'_> {
             .searched()
             .find(|(_, known)| known.slug() == publisher)?;
         let found = self.catalogs.live_of(&(*id, slug.parse().ok()?)).ok()??;
-        Some(item::title(&found.entry, language.tag()))
+        Some(self.catalogs.title(&found, language.tag()))
     }
 }

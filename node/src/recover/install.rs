@@ -8,19 +8,18 @@ use std::path::Path;
 
 use kreisnetz_api::Warning;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::Chain;
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, Draft};
+use kreisnetz_entries::draft::DRAFT_BYTES_MAX;
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::{KeyRole, SecretKey, Signer, Timestamp};
-use kreisnetz_store::{PublishError, Reader, Store};
+use kreisnetz_store::{PublishError, Store};
 use toml_edit::{DocumentMut, value};
 
 use super::selection::Selection;
 use crate::assets::{AssetFiles, OwnFiles, open_store};
-use crate::authoring::drafts::published::Published;
-use crate::authoring::{FileLister, to_draft};
+use crate::authoring::{FileLister, write_missing_drafts};
 use crate::backup::{WholeBackup, unpack_missing};
 use crate::config::{Config, Loaded};
 use crate::home::store::{self, fault_failure, read_failure};
@@ -31,16 +30,17 @@ use crate::home::{
 };
 use crate::index;
 use crate::init::{Holder, Journal, node_draft};
-use crate::network::founding::{self, NetworkFileText};
 
 pub(super) struct Installation<'a> {
     pub(super) loaded: &'a Loaded,
-    pub(super) network: &'a NetworkFileText,
+    pub(super) charter: &'a Chain,
     pub(super) backup: Option<&'a WholeBackup>,
     pub(super) is_store_damaged: bool,
     pub(super) selection: &'a Selection<'a>,
     pub(super) signer: &'a Signer,
     pub(super) transport: &'a SecretKey,
+    /// Whether the signing key is discarded after this head.
+    pub(super) retire: bool,
 }
 
 impl Installation<'_> {
@@ -71,12 +71,18 @@ impl Installation<'_> {
         let mut store = self.open_store(&home)?;
         self.sign(&mut store, now)?;
         write_key(&home.transport_key(), KeyRole::Transport, self.transport)?;
+        if self.retire {
+            home.remove_signer()?;
+            return Ok(warnings);
+        }
         home.write_signer(self.signer)?;
 
         let drafts = home.resolve(&config.node.drafts);
+        let entries = self.selection.bytes();
+        let entries = entries.filter_map(|bytes| Entry::parse(bytes).ok());
         let rest = [
             self.write_node_draft(&drafts),
-            self.write_missing_drafts(store.reader(), &drafts)
+            write_missing_drafts(entries, store.reader(), &drafts)
                 .map(|more| warnings.extend(more)),
             self.import_files(&home, &config, &drafts),
         ];
@@ -87,19 +93,17 @@ impl Installation<'_> {
             let key = home.signing_key().display().to_string();
             warnings.push(Warning::new("renew_credential", Some(key)));
         }
-        let mut founders = self.network.file.founders().iter();
-        if founders.any(|founder| {
-            founder.publisher == self.signer.publisher() && !founder.addresses.is_empty()
-        }) {
+        let trustee = self.charter.trustee(&self.signer.publisher());
+        if trustee.is_some_and(|trustee| !trustee.addresses.is_empty()) {
             warnings.push(Warning::new(
-                "recover_founder",
+                "recover_trustee",
                 Some(peer_id(self.transport)),
             ));
         }
         Ok(warnings)
     }
 
-    /// Writes the identity file, the network file and `node.county`. Returns the settings, which a
+    /// Writes the identity file, the charter and `node.county`. Returns the settings, which a
     /// backup may have changed.
     fn write_settings(&self, home: &Home) -> Result<Config, Failure> {
         let identity = self.signer.identity();
@@ -110,10 +114,7 @@ impl Installation<'_> {
             self.loaded
                 .set("node.county", &holder.key(), false, false)?;
         }
-        let path = home.resolve(&config.node.network_file);
-        if !founding::read(&path).is_ok_and(|held| held.file == self.network.file) {
-            replace(&path, PLAIN_MODE, self.network.text.as_bytes())?;
-        }
+        replace(&home.charter(), PLAIN_MODE, &self.charter.encode())?;
         replace(&home.identity(), PLAIN_MODE, identity.bytes())?;
         Ok(config)
     }
@@ -159,70 +160,6 @@ impl Installation<'_> {
         };
         create_folder(drafts, FOLDER_MODE)?;
         replace(&path, PLAIN_MODE, text.as_bytes())
-    }
-
-    /// Writes a draft for each published entry that has none, except for the kinds that have a
-    /// command of their own. The drafts count as unedited, so `publish` skips them even if their
-    /// files are missing.
-    fn write_missing_drafts(
-        &self,
-        reader: &Reader,
-        drafts: &Path,
-    ) -> Result<Vec<Warning>, Failure> {
-        let mut published = Published::of(drafts);
-        let (mut texts, mut with_files, mut skipped) = (Vec::new(), Vec::new(), Vec::new());
-        for entry in self
-            .selection
-            .bytes()
-            .filter_map(|bytes| Entry::parse(bytes).ok())
-        {
-            let slug = entry.slug().to_string();
-            let path = drafts.join(format!("{slug}.toml"));
-            if matches!(
-                entry.kind(),
-                Some(Kind::Node | Kind::Adoption | Kind::Vouch)
-            ) || path.symlink_metadata().is_ok()
-            {
-                continue;
-            }
-            let text = to_draft(reader, &entry);
-            // A draft that does not parse would make `publish` fail.
-            if text.len() > DRAFT_BYTES_MAX || Draft::parse(&format!("{slug}.toml"), &text).is_err()
-            {
-                skipped.push(slug);
-                continue;
-            }
-            published.insert(&slug, &text, entry.digest());
-            if entry
-                .asset()
-                .is_some_and(|asset| asset.manifest().is_some())
-                && !drafts.join(&slug).exists()
-            {
-                with_files.push(slug);
-            }
-            texts.push((path, text));
-        }
-        let mut warnings = Vec::new();
-        if !texts.is_empty() {
-            create_folder(drafts, FOLDER_MODE)?;
-            // The list comes first: after a crash, no draft may count as edited.
-            published.write(drafts)?;
-            for (path, text) in texts {
-                replace(&path, PLAIN_MODE, text.as_bytes())?;
-            }
-            warnings.push(Warning::new(
-                "recover_new_drafts",
-                Some(drafts.display().to_string()),
-            ));
-        }
-        for (name, slugs) in [
-            ("recover_draft_files", with_files),
-            ("recover_no_draft", skipped),
-        ] {
-            warnings
-                .extend((!slugs.is_empty()).then(|| Warning::new(name, Some(slugs.join(", ")))));
-        }
-        Ok(warnings)
     }
 
     /// Copies the files of published assets from the drafts into the file store, if they are

@@ -1,12 +1,13 @@
-//! Reads what a recovery finds on this machine: the home, a backup or bundle, and the network file.
+//! Reads what a recovery finds on this machine: the home, a backup or bundle, and the charter.
 
+use std::collections::BTreeMap;
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::Bundle;
-use kreisnetz_catalog::{Head, Leaf, NetworkFile};
+use kreisnetz_catalog::{Chain, Head, Leaf};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Identity, PublicKey, Verified};
 use kreisnetz_net::memory::NetworkMemory;
@@ -17,10 +18,9 @@ use super::selection::NODE;
 use super::{Catalog, RecoverRequest};
 use crate::backup::{self, WholeBackup};
 use crate::config::Loaded;
-use crate::derived::follow::derive;
+use crate::derived::{Derived, derive};
 use crate::home::store::{ask_store, open_failure, own_identity_of, read_failure};
-use crate::home::{Home, identity_file, io_failure, open_file};
-use crate::network::founding::{self, NetworkFileText};
+use crate::home::{Home, charter_file, identity_file, io_failure, open_file};
 
 /// The usable contents of a home, which may be empty or damaged.
 #[derive(Debug, Default)]
@@ -35,6 +35,8 @@ pub(super) struct Held {
     pub(super) has_key: bool,
     /// Nodes that the store knows.
     pub(super) contacts: Vec<Contact>,
+    /// The state of an intact store.
+    pub(super) derived: Option<Derived>,
     /// Whether the store must be replaced.
     pub(super) is_damaged: bool,
 }
@@ -82,13 +84,14 @@ impl Held {
         let identity = self.identity.insert(own_identity_of(&reader)?);
         if let Some(head) = reader.head_of(identity).map_err(read_failure)? {
             if let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? {
-                self.trusted = Some(catalog(&reader, head.clone(), leaves)?);
+                self.trusted = Some(trusted(&reader, head.clone(), leaves)?);
             }
             let leaves = reader.leaves(&head.publisher).map_err(read_failure)?;
             self.catalog = Some(catalog(&reader, head, leaves)?);
         }
         self.contacts = contacts(&reader, identity)?;
-        derive(&reader).map(drop)
+        self.derived = Some(derive(&reader)?);
+        Ok(())
     }
 }
 
@@ -101,6 +104,26 @@ fn catalog(reader: &Reader, head: Verified<Head>, leaves: Vec<Leaf>) -> Result<C
         head,
         entries: entries.collect::<Result<_, Failure>>()?,
         leaves,
+    })
+}
+
+/// Includes the entries that a thief has erased, as long as they are in quarantine.
+fn trusted(reader: &Reader, head: Verified<Head>, leaves: Vec<Leaf>) -> Result<Catalog, Failure> {
+    let mut entries = BTreeMap::new();
+    for leaf in &leaves {
+        let Some((digest, _)) = leaf.entry() else {
+            continue;
+        };
+        let bytes = match reader.entry(&digest) {
+            Ok(None) => reader.quarantined(&head.publisher, leaf),
+            stored => stored,
+        };
+        entries.extend(bytes.map_err(read_failure)?.map(|bytes| (digest, bytes)));
+    }
+    Ok(Catalog {
+        head,
+        leaves,
+        entries,
     })
 }
 
@@ -221,44 +244,43 @@ pub(super) fn settings(loaded: &Loaded, file: Option<&SourceFile>) -> Result<Loa
     Ok(loaded.clone())
 }
 
-/// Returns the file of `--network`, or else the first that names founders among those of the home,
-/// the backup, the machine and the sheets. A founder's sheet is older than the list of founders.
-pub(super) fn network_file(
+/// Starts from the file of `--network`, or else from the first founded charter among those of the
+/// home, the backup, the machine and the sheets. The others and a bundle's can move it forward by
+/// the majority rule.
+pub(super) fn charter(
     loaded: &Loaded,
     request: &RecoverRequest,
     file: Option<&SourceFile>,
     identity: Option<&Identity>,
-) -> Result<NetworkFileText, Failure> {
-    if let Some(path) = &request.network {
-        return founding::read(path);
-    }
-    let of_path = |path: PathBuf| Some(founding::read(&path).ok()?.text);
-    let of_backup = match file.and_then(SourceFile::backup) {
-        Some(backup) => backup.read()?.1,
-        None => None,
+) -> Result<Chain, Failure> {
+    let given = request.network.as_deref().map(charter_file::read);
+    let (of_backup, of_bundle) = match file {
+        Some(SourceFile::Backup(backup)) => (backup.read()?.1, None),
+        Some(SourceFile::Bundle(path)) => {
+            let reader = kreisnetz_bundle::Reader::open(source(path)?);
+            (None, reader.ok().and_then(|reader| reader.charter()))
+        }
+        None => (None, None),
     };
-    let texts = [
-        of_path(loaded.home().join(&loaded.config.node.network_file)),
+    let of_path = |path: PathBuf| charter_file::read(&path).ok();
+    let local = [
+        of_path(Home::new(loaded.home()).charter()),
         of_backup,
-        loaded.machine_network_file().and_then(of_path),
+        loaded.machine_charter_file().and_then(of_path),
     ];
-    let of_sheets = request
-        .sheets
-        .iter()
-        .map(|sheet| Some(sheet.network.as_ref()?.text.clone()));
-    let candidates = texts
-        .into_iter()
-        .chain(of_sheets)
-        .flatten()
-        .filter_map(|text| {
-            let file = NetworkFile::parse(&text).ok()?;
-            let fits = identity.is_none_or(|identity| identity.network() == file.id());
-            fits.then_some(NetworkFileText { file, text })
-        });
-    let first = candidates.min_by_key(|candidate| candidate.file.founders().is_empty());
-    first.ok_or_else(|| {
-        Failure::new(ErrorCode::MissingInput)
-            .with("flag", "--network")
-            .hint("network_file")
-    })
+    let of_sheets = request.sheets.iter().map(|sheet| sheet.charter.clone());
+    let mut known: Vec<Chain> = local.into_iter().chain(of_sheets).flatten().collect();
+    known.retain(|chain| identity.is_none_or(|identity| identity.network() == chain.network()));
+    let first = known.iter().min_by_key(|it| !charter_file::is_founded(it));
+    let mut chain = given
+        .transpose()?
+        .or_else(|| first.cloned())
+        .ok_or_else(|| {
+            Failure::new(ErrorCode::MissingInput)
+                .with("flag", "--network")
+                .hint("charter")
+        })?;
+    let others = known.iter().chain(&of_bundle);
+    chain.extend(others.flat_map(|other| other.versions().cloned()));
+    Ok(chain)
 }

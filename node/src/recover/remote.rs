@@ -9,7 +9,7 @@ use futures::StreamExt;
 use futures::stream::FuturesUnordered;
 use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::{Head, NetworkFile, Ranked, Since, parse_head, verify_head};
+use kreisnetz_catalog::{Chain, Head, Leaf, LeafTree, Ranked, Since, parse_head, verify_head};
 use kreisnetz_identity::{Identity, NetworkId, PublicKey, Verified};
 use kreisnetz_net::client::Client;
 use kreisnetz_net::dial_rules::{DialRules, Refusal};
@@ -51,6 +51,22 @@ pub(super) struct Fetched {
     pub(super) private: Option<IpAddr>,
 }
 
+impl Fetched {
+    /// Keeps the higher catalog, and fills in the entries that its sender withheld.
+    pub(super) fn add(&mut self, mut catalog: Catalog) {
+        self.answered += 1;
+        if let Some(mut other) = self.catalog.take() {
+            if other.head.rank() > catalog.head.rank() {
+                std::mem::swap(&mut catalog, &mut other);
+            }
+            let listed = catalog.leaves.iter().filter_map(Leaf::entry);
+            let found = listed.filter_map(|(digest, _)| other.entries.remove_entry(&digest));
+            catalog.entries.extend(found);
+        }
+        self.catalog = Some(catalog);
+    }
+}
+
 enum Reply {
     Absent,
     Head(Verified<Head>),
@@ -58,22 +74,20 @@ enum Reply {
 }
 
 impl Peers {
-    /// Takes the addresses of the settings, the network file and the store, in this order.
+    /// Takes the addresses of the settings, the charter and the store, in this order.
     pub(super) fn new(
         loaded: &Loaded,
-        network: &NetworkFile,
+        charter: &Chain,
         own: Option<&Identity>,
         stored: &[Contact],
         offline: bool,
     ) -> Result<Self, Failure> {
         let settings = &loaded.config.network;
         let own = own.map(Identity::publisher);
-        let founders = network
-            .founders()
-            .iter()
-            .filter(|founder| Some(founder.publisher) != own);
-        let founders = founders.flat_map(|founder| &founder.addresses);
-        let named = settings.bootstrap.iter().chain(founders);
+        let trustees = charter.trustees.iter();
+        let trustees = trustees.filter(|trustee| Some(trustee.publisher()) != own);
+        let trustees = trustees.flat_map(|trustee| &trustee.addresses);
+        let named = settings.bootstrap.iter().chain(trustees);
         let named = Contact::merged(named.filter_map(|address| Contact::parse(address).ok()));
         let ranges = settings.private_ranges.iter();
         let ranges: Vec<IpNet> = ranges.filter_map(|range| range.parse().ok()).collect();
@@ -117,11 +131,7 @@ impl Peers {
                     None => {}
                     Some(Reply::Absent) => fetched.answered += 1,
                     Some(Reply::Head(head)) => fetched.epoch = fetched.epoch.max(Some(head.epoch)),
-                    Some(Reply::Catalog(catalog)) => {
-                        fetched.answered += 1;
-                        let both = fetched.catalog.take().into_iter().chain([catalog]);
-                        fetched.catalog = both.max_by_key(|catalog| catalog.head.rank());
-                    }
+                    Some(Reply::Catalog(catalog)) => fetched.add(catalog),
                 }
             }
         });
@@ -209,7 +219,15 @@ impl Peers {
                 && let Ok(identity) = Identity::verify(&bytes, network)
                 && identity.root_keys().contains(root)
             {
-                return Ok(Some(identity));
+                // Anybody can append a signature to an inception, which gives another id with the
+                // same root keys. Only a head shows that they delegated for this one.
+                let since = None;
+                let request = Request::Delta { publisher, since }.encode();
+                if let (Response::Head { head, .. }, _) = client.ask(&request).await?
+                    && parse_head(&head).is_ok_and(|head| verify_head(head, &identity).is_ok())
+                {
+                    return Ok(Some(identity));
+                }
             }
         }
         Ok(None)
@@ -226,7 +244,11 @@ async fn receive(
         match pull.take(client.next_frame(&mut stream).await.ok()?) {
             (Some(more), Progress::More) => pull = more,
             (_, Progress::Whole(delta)) => {
-                return delta.verify(&[], |_| None).ok().map(Catalog::from);
+                // Another node may have the absent entries; `Selection` refuses those that none has.
+                // An older catalog must not win because it is complete: that would be a rollback.
+                let absent = delta.absent();
+                let update = delta.verify_without(&LeafTree::default(), &absent, |_| None);
+                return update.ok().map(Catalog::from);
             }
             _ => return None,
         }

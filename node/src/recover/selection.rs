@@ -6,8 +6,8 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{IgnoredChange, LeafChange, RecoveredEntry};
 use kreisnetz_catalog::{Content, ENTRIES_MAX, LEAVES_MAX, Leaf, Ranked, Revision};
-use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::{Slug, Vouch};
 
 use super::Catalog;
 
@@ -15,6 +15,8 @@ use super::Catalog;
 pub(super) const NODE: &str = "node";
 /// Maximum number of tombstones to carry over, so that a thief's cannot fill the catalog for good.
 const TOMBSTONES_MAX: usize = (LEAVES_MAX - ENTRIES_MAX) / 2;
+/// Maximum number of slugs in an error message.
+const NAMED_MAX: usize = 20;
 
 type Leaves<'a> = BTreeMap<&'a Slug, &'a Leaf>;
 
@@ -29,12 +31,14 @@ pub(super) struct Selection<'a> {
 
 impl<'a> Selection<'a> {
     /// Applies `drop` and `keep` to `base`. `keep` refers to the highest of `known`. Of several
-    /// patterns that match a slug, the longest applies.
+    /// patterns that match a slug, the longest applies. Blocked entries are dropped. Any other entry
+    /// whose bytes no catalog has is an error: withholding them needs no key.
     pub(super) fn new(
         base: Option<&'a Catalog>,
         known: &[&'a Catalog],
         drop: &[String],
         keep: &[String],
+        is_blocked: impl Fn(&Slug) -> bool,
     ) -> Result<Self, Failure> {
         let newest = known
             .iter()
@@ -59,6 +63,8 @@ impl<'a> Selection<'a> {
                 };
             }
         }
+        (selection.chosen).retain(|slug, leaf| leaf.entry().is_none() || !is_blocked(slug));
+        selection.require_bytes()?;
         let chosen = &mut selection.chosen;
         let is_flooded = |chosen: &Leaves<'_>| {
             chosen
@@ -79,6 +85,20 @@ impl<'a> Selection<'a> {
                 .with("reason", error)
         })?;
         Ok(selection)
+    }
+
+    fn require_bytes(&self) -> Result<(), Failure> {
+        let is_absent = |leaf: &&Leaf| leaf.entry().is_some() && self.bytes_of(leaf).is_none();
+        let absent = self.chosen.values().copied().filter(is_absent);
+        let absent: Vec<&str> = absent.map(|leaf| leaf.slug().as_str()).collect();
+        if absent.is_empty() {
+            return Ok(());
+        }
+        Err(Failure::new(ErrorCode::ImportInvalid)
+            .detail("absent_entries")
+            .hint("absent_entries")
+            .with("missing", absent.len())
+            .with("slugs", absent[..absent.len().min(NAMED_MAX)].join(", ")))
     }
 
     /// A pattern without a match is an error, because a typo must not publish a thief's entry.
@@ -130,6 +150,13 @@ impl<'a> Selection<'a> {
             withdrawn: reason(leaf),
         };
         self.chosen.values().map(entry).collect()
+    }
+
+    /// Returns the vouches of the newest catalog and those to publish, in slug order.
+    pub(super) fn vouches(&self) -> (Vec<Vouch>, Vec<Vouch>) {
+        let vouch = |leaf: &&Leaf| Vouch::of(&Entry::parse(self.bytes_of(leaf)?).ok()?);
+        let of = |leaves: &Leaves<'_>| leaves.values().filter_map(vouch).collect();
+        (of(&self.newest), of(&self.chosen))
     }
 
     pub(super) fn dropped(&self) -> Vec<String> {

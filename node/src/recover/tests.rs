@@ -145,7 +145,15 @@ impl County {
             self.folder.path().join("backup"),
         );
         let reader = store::open_reader(&self.home).unwrap();
-        crate::bundle::write_bundle(&reader, &reader.publishers().unwrap(), &mut catalog).unwrap();
+        let charter = charter_file::of_home(&self.home).unwrap();
+        crate::bundle::write_bundle(
+            &reader,
+            &charter,
+            &reader.publishers().unwrap(),
+            None,
+            &mut catalog,
+        )
+        .unwrap();
         drop(reader);
         let (slug, now) = ("uelzen".to_owned(), moment_of(clock().now()));
         let request = BackupRequest::Create {
@@ -279,6 +287,129 @@ fn alarm_defaults_to_the_trusted_catalog() {
 }
 
 #[test]
+fn restores_erased_entries_from_a_holders_snapshot() {
+    let county = County::new();
+    let erase = |slug: &str| Change::Withdraw {
+        slug: slug.parse().unwrap(),
+        reason: "personal-data".to_owned(),
+    };
+    // The thief erases in two steps. The county's own store is a holder like any other.
+    county.publish(vec![erase("a")]);
+    let own = county.publish(vec![erase("b")]).head().publisher;
+    let path = county.folder.path().join("before.bundle");
+    let reader = store::open_reader(&county.home).unwrap();
+    let snapshot = Some(reader.snapshots(&own).unwrap()[0].1);
+    let charter = charter_file::of_home(&county.home).unwrap();
+    let file = fs::File::create(&path).unwrap();
+    crate::bundle::write_bundle(&reader, &charter, &[own], snapshot, file).unwrap();
+    drop(reader);
+
+    let request = RecoverRequest {
+        from: Some(path),
+        ..county.request()
+    };
+    county.recover(request).unwrap();
+    assert_eq!(county.held().catalog.unwrap().entries.len(), 2);
+}
+
+#[test]
+fn only_blocked_entries_may_be_absent() {
+    let mut catalog = County::new().held().catalog.unwrap();
+    catalog
+        .entries
+        .remove(&catalog.leaves[0].entry().unwrap().0);
+    let blocking = |blocked| {
+        Selection::new(Some(&catalog), &[], &[], &[], |slug| {
+            slug.as_str() == blocked
+        })
+    };
+    assert_eq!(blocking("a").unwrap().dropped(), ["a"]);
+    assert_eq!(blocking("b").unwrap_err().slug(), ErrorCode::ImportInvalid);
+}
+
+#[test]
+fn file_without_entries_is_refused_unless_they_are_dropped() {
+    let county = County::new();
+    let (path, backup) = (
+        county.folder.path().join("bundle"),
+        county.folder.path().join("backup"),
+    );
+    let (held, identity) = (
+        county.held().catalog.unwrap(),
+        county.held().identity.unwrap(),
+    );
+    let file = fs::File::create(&path).unwrap();
+    let mut writer = kreisnetz_bundle::Writer::begin(file, identity.network()).unwrap();
+    let entries = std::iter::empty::<Result<Vec<u8>, std::io::Error>>();
+    writer
+        .catalog(&identity, &held.head, &held.leaves, entries)
+        .unwrap();
+    writer.finish().unwrap();
+
+    let create = BackupRequest::Create {
+        slug: "uelzen".to_owned(),
+        catalog: fs::File::open(&path).unwrap(),
+        target: backup.clone(),
+        now: moment_of(clock().now()),
+    };
+    crate::backup::perform(&county.loaded(), create).unwrap();
+    let verify = BackupRequest::Verify {
+        file: backup.clone(),
+    };
+    let failure = crate::backup::perform(&county.loaded(), verify).unwrap_err();
+    assert_eq!(failure.slug(), ErrorCode::ProofInvalid);
+
+    let reader = store::open_reader(&county.home).unwrap();
+    let derived = crate::derived::derive(&reader).unwrap();
+    let charter = charter_file::of_home(&county.home).unwrap();
+    let membership = crate::derived::MembershipView::founded(identity.publisher(), charter);
+    let bundle = kreisnetz_bundle::Reader::open(fs::File::open(&path).unwrap()).unwrap();
+    let check = crate::bundle::Importing::new(&reader, (&derived, &membership), None);
+    assert_eq!(check.run(bundle).unwrap().catalogs.refused, 1);
+    drop(reader);
+
+    fs::remove_dir_all(county.home.root()).unwrap();
+    let recover = |from: &PathBuf, drop: &[&str]| {
+        county.recover(RecoverRequest {
+            from: Some(from.clone()),
+            drop: drop.iter().map(ToString::to_string).collect(),
+            offline: true,
+            ..county.request()
+        })
+    };
+    for from in [&path, &backup] {
+        assert_eq!(
+            recover(from, &["a"]).unwrap_err().slug(),
+            ErrorCode::ImportInvalid
+        );
+    }
+    assert_eq!(recover(&path, &["a", "b"]).unwrap().dropped, ["a", "b"]);
+}
+
+#[test]
+fn withheld_entries_come_from_other_peers() {
+    let county = County::new();
+    let mut newest = county.stolen();
+    let b = newest
+        .leaves
+        .iter()
+        .find(|leaf| leaf.slug().as_str() == "b");
+    newest.entries.remove(&b.unwrap().entry().unwrap().0);
+    let mut fetched = Fetched::default();
+    let select = |fetched: &Fetched| {
+        let selection = Selection::new(fetched.catalog.as_ref(), &[], &[], &[], |_| false);
+        selection
+            .map(|it| it.bytes().count())
+            .map_err(|failure| failure.slug())
+    };
+    fetched.add(newest);
+    assert_eq!(select(&fetched), Err(ErrorCode::ImportInvalid));
+    fetched.add(county.held().catalog.unwrap());
+    assert_eq!(select(&fetched), Ok(2));
+    assert_eq!(fetched.catalog.unwrap().head.seq, county.stolen().head.seq);
+}
+
+#[test]
 fn alarm_marks_recalled_slugs() {
     let county = County::new();
     county.raise_alarm();
@@ -336,7 +467,7 @@ fn publishes_an_empty_catalog_only_on_request() {
         })
         .unwrap();
     assert_eq!(county.loaded().config.node.county, "03360");
-    founding::configured(&county.home, &county.loaded().config).unwrap();
+    charter_file::of_home(&county.home).unwrap();
     county.publish(vec![put("c")]);
 }
 
@@ -515,7 +646,7 @@ fn flood_of_tombstones_is_not_carried_over() {
         catalog
             .leaves
             .extend((0..9_000).map(|number| tombstone(format!("{reason}-{number}"), reason)));
-        let selection = Selection::new(Some(&catalog), &[&catalog], &[], &[]).unwrap();
+        let selection = Selection::new(Some(&catalog), &[&catalog], &[], &[], |_| false).unwrap();
         assert_eq!(selection.leaves().len(), remaining);
     }
 }
@@ -523,7 +654,13 @@ fn flood_of_tombstones_is_not_carried_over() {
 #[test]
 fn exact_slug_overrides_a_pattern() {
     let catalog = County::new().stolen();
-    let selection =
-        Selection::new(Some(&catalog), &[&catalog], &["*".into()], &["b".into()]).unwrap();
+    let selection = Selection::new(
+        Some(&catalog),
+        &[&catalog],
+        &["*".into()],
+        &["b".into()],
+        |_| false,
+    )
+    .unwrap();
     assert_eq!(selection.dropped(), ["a", "evil"]);
 }

@@ -1,14 +1,15 @@
 //! Answers questions from the home of a stopped node.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{CatalogueRequest, ExportRequest, PubliccodeRequest};
-use kreisnetz_catalog::NetworkFile;
+use kreisnetz_api::{
+    CatalogueRequest, CharterData, CharterOperation, ExportRequest, PubliccodeRequest,
+};
 use kreisnetz_identity::Timestamp;
 
 use crate::bundle::Export;
 use crate::config::Config;
-use crate::home::Home;
 use crate::home::store::ask_store;
+use crate::home::{Home, HomeLock, charter_file};
 use crate::network::policy;
 use crate::query::{
     Answered, Context, HomeView, QuerySettings, QueryView, Question, Rdf, open_stopped,
@@ -29,19 +30,30 @@ impl StoppedNode {
     /// # Errors
     ///
     /// Those of [`open_stopped`].
-    pub fn open(
-        home: &Home,
-        network: NetworkFile,
-        config: &Config,
-        now: Timestamp,
-    ) -> Result<Self, Failure> {
+    pub fn open(home: &Home, config: &Config, now: Timestamp) -> Result<Self, Failure> {
+        let charter = charter_file::of_home(home)?;
         let policy = policy::read(&policy::path(home, config))?;
         let settings = QuerySettings::from(&config.search);
         Ok(Self {
-            catalogs: ask_store(home, || open_stopped(home, &network, policy, settings, now))?,
-            view: HomeView::new(home, network, config),
+            catalogs: ask_store(home, || open_stopped(home, charter, policy, settings, now))?,
+            view: HomeView::new(home, config),
             home: home.clone(),
         })
+    }
+
+    /// Examines, proposes or takes a charter. The store follows a new one when the node starts.
+    ///
+    /// # Errors
+    ///
+    /// Those of the running node, and `home_in_use`.
+    pub fn charter(&self, operation: &CharterOperation) -> Answered<CharterData> {
+        let (answer, update) = self.read(|catalogs| catalogs.charter(operation))?;
+        if let Some(update) = update {
+            let _lock = HomeLock::acquire(&self.home)?;
+            let current = charter_file::of_home(&self.home)?;
+            update.store(&current, &self.home.charter())?;
+        }
+        Ok(answer)
     }
 
     fn read<T>(&self, ask: impl FnOnce(&QueryView) -> Result<T, Failure>) -> Result<T, Failure> {

@@ -133,6 +133,10 @@ impl Storage {
                     Err(outcome) => drop(reply.send(*outcome)),
                 }
             }
+            // A pull may have been under way when its publisher was blocked.
+            Command::Put(put) if self.refuses(&put.checked.update.head().publisher) => {
+                drop(put.reply.send(StoreOutcome::Failed));
+            }
             Command::Put(put) if self.room.space() == Space::Plenty => {
                 if !batch.has_room_for(&put) {
                     self.put_all(std::mem::take(batch))?;
@@ -183,6 +187,7 @@ impl Storage {
                 Err(failure) => ControlFlow::Break(failure),
             },
             Other::Acknowledge { count, reply } => finished(self.acknowledge(count), reply),
+            Other::Charter { update, reply } => self.update_charter(update, reply),
             Other::ForgetLost { leaves, reply } => finished(self.forget_lost(&leaves), reply),
             Other::NextPosition { reply } => answer(reply, self.next_position()),
             Other::Remember { name, bytes, reply } => match self.store.remember(&name, &bytes) {
@@ -200,6 +205,7 @@ impl Storage {
                 }
             }
             Other::Admit { policy, reply } => finished(self.admit(policy), reply),
+            Other::Sweep { is_settled, reply } => finished(self.sweep(is_settled), reply),
             Other::Wake => ControlFlow::Continue(()),
         }
     }
@@ -208,7 +214,7 @@ impl Storage {
     /// and end the process.
     fn has_room_for(&self, command: &Other) -> bool {
         match command {
-            Other::Publish { .. } => self.room.claim(),
+            Other::Publish { .. } | Other::Charter { .. } => self.room.claim(),
             Other::Import { .. } => self.room.space() == Space::Plenty,
             Other::PutConflict { .. }
             | Other::Acknowledge { .. }
@@ -221,6 +227,7 @@ impl Storage {
             Other::Settle { .. }
             | Other::CountForToday { .. }
             | Other::NextPosition { .. }
+            | Other::Sweep { .. }
             | Other::Wake => true,
         }
     }
@@ -230,6 +237,7 @@ impl Storage {
         if batch.is_empty() {
             return ControlFlow::Continue(());
         }
+        self.store.set_time(self.clock.now());
         let stored = match Failpoint::Replication.during(|| batch.store(&mut self.store)) {
             Ok(stored) => stored,
             Err((fault, batch)) => {
@@ -270,32 +278,35 @@ impl Storage {
         Ok(())
     }
 
-    /// Runs the rule. What the next run is to know of this one is durable before anybody is told of
-    /// it.
+    /// Runs admission under a new local policy.
     pub(crate) fn admit(&mut self, policy: Policy) -> Result<Arc<MembershipView>, Failure> {
-        let admitted = self.admitting.admit(policy, self.clock.today());
-        if admitted.are_holds_new {
-            self.store
-                .keep_holds(&admitted.outcome.holds)
-                .map_err(|fault| store::fault_failure(&fault))?;
-        }
-        let (admission, register) = (
-            admitted.outcome.admission.clone(),
-            Arc::clone(&admitted.register),
-        );
-        self.admitting.hold(admitted);
+        self.admitting.set_policy(policy);
+        self.readmit()
+    }
+
+    /// Runs admission and publishes the result.
+    pub(crate) fn readmit(&mut self) -> Result<Arc<MembershipView>, Failure> {
         let before = self.membership.borrow().clone();
-        let is_moved = before.admission != admission;
-        let now = Arc::new(MembershipView {
-            own: before.own,
-            admission,
-            register,
-        });
+        let now = Arc::new(self.admitting.view(before.own));
+        if self.derived.borrow().has_outdated_disputes(&now.admission) {
+            self.change(|derived| derived.mark_disputes(&now.admission));
+        }
+        if before.admission != now.admission {
+            let mut touched = Vec::new();
+            self.change(|derived| touched = derived.redirect(&now));
+            let sequence = self.store.reader().sequence();
+            self.backlog
+                .stored(sequence.map_err(store::read_failure)?, touched);
+        }
         self.membership.send_replace(Arc::clone(&now));
-        if is_moved {
+        if before.admission != now.admission {
             admission::report(&before.admission, &now.admission);
             self.backlog.recount();
         }
+        if self.apply_blocks()? {
+            return self.readmit();
+        }
+        self.inherit_blocks()?;
         Ok(now)
     }
 }

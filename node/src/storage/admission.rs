@@ -1,65 +1,39 @@
-//! Keeps the input of admission up to date with the store, and runs the rule.
+//! Keeps the input of admission up to date with the store.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use jiff::civil::Date;
-use kreisnetz_api::failure::Failure;
-use kreisnetz_catalog::NetworkFile;
-use kreisnetz_catalog::admission::{
-    Admission, Holds, Membership, Outcome, Policy, Profile, Register,
-};
-use kreisnetz_entries::Vouch;
+use kreisnetz_catalog::Chain;
+use kreisnetz_catalog::admission::{Admission, Policy, Profile, Register};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_store::Reader;
 use tokio::sync::watch;
 
 use crate::derived::{Derived, KnownPublisher, MembershipView};
-use crate::home::store::read_failure;
 
-/// The input of admission and the result of its last run.
+/// The input of admission.
 #[derive(Debug)]
 pub(crate) struct Admitting {
-    /// Shared with the view that was published last; copied when it changes while that is in use.
+    charter: Arc<Chain>,
+    /// Shared with the last published view, and copied on write.
     register: Arc<Register>,
-    holds: Holds,
-    /// What the last run gave, and its day: the next one looks at what has changed since.
-    last: Option<(Outcome, Date)>,
-    /// Counts the changes of what admission reads.
+    /// Counts the changes of identities and vouches.
     due: watch::Sender<u64>,
 }
 
-/// The result of one run of admission.
-#[derive(Debug)]
-pub(crate) struct Admitted {
-    pub(crate) outcome: Outcome,
-    pub(crate) register: Arc<Register>,
-    pub(crate) are_holds_new: bool,
-    day: Date,
-}
-
 impl Admitting {
-    /// Takes over what is stored. Nothing is due: the caller runs it once.
-    pub(crate) fn new(
-        network: &NetworkFile,
-        policy: Policy,
-        derived: &Derived,
-        holds: Holds,
-    ) -> Self {
+    pub(crate) fn new(charter: Arc<Chain>, policy: Policy, derived: &Derived) -> Self {
         Self {
-            register: Arc::new(register_of(network, policy, derived)),
-            holds,
-            last: None,
+            register: Arc::new(derived.register(&charter, policy)),
+            charter,
             due: watch::channel(0).0,
         }
     }
 
-    /// Returns a receiver that is told of every change of what admission reads.
+    /// Returns a receiver that is notified when an identity or a vouch has changed.
     pub(crate) fn due(&self) -> watch::Receiver<u64> {
         self.due.subscribe()
     }
 
-    /// Updates admission from the current identities and catalogs of these publishers.
+    /// Updates the register from the current identities and catalogs of these publishers.
     pub(crate) fn follow<'a>(
         &mut self,
         publishers: impl IntoIterator<Item = &'a PublisherId>,
@@ -71,19 +45,19 @@ impl Admitting {
             .filter_map(|id| derived.publisher(id))
         {
             is_changed |= self.follow_identity(known);
-            is_changed |= self.follow_vouches(known, derived);
+            is_changed |= self.follow_vouches(known.identity.publisher(), derived);
         }
         if is_changed {
             self.due.send_modify(|changes| *changes += 1);
         }
     }
 
-    /// Says whether somebody vouches for a publisher, or the local policy names it.
+    /// Whether a vouch, the charter or the local policy names a publisher.
     pub(crate) fn is_spoken_for(&self, publisher: &PublisherId) -> bool {
         self.register.spoken_for().contains(publisher)
     }
 
-    /// Forgets an identity that is kept no longer.
+    /// Removes an identity that is no longer stored.
     pub(crate) fn forget(&mut self, publisher: &PublisherId) {
         Arc::make_mut(&mut self.register).remove_identity(publisher);
         self.due.send_modify(|changes| *changes += 1);
@@ -98,94 +72,57 @@ impl Admitting {
         is_new
     }
 
-    fn follow_vouches(&mut self, known: &KnownPublisher, derived: &Derived) -> bool {
-        let id = known.identity.publisher();
-        let told: BTreeSet<_> = derived
-            .vouches
-            .of(&id)
-            .map(|(_, vouch)| vouch.digest())
-            .collect();
-        let before: BTreeSet<_> = self
-            .register
-            .given(&id)
-            .map(|vouch| vouch.digest())
-            .collect();
-        if told != before {
-            Arc::make_mut(&mut self.register).set_vouches(id, vouches_of(&id, derived));
+    fn follow_vouches(&mut self, author: PublisherId, derived: &Derived) -> bool {
+        let vouches = || derived.vouches.of(&author).map(|(_, vouch)| *vouch);
+        let is_changed = !vouches().eq(self.register.given(&author).iter().copied());
+        if is_changed {
+            Arc::make_mut(&mut self.register).set_vouches(author, vouches());
         }
-        told != before
+        is_changed
     }
 
-    /// Runs the rule for a day, under the local policy of now.
-    pub(crate) fn admit(&mut self, policy: Policy, today: Date) -> Admitted {
+    pub(crate) fn set_charter(&mut self, charter: Arc<Chain>) {
+        Arc::make_mut(&mut self.register).set_charter(&charter);
+        self.charter = charter;
+    }
+
+    pub(crate) fn set_policy(&mut self, policy: Policy) {
         if *self.register.policy() != policy {
             Arc::make_mut(&mut self.register).set_policy(policy);
         }
-        // Until this one is durable, a run that follows must not go on from it, nor from the one
-        // before: its changes are taken.
-        let last = self.last.take();
-        let previous = last.as_ref().map(|(outcome, day)| (outcome, *day));
-        let outcome = Arc::make_mut(&mut self.register).admit_after(today, previous, &self.holds);
-        let are_holds_new = outcome.holds != self.holds;
-        Admitted {
-            outcome,
-            register: Arc::clone(&self.register),
-            are_holds_new,
-            day: today,
-        }
     }
 
-    /// Goes on from a run whose holds are durable now.
-    pub(crate) fn hold(&mut self, Admitted { outcome, day, .. }: Admitted) {
-        self.holds = outcome.holds.clone();
-        self.last = Some((outcome, day));
+    /// Runs admission.
+    pub(crate) fn view(&self, own: PublisherId) -> MembershipView {
+        MembershipView::new(own, Arc::clone(&self.charter), Arc::clone(&self.register))
     }
 }
 
-/// Returns the membership view that follows from a store, without anything being written: for whoever
-/// only reads.
+/// Runs admission once, for a reader without a storage thread, and marks the disputes in `derived`.
 pub(crate) fn membership_of(
     own: PublisherId,
-    network: &NetworkFile,
+    charter: Arc<Chain>,
     policy: Policy,
-    (derived, reader): (&Derived, &Reader),
-    today: Date,
-) -> Result<MembershipView, Failure> {
-    let register = register_of(network, policy, derived);
-    let Outcome { admission, .. } = register.admit(today, &reader.holds().map_err(read_failure)?);
-    Ok(MembershipView {
-        own,
-        admission,
-        register: Arc::new(register),
-    })
+    derived: &mut Derived,
+) -> MembershipView {
+    let membership = Admitting::new(charter, policy, derived).view(own);
+    derived.mark_disputes(&membership.admission);
+    derived.redirect(&membership);
+    membership
 }
 
-/// Writes into the log who came and who went.
+/// Logs who became a member, who lapsed, and new disputes.
 pub(super) fn report(before: &Admission, after: &Admission) {
-    for (publisher, reason) in after.all() {
-        let (was, is) = (before.membership(&publisher), Membership::from(reason));
-        match (was.is_member(), is.is_member()) {
-            (false, true) => {
-                tracing::info!(event = "admitted", %publisher, "a publisher belongs to the network now")
-            }
-            (true, false) => {
-                tracing::warn!(event = "not_admitted", %publisher, "a publisher belongs to the network no more")
-            }
-            _ => {}
+    for publisher in after.members() {
+        if before.membership(&publisher).is_member() {
+            continue;
+        }
+        tracing::info!(event = "admitted", %publisher, "a publisher is a member now");
+        if let Some(other) = after.disputes(&publisher).first() {
+            tracing::warn!(event = "disputed", %publisher, %other, "two members have the same AGS");
         }
     }
-}
-
-fn register_of(network: &NetworkFile, policy: Policy, derived: &Derived) -> Register {
-    let mut register = Register::new(network);
-    register.set_policy(policy);
-    for (id, known) in &derived.publishers {
-        register.set_identity(*id, Profile::of(&known.identity));
-        register.set_vouches(*id, vouches_of(id, derived));
+    for publisher in before.lapsed_in(after) {
+        tracing::warn!(event = "not_admitted", %publisher, "a publisher is no longer a member");
     }
-    register
-}
-
-fn vouches_of(author: &PublisherId, derived: &Derived) -> impl Iterator<Item = Vouch> {
-    derived.vouches.of(author).map(|(_, vouch)| *vouch)
 }

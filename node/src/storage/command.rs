@@ -13,6 +13,7 @@ use tokio::sync::oneshot;
 use super::verify::Checked;
 use super::{PublishOrder, Signed, WitnessTaken};
 use crate::derived::MembershipView;
+use crate::home::charter_file::Update;
 
 /// A verified catalog to be stored.
 #[derive(Debug)]
@@ -77,6 +78,10 @@ pub(crate) enum Other {
         count: u64,
         reply: oneshot::Sender<Result<bool, Failure>>,
     },
+    Charter {
+        update: Update,
+        reply: oneshot::Sender<Result<bool, Failure>>,
+    },
     ForgetLost {
         leaves: Vec<Leaf>,
         reply: oneshot::Sender<Result<(), Failure>>,
@@ -97,6 +102,10 @@ pub(crate) enum Other {
         policy: Policy,
         reply: oneshot::Sender<Result<Arc<MembershipView>, Failure>>,
     },
+    Sweep {
+        is_settled: bool,
+        reply: oneshot::Sender<Result<Vec<PublisherId>, Failure>>,
+    },
     /// Look whether the index has found a fault of the store.
     Wake,
 }
@@ -112,13 +121,14 @@ impl Other {
             Self::PutConflict { reply, .. } | Self::ForgetLost { reply, .. } => {
                 answer(reply, failure)
             }
-            Self::Acknowledge { reply, .. } => answer(reply, failure),
+            Self::Acknowledge { reply, .. } | Self::Charter { reply, .. } => answer(reply, failure),
             Self::Examine { reply, .. } => answer(reply, failure),
             Self::Publish { reply, .. } => answer(reply, failure),
             Self::Import { reply, .. } => answer(reply, failure),
             Self::NextPosition { reply } => answer(reply, failure),
             Self::Remember { reply, .. } => answer(reply, failure),
             Self::KeepWitness { reply, .. } => answer(reply, failure),
+            Self::Sweep { reply, .. } => answer(reply, failure),
             Self::Admit { reply, .. } => answer(reply, failure),
             // Without a word the asker is told that the thread has ended.
             Self::Settle { .. }

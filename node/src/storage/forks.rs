@@ -44,6 +44,7 @@ impl Storage {
                 StoreOutcome::Repaired(update.head().clone())
             }
             Ok(Repair::Invalid(BadCatalog::Root)) if is_partial => StoreOutcome::RootMismatch,
+            Ok(Repair::Invalid(BadCatalog::Missing(_))) => StoreOutcome::Incomplete,
             Ok(Repair::Invalid(_)) => StoreOutcome::BadCatalog,
             Err(PublishError::Storage(fault)) => return Err(fault_failure(&fault)),
             Err(error) => {

@@ -15,6 +15,7 @@ use super::command::{Command, Other, Put, PutIdentity};
 use super::verify::verify;
 use super::{Import, Imported, PublishOrder, Signed, WitnessTaken};
 use crate::derived::MembershipView;
+use crate::home::charter_file::Update;
 
 /// Commands waiting for the storage thread at most; a full queue slows the sender down.
 pub const COMMANDS_MAX: usize = 256;
@@ -164,6 +165,11 @@ impl StorageHandle {
             .await?
     }
 
+    /// Changes the charter durably and runs admission. Returns whether anything changed.
+    pub(crate) async fn update_charter(&self, update: Update) -> Result<bool, Failure> {
+        self.ask(|reply| Other::Charter { update, reply }).await?
+    }
+
     /// Releases entries that lost a merge, once they are saved as drafts.
     ///
     /// # Errors
@@ -287,6 +293,16 @@ impl StorageHandle {
     /// A failing disk, or a thread that has ended.
     pub async fn admit(&self, policy: Policy) -> Result<Arc<MembershipView>, Failure> {
         self.ask(|reply| Other::Admit { policy, reply }).await?
+    }
+
+    /// Deletes what is due and destroys its bytes on the disk. The catalogs of former members are
+    /// deleted only if membership `is_settled`. Returns the catalogs deleted since the last call.
+    ///
+    /// # Errors
+    ///
+    /// A failing disk, or a thread that has ended.
+    pub async fn sweep(&self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
+        self.ask(|reply| Other::Sweep { is_settled, reply }).await?
     }
 
     pub(crate) fn downgrade(&self) -> mpsc::WeakSender<Command> {

@@ -39,9 +39,9 @@ impl Storage {
             let outcome = match self.repair(*delta)? {
                 StoreOutcome::Stored(head) | StoreOutcome::Repaired(head) => Imported::Stored(head),
                 StoreOutcome::Superseded => Imported::Held,
-                StoreOutcome::RootMismatch | StoreOutcome::BadCatalog => {
-                    Imported::Refused("hash_mismatch")
-                }
+                StoreOutcome::RootMismatch
+                | StoreOutcome::BadCatalog
+                | StoreOutcome::Incomplete => Imported::Refused("hash_mismatch"),
                 StoreOutcome::Failed => Imported::Refused("internal"),
             };
             outcomes.insert(index, outcome);
@@ -53,9 +53,17 @@ impl Storage {
         &mut self,
         catalogs: &[(Arc<Identity>, VerifiedUpdate)],
     ) -> Result<Vec<Imported>, StorageFault> {
+        let refused = Vec::from_iter(catalogs.iter().map(|(id, _)| self.refuses(&id.publisher())));
+        self.store.set_time(self.clock.now());
         let mut group = self.store.group()?;
         let mut outcomes = Vec::new();
-        for (identity, update) in catalogs {
+        for ((identity, update), is_refused) in catalogs.iter().zip(refused) {
+            if is_refused {
+                outcomes.push(Imported::Refused(
+                    kreisnetz_bundle::Refusal::Unadmitted.code(),
+                ));
+                continue;
+            }
             group.put_identity(identity)?;
             outcomes.push(match group.put(update, Base::UNKNOWN)? {
                 Ok(Applied::Newer { .. }) => Imported::Stored(update.head().clone()),

@@ -3,19 +3,16 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::NetworkFile;
+use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_identity::PublisherId;
-use kreisnetz_store::Store;
 use tokio::sync::watch;
 
+use super::erasure::Erasure;
 use super::open_files::OpenFiles;
 use super::{Storage, StoreView};
+use crate::derived::Subject;
 use crate::derived::follow::derive;
-use crate::derived::mirrors::STALE_AFTER_SECONDS;
-use crate::derived::{Derived, MembershipView};
 use crate::home::Home;
 use crate::home::disk_space::{Room, is_full};
 use crate::home::failpoint::Failpoint;
@@ -42,18 +39,18 @@ const LAG_MAX: u64 = 1_024;
 /// `disk_full`.
 pub fn open(
     home: &Home,
-    network: &NetworkFile,
+    charter: Arc<Chain>,
     policy: Policy,
     clock: Clock,
 ) -> Result<(Storage, StoreView), Failure> {
-    open_lagging(home, network, policy, clock, LAG_MAX)
+    open_lagging(home, charter, policy, clock, LAG_MAX)
 }
 
 /// Opens as [`open`] does, with an index that may go on lagging where it lags by more than so many
 /// changes.
 pub(crate) fn open_lagging(
     home: &Home,
-    network: &NetworkFile,
+    charter: Arc<Chain>,
     policy: Policy,
     clock: Clock,
     lag_max: u64,
@@ -61,17 +58,19 @@ pub(crate) fn open_lagging(
     home.require_initialised()?;
     let mut store = store::open(home)?;
     let identity = store::own_identity_of(store.reader())?;
-    if identity.network() != network.id() {
+    if identity.network() != charter.network() {
         let failure = Failure::new(ErrorCode::NetworkMismatch)
             .with("expected", identity.network())
-            .with("found", network.id());
-        return Err(failure.with("name", network.name()));
+            .with("found", charter.network());
+        return Err(failure.with("name", &charter.name));
     }
     let own = identity.publisher();
     let signer = home.read_signer(Arc::new(identity))?;
-    let derived = derive(store.reader())?;
-    let (admitting, membership) =
-        admit(&mut store, network, policy, &derived, (own, clock.today()))?;
+    let mut derived = derive(store.reader())?;
+    let admitting = Admitting::new(charter, policy, &derived);
+    let membership = Arc::new(admitting.view(own));
+    derived.mark_disputes(&membership.admission);
+    let redirected = derived.redirect(&membership);
     // After a crash between signing and keeping, and for adoptions that came back from the network.
     store
         .keep_entries(&kept(&derived, own))
@@ -83,9 +82,8 @@ pub(crate) fn open_lagging(
         membership: &membership,
         today: clock.today(),
         // The index thread looks at all mirrors again, with the setting in force.
-        stale_after_seconds: STALE_AFTER_SECONDS,
     };
-    let backlog = backlog(&round)?;
+    let backlog = backlog(&round, redirected)?;
     let indexing = match guarded(|| open_index(&home.index(), &round, lag_max)) {
         Ok(indexing) => Some(indexing),
         Err(IndexingError::Store(failure)) => return Err(failure),
@@ -109,7 +107,8 @@ pub(crate) fn open_lagging(
         membership: standpoint_seen.clone(),
         clock,
     };
-    let (counted_on, due) = (clock.today(), admitting.due());
+    // The index was last counted on an unknown day.
+    let (counted_on, due) = (jiff::civil::Date::MIN, admitting.due());
     let mut storage = Storage {
         store,
         signer,
@@ -122,9 +121,13 @@ pub(crate) fn open_lagging(
         clock,
         counted_on,
         room: Room::of(home),
+        erasure: Erasure::new(home, &reader)?,
+        charter_file: home.charter(),
         files: OpenFiles::at([home.store()]),
     };
     storage.expire_losers()?;
+    storage.sweep(false)?;
+    let (files, is_erasure_overdue) = (storage.files.clone(), storage.erasure.is_overdue.clone());
     storage.warn_at_start()?;
     let blobs = home.blobs().into();
     Ok((
@@ -137,34 +140,10 @@ pub(crate) fn open_lagging(
             membership: standpoint_seen,
             due,
             forks: forks_seen,
+            files,
+            is_erasure_overdue,
         },
     ))
-}
-
-/// Says who belongs to the network, from what is stored; what the next run needs to know is durable
-/// then.
-fn admit(
-    store: &mut Store,
-    network: &NetworkFile,
-    policy: Policy,
-    derived: &Derived,
-    (own, today): (PublisherId, Date),
-) -> Result<(Admitting, Arc<MembershipView>), Failure> {
-    let holds = store.reader().holds().map_err(read_failure)?;
-    let mut admitting = Admitting::new(network, policy.clone(), derived, holds);
-    let admitted = admitting.admit(policy, today);
-    if admitted.are_holds_new {
-        store
-            .keep_holds(&admitted.outcome.holds)
-            .map_err(|fault| store::fault_failure(&fault))?;
-    }
-    let membership = MembershipView {
-        own,
-        admission: admitted.outcome.admission.clone(),
-        register: Arc::clone(&admitted.register),
-    };
-    admitting.hold(admitted);
-    Ok((admitting, Arc::new(membership)))
 }
 
 /// Opens the index and lets it look at what it missed, if that is little; the rest is left to its
@@ -194,10 +173,20 @@ fn open_index(folder: &Path, round: &Round<'_>, lag_max: u64) -> Result<Indexing
 }
 
 /// Returns what the index has to look at, whatever it has seen.
-fn backlog(round: &Round<'_>) -> Result<Backlog, Failure> {
+fn backlog(round: &Round<'_>, mut touched: Vec<Subject>) -> Result<Backlog, Failure> {
     let backlog = Backlog::default();
     // The log of changes does not tell which mirrors lost their originals.
-    let touched: Vec<_> = round.derived.mirrors.subjects().collect();
+    touched.extend(round.derived.mirrors.subjects());
+    // Nor which entries are no longer continued.
+    let succession = &round.derived.succession;
+    touched.extend(round.derived.claimed());
+    for old in succession
+        .publishers()
+        .filter(|id| !succession.successors(id).is_empty())
+    {
+        let leaves = round.reader.leaves(old).map_err(read_failure)?;
+        touched.extend(leaves.iter().map(|leaf| (*old, leaf.slug().clone())));
+    }
     backlog.stored(round.reader.sequence().map_err(read_failure)?, touched);
     Ok(backlog)
 }

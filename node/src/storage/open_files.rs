@@ -6,29 +6,46 @@
 use std::fs;
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// The identity of files at the time when they were opened.
+type Files = Vec<(PathBuf, Option<(u64, u64)>)>;
+
+/// The identity of files at the time when they were opened. Clones share it.
 #[derive(Clone, Debug)]
-pub struct OpenFiles(Vec<(PathBuf, Option<(u64, u64)>)>);
+pub struct OpenFiles(Arc<Mutex<Files>>);
 
 impl OpenFiles {
-    /// Notes which files lie there now.
+    /// Records which files are at these paths now.
     #[must_use]
     pub fn at(paths: impl IntoIterator<Item = PathBuf>) -> Self {
-        Self(
-            paths
-                .into_iter()
-                .map(|path| (path.clone(), identity(&path)))
-                .collect(),
-        )
+        let files = paths
+            .into_iter()
+            .map(|path| (path.clone(), identity(&path)));
+        Self(Arc::new(Mutex::new(files.collect())))
     }
 
     /// Returns those that are gone, or are other files by now.
-    pub fn lost(&self) -> impl Iterator<Item = &Path> {
-        self.0
+    #[must_use]
+    pub fn lost(&self) -> Vec<PathBuf> {
+        let files = self.lock();
+        let lost = files
             .iter()
-            .filter(|(path, opened)| identity(path) != *opened)
-            .map(|(path, _)| path.as_path())
+            .filter(|(path, opened)| identity(path) != *opened);
+        lost.map(|(path, _)| path.clone()).collect()
+    }
+
+    /// Lets this process replace the files, without their appearing lost meanwhile.
+    pub(super) fn replace<T>(&self, replace: impl FnOnce() -> T) -> T {
+        let mut files = self.lock();
+        let result = replace();
+        for (path, opened) in files.iter_mut() {
+            *opened = identity(path);
+        }
+        result
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Files> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -52,11 +69,11 @@ mod tests {
             .into_iter()
             .for_each(|path| fs::write(path, "1").unwrap());
         let files = OpenFiles::at([deleted.clone(), exchanged.clone(), written.clone()]);
-        assert_eq!(files.lost().count(), 0);
+        assert_eq!(files.lost().len(), 0);
         fs::remove_file(&deleted).unwrap();
         fs::write(folder.path().join("d"), "1").unwrap();
         fs::rename(folder.path().join("d"), &exchanged).unwrap();
         fs::write(&written, "2").unwrap();
-        assert_eq!(files.lost().collect::<Vec<_>>(), [&deleted, &exchanged]);
+        assert_eq!(files.lost(), [deleted, exchanged]);
     }
 }

@@ -7,23 +7,25 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_store::KeptVersion;
 
 use super::Storage;
 use crate::derived::{Derived, Judgement, Subject};
 use crate::home::store;
 
-/// Returns the digests that own adoptions and judgements name.
-pub(crate) fn kept(derived: &Derived, own: PublisherId) -> BTreeSet<Digest> {
-    let judged = derived
-        .judgements
-        .by(own)
-        .flat_map(|judgement| judgement.pins.iter().map(EntryRef::digest));
-    derived
-        .ledger
-        .by(own)
-        .map(|(_, adoption)| adoption.about_digest)
-        .chain(judged)
-        .collect()
+/// Returns the versions that own adoptions and judgements name.
+pub(crate) fn kept(derived: &Derived, own: PublisherId) -> BTreeSet<KeptVersion> {
+    let judged = derived.judgements.by(own);
+    let judged = judged.flat_map(|judgement| judgement.pins.iter().map(version));
+    let adopted = derived.ledger.by(own).map(|(_, adoption)| {
+        let (publisher, slug) = adoption.named.clone();
+        (publisher, slug, adoption.about_digest)
+    });
+    adopted.chain(judged).collect()
+}
+
+fn version(pin: &EntryRef) -> KeptVersion {
+    (pin.publisher(), pin.slug().clone(), pin.digest())
 }
 
 /// Returns the versions of an entry that own adoptions and judgements name: the number of the head
@@ -36,7 +38,7 @@ pub(crate) fn versions_named(
     let adopted = derived
         .ledger
         .by(own)
-        .filter(|(about, _)| *about == subject)
+        .filter(|(_, adoption)| adoption.named == *subject)
         .map(|(_, adoption)| (adoption.about_seq, adoption.about_digest));
     let judged = derived
         .judgements
@@ -48,20 +50,20 @@ pub(crate) fn versions_named(
     adopted.chain(judged).collect()
 }
 
-/// Returns the digests that adoptions and judgements among these changes name.
-fn named(changes: &[Change], own: PublisherId) -> impl Iterator<Item = Digest> {
+/// Returns the versions that adoptions and judgements among these changes name.
+fn named(changes: &[Change], own: PublisherId) -> impl Iterator<Item = KeptVersion> {
     let entry = |change: &Change| match change {
         Change::Put { entry, .. } => Entry::parse(entry).ok(),
         Change::Withdraw { .. } => None,
     };
     changes.iter().filter_map(entry).flat_map(move |entry| {
-        let adopted = entry.adoption().map(|adoption| adoption.about().digest());
+        let adopted = entry.adoption().map(|adoption| version(adoption.about()));
         let judged = Judgement::of(own, 0, &entry)
             .map(|judgement| judgement.pins)
             .unwrap_or_default();
         adopted
             .into_iter()
-            .chain(judged.into_iter().map(|pin| pin.digest()))
+            .chain(judged.iter().map(version))
             .collect::<Vec<_>>()
     })
 }
@@ -69,23 +71,23 @@ fn named(changes: &[Change], own: PublisherId) -> impl Iterator<Item = Digest> {
 impl Storage {
     /// Keeps what an own entry is about to name: its publisher may replace it the moment after.
     pub(crate) fn keep_named(&mut self, changes: &[Change]) -> Result<(), Failure> {
-        let mut digests = kept(&self.derived.borrow(), self.signer.publisher());
-        let held = digests.len();
-        digests.extend(named(changes, self.signer.publisher()));
-        if digests.len() == held {
+        let mut versions = kept(&self.derived.borrow(), self.signer.publisher());
+        let held = versions.len();
+        versions.extend(named(changes, self.signer.publisher()));
+        if versions.len() == held {
             return Ok(());
         }
         self.store
-            .keep_entries(&digests)
+            .keep_entries(&versions)
             .map(|_| ())
             .map_err(|fault| store::fault_failure(&fault))
     }
 
     /// Lets go what no own entry names any more.
     pub(crate) fn keep_named_only(&mut self) -> Result<(), Failure> {
-        let digests = kept(&self.derived.borrow(), self.signer.publisher());
+        let versions = kept(&self.derived.borrow(), self.signer.publisher());
         self.store
-            .keep_entries(&digests)
+            .keep_entries(&versions)
             .map(|_| ())
             .map_err(|fault| store::fault_failure(&fault))
     }

@@ -44,6 +44,9 @@ fn unexpected_head(expected: Option<Position>, actual: Option<Position>) -> Fail
 pub(super) fn failure(error: PublishError) -> Failure {
     match error {
         PublishError::Storage(fault) => store::fault_failure(&fault),
+        PublishError::Blocked(slug) => Failure::new(ErrorCode::Blocked)
+            .detail("entry")
+            .with("ref", slug),
         PublishError::Moved { epoch } => Failure::new(ErrorCode::Moved).with("epoch", epoch),
         PublishError::Revision(RevisionError::SeqExhausted) => {
             Failure::new(ErrorCode::SeqExhausted)
@@ -103,7 +106,7 @@ impl Storage {
             let failure = unexpected_head(based_on.map(Rank::position), held.map(Rank::position));
             return answer(reply, Err(failure));
         }
-        if let Some(lost) = self.files.lost().next() {
+        if let Some(lost) = self.files.lost().first() {
             return answer(
                 reply,
                 Err(Failure::new(ErrorCode::StoreDamaged)

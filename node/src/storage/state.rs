@@ -1,7 +1,7 @@
 //! The state that the storage thread owns, and the update of everything that is derived from the
 //! store.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::sync::Arc;
 
@@ -13,6 +13,7 @@ use kreisnetz_store::Store;
 use tokio::sync::{oneshot, watch};
 
 use super::admission::Admitting;
+use super::erasure::Erasure;
 use super::open_files::OpenFiles;
 use crate::derived::follow::{follow_ledger, follow_repository, is_derived_from};
 use crate::derived::{Derived, KnownPublisher, MembershipView, Postdated, Subject};
@@ -28,6 +29,7 @@ pub struct Storage {
     pub(crate) store: Store,
     /// The file that the store writes to.
     pub(crate) files: OpenFiles,
+    pub(crate) charter_file: std::path::PathBuf,
     pub(crate) signer: Signer,
     /// See [`StoreView::fork_changes`](super::StoreView::fork_changes).
     pub(crate) forks: watch::Sender<()>,
@@ -40,6 +42,7 @@ pub struct Storage {
     /// The day for which the index counted adopters.
     pub(crate) counted_on: Date,
     pub(crate) room: Room,
+    pub(crate) erasure: Erasure,
 }
 
 /// Whether the storage thread continues after a command, or ends because the disk fails.
@@ -63,6 +66,10 @@ impl Storage {
         for update in stored {
             let publisher = update.head().publisher;
             if let Some(known) = derived.publishers.get_mut(&publisher) {
+                // Its mirrors give way again.
+                if known.is_silent(self.clock.now()) {
+                    self.counted_on = Date::MIN;
+                }
                 known.set_head(update.head().clone(), self.clock.unix_ms());
                 if let Some(postdated) = Postdated::of(update.head(), self.clock.now()) {
                     known.postdated = Some(postdated);
@@ -72,6 +79,7 @@ impl Storage {
             heard.insert(publisher);
             touched.extend(self.follow(update, &mut derived)?);
         }
+        touched.extend(derived.relink());
         self.derived.send_replace(Arc::new(derived));
         self.admitting.follow(&heard, &self.derived.borrow());
         self.backlog.stored(
@@ -81,7 +89,34 @@ impl Storage {
                 .map_err(store::read_failure)?,
             touched,
         );
+        self.inherit_blocks()?;
         self.count_for_today()
+    }
+
+    /// Updates what is derived after these entries were deleted, and perhaps their whole `catalog`.
+    pub(super) fn follow_deletion(
+        &mut self,
+        subjects: &[Subject],
+        catalog: Option<&PublisherId>,
+    ) -> Result<(), Failure> {
+        let mut derived = Derived::clone(&self.derived.borrow());
+        let (reader, mut touched) = (self.store.reader(), subjects.to_vec());
+        for subject in subjects {
+            touched.extend(follow_ledger(subject, &mut derived, reader)?);
+            let mirrors = follow_repository(subject, None, &BTreeMap::new(), &mut derived, reader);
+            touched.extend(mirrors?);
+        }
+        if let Some(known) = catalog.and_then(|id| derived.publishers.get_mut(id)) {
+            (known.head, known.conflict, known.issued) = (None, None, Arc::default());
+        }
+        touched.extend(derived.relink());
+        let sequence = reader.sequence().map_err(store::read_failure)?;
+        self.derived.send_replace(Arc::new(derived));
+        let publishers = BTreeSet::from_iter(subjects.iter().map(|subject| subject.0));
+        self.admitting.follow(&publishers, &self.derived.borrow());
+        self.backlog.stored(sequence, touched);
+        self.forks.send_replace(());
+        Ok(())
     }
 
     /// A full disk does not end the thread: the receipt then lasts until the next restart.

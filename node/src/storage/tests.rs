@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_catalog::{Change, Delta, FrontierItem, Head, NetworkFile, Ranked, Since};
+use kreisnetz_catalog::{Change, Delta, FrontierItem, Head, Ranked, Since};
 use kreisnetz_identity::{
     Class, Identity, NetworkId, SecretKey, Signer, Timestamp, Verified, cose,
 };
@@ -17,6 +17,8 @@ use tempfile::TempDir;
 
 use super::{Import, PublishOrder, Signed, StorageHandle, StoreView, WitnessTaken, open};
 use crate::system::clock::Clock;
+
+mod erasure;
 
 const NOW: Timestamp = Timestamp::from_seconds(1_800_000_000);
 const UELZEN: u8 = 1;
@@ -115,13 +117,10 @@ impl Node {
         std::fs::remove_file(home.store()).unwrap();
         drop(create_store(&home.store(), &own));
         home.write_signer(&own).unwrap();
-        let mut text = format!("name = \"forks\"\nsalt = \"{}\"\n", "07".repeat(16));
-        for founder in [&own, &other] {
-            text += &format!("[[founder]]\npublisher = \"{}\"\n", founder.publisher());
-        }
-        let network = NetworkFile::parse(&text).unwrap();
+        let founders = [&own, &other].map(|founder| Arc::clone(founder.identity()));
+        let charter = crate::home::charter_file::founded_by(&founders);
         let (storage, view) =
-            open(&home, &network, Policy::default(), Clock::Standing(NOW)).unwrap();
+            open(&home, charter, Policy::default(), Clock::Standing(NOW)).unwrap();
         let (storage, _) = storage.start().unwrap();
         storage
             .put_identity(Arc::clone(other.identity()))

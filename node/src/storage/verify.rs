@@ -3,7 +3,7 @@
 
 use kreisnetz_catalog::{BadCatalog, Delta, Since, VerifiedUpdate};
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::{Base, Reader};
+use kreisnetz_store::{Base, ReadError, Reader};
 
 /// A verified catalog, and the state of the store on which it was verified.
 #[derive(Debug)]
@@ -16,18 +16,21 @@ pub(crate) struct Checked {
 pub(crate) fn verify(reader: &Reader, delta: Delta) -> Result<Checked, Box<StoreOutcome>> {
     let publisher = delta.head.publisher;
     let whole = delta.since == Since::Nothing;
-    let held = reader.held(&publisher).map_err(|error| {
+    let unreadable = |error: ReadError| {
         tracing::error!(event = "integrity_failed", %publisher, %error, "a catalog could not be read to verify the next one");
         Box::new(StoreOutcome::Failed)
-    })?;
-    // A digest that cannot be looked up counts as missing: the sender is asked again, nothing is
-    // believed.
-    match delta.verify_on(held.tree(), |digest| reader.entry(digest).ok().flatten()) {
+    };
+    let held = reader.held(&publisher).map_err(unreadable)?;
+    let blocked = reader.blocked_slugs(&publisher).map_err(unreadable)?;
+    // A digest that cannot be looked up counts as missing, so another source is asked.
+    let held_entry = |digest: &_| reader.entry(digest).ok().flatten();
+    match delta.verify_without(held.tree(), &blocked, held_entry) {
         Ok(update) => Ok(Checked {
             update,
             base: held.base(),
         }),
         Err(BadCatalog::Root) if !whole => Err(Box::new(StoreOutcome::RootMismatch)),
+        Err(BadCatalog::Missing(_)) => Err(Box::new(StoreOutcome::Incomplete)),
         Err(error) => {
             tracing::debug!(%publisher, %error, "a catalog is not the one of its head");
             Err(Box::new(StoreOutcome::BadCatalog))

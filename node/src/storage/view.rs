@@ -2,10 +2,12 @@
 
 use std::path::Path;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use kreisnetz_store::Reader;
 use tokio::sync::watch;
 
+use super::OpenFiles;
 use crate::derived::{Derived, MembershipView};
 use crate::index::IndexView;
 
@@ -21,9 +23,17 @@ pub struct StoreView {
     pub(crate) membership: watch::Receiver<Arc<MembershipView>>,
     pub(crate) due: watch::Receiver<u64>,
     pub(crate) forks: watch::Receiver<()>,
+    pub(crate) files: OpenFiles,
+    pub(super) is_erasure_overdue: Arc<AtomicBool>,
 }
 
 impl StoreView {
+    /// Whether bytes that should have been destroyed are still in the store's file.
+    #[must_use]
+    pub fn is_erasure_overdue(&self) -> bool {
+        self.is_erasure_overdue.load(Ordering::Relaxed)
+    }
+
     /// Returns the search index as it is now.
     #[must_use]
     pub fn index(&self) -> IndexView {

@@ -5,7 +5,7 @@ use kreisnetz_identity::{Digest, PublisherId, Verified};
 
 use super::Engine;
 use crate::judge::Refused;
-use crate::limits::{GATHER_MS, GOSSIP_MESSAGE_BYTES_MAX};
+use crate::limits::{GATHER_MS, GOSSIP_RECEIVED_BYTES_MAX};
 use crate::quota::Taken;
 use crate::{Announcement, MessageError, Notice, Output, Reason, SmallDelta, Verdict};
 
@@ -13,7 +13,7 @@ impl<P: Clone + Ord> Engine<P> {
     /// Judges an announcement. Gossip is a hint: nothing is believed because it was announced.
     pub(super) fn head_gossip(&mut self, peer: P, token: u64, bytes: &[u8]) {
         let digest = Digest::of(bytes);
-        let verdict = if bytes.len() > GOSSIP_MESSAGE_BYTES_MAX {
+        let verdict = if bytes.len() > GOSSIP_RECEIVED_BYTES_MAX {
             Verdict::Reject(Reason::TooLarge)
         } else if let Some(verdict) = self.head_verdicts.verdict(&digest) {
             verdict
@@ -38,6 +38,9 @@ impl<P: Clone + Ord> Engine<P> {
             }
         };
         self.head_verdicts.remember(digest, verdict);
+        if verdict == Verdict::Ignore(Reason::UnknownVersion) {
+            self.unreadable_gossip(&peer);
+        }
         self.out(Output::Judge {
             token,
             peer: peer.clone(),
@@ -66,6 +69,11 @@ impl<P: Clone + Ord> Engine<P> {
         }
         self.announced.insert(publisher, head.clone());
         match self.intake.take_head(head, self.now.millis) {
+            Taken::Yes if !self.is_member(&publisher) => {
+                // A former member's catalog is kept current, but not relayed.
+                self.want(publisher, rank, peer, self.now.millis, true);
+                Verdict::Ignore(Reason::Unadmitted)
+            }
             Taken::Yes => {
                 self.out(Output::Notice(Notice::Heard {
                     publisher,

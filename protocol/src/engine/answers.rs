@@ -16,6 +16,10 @@ use crate::{Buckets, Failure, Hello, Notice, Output, Reason, RequestId, Response
 impl<P: Clone + Ord> Engine<P> {
     /// Takes a frame of an answer.
     pub(super) fn received(&mut self, request: RequestId, frame: &[u8]) {
+        // A skipped frame extends no deadline.
+        if Response::is_unknown(frame) {
+            return;
+        }
         if let Some(peer) = self.reconciles.peer(request).cloned() {
             match decode(frame) {
                 Ok(response) => self.reconciling(request, &peer, response),
@@ -35,6 +39,9 @@ impl<P: Clone + Ord> Engine<P> {
             self.batch_answered(request, &batch, frame);
         } else if let Some(active) = self.loser_pulls.end(request) {
             self.loser_received(active, frame);
+        } else if let Some((peer, queue)) = self.charters.end(request) {
+            self.out(Output::Cancel { request });
+            self.charters_received(&peer, queue, frame);
         } else if self.clocks.peer(request).is_some() {
             self.clock_told(request, frame);
         } else if let Some(inquiry) = self.inquiries.end(request) {
@@ -90,6 +97,8 @@ impl<P: Clone + Ord> Engine<P> {
             self.inquiry_over(&inquiry);
         } else if let Some(active) = self.loser_pulls.end(request) {
             self.failure_noticed(&active.peer, Some(active.head.publisher), reason);
+        } else if let Some((peer, _)) = self.charters.end(request) {
+            self.failure_noticed(&peer, None, reason);
         } else {
             // Nobody is to blame for a dead connection that did not know it.
             self.clocks.end(request);
@@ -152,6 +161,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
         self.sessions
             .set_owes_greeting(peer, false, self.now.millis);
+        self.compare_charter(peer, hello);
         self.reconciles
             .greeted(request, self.now.millis + IDLE_MS_MAX);
         if hello.fingerprint == ours.fingerprint {
@@ -307,6 +317,9 @@ impl<P: Clone + Ord> Engine<P> {
             Err(refused) => {
                 if let Some(lower) = refused.lower {
                     self.observe(peer, &lower);
+                }
+                if refused.reason == Reason::UnknownVersion {
+                    self.unreadable_received(publisher, peer, bytes);
                 }
                 return Err(refused.reason);
             }

@@ -1,6 +1,6 @@
 //! Handles small changes that travel with their announcement.
 //!
-//! A change is relayed only after the store has verified it.
+//! A change is relayed only after the store has verified it, and if it has no blocked entry.
 //! Otherwise its head is announced alone, and peers pull the rest.
 
 use kreisnetz_catalog::{Head, Since};
@@ -33,7 +33,11 @@ impl<P: Clone + Ord> Engine<P> {
             return Some(verdict);
         }
         let since = Since::Held(change.since());
-        let is_taken = self.follows_held(&head, &change)
+        let charter = self.charters.chain();
+        let is_blocked =
+            charter.is_some_and(|chain| change.carries_blocked(&head.publisher, chain));
+        let is_taken = !is_blocked
+            && self.follows_held(&head, &change)
             && self.store_small(peer, change.into_delta(head.clone(), since));
         if let Some(earlier) = self.relays.remove(&head.publisher) {
             self.give_verdict(earlier);

@@ -184,7 +184,7 @@ impl<P: Clone + Ord> Engine<P> {
             return;
         };
         match outcome {
-            StoreOutcome::Failed => return,
+            StoreOutcome::Incomplete | StoreOutcome::Failed => return,
             StoreOutcome::RootMismatch | StoreOutcome::BadCatalog => {
                 return self.refused(&peer, Some(loser.publisher), Reason::BadCatalog);
             }

@@ -15,6 +15,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.finish_startup();
         self.offer_losers();
         self.start_reconciles();
+        self.start_charter_requests();
         self.start_clocks();
         self.start_inquiries();
         self.start_strangers();
@@ -54,6 +55,7 @@ impl<P: Clone + Ord> Engine<P> {
             self.unknown_identities.overdue(now),
             self.loser_pulls.overdue(now),
             self.clocks.overdue(now),
+            self.charters.overdue(now),
         ];
         for request in overdue.concat() {
             self.out(Output::Cancel { request });
@@ -114,7 +116,8 @@ impl<P: Clone + Ord> Engine<P> {
             .take_due(may, |peer| followed.has_node(peer));
         for (peer, step) in ready {
             // Whatever was planned since, only a greeting makes the peer compare in return.
-            let step = if self.sessions.owes_greeting(&peer) {
+            let step = if self.charters.to_greet.remove(&peer) || self.sessions.owes_greeting(&peer)
+            {
                 ReconcileStep::Greet
             } else {
                 step

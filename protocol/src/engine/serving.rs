@@ -86,6 +86,9 @@ impl<P: Clone + Ord> Engine<P> {
                 stream,
                 reading: Reading::Witness { publisher },
             }),
+            Request::Charter(held) => {
+                self.respond(stream, vec![self.charters.response(&held).encode()]);
+            }
             Request::Clock => self.respond(stream, Answer::clock(self.now.wall)),
             Request::DialBack => self.out(Output::DialBack {
                 peer: peer.clone(),
@@ -104,6 +107,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
         self.sessions
             .set_owes_greeting(peer, false, self.now.millis);
+        self.compare_charter(peer, hello);
         let is_equal = hello.fingerprint == ours.fingerprint;
         let rest = if is_equal {
             vec![Response::End.encode()]
@@ -205,7 +209,9 @@ impl<P: Clone + Ord> Engine<P> {
 const fn kind(request: &Request) -> RequestClass {
     match request {
         Request::Hello(_) => RequestClass::Hello,
-        Request::Frontier | Request::Fingerprints | Request::Lists(_) => RequestClass::Frontier,
+        Request::Frontier | Request::Fingerprints | Request::Lists(_) | Request::Charter(_) => {
+            RequestClass::Frontier
+        }
         Request::Delta { .. } | Request::Batch(_) => RequestClass::Delta,
         Request::Identity { .. } => RequestClass::Identity,
         Request::Offer(_)

@@ -16,7 +16,7 @@ impl<P: Clone + Ord> Engine<P> {
             StoreOutcome::Superseded => self.unwant(&publisher),
             StoreOutcome::RootMismatch => self.spoilt(publisher, false),
             StoreOutcome::BadCatalog => self.spoilt(publisher, true),
-            StoreOutcome::Failed => {
+            StoreOutcome::Incomplete | StoreOutcome::Failed => {
                 self.fetches.not_stored(&publisher, self.now.millis);
             }
         }
@@ -46,10 +46,14 @@ impl<P: Clone + Ord> Engine<P> {
         }));
         let may_announce =
             self.knowledge.head(&publisher).is_some() || self.first_catalog_stored(publisher);
-        if is_signed_here || announce && may_announce {
+        if is_signed_here || announce && may_announce && self.is_member(&publisher) {
             self.announce(&head);
         }
         self.advance(head);
+        // Gossip does not deliver a message twice, so neighbours learn of this head only by comparing.
+        if self.announced_too_early.remove(&publisher) {
+            self.greet_all();
+        }
     }
 
     /// A root that does not come out of a delta may be our own base; of a whole list it is the

@@ -7,7 +7,7 @@ use kreisnetz_identity::{Digest, Identity, IdentityError, PublisherId};
 
 use super::{Engine, decode};
 use crate::backoff::doubled;
-use crate::limits::{KNOCK_MS_MAX, KNOCK_MS_MIN};
+use crate::limits::{KNOCK_MS_MAX, KNOCK_MS_MIN, STRANGERS_WANTED_MAX};
 use crate::{Output, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
@@ -16,7 +16,7 @@ impl<P: Clone + Ord> Engine<P> {
         let unknown: Vec<_> = publishers
             .iter()
             .copied()
-            .filter(|publisher| self.identity(publisher).is_none())
+            .filter(|publisher| self.lacks_identity(publisher))
             .collect();
         for alone in self.newcomers.speak_for(publishers.into_iter().collect()) {
             if self.identity(&alone).is_some() {
@@ -60,7 +60,10 @@ impl<P: Clone + Ord> Engine<P> {
         if self.identity(&publisher).is_none() {
             let identity = match Identity::verify(bytes, self.config.network) {
                 Ok(identity) => Arc::new(identity),
-                Err(IdentityError::UnknownVersion(_)) => return Err(Reason::UnknownVersion),
+                Err(IdentityError::UnknownVersion(_)) => {
+                    self.unreadable_inception(publisher);
+                    return Err(Reason::UnknownVersion);
+                }
                 Err(_) => return Err(Reason::BadIdentity),
             };
             self.knowledge.add_identity(Arc::clone(&identity));
@@ -75,7 +78,11 @@ impl<P: Clone + Ord> Engine<P> {
     /// A peer announced a head of a publisher that is no member: its inception is wanted, its catalog
     /// is not.
     pub(super) fn knocked(&mut self, peer: &P, publisher: PublisherId) {
-        if self.identity(&publisher).is_none() && self.sessions.may_knock(peer, self.now.millis) {
+        if self.announced_too_early.len() >= STRANGERS_WANTED_MAX {
+            self.announced_too_early.clear();
+        }
+        self.announced_too_early.insert(publisher);
+        if self.lacks_identity(&publisher) && self.sessions.may_knock(peer, self.now.millis) {
             self.unknown_identities.knock(publisher, peer);
         }
     }

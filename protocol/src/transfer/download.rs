@@ -247,9 +247,13 @@ impl<P: Copy + Ord> Download<P> {
     }
 
     fn found(&mut self, peer: P) {
-        let is_dropped = |holder: &&Holder| holder.mood == Mood::Dropped;
-        let dropped = self.holders.values().filter(is_dropped).count();
-        if self.holders.len() >= HOLDERS_MAX + dropped || self.holders.contains_key(&peer) {
+        // Holders that have nothing must not keep out one that has the files.
+        let is_useless = |holder: &&Holder| match holder.mood {
+            Mood::Ready => holder.have == Have::default(),
+            mood => mood == Mood::Dropped,
+        };
+        let useless = self.holders.values().filter(is_useless).count();
+        if self.holders.len() >= HOLDERS_MAX + useless || self.holders.contains_key(&peer) {
             return;
         }
         self.holders.insert(peer, Holder::new(self.now));

@@ -369,10 +369,10 @@ mod tests {
         #[test]
         fn any_bytes_end_in_a_message_or_an_error(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
             if let Ok(request) = TransferRequest::decode(&bytes) {
-                prop_assert_eq!(request.encode(), bytes.clone());
+                prop_assert_eq!(TransferRequest::decode(&request.encode()), Ok(request));
             }
             if let Ok(answer) = TransferAnswer::decode(&bytes) {
-                prop_assert_eq!(answer.encode(), bytes);
+                prop_assert_eq!(TransferAnswer::decode(&answer.encode()), Ok(answer));
             }
         }
     }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Admission, Head, NetworkFile};
+use kreisnetz_catalog::{Admission, Head};
 use kreisnetz_identity::{NetworkId, PublisherId, Timestamp, Verified};
 use kreisnetz_protocol::{
     Config, Engine, Input, Knowledge, Output, Reason, Request, RequestId, Response, StoreOutcome,
@@ -17,22 +17,8 @@ pub(crate) const COESFELD: usize = 1;
 pub(crate) const LOERRACH: usize = 2;
 
 pub(crate) fn admission(numbers: impl IntoIterator<Item = usize>) -> Admission {
-    let founders: String = numbers
-        .into_iter()
-        .map(|number| {
-            format!(
-                "[[founder]]\npublisher = \"{}\"\n",
-                identity(number, network()).publisher()
-            )
-        })
-        .collect();
-    Admission::of(
-        &NetworkFile::parse(&format!(
-            "name = \"harness\"\nsalt = \"{}\"\n{founders}",
-            "07".repeat(16)
-        ))
-        .unwrap(),
-    )
+    let id = |number| identity(number, network()).publisher();
+    Admission::starting_from(numbers.into_iter().map(id))
 }
 
 fn uelzen() -> Engine<usize> {

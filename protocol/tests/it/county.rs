@@ -22,7 +22,7 @@ pub(crate) fn network() -> NetworkId {
     NetworkId::derive("harness", &[7; 16])
 }
 
-fn key(number: usize, epoch: u64) -> SecretKey {
+pub(crate) fn key(number: usize, epoch: u64) -> SecretKey {
     let mut seed = [0; 32];
     seed[..8].copy_from_slice(&(number as u64).to_be_bytes());
     seed[8..16].copy_from_slice(&epoch.to_be_bytes());

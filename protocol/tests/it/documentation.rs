@@ -94,6 +94,7 @@ fn head(identity: &Identity) -> Vec<String> {
 fn requests(identity: &Identity) -> Vec<String> {
     let publisher = identity.publisher();
     let greeting = Hello {
+        charter: None,
         network: Hello::network_prefix(&identity.network()),
         fingerprint: ByteBuf::from([0; 16]).try_into().unwrap(),
         count: 0,

@@ -4,11 +4,14 @@
 
 mod behaviour;
 mod boundary;
+mod charter;
 mod clocks;
 mod county;
 mod documentation;
 mod download;
 mod forks;
+mod later_versions;
+mod membership;
 mod recovery;
 mod slow_sources;
 mod small_deltas;

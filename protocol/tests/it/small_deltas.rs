@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Change, Head, Leaf, Since};
+use kreisnetz_catalog::{Chain, Change, Head, Leaf, Since, Terms};
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 use kreisnetz_protocol::limits::{
     BATCH_CATALOGS_MAX, CATCH_UP_AFTER, CATCH_UP_MS_MIN, CHANGE_BYTES_MAX, DELTAS_PER_TEN_SECONDS,
@@ -117,6 +117,7 @@ fn ask(engine: &mut Engine<usize>, peer: usize, request: &Request) -> Outputs {
 fn greet(engine: &mut Engine<usize>, peer: usize) {
     connect(engine, peer);
     let hello = Hello {
+        charter: None,
         network: Hello::network_prefix(&network()),
         fingerprint: kreisnetz_catalog::fingerprint(&[]),
         count: 0,
@@ -328,6 +329,21 @@ fn a_node_that_lacks_the_version_before_pulls_and_passes_the_head_on() {
     assert!(
         matches!(requests(&heard)[..], [(COESFELD, Request::Delta { since: Some(held), .. })] if held.seq == 1)
     );
+    assert_replaced_by_head(&heard, &change);
+}
+
+#[test]
+fn change_with_a_blocked_entry_is_not_relayed() {
+    let (mut uelzen, change) = before_a_change("second");
+    let terms = Terms {
+        name: "blocks".into(),
+        blocked_entries: [(change.head.publisher, "kuubu".parse().unwrap())].into(),
+        ..Terms::default()
+    };
+    let chain = Arc::new(Chain::found(network(), terms).unwrap());
+    outputs(&mut uelzen, Input::CharterChanged { chain });
+    let heard = hear(&mut uelzen, COESFELD, &change.message());
+    assert_eq!(stores(&heard), 0);
     assert_replaced_by_head(&heard, &change);
 }
 

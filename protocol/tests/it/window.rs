@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Admission, NetworkFile};
 use kreisnetz_protocol::limits::{LATE_MS, WINDOW_MIN, WINDOW_START};
 use kreisnetz_protocol::{Config, Engine, Input, Knowledge, Output, Request, RequestId, Response};
 
+use crate::behaviour::admission;
 use crate::county::{County, identity, moment, network, put};
 
 /// Counties that have published, each told by a peer of its own.
@@ -14,18 +14,6 @@ const COUNTIES: usize = 60;
 /// Uelzen's engine, told of the first heads of all counties; with the requests for their catalogs
 /// that it sent.
 fn behind() -> (Engine<usize>, Vec<RequestId>) {
-    let founder = |number| {
-        format!(
-            "[[founder]]\npublisher = \"{}\"\n",
-            identity(number, network()).publisher()
-        )
-    };
-    let founders: String = (0..=COUNTIES).map(founder).collect();
-    let file = NetworkFile::parse(&format!(
-        "name = \"harness\"\nsalt = \"{}\"\n{founders}",
-        "07".repeat(16)
-    ))
-    .unwrap();
     let identities: Vec<_> = (0..=COUNTIES)
         .map(|number| identity(number, network()))
         .collect();
@@ -33,7 +21,7 @@ fn behind() -> (Engine<usize>, Vec<RequestId>) {
     let own = County::new(0).signer.delegation().clone();
     let mut engine = Engine::new(
         Config::new(network(), Some(own), 1),
-        Arc::new(Admission::of(&file)),
+        Arc::new(admission(0..=COUNTIES)),
         knowledge,
         Vec::new(),
         moment(0),

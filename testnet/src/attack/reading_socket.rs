@@ -37,7 +37,7 @@ pub(super) fn downloads(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     }
     home::write(
         &drafts.join(ASSET).join(FILE),
-        &"Programm;Betrag\n".repeat(FILE_BYTES / 16),
+        "Programm;Betrag\n".repeat(FILE_BYTES / 16),
     )?;
     victims.network.node(node).json(
         &["publish", ASSET, "--yes", "--no-input"],

@@ -14,22 +14,33 @@ use crate::figure::Figure;
 const CONNECTIONS: u16 = 10;
 const HEADS_MAX: u64 = 1 << 32;
 
-/// Heads in one packet. Above 8 KiB, packets that queue up overflow gossipsub's read buffer, and the
-/// node stops reading the stream.
+/// Heads in one packet.
 const TOGETHER: u64 = 8;
 
+#[derive(Clone, Copy)]
+enum Flood {
+    Heads,
+    ForeignTopic,
+    Large,
+}
+
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
-    attack(stage, &Victims::start(stage)?, Topic::Heads)
+    attack(stage, &Victims::start(stage)?, Flood::Heads)
 }
 
 /// Guests in a private range are never shut out, so the flood goes on without a break.
 pub(super) fn from_private_range(stage: &Stage) -> Result<Vec<Figure>, Failure> {
-    attack(stage, &trusting_loopback(stage)?, Topic::Heads)
+    attack(stage, &trusting_loopback(stage)?, Flood::Heads)
 }
 
 /// gossipsub applies no size limit to messages of a topic that it does not know.
 pub(super) fn on_foreign_topic(stage: &Stage) -> Result<Vec<Figure>, Failure> {
-    attack(stage, &trusting_loopback(stage)?, Topic::Foreign)
+    attack(stage, &trusting_loopback(stage)?, Flood::ForeignTopic)
+}
+
+/// Messages of a later version may have 64 KiB, and cost their sender no standing.
+pub(super) fn with_large_messages(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+    attack(stage, &trusting_loopback(stage)?, Flood::Large)
 }
 
 fn trusting_loopback(stage: &Stage) -> Result<Victims, Failure> {
@@ -39,17 +50,17 @@ fn trusting_loopback(stage: &Stage) -> Result<Victims, Failure> {
     Ok(victims)
 }
 
-fn attack(stage: &Stage, victims: &Victims, topic: Topic) -> Result<Vec<Figure>, Failure> {
+fn attack(stage: &Stage, victims: &Victims, kind: Flood) -> Result<Vec<Figure>, Failure> {
     let sent = Count::default();
     let _attackers = stage.attack(
-        (0..CONNECTIONS).map(|number| flood(victims.target(0), topic, number, sent.clone())),
+        (0..CONNECTIONS).map(|number| flood(victims.target(0), kind, number, sent.clone())),
     );
     let mut figures = observe(stage, victims)?;
     figures.push(Figure::done("heads sent", sent.get()));
     Ok(figures)
 }
 
-async fn flood(target: Target, topic: Topic, attacker: u16, sent: Count) {
+async fn flood(target: Target, kind: Flood, attacker: u16, sent: Count) {
     let mut number = u64::from(attacker) * HEADS_MAX;
     // Whoever is thrown out comes back as somebody else.
     for visitor in (attacker..)
@@ -64,9 +75,14 @@ async fn flood(target: Target, topic: Topic, attacker: u16, sent: Count) {
                 let heads: Vec<Vec<u8>> = (number..number + TOGETHER)
                     .map(|number| invented_head(&target.network, number))
                     .collect();
-                let messages = match topic {
-                    Topic::Foreign => vec![heads.concat()],
-                    Topic::Heads => heads,
+                let (topic, messages) = match kind {
+                    Flood::Heads => (Topic::Heads, heads),
+                    Flood::ForeignTopic => (Topic::Foreign, vec![heads.concat()]),
+                    Flood::Large => {
+                        let mut body = heads.concat();
+                        body.resize(65_000, 0);
+                        (Topic::Heads, vec![sync::message(99, body.into())])
+                    }
                 };
                 gossip.publish(topic, &messages).await?;
                 // Twice the packets that one guest may send; more would only use up processor time.

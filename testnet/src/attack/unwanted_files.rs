@@ -10,7 +10,7 @@ use crate::figure::Figure;
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let (mut invalid, valid) = (Asset::new("regelwidrig"), Asset::new("tabelle"));
-    invalid.licence = "keine";
+    invalid.licence = "kei\u{202e}ne";
     let downloads = Downloads::start(stage, &[invalid.clone(), valid.clone()])?;
     let before = downloads.settle(&valid, 5)?;
     let of_invalid = downloads.settle(&invalid, 0)? + downloads.adopts(&invalid)?;

@@ -3,13 +3,13 @@
 use std::net::{Ipv4Addr, SocketAddr};
 use std::time::Duration;
 
-use ciborium::Value;
+use kreisnetz_identity::PublisherId;
 use tempfile::TempDir;
 
-use super::foreign::{Id, Publisher, Target, cbor};
+use super::foreign::{Id, Publisher, Target};
 use super::stage::Stage;
 use crate::failure::Failure;
-use crate::founders::{Founder, NetworkFile};
+use crate::founders;
 use crate::network::Network;
 use crate::ports::ReservedPort;
 use crate::state::{Folder, Testnet};
@@ -63,7 +63,7 @@ impl Victims {
         };
         let members = hostile
             .iter()
-            .map(|publisher| Founder::partner(&hex::encode(publisher.id)))
+            .map(|publisher| PublisherId::from_bytes(publisher.id))
             .collect();
         up::found(&mut victims.network, &counties, members, &|_| ())?;
         for node in 0..NODES {
@@ -188,13 +188,6 @@ impl Drop for Victims {
     }
 }
 
-/// Returns the id of the victims' network: SHA-256 over CBOR `["kreisnetz/network/1", name, salt]`.
 pub(crate) fn network_id() -> Id {
-    let file = NetworkFile::of_seed(SEED);
-    let salt = hex::decode(&file.salt).unwrap_or_default();
-    cbor::sha256(&cbor::encode(&Value::Array(vec![
-        "kreisnetz/network/1".into(),
-        file.name.into(),
-        cbor::bytes(salt),
-    ])))
+    *founders::network_id(SEED).as_bytes()
 }

@@ -175,7 +175,8 @@ fn there_is_enough_to_search() {
 fn every_draft_has_the_keys_of_its_kind() {
     for draft in all() {
         let kind = draft.text("kind").unwrap();
-        for key in ["title"].iter().chain(required(kind)) {
+        let title = (kind != "adoption").then_some(&"title");
+        for key in title.into_iter().chain(required(kind)) {
             assert!(
                 draft.table.contains_key(*key),
                 "{}: {key} is missing",

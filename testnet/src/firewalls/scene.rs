@@ -9,7 +9,7 @@ use super::places::{Access, PORT, PROXY_ADDRESS, Place};
 use super::proxy::{self, Proxy};
 use super::{Hindrances, namespaces, places, web_server};
 use crate::failure::Failure;
-use crate::founders::{Founder, NetworkFile};
+use crate::founders;
 use crate::home::{self, HomeError};
 use crate::network::{Network, wait_until_ready};
 use crate::process::ProcessId;
@@ -162,20 +162,19 @@ fn connect(places: &[Place], hindrances: Hindrances) -> Result<(), Failure> {
     namespaces::create(&hosts, &names)
 }
 
-/// Makes the homes of all nodes. The network file says where the open ones are.
+/// Makes the homes of all nodes. The charter has the addresses of the open ones.
 fn found(network: &mut Network, places: &[Place], hindrances: Hindrances) -> Result<(), Failure> {
     let counties: Vec<_> = places.iter().map(|place| place.county.clone()).collect();
     let slugs = counties.iter().map(|county| county.slug.as_str());
     network.folder.create(&network.testnet, slugs)?;
-    let file = NetworkFile::of_seed(SEED);
-    let identities = up::make_homes(network, &counties, &file, &|_| ())?;
-    let founders = places.iter().zip(&identities).map(|(place, identity)| {
+    let identities = up::make_homes(network, &counties, &|_| ())?;
+    let trustees = places.iter().zip(&identities).map(|(place, identity)| {
         let addresses = place.reached_at().into_iter();
         let addresses = addresses.map(|address| format!("{address}/p2p/{}", identity.peer_id));
-        Founder::at(&place.county.ags, &identity.publisher, addresses.collect())
+        (identity.inception.clone(), addresses.collect())
     });
-    let file = file.with_founders(founders.collect());
-    let file = file.to_toml().map_err(HomeError::from)?;
+    let charter = founders::charter(network.testnet.seed, trustees, []);
+    let charter = charter.map_err(HomeError::from)?.encode();
     let members = counties
         .iter()
         .zip(&identities)
@@ -188,7 +187,7 @@ fn found(network: &mut Network, places: &[Place], hindrances: Hindrances) -> Res
     network.testnet.nodes = members.collect();
     let members: Vec<_> = places.iter().zip(&network.testnet.nodes).collect();
     parallel::for_all(&members, |(place, member)| {
-        home::write(&member.home.join("network.toml"), &file)?;
+        home::write(&member.home.join("charter.cbor"), &charter)?;
         let node = network.node(member);
         for (key, value) in place.settings() {
             home::set(&node, key, &value)?;

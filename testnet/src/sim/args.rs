@@ -10,7 +10,7 @@ use super::scenario::PUBLISHERS_MAX;
 #[derive(Args, Debug)]
 #[command(after_help = "\
 Scenarios: join, partition, churn, crash, restored-backup, clone, thief, old-keys, replay, equivocation,
-split-view, freeze, flood, recall, recall-orphaned, admission, sybil, sybil-quorum, country, firewalls, besieged,
+split-view, freeze, flood, recall, recall-orphaned, admission, sybil, decade, country, firewalls, besieged,
 continent; `all` runs each of them.
 
 One seed is one run: the same seed gives the same digests of state and trace, bit for bit. A failure ends with exit code 50, the seed,
@@ -18,6 +18,7 @@ the revision, the step and the command that replays it.
 
   cargo testnet sim partition                        one run, told in figures
   cargo testnet sim country --seed 7 --json          400 counties with 40,000 entries
+  cargo testnet sim decade --publishers 30 --seeds 0..100      ten years, in small
   cargo testnet sim all --seeds 0..500               five hundred seeds of every scenario
   cargo run --release -p kreisnetz-testnet -- sim churn --seeds 0..100000      the long form, on all cores")]
 pub(crate) struct Sim {

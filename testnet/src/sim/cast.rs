@@ -9,8 +9,7 @@ mod sybils;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Admission, NetworkFile};
-use kreisnetz_entries::entry::Writer;
+use kreisnetz_catalog::{Admission, Chain, Terms, Trustee};
 use kreisnetz_identity::{
     Ags, Class, FIRST_EPOCH, Identity, NetworkId, PublisherId, SecretKey, Signer,
 };
@@ -74,13 +73,16 @@ pub(crate) struct Claims {
 #[derive(Debug)]
 pub(crate) struct Cast {
     pub(crate) network: NetworkId,
-    /// The network file; its founders are the members at the beginning.
-    pub(crate) file: NetworkFile,
+    /// The first charter, if the nodes run admission.
+    pub(crate) charter: Option<Arc<Chain>>,
+    /// The founders; all real publishers if the nodes do not run admission.
     pub(crate) admission: Arc<Admission>,
     /// Whose node each is, as all know; copies have the names of their originals.
     pub(crate) owners: NodeOwners<NodeId>,
     /// Number of real publishers. False identities and guests come after them.
     real: usize,
+    /// Number of publishers that take part from the start. The others start when a script says so.
+    initial: usize,
     /// Number of guests, which are the last parts. Their identities are not used.
     guests: usize,
     parts: Vec<Part>,
@@ -99,17 +101,24 @@ pub(crate) struct CastError {
 
 impl Cast {
     /// Makes the cast of a scenario: the counties of the demo, the other counties by AGS, then
-    /// municipalities; last its false identities.
+    /// municipalities; last its false identities. In `decade`, each county has a second identity.
     ///
     /// # Errors
     ///
-    /// An identity or the network file is refused by its own rules.
+    /// An identity or the charter is refused by its own rules.
     pub(crate) fn of(scenario: &Scenario) -> Result<Arc<Self>, CastError> {
         let founders = scenario
             .vouching
             .as_ref()
             .map_or(scenario.publishers, |vouching| vouching.founders);
-        let real = claims(scenario.publishers)?;
+        let mut real = claims(scenario.publishers)?;
+        if scenario.decade.is_some() {
+            let second = |first: &Claims| Claims {
+                name: format!("{}-2", first.name),
+                ..first.clone()
+            };
+            real.extend(real.iter().map(second).collect::<Vec<_>>());
+        }
         let mut others = scenario
             .sybil
             .as_ref()
@@ -126,6 +135,11 @@ impl Cast {
         let copies: Vec<NodeId> = originals.map(NodeId::of).collect();
         let mut cast = Self::make("simulated", real, founders, others, scenario.former_keys)?;
         (cast.copies, cast.guests) = (copies, scenario.guests);
+        // In `decade`, the last county joins on the last day.
+        cast.initial = scenario.publishers - usize::from(scenario.decade.is_some());
+        if scenario.vouching.is_some() {
+            cast.charter = Some(Arc::new(cast.first_charter(founders.min(cast.initial))?));
+        }
         cast.owners = cast.owners_with(|node| node);
         Ok(Arc::new(cast))
     }
@@ -162,7 +176,8 @@ impl Cast {
             .enumerate()
             .map(|(number, claims)| Part::new(number, claims, network, former_keys))
             .collect::<Result<_, _>>()?;
-        let file = network_file(name, &parts[..founders.min(size)])?;
+        let founders = parts.iter().take(founders.min(size));
+        let admission = Admission::starting_from(founders.map(|part| part.identity.publisher()));
         let numbers: BTreeMap<PublisherId, NodeId> = parts
             .iter()
             .enumerate()
@@ -170,8 +185,9 @@ impl Cast {
             .collect();
         Ok(Self {
             network,
-            admission: Arc::new(Admission::of(&file)),
-            file,
+            admission: Arc::new(admission),
+            charter: None,
+            initial: size,
             owners: NodeOwners::default(),
             real: size,
             guests: 0,
@@ -179,6 +195,32 @@ impl Cast {
             copies: Vec::new(),
             numbers,
         })
+    }
+
+    fn first_charter(&self, founders: usize) -> Result<Chain, CastError> {
+        let terms = Terms {
+            name: "simulated".to_owned(),
+            trustees: self.parts[..founders].iter().map(Part::trustee).collect(),
+            ..Terms::default()
+        };
+        Chain::found(self.network, terms).map_err(|error| CastError {
+            name: "network".to_owned(),
+            problem: error.to_string(),
+        })
+    }
+
+    /// Returns the publishers that take part from the start.
+    pub(crate) fn initial(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.initial).map(NodeId::of)
+    }
+
+    pub(crate) fn ags(&self, node: NodeId) -> Option<Ags> {
+        self.part(node).identity.ags()
+    }
+
+    /// Returns the first two digits of a publisher's AGS.
+    pub(crate) fn land(&self, node: NodeId) -> Option<String> {
+        self.ags(node).map(|ags| ags.land().to_owned())
     }
 
     /// Says whether an identity is nobody's: somebody made it to be taken for another.
@@ -291,13 +333,17 @@ impl Part {
         delegate(self.number, &self.identity, epoch)
     }
 
-    /// Returns who writes its entries.
-    pub(crate) fn writer(&self) -> Writer {
-        Writer::new(
-            self.identity.publisher(),
-            self.identity.class(),
-            self.identity.ags(),
-        )
+    /// Returns the key on its recovery sheet.
+    pub(crate) fn root_key(&self) -> SecretKey {
+        key(self.number, ROOT)
+    }
+
+    /// Simulated nodes need no address to find each other.
+    pub(crate) fn trustee(&self) -> Trustee {
+        Trustee {
+            identity: Arc::clone(&self.identity),
+            addresses: Vec::new(),
+        }
     }
 }
 
@@ -326,30 +372,6 @@ fn claims(size: usize) -> Result<Vec<Claims>, CastError> {
         }
     };
     (0..size).map(claim).collect()
-}
-
-fn network_file(name: &str, founders: &[Part]) -> Result<NetworkFile, CastError> {
-    let founder = |part: &Part| {
-        let ags = part
-            .identity
-            .ags()
-            .map(|ags| format!("ags = \"{ags}\"\n"))
-            .unwrap_or_default();
-        format!(
-            "[[founder]]\npublisher = \"{}\"\n{ags}",
-            part.identity.publisher()
-        )
-    };
-    let founders: String = founders.iter().map(founder).collect();
-    // Not `NetworkFile::parse`: 11,000 founders exceed the size that a real file may have.
-    toml::from_str(&format!(
-        "name = \"{name}\"\nsalt = \"{}\"\n{founders}",
-        "07".repeat(16)
-    ))
-    .map_err(|error| CastError {
-        name: name.to_owned(),
-        problem: error.to_string(),
-    })
 }
 
 fn delegate(number: usize, identity: &Arc<Identity>, epoch: u64) -> Result<Arc<Signer>, CastError> {

@@ -4,7 +4,8 @@
 //! of the scenario; the bytes are sized, not materialised.
 
 use kreisnetz_catalog::{Change, Leaf};
-use kreisnetz_entries::Slug;
+use kreisnetz_entries::{ENTRY_BYTES_MAX, Slug};
+use kreisnetz_identity::Digest;
 use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 use serde::Serialize;
 
@@ -20,6 +21,31 @@ struct Small<'a> {
     kind: &'a str,
     slug: &'a str,
     title: &'a str,
+}
+
+/// A live entry with one file, which its title identifies.
+#[derive(Clone, Debug)]
+pub(crate) struct Asset {
+    pub(crate) slug: Slug,
+    pub(crate) title: String,
+    pub(crate) file: Digest,
+}
+
+impl Asset {
+    pub(crate) fn read(slug: &Slug, entry: &[u8]) -> Option<Self> {
+        let [title] = kreisnetz_canonical::fields(entry, ENTRY_BYTES_MAX, ["title"]).ok()?;
+        let title: String = kreisnetz_canonical::decode(title?, ENTRY_BYTES_MAX).ok()?;
+        Some(Self {
+            slug: slug.clone(),
+            file: file(&title),
+            title,
+        })
+    }
+}
+
+/// Returns the file of the entries with this title.
+pub(crate) fn file(title: &str) -> Digest {
+    Digest::of(title.as_bytes())
 }
 
 /// Returns the change that puts an entry.

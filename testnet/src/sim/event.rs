@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Delta, Head};
+use kreisnetz_catalog::{Chain, Delta, Head};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::RequestId;
 
@@ -106,12 +106,14 @@ pub(crate) enum Event {
     Retire { copy: NodeId },
     /// A node runs the rule of admission on what it holds.
     Admit { node: NodeId },
-    /// Every node does.
-    Midnight,
+    /// A store extends its charter with the versions that the engine received.
+    Charter {
+        node: NodeId,
+        run: u32,
+        chain: Arc<Chain>,
+    },
     /// Members vouch for who turned up.
     VouchingDay,
-    /// Whoever is in false hands vouches for who is nobody.
-    SybilDay { round: usize },
 }
 
 /// Who waits for an answer: an engine, or a hostile peer, which does not care.
@@ -189,9 +191,8 @@ impl Event {
             Self::Act { node } => (*node, "act", 0),
             Self::Copy { copy } => (*copy, "copy", 0),
             Self::Admit { node } => (*node, "admit", 0),
-            Self::Midnight => (NodeId(0), "midnight", 0),
+            Self::Charter { node, chain, .. } => (*node, "charter", chain.number()),
             Self::VouchingDay => (NodeId(0), "vouching day", 0),
-            Self::SybilDay { round } => (NodeId(0), "sybil day", *round as u64),
         }
     }
 }

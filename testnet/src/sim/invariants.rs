@@ -1,8 +1,8 @@
 //! The invariants of a network, as far as they exist in the simulated world; a violation names the
 //! invariant, the node and the moment.
 //!
-//! The world has no files of assets and no sockets, so the invariants about those have no
-//! counterpart here. That a seed replays is checked by the digests of state and trace.
+//! The world has no sockets, so the invariants about those have no counterpart here. That a seed
+//! replays is checked by the digests of state and trace.
 
 use std::collections::BTreeMap;
 
@@ -36,14 +36,16 @@ pub(crate) enum Invariant {
     Bounded,
     /// I9: without hostile peers nobody is cut off, and with them only they are.
     NobodyBlamed,
-    /// No author's vouches count beyond its budget.
-    Budget,
-    /// False identities reach no more than `bounds` allows.
+    /// False counties and partners are members only while three keys of two Länder vouch for them.
     FalseMembers,
-    /// Who is a member and whose vouches are renewed stays one.
+    /// An honest county lapses only by a theft, and is a member again when that has been dealt with.
     StaysMember,
-    /// Every real county is a member in the end, on every node for the same reasons.
-    SameMembers,
+    /// All running nodes come to hold the same charter, members and catalogs.
+    Agreement,
+    /// A running member holds the file of each live entry.
+    Files,
+    /// The people of a script can do what it asks of them.
+    Script,
     /// I12: a refusal is loud, and a shorter or failed answer deletes nothing.
     Loud,
 }
@@ -69,10 +71,11 @@ impl std::fmt::Display for Invariant {
             Self::ConflictShown => "I6 (all nodes show the same conflict)",
             Self::Bounded => "I8 (state stays within its bounds)",
             Self::NobodyBlamed => "I9 (no honest node is cut off)",
-            Self::Budget => "§5 (nobody vouches beyond its budget)",
-            Self::FalseMembers => "§5 (false identities stay within their bound)",
-            Self::StaysMember => "§5 (an honest member stays one)",
-            Self::SameMembers => "§5 (all nodes have the same members)",
+            Self::FalseMembers => "membership (no false member without a quorum)",
+            Self::StaysMember => "membership (no honest county lapses)",
+            Self::Agreement => "agreement (on charter, members and catalogs)",
+            Self::Files => "files (those of live entries can be fetched)",
+            Self::Script => "script (every step can be carried out)",
             Self::Loud => "I12 (a refusal is loud)",
         })
     }

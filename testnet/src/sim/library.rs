@@ -5,10 +5,11 @@
 //! change on the same ground is then recognised by comparing it whole, never by its head alone: a
 //! hostile peer may send a good head with bad leaves.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_catalog::{BadCatalog, Delta, Leaf, Since};
+use kreisnetz_catalog::{BadCatalog, Delta, Leaf, LeafTree, Since};
+use kreisnetz_entries::Slug;
 use kreisnetz_identity::Digest;
 use kreisnetz_protocol::DeltaFrames;
 
@@ -25,7 +26,8 @@ pub(crate) type Frames = Arc<[Arc<[u8]>]>;
 pub(crate) struct Library {
     by_head: BTreeMap<Digest, Arc<SignedCatalog>>,
     applied: BTreeMap<(Digest, Option<Digest>), Applied>,
-    answers: BTreeMap<(Digest, u64), Answer>,
+    /// By head, base, and number of entries held: some nodes lack blocked ones.
+    answers: BTreeMap<(Digest, u64, usize), Answer>,
 }
 
 #[derive(Debug)]
@@ -53,7 +55,7 @@ impl Library {
             .clone()
     }
 
-    /// Applies a pulled change on what a node holds.
+    /// Applies a pulled change on what a node holds. Catalogs with `blocked` entries are not shared.
     ///
     /// # Errors
     ///
@@ -62,6 +64,7 @@ impl Library {
         &mut self,
         delta: Delta,
         before: Option<&Arc<SignedCatalog>>,
+        blocked: &BTreeSet<Slug>,
     ) -> Result<Arc<SignedCatalog>, BadCatalog> {
         let key = (
             delta.head.digest(),
@@ -70,7 +73,7 @@ impl Library {
         if let Some(known) = self
             .applied
             .get(&key)
-            .filter(|known| known.is_the_same(&delta))
+            .filter(|known| blocked.is_empty() && known.is_the_same(&delta))
         {
             return Ok(Arc::clone(&known.result));
         }
@@ -81,8 +84,12 @@ impl Library {
                 .and_then(|before| before.entries.get(digest))
                 .map(|bytes| bytes.to_vec())
         };
-        let update = delta.verify(held, kept)?;
-        let result = self.add(SignedCatalog::of(&update, before.map(Arc::as_ref)));
+        let update = delta.verify_without(&LeafTree::new(held), blocked, kept)?;
+        let result = SignedCatalog::of(&update, before.map(Arc::as_ref));
+        if !blocked.is_empty() {
+            return Ok(Arc::new(result));
+        }
+        let result = self.add(result);
         self.applied.entry(key).or_insert_with(|| Applied {
             since,
             leaves,
@@ -98,7 +105,7 @@ impl Library {
             self.answers.clear();
         }
         self.answers
-            .entry((held.head.digest(), since.seq()))
+            .entry((held.head.digest(), since.seq(), held.entries.len()))
             .or_insert_with(|| answer(held, since))
             .clone()
     }

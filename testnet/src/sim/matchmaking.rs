@@ -1,15 +1,18 @@
 //! Decides which county vouches for which.
-//!
-//! Whoever joined first is asked first, until its budget is spent: the worst case for the budget.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::cast::{Cast, NodeId};
+use super::dice::Dice;
 
 /// Vouchers that a county needs, and Länder that they come from (docs/protocol.md, "Members");
 /// said here again, so that a weaker rule is found.
 pub(crate) const VOUCHERS: usize = 3;
 pub(crate) const LAENDER: usize = 2;
+/// Maximum number of vouchers of a county in a [`grown`] network.
+const GROWN_VOUCHERS_MAX: u64 = 5;
+/// Maximum number of vouches of an author in a [`grown`] network.
+const GROWN_GIVEN_MAX: usize = 16;
 
 /// Who turns up when, and who was vouched for by whom.
 #[derive(Debug)]
@@ -22,7 +25,7 @@ pub(crate) struct Matchmaking {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Author {
     pub(crate) node: NodeId,
-    /// Vouches that its budget still lets it give.
+    /// Vouches left before its limit.
     pub(crate) left: usize,
 }
 
@@ -40,7 +43,7 @@ impl Matchmaking {
         }
     }
 
-    /// Returns who vouches for whom on a day.
+    /// Returns who vouches for whom on a day. The first authors are asked until they reach their limit.
     pub(crate) fn of_day(
         &mut self,
         cast: &Cast,
@@ -67,15 +70,33 @@ impl Matchmaking {
 
 /// Says whether one more voucher brings a newcomer nearer to what it needs.
 fn is_of_use(cast: &Cast, given: &BTreeSet<NodeId>, author: NodeId) -> bool {
-    let land = |node: NodeId| {
-        cast.part(node)
-            .identity
-            .ags()
-            .map(|ags| ags.land().to_owned())
-    };
-    let laender: BTreeSet<_> = given.iter().map(|node| land(*node)).collect();
+    let laender: BTreeSet<_> = given.iter().map(|node| cast.land(*node)).collect();
     let is_last = given.len() + 1 == VOUCHERS;
     let is_of_one_land_too_many =
-        is_last && laender.len() < LAENDER && laender.contains(&land(author));
+        is_last && laender.len() < LAENDER && laender.contains(&cast.land(author));
     given.len() < VOUCHERS && !given.contains(&author) && !is_of_one_land_too_many
+}
+
+/// Returns the subjects of each author's vouches in a network that the counties joined in random
+/// order, each with three to five vouches from earlier members.
+pub(crate) fn grown(cast: &Cast, founders: usize, dice: &mut Dice) -> Vec<Vec<NodeId>> {
+    let all: Vec<NodeId> = cast.initial().collect();
+    let (founders, others) = all.split_at(founders.min(all.len()));
+    let (mut authors, mut given) = (founders.to_vec(), vec![Vec::new(); all.len()]);
+    for newcomer in dice.draw(others, others.len()) {
+        authors.retain(|author| given[author.index()].len() < GROWN_GIVEN_MAX);
+        let wanted = dice.between((VOUCHERS as u64, GROWN_VOUCHERS_MAX)) as usize;
+        let mut vouchers = BTreeSet::new();
+        for author in dice.draw(&authors, authors.len()) {
+            if (VOUCHERS..wanted).contains(&vouchers.len()) || is_of_use(cast, &vouchers, author) {
+                vouchers.insert(author);
+                given[author.index()].push(newcomer);
+            }
+            if vouchers.len() == wanted {
+                break;
+            }
+        }
+        authors.push(newcomer);
+    }
+    given
 }

@@ -59,10 +59,12 @@ pub(crate) struct Node {
     /// Steps until it crashes.
     pub(crate) fuse: Option<u32>,
     pub(crate) misdeed: Option<Box<dyn Misdeed>>,
-    /// Its view of who is a member, where the network grows.
+    /// Its view of who is a member, if the nodes run admission.
     pub(crate) trust: Option<Trust>,
-    /// Vouches that its next publication gives.
-    pub(crate) drafts: Vec<Change>,
+    /// The changes of a publication that is about to be signed.
+    pub(crate) drafts: Option<Vec<Change>>,
+    /// Whether it is off for so long that its peers choose other anchors.
+    pub(crate) is_absent: bool,
     /// Whether it is hostile in this scenario, in the honest twin too.
     pub(crate) is_suspect: bool,
 }
@@ -109,7 +111,8 @@ impl Node {
             fuse: None,
             misdeed: None,
             trust: None,
-            drafts: Vec::new(),
+            drafts: None,
+            is_absent: false,
             is_suspect,
         }
     }
@@ -134,6 +137,8 @@ impl Node {
         self.open.clear();
         self.mesh.clear();
         self.fuse = None;
+        self.trust = None;
+        self.drafts = None;
         self.deadline = Micros::MAX;
     }
 

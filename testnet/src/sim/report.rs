@@ -43,10 +43,8 @@ pub(crate) struct Report {
     pub(crate) lonely_s: f64,
     /// Connections that ended for those of others.
     pub(crate) gave_way: u64,
-    /// Members on every honest node, where the network grows.
-    pub(crate) members: Option<usize>,
-    /// Members on an honest node that are nobody, at most at one time.
-    pub(crate) false_members: usize,
+    /// What happened to members, charters and files, if the nodes run admission.
+    pub(crate) figures: BTreeMap<&'static str, u64>,
     /// How often a machine started from an older state.
     pub(crate) restored: u64,
     /// Heads that counties signed to merge a fork.
@@ -74,20 +72,21 @@ impl Report {
         Self {
             scenario: world.scenario.name.clone(),
             seed: world.seed,
-            publishers: world.cast.len(),
-            entries_total: world.cast.len() * world.scenario.entries,
+            publishers: world.scenario.publishers,
+            entries_total: world.scenario.publishers * world.scenario.entries,
             entry_bytes: world.scenario.entry_bytes,
-            virtual_s: world.scenario.until_s,
+            virtual_s: world.now / SECOND,
             converged_s: world
                 .agreement
                 .took()
+                .filter(|_| !world.scenario.is_scripted())
                 .map(|took| took as f64 / SECOND as f64),
             heads: world.propagation.heads(),
             entries: world.propagation.entries(),
             sent_per_node: sent.per(nodes),
             received_per_node: received.per(nodes),
             messages: sent.messages(),
-            gossip_kbit: gossip as f64 * 8.0 / 1_000.0 / world.scenario.until_s.max(1) as f64,
+            gossip_kbit: gossip as f64 * 8.0 / 1_000.0 / (world.now / SECOND).max(1) as f64,
             frontier_mib: frontier_mib(world),
             offences: world.offences.clone(),
             cut_off: cut_off(world),
@@ -96,8 +95,7 @@ impl Report {
                 .longest
                 .map_or(0.0, |(time, _)| time as f64 / SECOND as f64),
             gave_way: world.company.gave_way,
-            members: members(world),
-            false_members: world.false_members,
+            figures: world.figures.clone(),
             restored: world.counts.restored,
             merges: world.counts.merges,
             losers_pulled: world.counts.losers_pulled,
@@ -110,24 +108,6 @@ impl Report {
             trace: world.trace.digest().to_string(),
         }
     }
-}
-
-/// Returns the least number of members that an honest node has.
-fn members(world: &World) -> Option<usize> {
-    world
-        .honest()
-        .filter_map(|node| {
-            Some(
-                world
-                    .node(node)
-                    .trust
-                    .as_ref()?
-                    .admission()
-                    .members()
-                    .count(),
-            )
-        })
-        .min()
 }
 
 fn sums(world: &World) -> (Sums, Sums) {
@@ -145,7 +125,7 @@ fn frontier_mib(world: &World) -> f64 {
     let bytes = kreisnetz_catalog::HEAD_BYTES_MAX + SHARED + size_of::<Verified<Head>>() + 32;
     let key = size_of::<PublisherId>();
     let entry = bytes + key + (size_of::<Verified<Head>>() + 32 + key) / 2;
-    (world.cast.len() * entry) as f64 / f64::from(1 << 20)
+    (world.scenario.publishers * entry) as f64 / f64::from(1 << 20)
 }
 
 fn cut_off(world: &World) -> Vec<String> {

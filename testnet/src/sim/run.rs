@@ -79,7 +79,7 @@ impl Setup {
             .map(|hostile| &hostile.node)
             .chain(recall)
             .chain(honest);
-        let compromised = scenario.sybil.iter().flat_map(|plan| &plan.compromised);
+        let compromised = scenario.sybil.iter().flat_map(|plan| &plan.quorum);
         let copied = scenario.copies.iter().map(|copy| &copy.node);
         let robbed = scenario.theft.iter().map(|theft| &theft.node);
         let named = named.chain(compromised).chain(copied).chain(robbed);
@@ -119,7 +119,7 @@ impl Setup {
                     cut_off: false,
                 }));
         }
-        let initial_state = initial_state(&cast, &scenario)?;
+        let initial_state = initial_state(&cast, &scenario, 0)?;
         Ok(Self {
             scenario: Arc::new(scenario),
             cast,
@@ -161,7 +161,13 @@ impl Setup {
 
     /// Returns the world of a seed before anything happened.
     pub(crate) fn world(&self, seed: u64, side: Side) -> World {
-        World::new(&self.scenario, &self.cast, &self.initial_state, seed, side)
+        let initial_state = if self.scenario.vouching.is_some() {
+            initial_state(&self.cast, &self.scenario, seed)
+                .unwrap_or_else(|error| unreachable!("it succeeded with seed 0: {error}"))
+        } else {
+            Arc::clone(&self.initial_state)
+        };
+        World::new(&self.scenario, &self.cast, &initial_state, seed, side)
     }
 }
 

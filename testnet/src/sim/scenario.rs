@@ -3,7 +3,7 @@
 //!
 //! The built-in ones stand in `testnet/scenarios/`; an unknown key is an error with its line.
 
-mod vouching;
+mod membership;
 
 use std::path::PathBuf;
 
@@ -11,7 +11,7 @@ use serde::Deserialize;
 
 use super::clock::{MILLISECOND, Micros, SECOND};
 
-pub(crate) use self::vouching::{SybilPlan, Vouching};
+pub(crate) use self::membership::{DecadePlan, SybilPlan, Vouching};
 
 /// The built-in scenarios, in the order in which `all` runs them.
 const BUILT_IN: [(&str, &str); 22] = [
@@ -44,10 +44,7 @@ const BUILT_IN: [(&str, &str); 22] = [
     ("flood", include_str!("../../scenarios/flood.toml")),
     ("admission", include_str!("../../scenarios/admission.toml")),
     ("sybil", include_str!("../../scenarios/sybil.toml")),
-    (
-        "sybil-quorum",
-        include_str!("../../scenarios/sybil-quorum.toml"),
-    ),
+    ("decade", include_str!("../../scenarios/decade.toml")),
     ("country", include_str!("../../scenarios/country.toml")),
     ("firewalls", include_str!("../../scenarios/firewalls.toml")),
     ("besieged", include_str!("../../scenarios/besieged.toml")),
@@ -97,7 +94,8 @@ pub(crate) struct Scenario {
     /// Seconds over which the nodes start.
     #[serde(default)]
     pub(crate) join_over_s: u64,
-    /// Seconds after which the run ends.
+    /// Seconds after which the run ends. A scripted run ends with its script.
+    #[serde(default)]
     pub(crate) until_s: u64,
     /// Seconds between two rounds of reconciliation.
     #[serde(default = "reconcile_every_s")]
@@ -119,6 +117,7 @@ pub(crate) struct Scenario {
     pub(crate) recall: Option<RecallPlan>,
     pub(crate) vouching: Option<Vouching>,
     pub(crate) sybil: Option<SybilPlan>,
+    pub(crate) decade: Option<DecadePlan>,
     pub(crate) suppress: Option<Suppress>,
     #[serde(default, rename = "copy")]
     pub(crate) copies: Vec<Copied>,
@@ -464,8 +463,14 @@ impl Scenario {
                 "publishers and false identities must be 16384 at most",
             ),
             (
-                self.sybil.is_none() || self.vouching.is_some(),
-                "false identities need a network that grows by vouches",
+                !self.is_scripted() || self.vouching.is_some() && self.synced,
+                "`sybil` and `decade` need `vouching` and `synced`",
+            ),
+            (
+                self.decade.is_none_or(|plan| {
+                    self.sybil.is_none() && (1..=6).contains(&plan.periods_per_year)
+                }),
+                "`decade` has 1 to 6 periods a year, and is not combined with `sybil`",
             ),
             (
                 self.copies.is_sorted_by_key(|copy| copy.at_s)
@@ -478,13 +483,9 @@ impl Scenario {
                 "copies, restores, thefts, guests and newcomers need `synced`",
             ),
             (
-                self.vouching.is_none() || !self.synced,
-                "a network that grows does not begin in step",
-            ),
-            (
-                self.vouching
-                    .as_ref()
-                    .is_none_or(|vouching| vouching.every_days > 0 && vouching.founders > 0),
+                self.vouching.as_ref().is_none_or(|vouching| {
+                    (self.synced || vouching.every_days > 0) && vouching.founders > 0
+                }),
                 "vouching needs a founder and a day",
             ),
             (
@@ -505,7 +506,7 @@ impl Scenario {
                 "a crowd is one of each way among so many nodes",
             ),
             (
-                self.last_thing() < self.until_s,
+                self.is_scripted() || self.last_thing() < self.until_s,
                 "something happens after the end of the run",
             ),
             (
@@ -522,6 +523,11 @@ impl Scenario {
             }),
             None => Ok(()),
         }
+    }
+
+    /// Whether people react to what their nodes report, instead of following a timetable.
+    pub(crate) const fn is_scripted(&self) -> bool {
+        self.sybil.is_some() || self.decade.is_some()
     }
 
     /// Whether honest machines are restored from snapshots or copied.

@@ -1,5 +1,6 @@
 //! Prints the results of `sim` as a summary or as JSON.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde::Serialize;
@@ -71,7 +72,19 @@ pub(crate) fn print(
     if outcome.runs == 1 {
         print_run(terminal, first)
     } else {
-        print_worst(terminal, &outcome.worst)
+        if !setup.scenario.is_scripted() {
+            print_worst(terminal, &outcome.worst);
+        }
+        if !outcome.highest.is_empty() {
+            terminal.line("  highest in any run");
+            print_figures(terminal, &outcome.highest);
+        }
+    }
+}
+
+fn print_figures(terminal: Terminal, figures: &BTreeMap<&'static str, u64>) {
+    for (name, value) in figures {
+        terminal.line(&format!("  {value:>14} {name}"));
     }
 }
 
@@ -85,13 +98,12 @@ fn print_run(terminal: Terminal, report: &Report) {
             report.entries_total, report.entry_bytes, report.virtual_s
         ),
     );
-    line(
-        "converged",
-        report.converged_s.map_or_else(
-            || "not demanded, and not reached".to_owned(),
-            |took| format!("{took:.1} s after the last disturbance"),
-        ),
-    );
+    if let Some(took) = report.converged_s {
+        line(
+            "converged",
+            format!("{took:.1} s after the last disturbance"),
+        );
+    }
     for (label, percentiles) in [("new heads", report.heads), ("new entries", report.entries)] {
         if percentiles.samples > 0 {
             line(
@@ -140,15 +152,7 @@ fn print_run(terminal: Terminal, report: &Report) {
             ),
         );
     }
-    if let Some(members) = report.members {
-        line(
-            "members",
-            format!(
-                "{members} on each node; {} of them nobody, at most at one time",
-                report.false_members
-            ),
-        );
-    }
+    print_figures(terminal, &report.figures);
     let offences: Vec<String> = report
         .offences
         .iter()

@@ -1,5 +1,6 @@
 //! Runs many seeds of a scenario on all cores.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::mpsc::sync_channel;
@@ -19,6 +20,8 @@ pub(crate) struct Outcome {
     /// The run of the lowest seed.
     pub(crate) first: Option<Report>,
     pub(crate) worst: Worst,
+    /// The maximum of each of [`Report::figures`].
+    pub(crate) highest: BTreeMap<&'static str, u64>,
     /// The lowest failing seed among those that were run; a failure ends the others early.
     pub(crate) failed: Option<Box<Failed>>,
 }
@@ -103,6 +106,10 @@ impl Outcome {
             Ok(report) => {
                 self.runs += 1;
                 self.worst.add(&report);
+                for (name, value) in &report.figures {
+                    let highest = self.highest.entry(name).or_default();
+                    *highest = (*highest).max(*value);
+                }
                 if self
                     .first
                     .as_ref()

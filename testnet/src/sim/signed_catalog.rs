@@ -1,17 +1,18 @@
 //! A complete signed catalog in memory, shared by all simulated nodes that hold it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
 use kreisnetz_catalog::{
     Change, Head, Leaf, LeafTree, Rank, Ranked, Revision, RevisionError, Since, VerifiedUpdate,
     merkle_root, parse_head,
 };
-use kreisnetz_entries::Vouch;
-use kreisnetz_entries::entry::{Entry, Writer};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Digest, Signer, Timestamp, Verified, cose};
 
-use super::vouches::KIND;
+use super::entries::{self, Asset};
+use super::vouches;
 
 /// A verified catalog: its head, its leaves, and the bytes of its live entries.
 #[derive(Debug)]
@@ -51,6 +52,40 @@ impl SignedCatalog {
             before?.entry(digest)
         })?;
         Ok(Self::of(&update, before))
+    }
+
+    /// Signs the same leaves as the first head of a new epoch, as `recover` does.
+    ///
+    /// # Errors
+    ///
+    /// [`RevisionError`].
+    pub(crate) fn recovered(
+        &self,
+        signer: &Signer,
+        issued: Timestamp,
+        seen_root: Digest,
+    ) -> Result<Self, RevisionError> {
+        let entries = self.entries.values().map(|entry| entry.to_vec());
+        let revision = Revision::first_of_epoch(&self.leaves, entries.collect())?;
+        let update = revision.sign(signer, issued, seen_root, &LeafTree::new(&[]), |_| None)?;
+        Ok(Self::of(&update, None))
+    }
+
+    /// Returns the catalog without the bytes of blocked entries.
+    pub(crate) fn without(&self, blocked: &BTreeSet<Slug>) -> Self {
+        let mut entries = self.entries.clone();
+        let leaves = self.leaves.iter();
+        let leaves = leaves.filter(|leaf| blocked.contains(leaf.slug()));
+        for (digest, _) in leaves.filter_map(Leaf::entry) {
+            entries.remove(&digest);
+        }
+        Self {
+            head: Arc::clone(&self.head),
+            leaves: self.leaves.clone(),
+            entries,
+            is_forged: self.is_forged,
+            vouches: OnceLock::new(),
+        }
     }
 
     /// Signs any leaves under any number above 1. `entries` contains at least their bytes.
@@ -103,10 +138,24 @@ impl SignedCatalog {
         }
     }
 
-    /// Returns the vouches in it, as admission reads them: the same for everybody, for they follow
-    /// from bytes and author alone.
-    pub(crate) fn vouches(&self, author: &Writer) -> &[Vouch] {
-        self.vouches.get_or_init(|| read_vouches(author, self))
+    /// Returns its vouches in slug order.
+    pub(crate) fn vouches(&self) -> &[Vouch] {
+        self.vouches.get_or_init(|| {
+            self.live(vouches::KIND)
+                .filter_map(|(_, bytes)| Vouch::of(&Entry::parse(bytes).ok()?))
+                .collect()
+        })
+    }
+
+    pub(crate) fn assets(&self) -> impl Iterator<Item = Asset> {
+        self.live(entries::KIND)
+            .filter_map(|(slug, bytes)| Asset::read(slug, bytes))
+    }
+
+    /// Returns the live entries of a kind whose bytes are held.
+    pub(crate) fn live(&self, kind: &'static str) -> impl Iterator<Item = (&Slug, &[u8])> {
+        let leaves = self.leaves.iter().filter(move |leaf| leaf.kind() == kind);
+        leaves.filter_map(|leaf| Some((leaf.slug(), &**self.entries.get(&leaf.entry()?.0)?)))
     }
 
     pub(crate) fn rank(&self) -> Rank {
@@ -137,17 +186,4 @@ impl SignedCatalog {
 
 pub(crate) fn root(leaves: &[Leaf]) -> Digest {
     merkle_root(leaves.iter().map(Leaf::encode))
-}
-
-/// Returns the vouches of a catalog that say something to admission.
-fn read_vouches(author: &Writer, held: &SignedCatalog) -> Vec<Vouch> {
-    let entries = held
-        .leaves
-        .iter()
-        .filter(|leaf| leaf.kind() == KIND)
-        .filter_map(Leaf::entry)
-        .filter_map(|(digest, _)| held.entries.get(&digest));
-    entries
-        .filter_map(|bytes| Vouch::of(author, &Entry::parse(bytes).ok()?).ok())
-        .collect()
 }

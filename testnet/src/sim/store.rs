@@ -9,8 +9,9 @@ mod repair;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Conflict, Head, Rank, is_fork, parse_head};
-use kreisnetz_identity::{Digest, Signed, Verified};
+use kreisnetz_catalog::{Chain, Conflict, Head, Rank, is_fork, parse_head};
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::{Digest, PublisherId, Signed, Timestamp, Verified};
 use kreisnetz_protocol::Knowledge;
 use kreisnetz_store::{HISTORY_HEADS_MAX, LOSERS_MAX};
 
@@ -40,6 +41,22 @@ pub(crate) struct Store {
     losers: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
     /// Digests of the own heads that this machine has signed or merged.
     merged: BTreeSet<Digest>,
+    /// Publishers whose initial catalog was deleted.
+    deleted: BTreeSet<NodeId>,
+    /// `None` if the nodes do not run admission.
+    pub(crate) charter: Option<Arc<Chain>>,
+    /// Former members whose catalogs are held, with the time at which that was first noticed.
+    pub(crate) former: BTreeMap<NodeId, Timestamp>,
+    pub(crate) files: BTreeMap<Digest, Holding>,
+}
+
+/// Why a node holds a file.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum Holding {
+    Own,
+    Stewarded,
+    /// The copy of a former steward, which is deleted if space is short.
+    Spare,
 }
 
 impl InitialState {
@@ -78,6 +95,10 @@ impl Store {
             identities: BTreeSet::from([own]),
             conflicts: BTreeMap::new(),
             losers: BTreeMap::new(),
+            deleted: BTreeSet::new(),
+            charter: None,
+            former: BTreeMap::new(),
+            files: BTreeMap::new(),
         }
     }
 
@@ -95,6 +116,34 @@ impl Store {
             catalog,
             HISTORY_HEADS_MAX,
         );
+    }
+
+    /// Deletes the catalog of a publisher, but not its identity. Returns whether one was held.
+    pub(crate) fn delete(&mut self, publisher: NodeId) -> bool {
+        let was_held = self.catalog(publisher).is_some();
+        self.deleted.insert(publisher);
+        self.catalogs.remove(&publisher);
+        self.conflicts.remove(&publisher);
+        self.losers.remove(&publisher);
+        self.former.remove(&publisher);
+        was_held
+    }
+
+    /// Returns the slugs of a publisher that the charter blocks.
+    pub(crate) fn blocked_slugs(&self, publisher: &PublisherId) -> BTreeSet<Slug> {
+        let blocked = self.charter.iter().flat_map(|chain| &chain.blocked_entries);
+        blocked
+            .filter(|(blocked, _)| blocked == publisher)
+            .map(|(_, slug)| slug.clone())
+            .collect()
+    }
+
+    /// Deletes the bytes of a publisher's blocked entries.
+    pub(crate) fn delete_blocked_entries(&mut self, publisher: NodeId) {
+        if let Some(held) = self.catalog(publisher) {
+            let rest = Arc::new(held.without(&self.blocked_slugs(&held.head.publisher)));
+            self.catalogs.insert(publisher, VecDeque::from([rest]));
+        }
     }
 
     /// Keeps the held catalog as a loser if `winner` does not descend from it.
@@ -160,7 +209,10 @@ impl Store {
 
     /// Returns what an engine starts with. It shares memory with all others if nothing was stored.
     pub(crate) fn knowledge(&self, cast: &Cast) -> Knowledge {
-        let is_untouched = self.catalogs.is_empty() && self.conflicts.is_empty();
+        let is_untouched = self.catalogs.is_empty()
+            && self.conflicts.is_empty()
+            && self.deleted.is_empty()
+            && self.identities.len() == 1;
         if let Some(shared) = self
             .initial_state
             .knowledge
@@ -187,14 +239,17 @@ impl Store {
 
     pub(crate) fn catalog(&self, publisher: NodeId) -> Option<&Arc<SignedCatalog>> {
         let since = self.catalogs.get(&publisher).and_then(VecDeque::back);
-        since.or_else(|| self.initial_state.catalogs.get(publisher.index()))
+        since.or_else(|| {
+            let initial = self.initial_state.catalogs.get(publisher.index());
+            initial.filter(|_| !self.deleted.contains(&publisher))
+        })
     }
 
     pub(crate) fn rank(&self, publisher: NodeId) -> Option<Rank> {
         self.catalog(publisher).map(|held| held.rank())
     }
 
-    fn knows(&self, publisher: NodeId) -> bool {
+    pub(crate) fn knows(&self, publisher: NodeId) -> bool {
         self.identities.contains(&publisher)
             || publisher.index() < self.initial_state.catalogs.len()
     }
@@ -223,6 +278,12 @@ impl Store {
                 .values()
                 .flat_map(|conflict| *conflict.id().as_bytes()),
         );
+        bytes.extend(
+            self.charter
+                .iter()
+                .flat_map(|chain| *chain.digest().as_bytes()),
+        );
+        bytes.extend(self.files.keys().flat_map(|file| *file.as_bytes()));
         Digest::of(&bytes)
     }
 

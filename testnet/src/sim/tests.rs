@@ -194,19 +194,61 @@ fn while_a_network_is_founded_no_peer_is_asked_for_more_at_a_time_than_a_connect
     }
 }
 
-#[test]
-fn fewer_false_counties_than_the_quorum_bring_nobody_in() {
-    holds("sybil", None, 0..1);
+/// Enough false identities for two levels of vouches.
+fn small_sybil() -> Scenario {
+    let mut scenario = Scenario::load("sybil").unwrap();
+    scenario.publishers = 44;
+    scenario.sybil.as_mut().unwrap().identities = 40;
+    scenario
 }
 
 #[test]
-fn as_many_false_counties_as_the_quorum_bring_in_no_more_than_names_and_budgets_allow() {
-    let setup = setup("sybil-quorum", None);
-    let report = setup.run(0, || ()).unwrap();
-    assert!(
-        report.false_members > 0,
-        "nobody came in: the run says nothing about the bound"
+fn sybils_need_two_laender_and_end_with_a_block() {
+    let report = Setup::new(small_sybil()).unwrap().run(0, || ()).unwrap();
+    assert_eq!(
+        report.figures["one Land: false municipalities admitted"],
+        20
     );
+    assert_eq!(report.figures["two Länder: false members admitted"], 60);
+}
+
+#[test]
+fn small_network_survives_a_decade() {
+    let mut scenario = Scenario::load("decade").unwrap();
+    scenario.publishers = 30;
+    // Little space, so that stewards evict spare copies.
+    scenario.decade.as_mut().unwrap().files_per_gib = 8;
+    let setup = Setup::new(scenario).unwrap();
+    let run = |seed| setup.run(seed, || ()).unwrap();
+    let reports: Vec<Report> = (0..3).map(run).collect();
+    for figure in [
+        "mergers",
+        "new identities",
+        "thefts ended by recovery",
+        "thefts from silent counties",
+        "at the end: blocked publishers",
+        "at the end: blocked entries",
+        "spare copies deleted for space",
+    ] {
+        let happened = |report: &Report| report.figures.get(figure) > Some(&0);
+        assert!(reports.iter().any(happened), "no {figure}");
+    }
+    assert!(reports.iter().any(|report| report.merges > 0));
+    assert_eq!(run(0).trace, reports[0].trace);
+}
+
+#[test]
+fn decade_finds_broken_rules() {
+    let setup = setup("decade", Some(30));
+    for (fault, invariant) in [
+        (Fault::IgnoresSilentVouchers, Invariant::StaysMember),
+        (Fault::ReplacesNoSteward, Invariant::Files),
+        (Fault::TakesNoCharter, Invariant::Agreement),
+    ] {
+        let mut world = setup.world(0, Side::Hostile);
+        world.fault = Some(fault);
+        assert_eq!(world.run(|| ()).unwrap_err().invariant, invariant);
+    }
 }
 
 #[test]
@@ -349,10 +391,10 @@ fn a_node_that_blames_the_honest_is_found() {
 
 #[test]
 fn a_node_that_takes_somebody_who_is_nobody_is_found() {
-    assert_eq!(
-        broken_by(Fault::TakesAFalseIdentity, "sybil"),
-        Invariant::FalseMembers
-    );
+    let mut world = Setup::new(small_sybil()).unwrap().world(3, Side::Hostile);
+    world.fault = Some(Fault::TakesAFalseIdentity);
+    let violation = world.run(|| ()).unwrap_err();
+    assert_eq!(violation.invariant, Invariant::FalseMembers);
 }
 
 #[test]
@@ -362,16 +404,6 @@ fn counties_that_give_no_place_up_are_found() {
     world.run(|| ()).unwrap();
     let (longest, _) = world.company.longest.unwrap();
     assert!(longest > world.scenario.hold.lonely_s.unwrap() * SECOND);
-}
-
-#[test]
-fn counties_that_renew_no_vouch_are_found() {
-    let mut world = setup("admission", Some(12)).world(3, Side::Hostile);
-    world.fault = Some(Fault::RenewsNothing);
-    assert_eq!(
-        world.run(|| ()).unwrap_err().invariant,
-        Invariant::StaysMember
-    );
 }
 
 #[test]

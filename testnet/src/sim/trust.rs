@@ -1,101 +1,123 @@
 //! The members as one simulated node sees them, computed by the real admission code.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use jiff::civil::Date;
-use kreisnetz_catalog::admission::{Counting, Holds, Profile, Register};
-use kreisnetz_catalog::{Admission, NetworkFile};
+use kreisnetz_catalog::admission::{Profile, Register};
+use kreisnetz_catalog::{Admission, Charter};
 use kreisnetz_entries::Vouch;
-use kreisnetz_identity::{Identity, PublisherId};
+use kreisnetz_identity::{Digest, Identity, PublisherId};
+
+/// Maximum number of cached outcomes.
+const OUTCOMES_MAX: usize = 256;
 
 /// One node's view of who belongs to the network.
 #[derive(Debug)]
 pub(crate) struct Trust {
     register: Register,
-    /// What its store keeps of the run before.
-    holds: Holds,
-    admission: Arc<Admission>,
-    /// Authors whose vouches changed since the run before.
-    changed: BTreeSet<PublisherId>,
-    /// Whether a run is planned.
+    charter: Digest,
+    /// XOR of the digests of all identities and vouch lists in the register.
+    inputs: [u8; 32],
+    outcome: Outcome,
+    /// Whether a run of admission is planned.
     pub(crate) is_planned: bool,
 }
 
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Outcome {
+    pub(crate) admission: Arc<Admission>,
+    /// Publishers whose inceptions admission needs.
+    pub(crate) spoken_for: Arc<[PublisherId]>,
+}
+
+/// Outcomes by their input, so that hundreds of nodes with the same statements compute one.
+#[derive(Debug, Default)]
+pub(crate) struct Outcomes(BTreeMap<(Digest, [u8; 32]), Outcome>);
+
 impl Trust {
-    pub(crate) fn new(file: &NetworkFile) -> Self {
+    /// It has no members before the first [`Self::run`].
+    pub(crate) fn new(charter: &Charter) -> Self {
         Self {
-            register: Register::new(file),
-            holds: Holds::default(),
-            admission: Arc::new(Admission::of(file)),
-            changed: BTreeSet::new(),
+            register: Register::new(charter),
+            charter: charter.digest(),
+            inputs: [0; 32],
+            outcome: Outcome::default(),
             is_planned: false,
         }
     }
 
-    pub(crate) const fn admission(&self) -> &Arc<Admission> {
-        &self.admission
+    pub(crate) const fn register(&self) -> &Register {
+        &self.register
     }
 
-    pub(crate) const fn holds(&self) -> &Holds {
-        &self.holds
+    pub(crate) const fn outcome(&self) -> &Outcome {
+        &self.outcome
     }
 
     pub(crate) fn is_member(&self, publisher: &PublisherId) -> bool {
-        self.admission.membership(publisher).is_member()
+        self.outcome.admission.membership(publisher).is_member()
     }
 
-    pub(crate) fn knows(&self, publisher: &PublisherId) -> bool {
-        self.register.identity(publisher).is_some()
+    pub(crate) fn set_charter(&mut self, charter: &Charter) {
+        self.register.set_charter(charter);
+        self.charter = charter.digest();
     }
 
-    pub(crate) fn learn(&mut self, identity: &Identity) {
-        self.register
-            .set_identity(identity.publisher(), Profile::of(identity));
+    /// Records an inception. Returns whether it is new.
+    pub(crate) fn learn(&mut self, identity: &Identity) -> bool {
+        let publisher = identity.publisher();
+        let is_new = self.register.identity(&publisher).is_none();
+        if is_new {
+            self.register.set_identity(publisher, Profile::of(identity));
+            self.toggle(Digest::of(publisher.as_bytes()));
+        }
+        is_new
     }
 
-    /// Takes somebody whatever is vouched: for the tests of the checker alone.
+    /// Replaces the vouches of an author. Returns whether they changed.
+    pub(crate) fn set_vouches(&mut self, author: PublisherId, vouches: &[Vouch]) -> bool {
+        let before = self.register.given(&author);
+        if before == vouches {
+            return false;
+        }
+        // Simulated vouches always match their subject's inception, so the ids identify them.
+        let digest = |vouches: &[Vouch]| {
+            let subjects = vouches.iter().map(Vouch::publisher);
+            let ids = subjects.chain([author]).flat_map(|id| *id.as_bytes());
+            (!vouches.is_empty()).then(|| Digest::of(&ids.collect::<Vec<u8>>()))
+        };
+        for digest in [digest(before), digest(vouches)].into_iter().flatten() {
+            self.toggle(digest);
+        }
+        self.register.set_vouches(author, vouches.iter().copied());
+        true
+    }
+
+    /// Admits a publisher without vouches, to test the checker.
     #[cfg(test)]
     pub(crate) fn allow(&mut self, publisher: PublisherId) {
-        self.register
-            .set_policy(kreisnetz_catalog::admission::Policy::default().allowing([publisher]));
+        let policy = kreisnetz_catalog::admission::Policy::default().allowing([publisher]);
+        self.register.set_policy(policy);
     }
 
-    /// Takes the vouches of an author's newest catalog.
-    pub(crate) fn take(&mut self, author: PublisherId, vouches: &[Vouch]) {
-        self.register.set_vouches(author, vouches.iter().copied());
-        self.changed.insert(author);
-    }
-
-    /// Returns how many vouches an author may still give on a day, as its own node says before it
-    /// signs one.
-    pub(crate) fn budget_left(&self, author: &PublisherId, today: Date) -> usize {
-        self.register.budget_left(author, today)
-    }
-
-    /// Returns the vouches of an author that count on a day.
-    pub(crate) fn counted(&self, author: &PublisherId, today: Date) -> Vec<Vouch> {
-        let vouches = self.register.vouches(author, today).into_iter();
-        vouches
-            .filter(|(_, counting)| *counting == Counting::Counts)
-            .map(|(vouch, _)| vouch)
-            .collect()
-    }
-
-    /// Runs the rule; says whether anything about anybody is otherwise than before.
-    pub(crate) fn run(&mut self, today: Date) -> bool {
+    /// Runs admission, and returns the previous outcome.
+    pub(crate) fn run(&mut self, Outcomes(cache): &mut Outcomes) -> Outcome {
         self.is_planned = false;
-        let outcome = self.register.admit(today, &self.holds);
-        self.holds = outcome.holds;
-        let differs = outcome.admission != *self.admission;
-        if differs {
-            self.admission = Arc::new(outcome.admission);
+        if cache.len() >= OUTCOMES_MAX {
+            cache.clear();
         }
-        differs
+        let outcome = cache
+            .entry((self.charter, self.inputs))
+            .or_insert_with(|| Outcome {
+                admission: Arc::new(self.register.admit()),
+                spoken_for: self.register.spoken_for().into_iter().collect(),
+            });
+        std::mem::replace(&mut self.outcome, outcome.clone())
     }
 
-    /// Returns the authors whose vouches changed since this was last asked.
-    pub(crate) fn take_changed(&mut self) -> BTreeSet<PublisherId> {
-        std::mem::take(&mut self.changed)
+    fn toggle(&mut self, digest: Digest) {
+        for (byte, other) in self.inputs.iter_mut().zip(digest.as_bytes()) {
+            *byte ^= other;
+        }
     }
 }

@@ -1,22 +1,13 @@
-//! Writes vouches as entries.
+//! Writes vouches as entries, with only the fields that admission reads.
 
-use jiff::civil::Date;
 use kreisnetz_catalog::Change;
-use kreisnetz_entries::Slug;
+use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Ags, Class, PublisherId};
 use serde::Serialize;
 
 use super::cast::{Cast, NodeId};
 
-/// The kind of entry that a vouch is.
 pub(crate) const KIND: &str = "vouch";
-
-/// The days of a vouch.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Term {
-    pub(crate) issued: Date,
-    pub(crate) expires: Date,
-}
 
 /// Fields in the order of deterministic CBOR.
 #[derive(Serialize)]
@@ -25,14 +16,6 @@ struct Written<'a> {
     body: Body<'a>,
     kind: &'a str,
     slug: &'a str,
-    title: Title<'a>,
-    issued: String,
-    modified: String,
-}
-
-#[derive(Serialize)]
-struct Title<'a> {
-    de: &'a str,
 }
 
 #[derive(Serialize)]
@@ -40,39 +23,38 @@ struct Body<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     ags: Option<Ags>,
     class: &'a str,
-    expires: String,
-    methods: [&'a str; 1],
     publisher: PublisherId,
 }
 
-/// Returns the change by which somebody vouches for a node's identity as it claims to be; there is
-/// one entry for each identity, so that a later vouch takes the place of an earlier one.
-pub(crate) fn put(cast: &Cast, node: NodeId, term: Term) -> Option<Change> {
-    let part = cast.part(node);
-    let slug: Slug = format!("buergschaft-{:05}", node.0).parse().ok()?;
-    let class = match part.identity.class() {
-        Class::County => "county",
-        Class::Municipality => "municipality",
-        Class::Partner => "partner",
-    };
+/// Returns a vouch that matches the subject's inception.
+pub(crate) fn of(cast: &Cast, subject: NodeId) -> Vouch {
+    let identity = &cast.part(subject).identity;
+    Vouch::new(identity.publisher(), identity.class(), identity.ags())
+}
+
+/// Returns the change that publishes [`of`]. It replaces an earlier vouch for the same AGS.
+pub(crate) fn put(cast: &Cast, subject: NodeId) -> Option<Change> {
+    let vouch = of(cast, subject);
+    let slug = vouch.ags().map_or_else(
+        || format!("buergschaft-partner-{}", subject.0),
+        |ags| format!("buergschaft-{ags}"),
+    );
+    let slug: Slug = slug.parse().ok()?;
     let body = Body {
-        publisher: part.identity.publisher(),
-        class,
-        ags: part.identity.ags(),
-        methods: ["meeting"],
-        expires: term.expires.to_string(),
+        ags: vouch.ags(),
+        class: match vouch.class() {
+            Class::County => "county",
+            Class::Municipality => "municipality",
+            Class::Partner => "partner",
+        },
+        publisher: vouch.publisher(),
     };
-    let issued = term.issued.to_string();
-    let written = Written {
+    let entry = kreisnetz_canonical::encode(&Written {
         v: 1,
+        body,
         kind: KIND,
         slug: slug.as_str(),
-        title: Title { de: &part.name },
-        modified: issued.clone(),
-        issued,
-        body,
-    };
-    let entry = kreisnetz_canonical::encode(&written);
+    });
     Some(Change::Put {
         slug,
         kind: KIND.into(),

@@ -3,14 +3,18 @@
 
 mod admitting;
 mod answers;
+mod charters;
 mod connections;
 mod copying;
+mod decade;
 mod dialling;
+mod files;
 mod forging;
 mod gossip;
 mod hostility;
 mod outages;
 mod outputs;
+mod people;
 mod publishing;
 mod recalling;
 mod restoring;
@@ -21,22 +25,21 @@ mod verdict;
 
 pub(crate) use self::setting::{Side, initial_state};
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kreisnetz_identity::PublisherId;
 use kreisnetz_protocol::Input;
 
 use super::acknowledged::Acknowledged;
 use super::agreement::Agreement;
 use super::cast::{Cast, NodeId};
 use super::check::Once;
-use super::clock::{MILLISECOND, Micros, moment};
+use super::clock::{MILLISECOND, Micros, SECOND, day, moment};
 use super::cut::Cut;
 use super::dice::Dice;
 use super::event::{Asker, Event};
 use super::firewalls::Company;
-use super::invariants::{Checker, Checkpoint, Violation};
+use super::invariants::{Checker, Checkpoint, Invariant, Violation};
 use super::library::Library;
 use super::matchmaking::Matchmaking;
 use super::messages::{MessageId, Messages};
@@ -46,6 +49,7 @@ use super::queue::Queue;
 use super::recall::Recall;
 use super::scenario::Scenario;
 use super::trace::{Trace, TracedEvent};
+use super::trust::Outcomes;
 
 /// Parts of a run's time that are told.
 pub(crate) const PARTS: u64 = 20;
@@ -69,10 +73,11 @@ pub(crate) struct World {
     pub(crate) recall: Option<Recall>,
     /// Who vouches for whom next, where the network grows.
     matchmaking: Option<Matchmaking>,
-    /// Real counties whose keys are in false hands.
-    pub(crate) compromised: BTreeSet<PublisherId>,
-    /// Members on an honest node that are nobody, at most at one time.
-    pub(crate) false_members: usize,
+    outcomes: Outcomes,
+    /// The highest number of false counties and partners that an honest node had as members.
+    false_members: usize,
+    /// See [`Report::figures`](super::report::Report::figures).
+    pub(crate) figures: BTreeMap<&'static str, u64>,
     /// How many connections counties behind firewalls had.
     pub(crate) company: Company,
     pub(crate) counts: Counts,
@@ -122,8 +127,12 @@ pub(crate) enum Fault {
     BlamesEverybody,
     /// A node takes an identity that is nobody's.
     TakesAFalseIdentity,
-    /// No county renews a vouch.
-    RenewsNothing,
+    /// The vouches of silent counties do not count.
+    IgnoresSilentVouchers,
+    /// The first stewards of a file are never replaced.
+    ReplacesNoSteward,
+    /// Nodes do not store the charters that peers send.
+    TakesNoCharter,
     /// Nobody gives way where all places are taken.
     KeepsPlaces,
 }
@@ -156,14 +165,21 @@ impl World {
     ///
     /// The violation.
     pub(crate) fn run(&mut self, mut told: impl FnMut()) -> Result<(), Violation> {
-        let until = self.scenario.until();
-        for part in 1..=PARTS {
-            self.run_until(until / PARTS * part)?;
-            told();
+        if let Some(plan) = self.scenario.decade {
+            decade::run(self, plan, &mut told)?;
+        } else if let Some(plan) = self.scenario.sybil.clone() {
+            sybil::run(self, &plan)?;
+            (0..PARTS).for_each(|_| told());
+        } else {
+            let until = self.scenario.until();
+            for part in 1..=PARTS {
+                self.run_until(until / PARTS * part)?;
+                told();
+            }
+            self.run_until(until)?;
+            self.company.end(until);
+            self.check_admission()?;
         }
-        self.run_until(until)?;
-        self.company.end(until);
-        self.check_admission();
         self.check_end();
         self.violation()
     }
@@ -194,6 +210,22 @@ impl World {
         self.checker
             .violation()
             .map_or(Ok(()), |violation| Err(violation.clone()))
+    }
+
+    /// Returns a violation at a node, with the date on that node's clock.
+    fn failure(&self, invariant: Invariant, node: NodeId, what: &str) -> Violation {
+        let skew = self.node(node).skew.saturating_mul(SECOND.cast_signed());
+        Violation {
+            invariant,
+            node: self.cast.name(node).to_owned(),
+            at: self.now,
+            what: format!("{what} ({})", day(self.now.saturating_add_signed(skew))),
+        }
+    }
+
+    /// Adds to a figure of the report.
+    fn count(&mut self, figure: &'static str, amount: usize) {
+        *self.figures.entry(figure).or_default() += amount as u64;
     }
 
     fn happen(&mut self, event: Event) {
@@ -242,9 +274,12 @@ impl World {
             Event::Act { node } => self.act(node),
             Event::Copy { copy } => self.copy(copy),
             Event::Admit { node } => self.admit(node),
-            Event::Midnight => self.midnight(),
+            Event::Charter { node, run, chain } => {
+                if self.is_running(node, run) {
+                    self.take_charter(node, &chain);
+                }
+            }
             Event::VouchingDay => self.vouching_day(),
-            Event::SybilDay { round } => self.sybil_day(round),
         }
     }
 

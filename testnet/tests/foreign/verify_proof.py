@@ -16,8 +16,7 @@ from cwt import COSE, COSEKey
 HEAD_AAD = b"kreisnetz/head/1"
 INCEPTION_AAD = b"kreisnetz/inception/1"
 DELEGATION_AAD = b"kreisnetz/delegation/1"
-HEAD_FIELDS = {"v", "seq", "root", "bytes", "count", "epoch", "issued", "network", "publisher", "seen_root", "delegation", "purge_floor"}
-PROOF_BYTES_MAX = 512 * 1024
+PROOF_BYTES_MAX = 3 * 1024 * 1024
 WITNESSES_MAX = 64
 
 
@@ -45,7 +44,7 @@ def loads(data, what):
 
 
 def root_of(leaf, path):
-    index, size, hashes = path
+    index, size, hashes, *_ = path
     require(type(index) is int and type(size) is int and 0 <= index < size, "a path outside its tree")
     fn, sn, root = index, size - 1, sha256(b"\x00" + leaf)
     for sibling in hashes:
@@ -73,8 +72,9 @@ def signers(signed, aad):
     keys = []
     for header, none, signature in signatures:
         require(none == {}, "an unprotected header")
+        if not header.startswith(b"\xa2\x01\x32\x04"):
+            continue  # a signature of another algorithm
         fields = loads(header, "a signer's header")
-        require(set(fields) == {1, 4} and fields[1] == -19, "another algorithm")
         structure = cbor2.dumps(["Signature", protected, header, aad, payload], canonical=True)
         Ed25519PublicKey.from_public_bytes(fields[4]).verify(signature, structure)
         keys.append(fields[4])
@@ -85,7 +85,6 @@ def signers(signed, aad):
 def identity(signed, network):
     """Returns the payload of a valid inception."""
     inception, keys = signers(signed, INCEPTION_AAD)
-    require(set(inception) - {"ags"} == {"v", "keys", "name", "class", "network", "threshold"}, "other fields than an inception has")
     require(inception["v"] == 1 and inception["network"] == network, "an inception of another version or network")
     require(keys == inception["keys"], "not signed by exactly the root keys")
     require(5 >= len(keys) >= inception["threshold"] > len(keys) // 2, "a threshold that is no majority")
@@ -95,7 +94,6 @@ def identity(signed, network):
 def delegated(signed, inception):
     """Returns the payload of a delegation that the root keys and its signing key signed."""
     delegation, keys = signers(signed, DELEGATION_AAD)
-    require(set(delegation) == {"v", "epoch", "signer", "publisher"}, "other fields than a delegation has")
     require(delegation["v"] == 1 and delegation["epoch"] >= 1, "a delegation of another version, or of epoch 0")
     others = [key for key in keys if key not in inception["keys"]]
     require(others == [delegation["signer"]] and len(keys) == inception["threshold"] + 1, "not signed by the root keys and the signing key")
@@ -109,7 +107,7 @@ def head(data, signed_inception, network=None):
     payload = tagged.value[2]
     claims = loads(payload, "a head's payload")
     require(claims["v"] == 1 and network in (None, claims["network"]), "a head of another version or network")
-    require(set(claims) == HEAD_FIELDS | ({"prev"} if claims["seq"] > 1 else set()), "other fields than this head must have")
+    require(("prev" in claims) == (claims["seq"] > 1), "a head whose prev does not fit its number")
     require(0 <= claims["purge_floor"] < claims["seq"] and claims["count"] <= 20_000 and claims["bytes"] <= 32 << 20, "a head out of bounds")
     inception = identity(signed_inception, claims["network"])
     delegation = delegated(claims["delegation"], inception)
@@ -134,17 +132,17 @@ def entry_or_tombstone(proof, claims):
     leaf, _ = listed(proof["leaf"], proof["path"], claims)
     require(leaf[0] == proof["slug"], "the leaf has another name")
     if "entry" not in proof:
-        require(len(leaf) == 4 and isinstance(leaf[3], str), "a live entry without its bytes")
+        require(isinstance(leaf[3], str), "a live entry without its bytes")
         return "withdrew"
     entry = proof["entry"]
-    require(len(leaf) == 5 and leaf[3] == sha256(entry) and leaf[4] == len(entry), "other bytes than those that were signed")
+    require(leaf[3] == sha256(entry) and leaf[4] == len(entry), "other bytes than those that were signed")
     fields = loads(entry, "the entry")
     require(fields["slug"] == leaf[0] and fields["kind"] == leaf[1], "an entry of another name or kind")
     return "lists"
 
 
 def absence(proof, claims):
-    slug, found = proof["slug"], [listed(leaf, path, claims) for leaf, path in proof["neighbours"]]
+    slug, found = proof["slug"], [listed(leaf, path, claims) for leaf, path, *_ in proof["neighbours"]]
     if not found:
         require(claims["count"] == 0 and claims["root"] == sha256(b""), "no neighbours in a catalog that is not empty")
     elif len(found) == 1:
@@ -158,11 +156,10 @@ def absence(proof, claims):
 
 def witness(spoken, digest, claims):
     """Returns who had seen the head and since when; a word about another head at its place is refused here."""
-    require(set(spoken) == {"inception", "witness"}, "unknown fields of a witness")
-    signed, item, index, size, hashes = loads(spoken["witness"], "a witness")
+    signed, item, index, size, hashes, *_ = loads(spoken["witness"], "a witness")
     told, _ = head(signed, spoken["inception"], claims["network"])
-    require(root_of(cbor2.dumps(item, canonical=True), (index, size, hashes)) == told["seen_root"], "the witness had not seen it")
-    publisher, epoch, seq, seen, _ = item
+    require(root_of(cbor2.dumps(item[:5], canonical=True), (index, size, hashes)) == told["seen_root"], "the witness had not seen it")
+    publisher, epoch, seq, seen, *_ = item
     require(publisher == claims["publisher"] != told["publisher"], "a word about another county, or about oneself")
     require(epoch == claims["epoch"] and seq >= claims["seq"], "a word about an earlier head")
     require(seq > claims["seq"] or seen == digest, "the witness had seen another head with this number")
@@ -174,12 +171,10 @@ def verify(data):
     proof = loads(data, "the file")
     require(type(proof["v"]) is int and proof["v"] == 1 and proof["kind"] == "kreisnetz.proof", "no proof file of this version")
     claims, inception = head(proof["head"], proof["inception"])
-    common = {"v", "kind", "head", "slug", "inception", "witnesses"}
     if "neighbours" in proof:
-        require(set(proof) == common | {"neighbours"}, "unknown fields")
+        require(not {"leaf", "path", "entry"} & set(proof), "both an entry and its absence")
         says = absence(proof, claims)
     else:
-        require(set(proof) - {"entry"} == common | {"leaf", "path"}, "unknown fields")
         says = entry_or_tombstone(proof, claims)
     require(len(proof["witnesses"]) <= WITNESSES_MAX, "too many witnesses")
     words = [witness(spoken, sha256(proof["head"]), claims) for spoken in proof["witnesses"]]

@@ -5,32 +5,17 @@ vouch-plan = Sie bestätigen öffentlich die Identität von { $name }
 vouch-theirs = Ziffern der Gegenseite
 vouch-ours = Ihre Ziffern
 vouch-compared = Verglichen
-vouch-until = Gilt bis
 vouch-entry = Eintrag
-vouch-budget = Übrig
-vouch-of = { $left } von { $budget } Bürgschaften im Jahr
 vouch-compare = Rufen Sie den Kreis an. Verwenden Sie nur die Rufnummer von seiner amtlichen Internetseite, keine aus diesem Netz. Lesen Sie sich gegenseitig die Prüfziffern vor.
 vouch-would = Vorschau: Die Bürgschaft wird mit Katalog Nr. { $seq } signiert. Es wurde nichts gespeichert.
-vouch-done = Für { $name } gebürgt bis { $day }; Katalog Nr. { $seq }.
-vouch-unchanged = Sie bürgen für { $name } schon bis { $day }; nichts wurde signiert.
-vouch-left =
-    { $left ->
-        [one] 1 von { $budget } Bürgschaften im Jahr ist
-       *[other] { $left } von { $budget } Bürgschaften im Jahr sind
-    } übrig.
+vouch-done = Für { $name } gebürgt; Katalog Nr. { $seq }. Die Bürgschaft gilt, bis Sie sie zurücknehmen.
+vouch-unchanged = Sie bürgen bereits für { $name }; nichts wurde signiert.
 vouch-next = Weiter: kreisnetz anbieter zeigen { $id }
-column-until = Bis
 column-counts = Zählt
 column-vouches = Bürgschaften
 counts-yes = ja
-counts-of_itself = nein: für sich selbst
-counts-not_yet = nein: in die Zukunft datiert
-counts-expired = nein: abgelaufen
-counts-too_long = nein: für mehr als 24 Monate
 counts-unknown = noch nicht: Kennung hier nicht bekannt
 counts-mismatch = nein: die Kennung hat einen anderen Schlüssel
-counts-superseded = nein: eine neuere gilt
-counts-over_budget = nein: Jahreskontingent überschritten
 
 pending-none = Kein Kreis wartet auf Aufnahme.
 pending-unnamed = eine Kennung, die hier noch nicht bekannt ist
@@ -38,27 +23,29 @@ pending-state = Zustand
 pending-lacks = Es fehlt
 pending-voucher = Bürge
 pending-next = Weiter: { $command }
+pending-rival = Eine andere Kennung mit diesem AGS ist Mitglied. Eine Bürgschaft für diese kommt nur in Betracht, wenn der Kreis selbst sie Ihnen als seine neue Kennung nennt.
 standing-pending = nicht aufgenommen
-standing-lapsed = seit { $since } kein Mitglied mehr; die Veröffentlichungen bleiben erhalten
-standing-conflict = sein amtlicher Schlüssel gehört { $held_by }
+standing-lapsed = kein Mitglied mehr; der Katalog ist ausgeblendet und bleibt bis zu einem Jahr gespeichert
+standing-replaced = kein Mitglied mehr; eine andere Kennung ist an seine Stelle getreten
 standing-blocked = hier durch die lokale Regel gesperrt
 standing-unknown = eine Bürgschaft liegt vor; die Identität wird noch abgerufen
 lack-counties =
-    { $have ->
-        [one] 1 von { $need } Kreisen bürgt
-       *[other] { $have } von { $need } Kreisen bürgen
-    } für ihn
-lack-laender = die Bürgen kommen aus { $have } von { $need } erforderlichen Ländern
-lack-own_county = der eigene Kreis bürgt nicht für sie
-lack-another_voucher = kein anderer Kreis und keine andere Gemeinde bürgt für sie
-voucher-line = { $name }, seit { $since }, bis { $day }
+    { $missing ->
+        [one] die Bürgschaft von 1 Kreis
+       *[other] die Bürgschaft von { $missing } Kreisen
+    } (vorhanden: { $have }, erforderlich: { $need })
+lack-laender =
+    { $missing ->
+        [one] eine Bürgschaft aus einem weiteren Land
+       *[other] eine Bürgschaft aus jedem von { $missing } Ländern
+    } (Länder bisher: { $have }, erforderlich: { $need })
+lack-own_county = die Bürgschaft des eigenen Kreises; sie genügt
 
-publisher-admitted = laut Netzdatei Gründungskreis
+publisher-admitted = laut Satzung Treuhänder oder früherer Treuhänder
 publisher-allowed = nur auf diesem Knoten zugelassen, durch eine lokale Regel
-publisher-vouched = aufgenommen seit { $since }, weil Mitglieder für ihn bürgen
+publisher-vouched = aufgenommen, weil Mitglieder für ihn bürgen
 publisher-missing = Es fehlt
 publisher-voucher = Bürge
-publisher-chain = Kette
 
 trust-regard = Status
 trust-local = Lokale Regel
@@ -69,11 +56,8 @@ trust-how = Rufen Sie den Kreis an und vergleichen Sie beide Ziffernreihen. Verw
 trust-written = In { $file } geschrieben; andere Knoten erfahren davon nichts.
 trust-would = Vorschau: Die Regel wird in { $file } eingetragen. Es wurde nichts gespeichert.
 
-error-usage-vouch_self = Für den eigenen Kreis können Sie nicht bürgen
-error-usage-vouch_partner = Nur Kreise und Gemeinden können bürgen, Partner nicht
-error-usage-vouch_class = Gemeinden können nur für Gemeinden bürgen, nicht für { $name }
-error-usage-vouch_key = { $name } gibt den Schlüssel { $value } an, den kein Kreis hat; eine Bürgschaft wäre unwirksam
-error-vouch_limit-year = { $left } von { $limit } Bürgschaften dieses Jahres sind übrig; eine weitere wäre unwirksam
+error-usage-vouch_self = Für sich selbst oder den eigenen AGS können Sie weder bürgen noch eine Regel eintragen
+error-usage-vouch_class = Nur Kreise können bürgen, Gemeinden und Partner nicht
 error-not_found-identity = Unter dem Namen „{ $county }“ ist hier keine Kennung bekannt
 hint-not_found-identity =
     der Knoten meldet sich, sobald er verbunden ist: kreisnetz pending
@@ -96,29 +80,26 @@ trust-later = wird nicht vor dem { $day } gezeigt
 error-not_found-vouch = Sie bürgen nicht für { $county }
 hint-not_found-vouch = Ihre Bürgschaften: kreisnetz vouch
 
-inbox-what-vouch_ending = Bürgschaft endet
-inbox-until = bis { $day }
 
 help-command-vouch =
     kreisnetz vouch [KREIS]: bürgt öffentlich für die Identität eines Kreises
 
     Ohne KREIS listet es Ihre Bürgschaften auf. Sonst zeigt es beide Prüfziffern,
     fragt, ob sie am Telefon verglichen wurden, und veröffentlicht die
-    Bürgschaft. Ein Kreis gehört zum Netz, sobald 3 Mitgliedskreise aus 2
-    Ländern für ihn bürgen. Im Jahr zählen höchstens 12 Ihrer Bürgschaften; die
-    für eigene Gemeinden zählen nicht dazu.
+    Bürgschaft. Sie gilt bis zur Rücknahme und ersetzt Ihre Bürgschaft für eine
+    frühere Kennung desselben AGS. Wer dadurch ausscheidet, wird vorher genannt.
+    Höchstens: 24 Kreise und Partner, dazu 300 eigene Gemeinden.
 
       --method WEG         telefonisch (Vorgabe), Brief oder persönlich
-      --months 24          für wie lange, höchstens 24
       --expect NR          nur, wenn der Katalog bei NR oder EPOCHE.NR steht
       --withdraw           die Bürgschaft für KREIS zurücknehmen
 
 help-command-pending =
     kreisnetz pending: wer auf Aufnahme wartet und was dafür noch fehlt
 
-    Zeigt Anbieter, die noch nicht oder nicht mehr Mitglied sind oder deren AGS
-    bereits vergeben ist. Neue Knoten melden sich von selbst, sobald sie
-    verbunden sind.
+    Zeigt Anbieter, die noch nicht oder nicht mehr Mitglied sind. Neue Knoten
+    melden sich von selbst, sobald sie verbunden sind. Die Regel erklärt
+    kreisnetz hilfe admission.
 
       pending list           die Liste; mit --all auch ausgeblendete Anfragen
       pending accept KREIS   nur auf diesem Knoten ohne Bürgschaften zulassen
@@ -135,3 +116,32 @@ help-command-trust =
 
     Lokale Regeln stehen in policy.toml im Datenordner. Mit quorum = 4 verlangen
     Sie dort mehr Bürgen, als das Netz vorsieht; weniger sind nicht möglich.
+vouch-replaces = Damit endet Ihre Bürgschaft für die bisherige Kennung dieses AGS: { $id }
+lapsing =
+    { $count ->
+        [one] Dadurch verliert 1 Anbieter die Mitgliedschaft; seine
+       *[other] Dadurch verlieren { $count } Anbieter die Mitgliedschaft; ihre
+    } Einträge erscheinen dann in keiner Suche mehr:
+lapsing-unknown = Wer dadurch die Mitgliedschaft verliert, lässt sich ohne die Kataloge der anderen nicht berechnen. Prüfen Sie es nach dem Start mit kreisnetz pending.
+recover-vouches = Ihre Bürgschaften für diese Anbieter enden: { $names }
+trust-lapse-go-on = Regel trotzdem eintragen? Sie gilt nur auf diesem Knoten. [j/N]
+counts-duplicate = nein: eine andere gilt diesem AGS
+counts-over_limit = nein: Höchstzahl überschritten
+counts-not_eligible = nein: dafür nicht zuständig
+pending-held = Mitglied mit diesem AGS
+standing-blocked_by_charter = durch die Satzung gesperrt
+lack-capacity = ein freier Platz: Das Netz hat die Höchstzahl an Mitgliedern erreicht
+publisher-disputed = Zwei Mitglieder beanspruchen diesen AGS. Welches davon echt ist, kann das Programm nicht feststellen. Vergleichen Sie die Prüfziffern am Telefon, bevor Sie sich auf Einträge verlassen.
+status-vouches = Bürgen
+status-vouches-few = { $count }; empfohlen sind { $advised }: bitten Sie weitere Kreise um eine Bürgschaft
+status-supports = Abhängig
+status-supports-names = von jedem dieser Mitglieder; fällt eines weg, endet die eigene Mitgliedschaft: { $names }
+status-lapsed = Ehemalige
+status-lapsed-names = ohne genug Bürgen, Einträge ausgeblendet: { $names }
+paper-origin-mirror = Verzeichnis „{ $source }“, gespiegelt durch { $name }
+error-usage-vouch_municipality = Für { $name } kann nur der eigene Kreis bürgen
+hint-usage-vouch_municipality = verweisen Sie die Gemeinde an ihren Kreis; dessen Bürgschaft genügt
+error-vouch_limit-counties = Ein Kreis kann für höchstens { $limit } Kreise und Partner bürgen
+error-vouch_limit-municipalities = Ein Kreis kann für höchstens { $limit } Gemeinden bürgen
+hint-ambiguous-identities = lassen Sie sich am Telefon die Kennung vorlesen; Kennungen und Prüfziffern zeigt kreisnetz pending
+provider-not_admitted = kein Mitglied mehr

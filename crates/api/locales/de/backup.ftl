@@ -12,7 +12,7 @@ backup-would = Vorschau: { $file } wird geschrieben.
 backup-without = Sie enthält keine Schlüssel; Kataloge anderer Kreise werden erneut aus dem Netz geladen.
 backup-unsigned = Sie ist nicht signiert, da diesem Rechner der aktuelle Signierschlüssel fehlt: Änderungen an Einstellungen, Regeln oder Entwürfen lassen sich später nicht feststellen. Erstellen Sie nach kreisnetz recover eine neue.
 warning-backup_during_alarm = Diese Sicherung kann fremde Einträge enthalten, da anderswo signierte Stände noch nicht bestätigt sind. Ältere Sicherungen wurden nicht gelöscht. Siehe: kreisnetz status
-backup-unsigned-restored = Der Schlüssel des Kreises hat diese Sicherung nicht signiert: Sehen Sie config.toml, policy.toml, network.toml und die Entwürfe durch, bevor der Knoten läuft.
+backup-unsigned-restored = Der Schlüssel des Kreises hat diese Sicherung nicht signiert: Sehen Sie config.toml, policy.toml, charter.cbor und die Entwürfe durch, bevor der Knoten läuft.
 backup-digits = Prüfziffern
 backup-outside = Nicht gesichert, da außerhalb des Datenordners: { $paths }
 backup-removed = Ältere Sicherung gelöscht (backup.keep): { $file }
@@ -43,6 +43,7 @@ error-import_invalid-backup = { $file } ist keine Sicherung: { $why }
 error-import_invalid-identity = { $file } ist keine Identität: { $why }
 error-hash_mismatch-backup = { $path }: { $why }
 error-signature_invalid-backup = { $file } ist vollständig, aber nicht vom Schlüssel des Kreises signiert: Wer sie in der Hand hatte, kann Einstellungen, Regeln und Entwürfe verändert haben
+error-proof_invalid-absent_entry = Der Katalog in { $file } nennt den Eintrag { $slug }, aber dessen Inhalt fehlt
 error-proof_invalid-backup = Die Echtheit des Katalogs in { $file } lässt sich nicht bestätigen
 error-already_initialised-restore = { $home } ist nicht leer
 

@@ -15,6 +15,7 @@ help-command-export =
 
       export bundle        alle Kataloge, in denen hier gesucht wird
       --publisher KREIS    nur von diesem Kreis; mehrfach möglich
+      --before-erasure TAG   sein Katalog vor einer Löschung, für recover
       -o DATEI             wohin; eine vorhandene wird mit --yes ersetzt
 
       export dcat          der eigene als RDF für Datenportale; nach stdout ohne -o
@@ -116,6 +117,9 @@ error-import_invalid-bundle = Die Datei ist kein Bündel
 error-import_invalid-download = { $url } lässt sich nicht laden: { $why }
 error-import_invalid-bundle_newer = Das Bündel stammt von einer neueren Version
 error-network_mismatch-bundle = Das Bündel gehört zum Netz { $bundle }, dieser Knoten zu { $expected }
+error-not_found-snapshot = Dieser Knoten hat keinen Katalog von { $publisher } aus der Zeit vor einer Löschung am oder nach dem { $day }
+hint-not_found-snapshot = einen früheren Tag angeben oder ein anderes Mitglied fragen; der Katalog wird 30 Tage aufbewahrt
+error-usage-before_erasure = --before-erasure erfordert einen Tag wie 2027-03-15 und genau einen --publisher
 error-not_found-catalogs = Es gibt noch keinen Katalog zum Ausgeben
 error-store_damaged-export = Der Export wurde abgebrochen; der Grund steht im Protokoll des Knotens
 hint-exists-yes = mit --yes ersetzen

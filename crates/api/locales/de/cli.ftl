@@ -64,3 +64,9 @@ withdraw-go-on = Ein Vermerk mit Grund bleibt für alle sichtbar; Kopien bei and
 adopt-go-on = Diese Angaben zur Nachnutzung werden im Namen Ihres Kreises veröffentlicht. Signieren? [j/N]
 acknowledge-go-on = Bestätigen? [j/N]
 
+
+error-usage-name_invalid = „{ $value }“ ist kein Name für { $flag }
+error-usage-name_alike = „{ $name }“ könnte für { $county } gehalten werden
+error-usage-name_needless = Der Name eines Kreises ergibt sich aus dem amtlichen Verzeichnis; --name gilt nur für Gemeinden
+hint-usage-name_invalid = 3 bis 100 Zeichen in lateinischer Schrift, in einer Zeile
+hint-usage-name_alike = wählen Sie einen Namen mit Rechtsform: Stadt …, Zweckverband …, … GmbH

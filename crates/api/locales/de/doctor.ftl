@@ -4,7 +4,7 @@ doctor-unneeded = nichts zu tun: ein anderer Weg ist offen
 doctor-past_proxy = nichts zu tun: der Weg aus diesem Netz ist der Proxy
 
 doctor-targets-none = es ist keine Adresse eines anderen Kreises bekannt; kein Weg wurde geprüft
-doctor-targets-none-hint = die Netzdatei oder eine Adresse nennen: kreisnetz doctor --pre network.toml
+doctor-targets-none-hint = die Satzung oder eine Adresse nennen: kreisnetz doctor --pre charter.cbor
 
 doctor-proxy-none = es ist kein Proxy eingestellt
 doctor-proxy-missing = es ist kein Proxy eingestellt, und ohne Proxy ist kein anderer Kreis zu erreichen

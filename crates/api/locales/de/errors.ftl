@@ -138,7 +138,7 @@ error-exists-file = { $file } gibt es schon
 error-exists-foreign = { $path } ist bereits vorhanden und stammt nicht aus einem früheren Abruf; es wurde nichts überschrieben
 error-exists-link = { $path } ist eine Verknüpfung oder keine gewöhnliche Datei und wird nicht verwendet
 
-error-vouch_limit = Die Bürgschaften dieses Jahres sind vergeben
+error-vouch_limit = Die Höchstzahl an Bürgschaften ist erreicht
 
 error-recalled = Der Eintrag wurde vom Anbieter zurückgerufen
 error-recalled-ref = { $ref } wurde vom Anbieter zurückgerufen
@@ -185,7 +185,6 @@ error-config_invalid-faults = Ungültige Einstellungen: { $faults }
 error-config_invalid-file = { $file } lässt sich nicht lesen
 error-config_invalid-proxy = { $key } nennt keinen Proxy, den der Knoten benutzen kann: { $why }
 error-config_invalid-proxy_password = { $path }: Die erste Zeile muss Name:Kennwort lauten
-error-config_invalid-network_file = Die Netzdatei { $path } ist ungültig: { $why }
 error-config_invalid-policy_file = Die lokale Regeldatei { $path } ist ungültig: { $why }
 error-config_invalid-key_file = { $file } ist kein Schlüssel dieses Knotens: { $why }
 error-config_invalid-key_log = { $key } ist gesetzt; damit würden die Sitzungsschlüssel in eine Datei geschrieben
@@ -200,7 +199,7 @@ error-config_unknown_key-key = unbekannter Name „{ $key }“
 error-config_unknown_key-faults = Unbekannte oder ungültige Einstellungen: { $faults }
 
 error-network_mismatch = Der Ordner gehört zu einem anderen Netz
-error-network_mismatch-found = Die Netzdatei hat die Kennung { $found }, der Ordner gehört zu { $expected }
+error-network_mismatch-found = Die Satzung hat die Kennung { $found }, der Ordner gehört zu { $expected }
 error-network_mismatch-file = { $file } ist die Datei eines anderen Netzes
 error-network_mismatch-event = Das Ereignis gehört zum Netz { $found }, der Ordner zu { $expected }
 
@@ -227,11 +226,13 @@ error-encoding_invalid-entry_files = { $ref } verletzt die Regeln für Einträge
 error-not_admitted = Der Anbieter ist nicht aufgenommen
 error-not_admitted-publisher = { $publisher } ist nicht aufgenommen
 
-error-blocked = Der Anbieter ist hier gesperrt
+error-blocked = Der Eintrag oder sein Anbieter ist gesperrt
 error-conflict = es gibt zwei Stände mit derselben Nummer
 error-seq_exhausted = der Katalog hat die höchstmögliche Nummer erreicht; der Signierschlüssel wurde entwendet und ist nicht mehr verwendbar
 error-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
 error-moved-epoch = der Kreis ist auf einen anderen Rechner umgezogen (Epoche { $epoch }); dieser signiert nichts mehr
+error-blocked-entry = { $ref } wurde von den Treuhändern des Netzes gesperrt und wird nicht mehr angezeigt
+error-blocked-charter = { $publisher } wurde von den Treuhändern des Netzes gesperrt
 error-blocked-publisher = { $publisher } ist hier gesperrt
 
 

@@ -16,7 +16,7 @@ check-foreign_head =
        *[other] { $count } Stände wurden
     } mit dem Schlüssel dieses Kreises signiert, aber nicht auf diesem Rechner. Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen: den Knoten anhalten und kreisnetz recover ausführen
 check-foreign_head-hint = andernfalls: kreisnetz acknowledge
-check-silent = der eigene Katalog wurde zuletzt am { $day } signiert; nach 30 Tagen blendet die Suche der anderen seine Einträge aus
+check-silent = der eigene Katalog wurde zuletzt am { $day } signiert; bei den anderen gilt dieser Kreis als verstummt
 check-silent-hint = der Knoten signiert ihn neu, sobald er einen anderen Knoten erreicht hat: kreisnetz peers
 check-clock_off = die Uhr dieses Rechners zeigt { $own }, bei den anderen Kreisen ist es { $others }
 check-clock_off-hint = die Uhr nach einem Zeitserver stellen: sudo timedatectl set-ntp true
@@ -48,6 +48,8 @@ check-lag =
 check-lag-hint = kreisnetz peers
 check-disk_low = auf dem Datenträger sind nur noch { $free } frei, { $wanted } sind vorgesehen
 check-disk_low-hint = Platz auf dem Datenträger schaffen
+check-erasure_overdue = gesperrte oder zu löschende Einträge konnten noch nicht vom Datenträger entfernt werden
+check-erasure_overdue-hint = so viel Platz schaffen, wie store.redb belegt; der Knoten arbeitet dann von selbst weiter
 check-disk_scarce = der Datenträger ist fast voll; der Knoten nimmt keine Kataloge anderer Kreise mehr an, veröffentlichen und zurückziehen können Sie noch
 check-disk_scarce-hint = Platz auf dem Datenträger schaffen; der Knoten arbeitet dann von selbst weiter
 check-index_rebuilding = der Suchindex wird neu angelegt; manche Einträge werden noch nicht gefunden
@@ -58,12 +60,26 @@ check-reload_needed = diese geänderten Einstellungen hat der Knoten noch nicht 
 check-reload_needed-hint = sudo systemctl reload kreisnetz
 check-restart_needed = diese geänderten Einstellungen gelten erst nach einem Neustart: { $keys }
 check-restart_needed-hint = sudo systemctl restart kreisnetz
-check-not_admitted = das Netz kennt diesen Anbieter noch nicht; andere sehen den Katalog nicht
-check-not_admitted-hint = kreisnetz hilfe admission; ein Gründer übernimmt die Netzdatei: kreisnetz network take DATEI
-check-vouches_expiring = in spätestens { $days } Tagen laufen Bürgschaften ab, die dieser Kreis für seine Mitgliedschaft braucht
-check-vouches_expiring-hint = andere Kreise bitten, erneut zu bürgen: kreisnetz anbieter zeigen self
+check-not_admitted =
+    { $cause ->
+        [charter] die Satzung sperrt diesen Anbieter
+        [unfounded] das Netz ist noch nicht gegründet
+        [rival] Mitglied mit diesem AGS ist eine andere Kennung
+       *[vouches] dieser Anbieter ist kein Mitglied, weil Bürgschaften fehlen
+    }; andere sehen den Katalog nicht
+check-not_admitted-hint =
+    { $cause ->
+        [charter] wenden Sie sich an die Treuhänder: kreisnetz charter show
+        [unfounded] die Satzung der Gründer übernehmen: kreisnetz charter take DATEI
+        [rival] deren Bürgen anrufen: kreisnetz anbieter zeigen { $rival }
+       *[vouches] Kreise um eine Bürgschaft bitten; was fehlt, zeigt kreisnetz pending
+    }
 check-recalled = vom Anbieter zurückgerufen und bei Ihnen im Einsatz: { $names }
 check-recalled-hint = kreisnetz zeige { $first }
+check-upgrade_needed = diese Version von kreisnetz kann nicht alles lesen, was Mitglieder veröffentlichen; ausgelassene Einträge: { $entries }, ausgelassene Kataloge oder Satzungen: { $statements }
+check-upgrade_needed-hint = eine neuere Version von kreisnetz installieren
+check-few_copies = weniger als drei bestätigte Kopien der Dateien von { $names } (Einträge insgesamt: { $count })
+check-few_copies-hint = diesen Knoten laufen lassen und sichern; kreisnetz doctor zeigt, ob er andere erreicht, kreisnetz zeige { $first } die Kopien
 check-files_unconfirmed = bei Ihnen im Einsatz, aber womöglich mit einem gestohlenen Schlüssel veröffentlicht: die Dateien von { $names }
 check-files_unconfirmed-hint = beim Anbieter nachfragen; dann kreisnetz nachnutzen { $first } mit --update oder --stage ended
 
@@ -82,3 +98,5 @@ part-settings = die Einstellungen
 part-log = das Protokoll
 check-files_lost = der Knoten läuft, aber diese Dateien liegen nicht mehr an ihrem Platz oder wurden ausgetauscht: { $files }; er arbeitet nur noch zum Teil, und der nächste Start scheitert
 check-files_lost-hint = die Dateien wiederherstellen und den Knoten neu starten; wenn es sie nicht mehr gibt: kreisnetz hilfe backup
+check-disputed = zwei Mitglieder beanspruchen den AGS von { $names }
+check-disputed-hint = die echte Kennung am Telefon klären: kreisnetz anbieter zeigen { $first }

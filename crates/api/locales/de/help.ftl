@@ -14,7 +14,7 @@ help-top =
       entwurf, draft               Entwürfe anlegen, prüfen und auflisten
       publish · withdraw           veröffentlichen · zurückziehen
     Mitglieder und Nachweise
-      publisher · network          Angaben zu einem Kreis · zum Netz
+      publisher · charter          Angaben zu einem Kreis · Satzung des Netzes
       pending · vouch · trust      Aufnahmeanträge · bürgen · Prüfziffern
       proof · verify               einen Nachweis erstellen · prüfen
     Für die IT
@@ -50,7 +50,7 @@ help-command-init =
       --sheet DATEI        das Wiederherstellungsblatt speichern, statt es zu zeigen;
                            mit der Endung .html zum Drucken. Nicht im Datenordner
       --root-keys 2/3      drei Blätter, von denen zwei benötigt werden
-      --network DATEI      die Netzdatei; sonst /etc/kreisnetz/network.toml
+      --network DATEI      die Satzung; sonst /etc/kreisnetz/charter.cbor
       --proxy ADRESSE      der Proxy auf dem Weg ins Internet, none für keinen
 
 help-command-run =
@@ -81,7 +81,7 @@ help-command-doctor =
     Ein offener Weg genügt.
 
     ADRESSE ist https://kreisnetz.landkreis-x.de oder 203.0.113.10:4480, DATEI eine
-    Netzdatei; sonst werden die Adressen geprüft, die der Knoten kennt.
+    Satzung; sonst werden die Adressen geprüft, die der Knoten kennt.
 
       --pre                vor `init`: nur die Wege, ohne einen Knoten
       --report [DATEI]     schreibt einen Bericht für den Support:
@@ -95,6 +95,9 @@ help-command-publish =
 
       --expect NR          nur, wenn der Katalog bei NR oder EPOCHE.NR steht
       --wait N             warten, bis N andere Knoten den Stand haben
+      --confirm            bestätigen, dass Ihre Einträge noch zutreffen
+      --from KREIS         die Einträge eines Rechtsvorgängers oder Ihrer früheren
+                           Identität übernehmen, mit Dateien und Entwürfen
 
     Ohne NAME bleibt, was `nachnutzen` oder `zurückziehen` seither geändert haben.
 
@@ -154,7 +157,7 @@ help-command-search =
                            year, audience, actor_type … (alle: --json)
       --has files,cost,evaluation
       --since 1y           geändert seit: 1y, "3 Monate" oder 01.03.2026
-      --all                auch Veraltetes
+      --all                auch abgelaufene Angebote, Gesuche und Aufrufe
       --sort relevance|fresh|adopters|similar   similar: von Kreisen wie Ihrem genutzt
       --limit 20           Zeilen; --offset 0: davor ausgelassene
       --fail-empty         Code 4, wenn nichts gefunden wurde
@@ -231,9 +234,9 @@ help-command-compare =
 help-command-inbox =
     kreisnetz posteingang: Neuigkeiten, die Ihren Kreis betreffen
 
-    Neue Versionen und Rückrufe dessen, was Sie nachnutzen, fällige Bestätigungen,
-    Nachnutzer, Evaluationen und Rückmeldungen zu Ihren Einträgen. Ein Rückruf
-    bleibt stehen, bis die Nachnutzung beendet ist.
+    Rückrufe, neue Versionen und das Ende der Wartung dessen, was Sie nachnutzen,
+    fällige Bestätigungen, Nachnutzer, Evaluationen und Rückmeldungen zu Ihren
+    Einträgen. Ein Rückruf bleibt stehen, bis die Nachnutzung beendet ist.
 
       inbox list           ungelesene Nachrichten
       inbox read ID        diese als gelesen markieren
@@ -333,16 +336,20 @@ help-topic-accessibility =
 help-topic-admission =
     Aufnahme
 
-    Nur aufgenommene Anbieter werden durchsucht und weitergegeben: die
-    Gründungskreise der Netzdatei, und für wen 3 Mitgliedskreise aus mindestens 2
-    Ländern bürgen; eine Gemeinde braucht den eigenen Kreis und einen weiteren
-    Bürgen. Das rechnet jeder Knoten selbst aus den veröffentlichten Bürgschaften
-    aus. Suchen und nachnutzen können Sie schon vorher; andere finden Ihren
-    Katalog nach der Aufnahme.
+    Durchsucht und weitergegeben werden nur Kataloge von Mitgliedern. Mitglied
+    sind die heutigen und früheren Treuhänder der Satzung sowie jeder Kreis und
+    Partner, für den 3 Mitgliedskreise aus 2 Ländern bürgen. Eine Gemeinde
+    braucht den eigenen Kreis. Nur Kreise bürgen. Eine Bürgschaft gilt bis zur
+    Rücknahme, auch wenn der Bürge seinen Knoten abschaltet.
 
-    Was Sie tun: den Knoten starten, die ersten Einträge veröffentlichen, und drei
-    Kreise bitten, am Telefon die Prüfziffern mit Ihnen zu vergleichen und für Sie
-    zu bürgen. kreisnetz pending sagt, was noch fehlt.
+    Was Sie tun: den Knoten starten, veröffentlichen und Kreise bitten, am
+    Telefon die Prüfziffern zu vergleichen und für Sie zu bürgen. Sammeln Sie
+    fünf Bürgschaften, damit Sie von keiner einzelnen abhängen. Was fehlt, zeigt
+    kreisnetz pending. Suchen und nachnutzen können Sie schon vorher.
+
+    Wer zu wenige Bürgen behält, scheidet aus; sein Katalog wird ausgeblendet.
+    Mit neuen Bürgschaften erscheint er wieder. Zwei Mitglieder mit demselben
+    AGS gelten als umstritten: kreisnetz hilfe disputed.
 
 help-topic-reachability =
     Erreichbarkeit

@@ -50,6 +50,7 @@ problem-mirror_duplicate = beschreibt dieselbe Software wie die bereits übernom
 problem-mirror_ambiguous = nennt denselben Quelltext (url) wie { $other }; welche Datei das Original ist, lässt sich nicht erkennen. Entfernen Sie die Kopie
 error-not_found-mirror = Aus { $source } ist kein gespiegelter Eintrag veröffentlicht
 hint-not_found-mirror = den Namen der Quelle finden Sie in jedem gespiegelten Entwurf unter mirror
+problem-mirror_erased = wurde als { $slug } zur Löschung zurückgezogen oder gesperrt; um es wieder zu spiegeln, löschen Sie seine Zeile in { $list } im Ordner der Entwürfe
 problem-mirror_other_source = wird bereits als { $slug } aus { $source } gespiegelt
 error-missing_input-mirror_source = Ordner und Archive werden gespiegelt; dafür fehlt die Angabe der Quelle
 hint-missing_input-mirror_source =

@@ -55,8 +55,6 @@ form-then-text =
     Die Stelle, die kreisnetz bei uns betreut, liest ihn und fragt bei Ihnen nach.
     Erst mit der Unterschrift des Kreises sehen ihn andere.
 form-user = Angemeldet als { $value }. Ihr Name wird für Rückfragen mit dem Vorschlag gespeichert, aber nicht veröffentlicht.
-form-adoption-title = { $title } in { $adopter }
-form-adoption-summary = Nachnutzung von { $title } aus { $provider } durch { $adopter }.
 form-request-summary = Wir suchen Unterstützung zum Thema „{ $title }“.
 
 form-mistakes =

@@ -15,9 +15,9 @@ sheet-screen =
     Dies ist Ihr Wiederherstellungsschlüssel. Schreiben Sie diese Seite ab und
     legen Sie sie in den Tresor. Der Schlüssel wird nicht gespeichert und nie
     wieder angezeigt. Nach Verlust des Rechners oder einem Einbruch benötigen Sie
-    ihn und die Netzdatei für: kreisnetz recover
+    ihn und die Satzung für: kreisnetz recover
 
-    Für ein gedrucktes Blatt samt Netzdatei drücken Sie Strg+C und starten
+    Für ein gedrucktes Blatt samt Satzung drücken Sie Strg+C und starten
     kreisnetz init --sheet DATEI.html
 sheet-purpose =
     Dies ist Ihr Wiederherstellungsschlüssel. Wer ihn besitzt, kann in Ihrem Namen
@@ -36,16 +36,15 @@ sheet-use =
     Rechner und starten Sie „kreisnetz recover“. Geben Sie den Schlüssel ein
     (Groß- oder Kleinschreibung). Prüfen Sie Name, Prüfziffern und Einträge,
     bestätigen Sie und starten Sie den Knoten. Hilfe: kreisnetz hilfe recovery
-sheet-no-founders =
+sheet-no-charter =
     Die folgenden Daten sind öffentlich. „kreisnetz recover --sheet DATEI“ liest
-    sie ein. Sie nennen noch keine Gründer: Bewahren Sie die endgültige Netzdatei
-    mit auf oder lassen Sie sich network.toml von einem Mitglied schicken, und
-    geben Sie die Datei mit --network DATEI an.
+    sie ein. Zusätzlich benötigen Sie die Satzung Ihres Netzes: Sie ist in jeder
+    Sicherung enthalten, oder Sie fordern charter.cbor bei einem Mitglied an und
+    geben die Datei mit --network DATEI an.
 sheet-data =
     Die folgenden Daten sind öffentlich. „kreisnetz recover --sheet DATEI“ liest
-    sie ein. Wenn Sie nur den Ausdruck haben, lassen Sie sich network.toml von
-    einem Mitglied schicken oder tippen Sie den zweiten Block ab, und geben Sie
-    die Datei mit --network DATEI an.
+    sie ein. Wenn Sie nur den Ausdruck und keine Sicherung haben, fordern Sie
+    charter.cbor bei einem Mitglied an und geben die Datei mit --network DATEI an.
 
 recover-key =
     { $number ->
@@ -53,7 +52,7 @@ recover-key =
        *[other] Schlüssel eines weiteren Blatts (8 Gruppen):
     }
 recover-title = Wiederherstellung für { $name }
-recover-network = Netzdatei
+recover-network = Satzung
 recover-digits = Prüfziffern { $digits }
 recover-source = Katalog
 recover-source-home = von diesem Rechner, signiert am { $day }
@@ -82,19 +81,19 @@ recover-peer-id = Peer-Id
 recover-next = Weiter: { $command } · das Blatt zurück in den Tresor legen
 
 warning-recover_offline = Kein anderer Knoten hat geantwortet; im Netz kann es einen neueren Katalog geben
-warning-recover_no_founders = Die Netzdatei nennt keine Gründer. Lassen Sie sich die aktuelle von einem Mitglied schicken, dann: kreisnetz network take DATEI
+warning-recover_no_charter = Es wurde keine Satzung mit Treuhändern gefunden. Fordern Sie charter.cbor bei einem Mitglied an, dann: kreisnetz satzung übernehmen DATEI
 warning-recover_unsigned = Die Sicherung ist nicht signiert, daher wurde nur ihr Katalog verwendet. Zu Einstellungen und Entwürfen: kreisnetz hilfe backup
 warning-recover_store = Die Datenbank war beschädigt und wurde ersetzt; die alte liegt unter { $where }
 warning-recover_drafts = Die Wiederherstellung ist abgeschlossen, aber die Entwürfe wurden nicht angepasst oder ihre Dateien nicht übernommen: { $where }
 warning-recover_new_drafts = Fehlende Entwürfe wurden aus den veröffentlichten Einträgen in { $where } neu erstellt. Unveröffentlichte Änderungen enthält nur eine Sicherung
 warning-recover_draft_files = Diesen Entwürfen fehlen ihre Dateien: { $where }. Veröffentlicht bleiben sie. Legen Sie die Dateien vor einer Änderung in den Ordner NAME/ neben dem Entwurf; Sie erhalten sie mit kreisnetz zeige EINTRAG --file PFAD -o DATEI
 warning-recover_no_draft = Für diese Einträge kann diese Programmversion keinen Entwurf erstellen; sie bleiben veröffentlicht: { $where }
-warning-recover_founder = Die Netzdatei nennt die alte Peer-Id dieses Gründers. Mitglieder erfahren die neue automatisch. Für neue Mitglieder müssen seine Adressen in der Datei auf /p2p/{ $where } enden
+warning-recover_trustee = Die Satzung nennt die alte Peer-Id dieses Treuhänders. Mitglieder erfahren die neue automatisch. Schlagen Sie für neue Mitglieder Adressen vor, die auf /p2p/{ $where } enden: kreisnetz satzung vorschlagen --address
 
 error-usage-sheet_in_home = { $file } liegt im Datenordner; dort ginge das Blatt mit dem Rechner verloren oder würde mit ihm gestohlen
 hint-usage-sheet_in_home = einen anderen Speicherort angeben, etwa einen USB-Stick
 hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
-hint-missing_input-network_file = network.toml bei einem Mitglied anfordern und mit --network DATEI angeben, oder die Datei des Blatts mit --sheet DATEI
+hint-missing_input-charter = charter.cbor bei einem Mitglied anfordern und mit --network DATEI angeben, oder die Datei des Blatts mit --sheet DATEI
 error-import_invalid-group = Gruppe { $group } des Wiederherstellungsschlüssels enthält einen Tippfehler
 error-import_invalid-groups = Der Wiederherstellungsschlüssel hat 8 Gruppen, nicht { $groups }
 hint-import_invalid-mistyped = mit dem Blatt vergleichen; jede Gruppe hat fünf Zeichen
@@ -113,10 +112,10 @@ error-key_missing-undelegated = Der Signierschlüssel { $key } passt nicht zu { 
 error-timeout-unreachable = Kein anderer Knoten hat geantwortet ({ $asked } angefragt), daher ist Ihr neuester Katalog unbekannt; nichts wurde geändert
 hint-timeout-unreachable =
     hinter einem Proxy dem Befehl voranstellen: KREISNETZ_PROXY__URL=http://proxy.intern:3128
-    die Verbindung mit kreisnetz doctor --pre NETZDATEI prüfen oder mit --network DATEI eine neuere angeben
+    die Verbindung mit kreisnetz doctor --pre charter.cbor prüfen oder mit --network DATEI eine neuere angeben
     den Katalog aus einer Sicherung oder einem Bündel nehmen: --from DATEI
 hint-timeout-held_catalog =
-    die Verbindung mit kreisnetz doctor prüfen oder mit --network DATEI eine neuere Netzdatei angeben
+    die Verbindung mit kreisnetz doctor prüfen oder mit --network DATEI eine neuere Satzung angeben
     mit dem Katalog dieses Rechners fortfahren, der veraltet sein kann: --offline
 error-timeout-private = Kein anderer Knoten hat geantwortet. Private Adressen wie { $address } werden nur angewählt, wenn network.private_ranges sie erlaubt; nichts wurde geändert
 hint-timeout-private =
@@ -124,7 +123,7 @@ hint-timeout-private =
     nach der Wiederherstellung dauerhaft eintragen: kreisnetz config set network.private_ranges '["10.0.0.0/8"]'
 error-not_found-no_addresses = Hier liegt kein Katalog vor, und es ist keine Adresse eines anderen Knotens bekannt
 hint-not_found-no_addresses =
-    die Netzdatei mit den Gründern angeben: --network DATEI
+    die Satzung Ihres Netzes angeben: --network DATEI
     den Katalog aus einer Sicherung oder einem Bündel nehmen: --from DATEI
     mit einem leeren Katalog beginnen: --offline
 error-not_found-own_catalog = Weder dieser Rechner noch die erreichten Knoten haben Ihren Katalog
@@ -132,7 +131,9 @@ hint-not_found-own_catalog =
     später erneut versuchen oder ihn aus einer Sicherung oder einem Bündel nehmen: --from DATEI
     mit einem leeren Katalog beginnen: --offline
 error-not_found-key_identity = Es wurde kein Mitglied mit diesem Wiederherstellungsschlüssel gefunden
-hint-not_found-key_identity = die Datei des Blatts (--sheet DATEI), eine Sicherung (--from DATEI) oder eine neuere Netzdatei (--network DATEI) angeben
+hint-not_found-key_identity = die Datei des Blatts (--sheet DATEI), eine Sicherung (--from DATEI) oder eine neuere Satzung (--network DATEI) angeben
+error-import_invalid-absent_entries = Der Katalog nennt Einträge, deren Inhalt fehlt und die die Satzung nicht sperrt ({ $missing }): { $slugs }
+hint-import_invalid-absent_entries = mit --from eine andere Sicherung oder ein anderes Bündel angeben, oder mit --network eine neuere Satzung; um einen Eintrag aufzugeben, ihn mit --drop nennen
 error-not_found-not_in_file = { $file } enthält keinen Katalog für { $name }
 hint-not_found-not_in_file = eine eigene Sicherung verwenden oder ein Mitglied um ein Bündel bitten: kreisnetz export bundle -o DATEI
 error-not_found-pattern = Kein Eintrag passt zu „{ $pattern }“
@@ -151,8 +152,9 @@ help-command-recover =
       --from DATEI         den Katalog aus dieser Sicherung oder diesem Bündel
       --drop NAME          diesen Eintrag weglassen; 'spam-*' für mehrere
       --keep NAME          diese neuere Änderung übernehmen; '*' für alle
-      --network DATEI      die Netzdatei, falls die des Blatts fehlt oder alt ist
+      --network DATEI      die Satzung, falls die des Blatts fehlt oder alt ist
       --offline            keinen anderen Knoten fragen
+      --retire             nach einer Fusion: zuletzt signieren, Schlüssel löschen
 
 help-topic-recovery =
     Wiederherstellung
@@ -178,5 +180,6 @@ help-topic-recovery =
     ein daraus wiederhergestellter Datenordner. Prüfen Sie die Liste von recover.
 
     Blatt verloren oder gestohlen: Legen Sie mit kreisnetz init in einem leeren
-    Datenordner eine neue Identität an und bitten Sie Ihre Bürgen, für diese statt
-    für die alte zu bürgen.
+    Datenordner eine neue Identität an. Übernehmen Sie Ihre Einträge mit
+    kreisnetz veröffentlichen --from KREIS, und bitten Sie Ihre Bürgen, für die
+    neue statt für die alte Identität zu bürgen.

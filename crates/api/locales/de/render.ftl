@@ -13,10 +13,12 @@ admission-self = Ihr Kreis
 admission-founding = Gründer
 admission-admitted = aufgenommen
 admission-pending = wartet auf Aufnahme
-admission-conflict = Konflikt
+admission-disputed = AGS umstritten
 admission-blocked = gesperrt
 freshness-current = aktuell
-freshness-stale = veraltet
+freshness-unchanged = unverändert seit { $day }
+freshness-silent = Anbieter verstummt seit { $day }
+freshness-expired = abgelaufen
 freshness-withdrawn = zurückgezogen
 
 column-entry = Eintrag
@@ -71,7 +73,7 @@ search-found-words =
         [one] 1 Katalog
        *[other] { $catalogs } Kataloge
     }, { $ms } ms (gesucht: { $words })
-search-hidden = { $found }. { $count } veraltete: --all
+search-hidden = { $found }. { $count } abgelaufene: --all
 search-not-found = In keinem Eintrag: { $words }
 search-substitute =
     { $relation ->
@@ -94,9 +96,9 @@ search-same-source =
 search-next-same = Nebeneinander: kreisnetz vergleiche { $refs }
 search-narrow = Eingrenzen, in Klammern die Treffer:
 search-more = { $shown } von { $total } stehen hier; weiter mit --offset { $offset }
-search-hidden-only = Veraltete Einträge sind ausgeblendet ({ $count }); anzeigen mit --all
+search-hidden-only = Abgelaufene Einträge sind ausgeblendet ({ $count }); anzeigen mit --all
 search-next = Weiter: kreisnetz zeige { $ref }
-search-next-none = Weiter: einen Filter weglassen, oder --all für veraltete Einträge
+search-next-none = Weiter: einen Filter weglassen, oder --all für abgelaufene Einträge
 search-next-word = Treffer gibt es mit: kreisnetz suche { $word }
 search-next-request =
     Mit einem Hilfegesuch fragen Sie alle Kreise:
@@ -105,16 +107,20 @@ search-why = Hinweis
 
 show-command = kreisnetz zeige { $ref }
 show-files = Dateien
+show-files-not-listed = Die Dateiliste liegt hier nicht vor. Ein laufender Knoten ruft sie ab, wenn er einen Knoten mit einer Kopie erreicht.
+show-no-files = Dieser Eintrag hat keine Dateien.
 show-files-known =
     { $count ->
         [one] 1 Datei
        *[other] { $count } Dateien
     }, { $size }
-show-files-held =
+show-copies =
     { $count ->
-        [one] 1 Datei
-       *[other] { $count } Dateien
-    }, { $size }, bei { $holders } Knoten vorhanden
+        [0] keine bestätigte Kopie
+        [one] 1 bestätigte Kopie
+       *[other] { $count } bestätigte Kopien
+    } ({ $day })
+show-copies-unknown = Kopien noch nicht geprüft
 show-link = Verweis
 show-signed = Signiert
 show-signature = { $name }, Nr. { $seq }, { $day }
@@ -123,7 +129,10 @@ show-signature-witnessed =
         [one] 1 anderen Kreis
        *[other] { $witnesses } anderen Kreisen
     }
-show-stale = veraltet: Der Anbieter hat den Eintrag nicht erneuert, oder seine Frist ist vorbei
+show-expired = abgelaufen: Die Frist oder der letzte Termin ist vorbei
+show-silent = Anbieter verstummt seit { $day }: Seitdem ist kein Lebenszeichen eingegangen. Die Angaben können überholt sein.
+publisher-silent = Verstummt seit
+warning-out_of_touch = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als verstummt angezeigte Anbieter sind aktiv; siehe kreisnetz status
 show-withdrawn = vom Anbieter zurückgezogen
 show-altered = aus den Texten wurden unsichtbare Zeichen entfernt; --json hat sie
 
@@ -211,7 +220,7 @@ status-replica-never =
     }, noch nicht abgeglichen
 status-members = Mitglieder
 status-members-count = { $admitted } aufgenommen, { $pending } im Aufnahmeverfahren
-status-members-trouble = { $admitted } aufgenommen, { $pending } im Aufnahmeverfahren, { $conflict } im Konflikt
+status-members-trouble = { $admitted } aufgenommen, { $pending } im Aufnahmeverfahren, { $disputed } umstritten
 status-foreign = Anderswo signierte Stände
 foreign-title = Epoche { $epoch }, Nr. { $seq }, datiert auf den { $issued }, bemerkt am { $seen }
 foreign-unmerged = sein Katalog ist nicht übernommen; was er ändert, ist unbekannt
@@ -281,6 +290,12 @@ adopt-files =
        *[other] { $count } Dateien
     }, { $size } geprüft; dieser Knoten hält sie nun auch bereit
 adopt-signed = Nachnutzung signiert, Nr. { $seq }; alle Angaben sind öffentlich, auch Kosten, Aufwand und Bemerkung
+warning-erasure_limits = Kein Knoten, der von der Rücknahme erfährt, zeigt den Eintrag noch an; nach 30 Tagen löscht ihn jeder laufende Knoten. Ausgeschaltete oder nicht verbundene Knoten behalten ihn; ihre Frist beginnt erst, wenn sie davon erfahren. Nicht erreicht werden Sicherungen, Nachweisdateien, Exporte und Ordner, in die jemand Dateien gespeichert hat. Der Kurzname und die Versionsnummer bleiben öffentlich.
+warning-draft_set_aside = Der Entwurf und seine Dateien liegen jetzt in { $where } und werden nach 30 Tagen gelöscht. Kopieren Sie vorher heraus, was Sie noch brauchen, und veröffentlichen Sie eine bereinigte Fassung möglichst unter einem neuen Kurznamen.
+warning-draft_not_set_aside = Der Eintrag ist zurückgezogen, aber sein Entwurf ließ sich nicht verschieben. Bitte löschen Sie ihn mit seinen Dateien selbst: { $where }
+withdrawal-blocked = gesperrt
+adoption-title = { $title } in { $adopter }
+adoption-summary = Nachnutzung von { $title } aus { $provider } durch { $adopter }.
 adopt-next = Weiter: kreisnetz nachnutzungen
 file-written = { $path }, { $size }: geprüft und nach { $to } geschrieben
 file-next = Weiter: kreisnetz nachnutzen { $ref }
@@ -407,11 +422,7 @@ lint-counts =
     }
 
 init-keys = Schlüssel erzeugt; Prüfziffern { $digits }
-init-network =
-    Netz „{ $name }“ { $id } mit { $founding ->
-        [one] 1 Gründungskreis
-       *[other] { $founding } Gründungskreisen
-    }
+init-network = Netz „{ $name }“, Prüfziffern der Satzung: { $digits }
 init-not-admitted = Noch nicht aufgenommen. Sie können bereits suchen und nachnutzen; andere finden Ihren Katalog nach der Aufnahme
 init-would = Vorschau: Schlüssel und Einstellungen für { $publisher }:
 init-home = Ordner
@@ -426,7 +437,8 @@ origin-default = eingebaut
 
 warning-drafts_not_noted = Welche Entwürfe veröffentlicht sind, ließ sich nicht notieren ({ $where }); das nächste `veröffentlichen` könnte rückgängig machen, was `nachnutzen` und `zurückziehen` ändern
 warning-unknown_kind = { $where }: eine Art, die diese Version nicht kennt
-warning-newer_version = { $where }: für eine neuere Version des Formats geschrieben
+warning-newer_version = { $where }: benötigt eine neuere Version von kreisnetz und fehlt deshalb in der Suche
+warning-field_hidden = { $where }: diese Angabe ist ungültig und wird nicht angezeigt
 warning-entry_broken = { $where }: verletzt eine Regel für Einträge dieser Art
 warning-entry_broken-why = { $ref } verletzt eine Regel für Einträge dieser Art, { $field }: { $why }
 
@@ -479,12 +491,13 @@ inbox-count =
     }
 inbox-next = Weiter: { $command }
 inbox-read = Gelesen: kreisnetz posteingang gelesen { $id }
+inbox-confirm-how = Ist { $ref } bei Ihnen noch in Betrieb? Bestätigen Sie das einmal im Jahr: kreisnetz nachnutzen { $ref }
 inbox-what-recall = RÜCKRUF
 inbox-what-files_unconfirmed = Dateien unbestätigt
 inbox-files-unconfirmed = Schlüssel des Anbieters womöglich gestohlen: dort nachfragen
 inbox-what-refused = nicht auffindbar
 inbox-what-withdrawn = zurückgezogen
-inbox-what-confirm_due = bestätigen
+inbox-what-confirm_due = Bestätigung fällig
 inbox-what-new_version = neue Version
 inbox-what-support = Begleitung
 inbox-what-adoption = Nachnutzung
@@ -500,6 +513,7 @@ event-watch-adoption = Nachnutzung
 event-watch-evaluation = Evaluation
 warning-events_lost = Ältere Änderungen sind nicht mehr gespeichert; die Anzeige beginnt beim aktuellen Stand
 warning-false_checksum = Die Dateiliste nennt eine falsche Prüfsumme; die Dateien werden nicht herausgegeben
+warning-files_not_listed = Die Dateiliste konnte nicht abgerufen werden: { $where }
 warning-inbox_full = Berücksichtigt sind nur die { $where } dringendsten Meldungen
 warning-recalled = { $where } wurde vom Anbieter ZURÜCKGERUFEN: vor weiterer Nutzung bitte nachfragen
 warning-files_unconfirmed = Die mit { $where } übernommenen Dateien sind unbestätigt: Der Anbieter hat seinen Signierschlüssel ersetzt und sie seither nicht wieder veröffentlicht. Der alte Schlüssel war womöglich gestohlen. Bitte fragen Sie dort nach, ob sie von ihm stammen

@@ -47,10 +47,10 @@ web-all-entries = Alle Einträge
 
 web-search-label = Wonach suchen Sie?
 web-search-unknown = Zu { $value } gibt es keinen Eintrag. Sie sehen die Treffer zu den übrigen Wörtern.
-web-search-stale =
+web-search-expired =
     Auch { $value ->
-        [one] einen veralteten Eintrag
-       *[other] { $value } veraltete Einträge
+        [one] einen abgelaufenen Eintrag
+       *[other] { $value } abgelaufene Einträge
     } zeigen
 web-search-place = Sie suchen nach einem Ort:
 web-search-profile = { $value } im Profil
@@ -74,6 +74,7 @@ web-kinds-adoption = Nachnutzungen
 web-kinds-support-offer = Hilfsangebote
 web-kinds-support-request = Hilfegesuche
 web-kinds-programme = Förderprogramme
+web-kinds-other = Sonstiges
 web-sorted = Zuerst:
 web-order-relevance = passendste
 web-order-adopters = meistgenutzte
@@ -233,7 +234,6 @@ web-file-counties = kreise
 web-inhabitants = Einwohner
 web-density = je km²
 web-entries = Einträge
-web-since = seit { $value }
 web-county-ratio = gemessen an uns { $value }
 web-county-adopted = { $value ->
         [one] Lösung
@@ -286,8 +286,6 @@ web-news-label-withdrawn = Zurückgezogen
 web-news-text-withdrawn = { $name } bietet nicht mehr an, was wir nachnutzen.
 web-news-label-confirm_due = Bestätigung fällig
 web-news-text-confirm_due = Ist es bei uns noch in Betrieb? Das ist einmal im Jahr zu bestätigen.
-web-news-label-vouch_ending = Bürgschaft endet
-web-news-text-vouch_ending = Eine Bürgschaft unseres Kreises für ein anderes Mitglied läuft aus.
 web-news-label-new_version = Neue Version
 web-news-text-new_version = { $name } hat überarbeitet, was wir nachnutzen.
 web-news-label-support = Passt zu uns
@@ -325,6 +323,8 @@ web-status-version = Programmversion
 web-error-meant = Vielleicht suchen Sie
 web-error-title-missing = Diese Seite gibt es nicht
 web-error-text-missing = Die Adresse ist vielleicht unvollständig oder veraltet. Die Suche hilft weiter.
+web-error-title-blocked = Dieser Eintrag wurde gesperrt
+web-error-text-blocked = Vielleicht findet die Suche einen Ersatz.
 web-error-title-withdrawn = Dieser Eintrag wurde zurückgezogen
 web-error-text-withdrawn = Vielleicht findet die Suche einen Ersatz.
 web-error-title-failed = Die Seite lässt sich gerade nicht anzeigen

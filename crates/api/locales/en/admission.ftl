@@ -5,32 +5,17 @@ vouch-plan = You say publicly that this identity is who it says: { $name }
 vouch-theirs = Their digits
 vouch-ours = Your digits
 vouch-compared = Compared by
-vouch-until = Valid until
 vouch-entry = Entry
-vouch-budget = Left
-vouch-of = { $left } of { $budget } vouches a year
 vouch-compare = Call the county on a number from its official website, never on one from this network. Let them read their digits to you, and read yours to them.
 vouch-would = Would sign it with catalog seq { $seq }. Nothing was written.
-vouch-done = Vouched for { $name } until { $day }; catalog seq { $seq }.
-vouch-unchanged = You vouch for { $name } until { $day } already; nothing was signed.
-vouch-left =
-    { $left ->
-        [one] 1 of { $budget } vouches a year is
-       *[other] { $left } of { $budget } vouches a year are
-    } left.
+vouch-done = Vouched for { $name }; catalog seq { $seq }. The vouch holds until you withdraw it.
+vouch-unchanged = You already vouch for { $name }; nothing was signed.
 vouch-next = Next: kreisnetz publisher show { $id }
-column-until = Until
 column-counts = Counts
 column-vouches = Vouches
 counts-yes = yes
-counts-of_itself = no: for itself
-counts-not_yet = no: dated later than tomorrow
-counts-expired = no: expired
-counts-too_long = no: for more than 24 months
 counts-unknown = not yet: identity not known here
 counts-mismatch = no: the identity has another key
-counts-superseded = no: a newer one stands
-counts-over_budget = no: over the yearly limit
 
 pending-none = No county is waiting for admission.
 pending-unnamed = an identity that is not known here yet
@@ -38,27 +23,29 @@ pending-state = State
 pending-lacks = Missing
 pending-voucher = Voucher
 pending-next = Next: { $command }
+pending-rival = Another identity with this AGS is a member. A vouch for this one is right only if the county itself tells you that it is its new identity.
 standing-pending = not admitted
-standing-lapsed = no member since { $since }; what it published is kept
-standing-conflict = its official key belongs to { $held_by }
+standing-lapsed = no longer a member; its catalog is hidden, and stored for up to a year
+standing-replaced = no longer a member; another identity has taken its place
 standing-blocked = blocked here by the local policy
 standing-unknown = vouched for; its identity is being asked for
 lack-counties =
-    { $have ->
-        [one] 1 of { $need } counties vouches
-       *[other] { $have } of { $need } counties vouch
-    } for it
-lack-laender = they are of { $have } of { $need } Länder
-lack-own_county = its own county does not vouch for it
-lack-another_voucher = no other county or municipality vouches for it
-voucher-line = { $name }, since { $since }, until { $day }
+    { $missing ->
+        [one] the vouch of 1 county
+       *[other] the vouches of { $missing } counties
+    } (has { $have }, needs { $need })
+lack-laender =
+    { $missing ->
+        [one] a vouch from another Land
+       *[other] vouches from { $missing } different Länder
+    } (Länder so far: { $have }, needs { $need })
+lack-own_county = the vouch of its own county, which is enough
 
-publisher-admitted = admitted because it is a founding county: the network file names it
+publisher-admitted = the charter names it as a trustee or former trustee
 publisher-allowed = admitted by this node alone: the local policy takes it
-publisher-vouched = admitted since { $since } because members vouch for it
+publisher-vouched = admitted because members vouch for it
 publisher-missing = Missing
 publisher-voucher = Voucher
-publisher-chain = Chain
 
 trust-regard = Here
 trust-local = Local policy
@@ -69,11 +56,8 @@ trust-how = Call the county on a number from its official website, never on one 
 trust-written = Written to { $file }; other nodes do not learn of it.
 trust-would = Would write it to { $file }. Nothing was written.
 
-error-usage-vouch_self = this is your own identity; nobody vouches for himself
-error-usage-vouch_partner = a partner cannot vouch; counties and municipalities can
-error-usage-vouch_class = a municipality vouches for municipalities; for { $name } it would count for nothing
-error-usage-vouch_key = { $name } claims the key { $value }, which no county has; a vouch for it would count for nothing
-error-vouch_limit-year = { $left } of { $limit } vouches of this year are left; a further one would count for nothing
+error-usage-vouch_self = you cannot vouch or set a rule for yourself or your own AGS
+error-usage-vouch_class = only counties can vouch, municipalities and partners cannot
 error-not_found-identity = no identity is known here by the name "{ $county }"
 hint-not_found-identity =
     its node makes itself known once it is connected: kreisnetz pending
@@ -96,28 +80,26 @@ trust-later = is not shown before { $day }
 error-not_found-vouch = you do not vouch for { $county }
 hint-not_found-vouch = your vouches: kreisnetz vouch
 
-inbox-what-vouch_ending = vouch ends
-inbox-until = until { $day }
 
 help-command-vouch =
-    kreisnetz vouch [COUNTY]: says publicly that an identity is who it says
+    kreisnetz vouch [COUNTY]: confirms publicly that an identity is genuine
 
     Alone it lists your vouches. With COUNTY it shows both check digits, asks
-    whether they were compared by telephone, and publishes the vouch. A county
-    belongs to the network once 3 member counties of 2 Länder vouch for it. At
-    most 12 of your vouches count in a year; your own municipalities are free.
+    whether they were compared by telephone, and publishes the vouch. It holds
+    until withdrawn, and replaces your vouch for an earlier identity of the same
+    AGS. Whoever would lapse is listed first. The limit is 24 counties and
+    partners, and 300 of your own municipalities.
 
       --method phone,letter,meeting   how you compared; phone if absent
-      --months 24          for how long, 24 at most
       --expect SEQ         refuse unless the catalog is at this SEQ or EPOCH.SEQ
       --withdraw           take the vouch for COUNTY back
 
 help-command-pending =
     kreisnetz pending: who does not belong to the network, and what is missing
 
-    Publishers that are known or vouched for and not admitted, that lapsed, or
-    whose official key is another's; your own first. A node that is not a member
-    yet makes itself known to the nodes it is connected to.
+    Publishers that are not members yet, or no longer; your own first. A new node
+    introduces itself to the nodes it connects to. kreisnetz help admission
+    explains the rule.
 
       pending list         the same; --all: those too that are not shown
       pending accept X     a member here without vouches, as trust X --allow
@@ -134,3 +116,32 @@ help-command-trust =
 
     The policy is a file, policy.toml in the home. quorum = 4 in it asks for
     more vouchers than the network does; fewer are never enough.
+vouch-replaces = This ends your vouch for the previous identity of this AGS: { $id }
+lapsing =
+    { $count ->
+        [one] This ends the membership of 1 publisher, whose
+       *[other] This ends the membership of { $count } publishers, whose
+    } entries then leave every search:
+lapsing-unknown = Who lapses as a result cannot be computed without the other catalogs. Check with kreisnetz pending once the node runs.
+recover-vouches = Your vouches for these publishers end: { $names }
+trust-lapse-go-on = Write the rule anyway? It applies to this node only. [y/N]
+counts-duplicate = no: another has this AGS
+counts-over_limit = no: over the limit
+counts-not_eligible = no: not yours to give
+pending-held = Member with this AGS
+standing-blocked_by_charter = blocked by the charter
+lack-capacity = a free place: the network has its maximum number of members
+publisher-disputed = Two members claim this AGS, and the program cannot tell which is genuine. Compare the check digits by telephone before you rely on their entries.
+status-vouches = Vouchers
+status-vouches-few = { $count }; { $advised } are advised: ask more counties to vouch
+status-supports = Depends
+status-supports-names = on each of these members; the loss of one ends your membership: { $names }
+status-lapsed = Lapsed
+status-lapsed-names = too few vouches, entries hidden: { $names }
+paper-origin-mirror = directory "{ $source }", mirrored by { $name }
+error-usage-vouch_municipality = only its own county can vouch for { $name }
+hint-usage-vouch_municipality = refer the municipality to its county; that one vouch is enough
+error-vouch_limit-counties = a county can vouch for at most { $limit } counties and partners
+error-vouch_limit-municipalities = a county can vouch for at most { $limit } municipalities
+hint-ambiguous-identities = ask for the id by telephone; kreisnetz pending shows ids and check digits
+provider-not_admitted = no longer a member

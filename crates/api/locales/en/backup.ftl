@@ -12,7 +12,7 @@ backup-would = Would write { $file }.
 backup-without = It holds no key; other counties' catalogs come back from the network.
 backup-unsigned = It is not signed, because this machine lacks the county's current signing key: nobody can tell later whether settings, policy or drafts were changed. Make another after kreisnetz recover.
 warning-backup_during_alarm = this backup may contain a thief's entries, because heads that were signed elsewhere are not acknowledged; no older backup was removed. See: kreisnetz status
-backup-unsigned-restored = The key of the county did not sign this backup: look through config.toml, policy.toml, network.toml and the drafts before the node runs.
+backup-unsigned-restored = The key of the county did not sign this backup: look through config.toml, policy.toml, charter.cbor and the drafts before the node runs.
 backup-digits = Check digits
 backup-outside = Outside the home, and not in it: { $paths }
 backup-removed = Removed, beyond backup.keep: { $file }
@@ -43,6 +43,7 @@ error-import_invalid-backup = { $file } is not a backup: { $why }
 error-import_invalid-identity = { $file } is not an identity: { $why }
 error-hash_mismatch-backup = { $path }: { $why }
 error-signature_invalid-backup = { $file } is complete, but the key of its county did not sign it: whoever had it may have changed settings, policy and drafts
+error-proof_invalid-absent_entry = the catalog in { $file } lists the entry { $slug }, but its content is missing
 error-proof_invalid-backup = the catalog in { $file } does not prove itself
 error-already_initialised-restore = { $home } is not empty
 

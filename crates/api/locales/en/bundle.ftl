@@ -15,6 +15,7 @@ help-command-export =
 
       export bundle        all catalogs that are searched here
       --publisher COUNTY   only of this county; may be repeated
+      --before-erasure DAY   its catalog before it erased entries, for recover
       -o FILE              where to; one that exists is replaced with --yes
 
       export dcat          one's own as RDF for data portals; to stdout without -o
@@ -115,6 +116,9 @@ error-import_invalid-bundle = the file is no bundle
 error-import_invalid-download = { $url } cannot be fetched: { $why }
 error-import_invalid-bundle_newer = the bundle was written by a newer version
 error-network_mismatch-bundle = the bundle is of the network { $bundle }, this node of { $expected }
+error-not_found-snapshot = this node keeps no catalog of { $publisher } from before an erasure on or after { $day }
+hint-not_found-snapshot = give an earlier day, or ask another member; the catalog is kept for 30 days
+error-usage-before_erasure = --before-erasure needs a day such as 2027-03-15 and exactly one --publisher
 error-not_found-catalogs = there is no catalog to export yet
 error-store_damaged-export = the bundle broke off; the node's log says why
 hint-exists-yes = replace it with --yes

@@ -64,3 +64,9 @@ withdraw-go-on = Everybody will see that it was withdrawn; copies that others ha
 adopt-go-on = Everybody will see what your county does with it. Sign it? [y/N]
 acknowledge-go-on = Acknowledge them? [y/N]
 
+
+error-usage-name_invalid = "{ $value }" is not a name for { $flag }
+error-usage-name_alike = "{ $name }" could be taken for { $county }
+error-usage-name_needless = a county is called as the official list calls it; --name is for municipalities
+hint-usage-name_invalid = 3 to 100 characters of Latin script in one line
+hint-usage-name_alike = choose a name that says what you are: Stadt …, Zweckverband …, … GmbH

@@ -4,7 +4,7 @@ doctor-unneeded = nothing to do: another way is open
 doctor-past_proxy = nothing to do: the way out of this network is the proxy
 
 doctor-targets-none = no address of another county is known, so no way was tried
-doctor-targets-none-hint = name the network file, or an address: kreisnetz doctor --pre network.toml
+doctor-targets-none-hint = name the charter, or an address: kreisnetz doctor --pre charter.cbor
 
 doctor-proxy-none = no proxy is set
 doctor-proxy-missing = no proxy is set, and without one no other county is reached

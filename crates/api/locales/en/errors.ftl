@@ -121,7 +121,7 @@ error-exists-file = { $file } exists already
 error-exists-foreign = { $path } is there already and is not of an earlier export; nothing was overwritten
 error-exists-link = { $path } is a link or no plain file; it is not followed
 
-error-vouch_limit = this year's vouches are used up
+error-vouch_limit = the limit of vouches is reached
 
 error-recalled = the entry was recalled by its publisher
 error-recalled-ref = { $ref } was recalled by its publisher
@@ -168,7 +168,6 @@ error-config_invalid-faults = settings that are not accepted: { $faults }
 error-config_invalid-file = { $file } cannot be read
 error-config_invalid-proxy = { $key } names no proxy that the node can use: { $why }
 error-config_invalid-proxy_password = { $path }: the first line must be name:password
-error-config_invalid-network_file = the network file { $path } is not accepted: { $why }
 error-config_invalid-policy_file = the local policy { $path } is not accepted: { $why }
 error-config_invalid-key_file = { $file } is not a key of this node: { $why }
 error-config_invalid-key_log = { $key } is set: the secrets of connections would be written to a file
@@ -183,7 +182,7 @@ error-config_unknown_key-key = unknown key "{ $key }"
 error-config_unknown_key-faults = settings that are not known or not accepted: { $faults }
 
 error-network_mismatch = the home belongs to another network
-error-network_mismatch-found = the network file has the id { $found }, the home belongs to { $expected }
+error-network_mismatch-found = the charter has the id { $found }, the home belongs to { $expected }
 error-network_mismatch-file = { $file } is the file of another network
 error-network_mismatch-event = the event belongs to the network { $found }, the home to { $expected }
 
@@ -210,11 +209,13 @@ error-encoding_invalid-entry_files = { $ref } breaks the rules for entries; its 
 error-not_admitted = the publisher is not admitted
 error-not_admitted-publisher = { $publisher } is not admitted
 
-error-blocked = the publisher is blocked here
+error-blocked = the entry or its publisher is blocked
 error-conflict = two heads with one number exist
 error-seq_exhausted = the catalog has reached the highest possible number; the signing key was stolen and can sign nothing more
 error-moved = the county has moved to another machine; this one signs nothing
 error-moved-epoch = the county has moved to another machine (epoch { $epoch }); this one signs nothing
+error-blocked-entry = { $ref } was blocked by the trustees of the network and is no longer shown
+error-blocked-charter = { $publisher } was blocked by the trustees of the network
 error-blocked-publisher = { $publisher } is blocked here
 
 

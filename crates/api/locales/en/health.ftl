@@ -16,7 +16,7 @@ check-foreign_head =
        *[other] { $count } heads were
     } signed with this county's key, but not on this machine. If nobody restored or cloned this machine, the key is stolen: stop the node and run kreisnetz recover
 check-foreign_head-hint = otherwise: kreisnetz acknowledge
-check-silent = your catalog was last signed on { $day }; after 30 days, searches of others hide its entries
+check-silent = your catalog was last signed on { $day }; others show this county as silent
 check-silent-hint = the node signs it again as soon as it has reached another node: kreisnetz peers
 check-clock_off = this machine's clock shows { $own }, but it is { $others } at the other counties
 check-clock_off-hint = set the clock by a time server: sudo timedatectl set-ntp true
@@ -48,6 +48,8 @@ check-lag =
 check-lag-hint = kreisnetz peers
 check-disk_low = only { $free } are free on the disk, { $wanted } are wanted
 check-disk_low-hint = make room on the disk
+check-erasure_overdue = blocked or erased entries could not be removed from the disk yet
+check-erasure_overdue-hint = free as much space as store.redb takes; the node then continues by itself
 check-disk_scarce = the disk is nearly full; the node takes no catalogs of other counties, but you can still publish and withdraw
 check-disk_scarce-hint = make room on the disk; the node goes on by itself
 check-index_rebuilding = the search index is being rebuilt; some entries are not found yet
@@ -58,12 +60,26 @@ check-reload_needed = changed settings that the node has not read yet: { $keys }
 check-reload_needed-hint = sudo systemctl reload kreisnetz
 check-restart_needed = changed settings that are in force after a restart only: { $keys }
 check-restart_needed-hint = sudo systemctl restart kreisnetz
-check-not_admitted = the network does not know this publisher yet; others do not see its catalog
-check-not_admitted-hint = kreisnetz help admission; a founder takes the network file over: kreisnetz network take FILE
-check-vouches_expiring = within { $days } days, vouches expire that this county needs to remain a member
-check-vouches_expiring-hint = ask other counties to vouch again: kreisnetz publisher show self
+check-not_admitted =
+    { $cause ->
+        [charter] the charter blocks this publisher
+        [unfounded] the network is not founded yet
+        [rival] another identity is the member with this AGS
+       *[vouches] this publisher lacks the vouches to be a member
+    }; others do not see its catalog
+check-not_admitted-hint =
+    { $cause ->
+        [charter] contact the trustees: kreisnetz charter show
+        [unfounded] take the founders' charter: kreisnetz charter take FILE
+        [rival] call its vouchers: kreisnetz publisher show { $rival }
+       *[vouches] ask counties to vouch; kreisnetz pending shows what is missing
+    }
 check-recalled = recalled by their publishers and in use here: { $names }
 check-recalled-hint = kreisnetz show { $first }
+check-upgrade_needed = this version of kreisnetz cannot read everything that members publish; entries left out: { $entries }, catalogs or charters left out: { $statements }
+check-upgrade_needed-hint = install a newer version of kreisnetz
+check-few_copies = fewer than three confirmed copies of the files of { $names } (entries in all: { $count })
+check-few_copies-hint = keep this node running and back it up; kreisnetz doctor shows whether it reaches others, kreisnetz show { $first } the copies
 check-files_unconfirmed = in use here, but possibly published with a stolen key: the files of { $names }
 check-files_unconfirmed-hint = ask the publisher; then kreisnetz adopt { $first } with --update or --stage ended
 
@@ -82,3 +98,5 @@ part-settings = settings
 part-log = log
 check-files_lost = the node runs, but these files are gone from their place or were exchanged: { $files }; parts of it do not work, and the next start will fail
 check-files_lost-hint = put the files back and restart the node; where they are lost: kreisnetz help backup
+check-disputed = two members claim the AGS of { $names }
+check-disputed-hint = establish the genuine identity by telephone: kreisnetz publisher show { $first }

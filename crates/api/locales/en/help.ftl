@@ -14,7 +14,7 @@ help-top =
       draft                     create, check, import and list drafts
       publish · withdraw        sign and publish drafts · take an entry back
     Members and proofs
-      publisher · network       details of a county · of the network
+      publisher · charter       details of a county · trustees and blocks
       pending · vouch · trust   who awaits admission · vouch · check digits
       proof · verify            write a proof file · check it offline
     Run a node
@@ -50,7 +50,7 @@ help-command-init =
       --sheet FILE         write the recovery sheet there instead of showing it;
                            for printing if FILE ends in .html. Not in the home
       --root-keys 2/3      three sheets, of which a recovery needs two
-      --network FILE       the network file; else /etc/kreisnetz/network.toml
+      --network FILE       the charter; else /etc/kreisnetz/charter.cbor
       --proxy ADDRESS      the proxy on the way to the internet, none for no proxy
 
 help-command-run =
@@ -79,7 +79,7 @@ help-command-doctor =
     sentence is written so that you can pass it on to the data centre. One open way
     is enough.
 
-    ADDRESS is https://kreisnetz.landkreis-x.de or 203.0.113.10:4480, FILE a network
+    ADDRESS is https://kreisnetz.landkreis-x.de or 203.0.113.10:4480, FILE a charter
     file; without them, the addresses are tried that the node knows.
 
       --pre                before `init`: the ways alone, without a node
@@ -94,6 +94,9 @@ help-command-publish =
 
       --expect SEQ         refuse unless the catalog is at this SEQ or EPOCH.SEQ
       --wait N             wait until N other nodes hold the new head
+      --confirm            state that your unchanged entries are still accurate
+      --from COUNTY        take over the entries of a predecessor, or of your
+                           county's earlier identity, with files and drafts
 
     Without a SLUG, what `adopt` or `withdraw` changed since stays as it is.
 
@@ -149,7 +152,7 @@ help-command-search =
                            year, audience, actor_type … (all of them: --json)
       --has files,cost,evaluation
       --since 1y           changed within this time
-      --all                outdated entries too
+      --all                expired offers, requests and calls too
       --sort relevance|fresh|adopters|similar   similar: used by counties like mine
       --limit 20           rows; --offset 0: rows left out before
       --fail-empty         exit 4 if nothing was found
@@ -222,9 +225,9 @@ help-command-compare =
 help-command-inbox =
     kreisnetz inbox: what has happened that concerns your county
 
-    New versions and recalls of what you adopted, confirmations that are due,
-    adopters, evaluations and feedback of your entries. A recall stays listed
-    until the adoption has ended.
+    Recalls, new versions and the end of support of what you adopted,
+    confirmations that are due, adopters, evaluations and feedback of your
+    entries. A recall stays listed until the adoption has ended.
 
       inbox list           unread messages
       inbox read ID        this one was read
@@ -322,15 +325,20 @@ help-topic-accessibility =
 help-topic-admission =
     Admission
 
-    Only admitted publishers are searched and relayed: the founding counties of
-    the network file, and whoever 3 member counties of at least 2 Länder vouch
-    for; a municipality needs its own county and one other. Each node computes
-    that itself from the published vouches. Your node searches, shows and adopts
-    either way; others find your catalog once you are admitted.
+    Only the catalogs of members are searched and relayed. Members are the
+    present and former trustees of the charter, and every county or partner for
+    which 3 member counties of 2 Länder vouch. A municipality needs its own
+    county. Only counties vouch. A vouch holds until it is withdrawn, even if
+    its author switches its node off.
 
-    What you do: run the node, publish your first entries, and ask three
-    counties to compare check digits with you by telephone and to vouch for you.
-    kreisnetz pending says what is still missing.
+    What you do: run the node, publish, and ask counties to compare check digits
+    with you by telephone and to vouch for you. Collect five vouches, so that
+    you depend on no single one. kreisnetz pending shows what is missing. You
+    can search and adopt before you are a member.
+
+    A member that is left with too few vouches lapses, and its catalog is hidden.
+    New vouches bring it back. Two members with one AGS are marked as disputed:
+    kreisnetz help disputed.
 
 help-topic-reachability =
     Reachability

@@ -50,6 +50,7 @@ problem-mirror_duplicate = describes the same repository as { $other }, which wa
 problem-mirror_ambiguous = names the same repository as { $other }, and nothing shows which file is the original; remove the copy
 error-not_found-mirror = no published entry is mirrored from { $source }
 hint-not_found-mirror = each mirrored draft names its source in the field mirror
+problem-mirror_erased = was erased or blocked as { $slug }; to mirror it again, delete its line in { $list } in the folder of drafts
 problem-mirror_other_source = already mirrored from { $source } as { $slug }
 error-missing_input-mirror_source = a folder or an archive is mirrored, and each entry has to say where it came from
 hint-missing_input-mirror_source =

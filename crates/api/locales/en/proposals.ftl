@@ -55,8 +55,6 @@ form-then-text =
     The office that looks after kreisnetz here reads it and gets back to you.
     Others see it only once the county has signed it.
 form-user = Signed in as { $value }. Your name is stored with the proposal in case of questions, but not published.
-form-adoption-title = { $title } in { $adopter }
-form-adoption-summary = Adoption of { $title } from { $provider } by { $adopter }.
 form-request-summary = We are looking for support with "{ $title }".
 
 form-mistakes =

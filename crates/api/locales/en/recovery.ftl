@@ -14,9 +14,9 @@ sheet-facts =
 sheet-screen =
     This is your recovery key. Copy this page by hand and put it in the safe.
     It is stored nowhere and cannot be shown again. If the machine is lost or
-    broken into, you need it and the network file for: kreisnetz recover
+    broken into, you need it and the charter for: kreisnetz recover
 
-    For a printed sheet that includes the network file, press Ctrl-C and run
+    For a printed sheet that includes the charter, press Ctrl-C and run
     kreisnetz init --sheet FILE.html
 sheet-purpose =
     This is your recovery key. Whoever has it can publish in your name. Print this
@@ -32,14 +32,14 @@ sheet-use =
     install kreisnetz on a clean machine and run "kreisnetz recover". Type in the
     key; case does not matter. Check the name, the check digits and the list of
     entries, confirm, and start the node. Help: kreisnetz help recovery
-sheet-no-founders =
-    The data below is public. "kreisnetz recover --sheet FILE" reads it. It names
-    no founders yet: keep the final network file with this sheet, or get
-    network.toml from any member, and name that file with --network FILE.
+sheet-no-charter =
+    The data below is public. "kreisnetz recover --sheet FILE" reads it. You also
+    need the charter of your network: a backup has it, or get charter.cbor from
+    any member and name it with --network FILE.
 sheet-data =
     The data below is public. "kreisnetz recover --sheet FILE" reads it. If you
-    have only the paper, get network.toml from any member or type in the second
-    block, and name that file with --network FILE.
+    have only the paper and no backup, get charter.cbor from any member and name
+    it with --network FILE.
 
 recover-key =
     { $number ->
@@ -47,7 +47,7 @@ recover-key =
        *[other] Recovery key of another sheet (8 groups):
     }
 recover-title = Recovery of { $name }
-recover-network = Network file
+recover-network = Charter
 recover-digits = check digits { $digits }
 recover-source = Catalog
 recover-source-home = from this machine, signed { $day }
@@ -76,19 +76,19 @@ recover-peer-id = Peer id
 recover-next = Next: { $command } · put the sheet back in the safe
 
 warning-recover_offline = no other node answered, so the network may have a newer catalog than this one
-warning-recover_no_founders = the network file names no founders; get the current one from a member and run: kreisnetz network take FILE
+warning-recover_no_charter = no charter with trustees was found; get charter.cbor from a member and run: kreisnetz charter take FILE
 warning-recover_unsigned = the backup is not signed, so only its catalog was used; for its settings and drafts: kreisnetz help backup
 warning-recover_store = the store was damaged and has been replaced; the old one is { $where }
 warning-recover_drafts = the recovery is complete, but the drafts were not updated or their files not copied: { $where }
 warning-recover_new_drafts = missing drafts were made from the published entries, in { $where }; only a backup has unpublished changes
 warning-recover_draft_files = these drafts lack their files, which stay published: { $where }. Before you change one, put its files into the folder SLUG/ beside it; kreisnetz show REF --file PATH -o FILE fetches them
 warning-recover_no_draft = this version cannot make drafts of these entries, which stay published: { $where }
-warning-recover_founder = the network file names the old peer id of this founder. Members learn the new one by themselves. For new members, end this founder's addresses in the file with /p2p/{ $where }
+warning-recover_trustee = the charter names the old peer id of this trustee. Members learn the new one by themselves. For new members, propose addresses that end in /p2p/{ $where } with: kreisnetz charter propose --address
 
 error-usage-sheet_in_home = { $file } is inside the home, where the sheet would be lost or stolen with the machine
 hint-usage-sheet_in_home = name a file elsewhere, such as on a USB stick
 hint-missing_input-sheet = name the file of the recovery sheet with --sheet FILE, or run the command in a terminal
-hint-missing_input-network_file = get network.toml from any member and give --network FILE, or give the file of the sheet with --sheet FILE
+hint-missing_input-charter = get charter.cbor from any member and give --network FILE, or give the file of the sheet with --sheet FILE
 error-import_invalid-group = group { $group } of the recovery key is mistyped
 error-import_invalid-groups = the recovery key has 8 groups, not { $groups }
 hint-import_invalid-mistyped = compare it with the sheet; each group has five characters
@@ -107,10 +107,10 @@ error-key_missing-undelegated = the signing key { $key } does not match { $path 
 error-timeout-unreachable = no other node answered ({ $asked } tried), so your newest catalog is unknown; nothing was changed
 hint-timeout-unreachable =
     behind a proxy, put this before the command: KREISNETZ_PROXY__URL=http://proxy.intern:3128
-    check the connection with kreisnetz doctor --pre NETWORK-FILE, or give a newer one with --network FILE
+    check the connection with kreisnetz doctor --pre charter.cbor, or give a newer one with --network FILE
     take the catalog from a backup or bundle: --from FILE
 hint-timeout-held_catalog =
-    check the connection with kreisnetz doctor, or give a newer network file with --network FILE
+    check the connection with kreisnetz doctor, or give a newer charter with --network FILE
     continue with the catalog on this machine, which may be old: --offline
 error-timeout-private = no other node answered, and private addresses such as { $address } are dialled only if network.private_ranges allows them; nothing was changed
 hint-timeout-private =
@@ -118,7 +118,7 @@ hint-timeout-private =
     after the recovery, make it permanent: kreisnetz config set network.private_ranges '["10.0.0.0/8"]'
 error-not_found-no_addresses = there is no catalog here, and no address of another node is known
 hint-not_found-no_addresses =
-    give the network file that names the founders: --network FILE
+    give the charter of your network: --network FILE
     take the catalog from a backup or bundle: --from FILE
     start with an empty catalog: --offline
 error-not_found-own_catalog = neither this machine nor the nodes that answered have your catalog
@@ -126,7 +126,9 @@ hint-not_found-own_catalog =
     try again later, or take it from a backup or bundle: --from FILE
     start with an empty catalog: --offline
 error-not_found-key_identity = no member with this recovery key was found
-hint-not_found-key_identity = give the file of the sheet with --sheet FILE, a backup with --from FILE, or a newer network file with --network FILE
+hint-not_found-key_identity = give the file of the sheet with --sheet FILE, a backup with --from FILE, or a newer charter with --network FILE
+error-import_invalid-absent_entries = the catalog lists entries whose content is missing and that the charter does not block ({ $missing }): { $slugs }
+hint-import_invalid-absent_entries = take another backup or bundle with --from, or a newer charter with --network; to give an entry up, name it with --drop
 error-not_found-not_in_file = { $file } has no catalog of { $name }
 hint-not_found-not_in_file = take a backup of your own, or ask a member for a bundle: kreisnetz export bundle -o FILE
 error-not_found-pattern = no entry matches "{ $pattern }"
@@ -144,8 +146,9 @@ help-command-recover =
       --from FILE          publish the catalog of this backup or bundle
       --drop SLUG          leave this entry out; 'spam-*' matches a beginning
       --keep SLUG          take this change from a newer catalog; '*' takes all
-      --network FILE       the network file, if the sheet's is missing or old
+      --network FILE       the charter, if the sheet's is missing or old
       --offline            ask no other node
+      --retire             after a merger: sign a last time, and keep no key
 
 help-topic-recovery =
     Recovery
@@ -170,4 +173,5 @@ help-topic-recovery =
     does a home restored from it. Read the list that recover shows.
 
     The sheet is lost or stolen: create a new identity with kreisnetz init in an
-    empty home, and ask your vouchers to vouch for it instead of the old one.
+    empty home. Take over your entries with kreisnetz publish --from COUNTY, and
+    ask your vouchers to vouch for the new identity instead of the old one.

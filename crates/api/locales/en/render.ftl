@@ -13,10 +13,12 @@ admission-self = own
 admission-founding = founding
 admission-admitted = admitted
 admission-pending = pending
-admission-conflict = conflict
+admission-disputed = AGS disputed
 admission-blocked = blocked
 freshness-current = current
-freshness-stale = outdated
+freshness-unchanged = unchanged since { $day }
+freshness-silent = publisher silent since { $day }
+freshness-expired = expired
 freshness-withdrawn = withdrawn
 
 column-entry = Entry
@@ -77,7 +79,7 @@ search-found-words =
         [one] 1 catalog
        *[other] { $catalogs } catalogs
     }, { $ms } ms (searched: { $words })
-search-hidden = { $found }. { $count } outdated hidden: --all
+search-hidden = { $found }. { $count } expired hidden: --all
 search-not-found = In no entry: { $words }
 search-substitute =
     { $relation ->
@@ -100,9 +102,9 @@ search-same-source =
 search-next-same = Side by side: kreisnetz compare { $refs }
 search-narrow = To narrow, hits in brackets:
 search-more = { $shown } of { $total } are listed; to go on: --offset { $offset }
-search-hidden-only = { $count } outdated hidden: --all
+search-hidden-only = { $count } expired hidden: --all
 search-next = Next: kreisnetz show { $ref }
-search-next-none = Next: leave out a filter, or add --all for outdated entries
+search-next-none = Next: leave out a filter, or add --all for expired entries
 search-next-word = This finds something: kreisnetz search { $word }
 search-next-request =
     A support request asks all counties:
@@ -111,19 +113,20 @@ search-why = Note
 
 show-command = kreisnetz show { $ref }
 show-files = Files
+show-files-not-listed = The list of files is not available here. A running node fetches it once it reaches a node that has a copy.
+show-no-files = This entry has no files.
 show-files-known =
     { $count ->
         [one] 1 file
        *[other] { $count } files
     }, { $size }
-show-files-held =
+show-copies =
     { $count ->
-        [one] 1 file
-       *[other] { $count } files
-    }, { $size }, held by { $holders ->
-        [one] 1 node
-       *[other] { $holders } nodes
-    }
+        [0] no confirmed copy
+        [one] 1 confirmed copy
+       *[other] { $count } confirmed copies
+    } ({ $day })
+show-copies-unknown = copies not checked yet
 show-link = Link
 show-signed = Signed
 show-signature = { $name }, seq { $seq }, { $day }
@@ -132,7 +135,10 @@ show-signature-witnessed =
         [one] 1 other county
        *[other] { $witnesses } other counties
     }
-show-stale = outdated: its publisher has not renewed it, or its time is over
+show-expired = expired: its deadline or last day has passed
+show-silent = publisher silent since { $day }: no sign of life has arrived since. The entry may be out of date.
+publisher-silent = Silent since
+warning-out_of_touch = this node has nothing newer than { $where } from any other member. It may have been offline itself, so publishers shown as silent may be active; see kreisnetz status
 show-withdrawn = withdrawn by its publisher
 show-altered = invisible characters were removed from its texts; --json has them
 
@@ -224,7 +230,7 @@ status-replica-never =
     }, not reconciled yet
 status-members = Members
 status-members-count = { $admitted } admitted, { $pending } pending
-status-members-trouble = { $admitted } admitted, { $pending } pending, { $conflict } in conflict
+status-members-trouble = { $admitted } admitted, { $pending } pending, { $disputed } disputed
 status-foreign = Heads signed elsewhere
 foreign-title = epoch { $epoch }, seq { $seq }, dated { $issued }, seen on { $seen }
 foreign-unmerged = its catalog has not been merged; what it changes is unknown
@@ -294,6 +300,12 @@ adopt-files =
        *[other] { $count } files
     }, { $size } verified; this node now holds them for others
 adopt-signed = Adoption signed, catalog seq { $seq }; all of it is public, also costs, effort and note
+warning-erasure_limits = once withdrawn, no node that learns of it shows the entry, and every running node deletes it after 30 days. A node that is switched off or has no connection keeps it; its 30 days start when it learns of the withdrawal. This does not reach backups, proof files, exports, or folders that people saved files to. The slug and the version number stay public.
+warning-draft_set_aside = the draft and its files are now in { $where } and will be deleted after 30 days. Copy out what you still need, and publish a cleaned version under a new slug if you can.
+warning-draft_not_set_aside = the entry is withdrawn, but its draft could not be moved; delete it and its files yourself: { $where }
+withdrawal-blocked = blocked
+adoption-title = { $title } in { $adopter }
+adoption-summary = Adoption of { $title } from { $provider } by { $adopter }.
 adopt-next = Next: kreisnetz adoptions
 file-written = { $path }, { $size }: verified and written to { $to }
 file-next = Next: kreisnetz adopt { $ref }
@@ -423,11 +435,7 @@ lint-counts =
     }
 
 init-keys = Keys made; check digits { $digits }
-init-network =
-    Network "{ $name }" { $id } with { $founding ->
-        [one] 1 founding county
-       *[other] { $founding } founding counties
-    }
+init-network = Network "{ $name }", check digits of its charter: { $digits }
 init-not-admitted = Not admitted yet. Search and adopt work; other counties find your catalog once you are admitted
 init-would = Would make keys and settings for { $publisher }:
 init-home = Home
@@ -442,7 +450,8 @@ origin-default = built in
 
 warning-drafts_not_noted = which drafts are published could not be noted ({ $where }); the next `publish` may undo what `adopt` and `withdraw` change
 warning-unknown_kind = { $where }: a kind that this version does not know
-warning-newer_version = { $where }: written for a newer version of the format
+warning-newer_version = { $where }: needs a newer version of kreisnetz, and is left out of searches
+warning-field_hidden = { $where }: this field is invalid and is not shown
 warning-entry_broken = { $where }: breaks a rule of its kind
 warning-entry_broken-why = { $ref } breaks a rule of its kind, { $field }: { $why }
 
@@ -495,12 +504,13 @@ inbox-count =
     }
 inbox-next = Next: { $command }
 inbox-read = Read: kreisnetz inbox read { $id }
+inbox-confirm-how = Is { $ref } still in operation here? Confirm that once a year: kreisnetz adopt { $ref }
 inbox-what-recall = RECALLED
 inbox-what-files_unconfirmed = files unconfirmed
 inbox-files-unconfirmed = the publisher's key may have been stolen: ask there
 inbox-what-refused = not searched
 inbox-what-withdrawn = withdrawn
-inbox-what-confirm_due = confirm
+inbox-what-confirm_due = confirmation due
 inbox-what-new_version = new version
 inbox-what-support = support
 inbox-what-adoption = adoption
@@ -516,6 +526,7 @@ event-watch-adoption = adoption
 event-watch-evaluation = evaluation
 warning-events_lost = more happened than this node's log still has; watching begins again
 warning-false_checksum = the list of files has a false checksum; the files are refused
+warning-files_not_listed = the list of files could not be fetched: { $where }
 warning-inbox_full = only the { $where } most urgent messages are included
 warning-recalled = { $where } was RECALLED by its publisher: do not go on using it before you have asked
 warning-files_unconfirmed = the files that you adopted with { $where } are unconfirmed: the publisher has replaced its signing key and has not published them again. The old key may have been stolen. Ask there whether they were its own

@@ -47,10 +47,10 @@ web-all-entries = All entries
 
 web-search-label = What are you looking for?
 web-search-unknown = No entry mentions { $value }. These are the hits for the other words.
-web-search-stale =
+web-search-expired =
     Also show { $value ->
-        [one] one outdated entry
-       *[other] { $value } outdated entries
+        [one] one expired entry
+       *[other] { $value } expired entries
     }
 web-search-place = You are looking for a place:
 web-search-profile = Profile of { $value }
@@ -78,6 +78,7 @@ web-kinds-adoption = Adoptions
 web-kinds-support-offer = Support offers
 web-kinds-support-request = Support requests
 web-kinds-programme = Funding programmes
+web-kinds-other = Other
 web-sorted = First:
 web-order-relevance = best match
 web-order-adopters = most used
@@ -237,7 +238,6 @@ web-file-counties = counties
 web-inhabitants = Inhabitants
 web-density = per km²
 web-entries = Entries
-web-since = since { $value }
 web-county-ratio = compared with us, { $value }
 web-county-adopted = { $value ->
         [one] solution
@@ -290,8 +290,6 @@ web-news-label-withdrawn = Withdrawn
 web-news-text-withdrawn = { $name } no longer offers something that we adopted.
 web-news-label-confirm_due = Confirmation due
 web-news-text-confirm_due = Do we still run it? That has to be confirmed once a year.
-web-news-label-vouch_ending = Vouch ending
-web-news-text-vouch_ending = Our county's vouch for another member is running out.
 web-news-label-new_version = New version
 web-news-text-new_version = { $name } has revised something that we adopted.
 web-news-label-support = A match for us
@@ -329,6 +327,8 @@ web-status-version = Version of the program
 web-error-meant = You may be looking for
 web-error-title-missing = There is no such page
 web-error-text-missing = The address may be incomplete or out of date. Try a search.
+web-error-title-blocked = This entry was blocked
+web-error-text-blocked = The search may find a replacement.
 web-error-title-withdrawn = This entry was withdrawn
 web-error-text-withdrawn = A search may find a replacement.
 web-error-title-failed = The page cannot be shown at the moment

@@ -18,10 +18,6 @@ pub struct VouchData {
     pub given: Option<VouchGiven>,
     /// The live own vouches as they are afterwards, by the slugs of their entries.
     pub items: Vec<VouchNote>,
-    /// Vouches that count in a year.
-    pub budget: u64,
-    /// How many more would count today.
-    pub budget_left: u64,
 }
 
 /// A vouch that was just given, or the plan of it.
@@ -38,10 +34,10 @@ pub struct VouchGiven {
     pub reference: String,
     /// How the digits were compared: `meeting`, `phone`, `letter`.
     pub methods: Vec<String>,
-    /// The day it is given.
-    pub issued: Day,
-    /// The last day on which it counts.
-    pub expires: Day,
+    /// Id of another identity of the same AGS, whose vouch this one ends.
+    pub replaces: Option<String>,
+    /// Members that lapse as a result.
+    pub lapsing: Vec<Publisher>,
     /// Epoch of the head that says it.
     pub epoch: u64,
     /// Number of the own head before.
@@ -64,11 +60,7 @@ pub struct VouchNote {
     pub publisher: Option<Publisher>,
     /// The digits of the id.
     pub check_digits: String,
-    /// The day it was given.
-    pub issued: Day,
-    /// The last day on which it counts.
-    pub expires: Day,
-    /// Whether it counts today, or the first rule that it does not keep.
+    /// Whether it counts, or why not.
     pub counts: VouchCounts,
 }
 
@@ -78,22 +70,16 @@ pub struct VouchNote {
 pub enum VouchCounts {
     /// It does, wherever its author is a member.
     Yes,
-    /// For its own author.
-    OfItself,
-    /// Given later than tomorrow.
-    NotYet,
-    /// Its last day has passed.
-    Expired,
-    /// Meant for longer than 24 months.
-    TooLong,
+    /// An earlier slug has a vouch for this AGS or partner.
+    Duplicate,
+    /// Earlier slugs have reached the limit.
+    OverLimit,
     /// The identity is not known here.
     Unknown,
     /// The identity is not what the vouch says it is.
     Mismatch,
-    /// A newer one for the same publisher stands.
-    Superseded,
-    /// More than a year has.
-    OverBudget,
+    /// The author is no county, or the vouch is for itself or for another county's municipality.
+    NotEligible,
 }
 
 /// Publishers that are not members, and what each lacks.
@@ -117,12 +103,10 @@ pub struct PendingNote {
     pub check_digits: String,
     /// The reason why it is not a member.
     pub standing: PendingStanding,
-    /// Since when it is a member no more; `null` where it never was one.
-    pub since: Option<Day>,
-    /// Who holds the official key that it claims, by id.
+    /// Id of a member that has the AGS that it claims.
     pub held_by: Option<String>,
     /// Members that vouch for it.
-    pub vouchers: Vec<VoucherNote>,
+    pub vouchers: Vec<Publisher>,
     /// The conditions of membership that are not met.
     pub lacks: Vec<LackNote>,
     /// The command that comes next here; `null` where others have to act.
@@ -135,27 +119,16 @@ pub struct PendingNote {
 pub enum PendingStanding {
     /// Known, or vouched for by too few.
     Pending,
-    /// It was a member.
+    /// A former member, whose catalog is still stored.
     Lapsed,
-    /// Its official key is another's.
-    Conflict,
+    /// A former member whose AGS now belongs to another member.
+    Replaced,
+    /// The charter blocks it.
+    BlockedByCharter,
     /// The local policy never takes it.
     Blocked,
     /// Somebody vouches for it; its identity is not known here.
     Unknown,
-}
-
-/// A member that vouches for a publisher.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-pub struct VoucherNote {
-    /// The publisher.
-    pub publisher: Publisher,
-    /// The day the vouch was given.
-    pub issued: Day,
-    /// Since when it counts: not before its author was a member.
-    pub counts_from: Day,
-    /// The last day on which it counts.
-    pub expires: Day,
 }
 
 /// A condition of membership that is not met.
@@ -179,8 +152,8 @@ pub enum LackWhat {
     Laender,
     /// The municipality's own county.
     OwnCounty,
-    /// Another county or municipality.
-    AnotherVoucher,
+    /// The network has its maximum number of members.
+    Capacity,
 }
 
 /// The local policy for a publisher, and the check digits to compare.
@@ -208,6 +181,9 @@ pub struct TrustData {
     /// What was, or would be, decided: `allow`, `block`, `confirm`, `ignore`, `later` or `forget`.
     #[serde(default)]
     pub decided: Option<String>,
+    /// Other publishers that the decision removes from the members on this node.
+    #[serde(default)]
+    pub lapsing: Vec<Publisher>,
     /// The file of the local policy.
     pub file: String,
     /// The command that reverses what was written.

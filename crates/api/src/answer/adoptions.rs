@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{Day, Foreign, Publisher};
+use crate::{Day, Foreign, InboxItem, Moment, Publisher};
 
 /// The entries that this county has adopted.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
@@ -30,7 +30,7 @@ pub struct AdoptionItem {
     pub version: Option<Foreign>,
     /// The version its publisher offers now.
     pub latest_version: Option<Foreign>,
-    /// Whether that is another one.
+    /// Whether the entry has changed since. Always false for a discontinued one.
     pub newer: bool,
     /// When the operation has to be confirmed again.
     pub confirm_by: Option<Day>,
@@ -44,8 +44,15 @@ pub struct AdoptionItem {
     pub total_bytes: u64,
     /// Whether its publisher has recovered, and has not named the adopted files since.
     pub files_unconfirmed: bool,
-    /// State of the entry at its publisher; `withdrawn` if it was taken back.
+    /// State of the entry at its publisher; `withdrawn` if it was taken back, `not_admitted` if the
+    /// publisher is no longer a member, `blocked` if the charter or the local policy blocks it.
     pub provider_state: Option<String>,
+    /// Date of the publisher's last head if that is older than 30 days, otherwise `null`.
+    #[serde(default)]
+    pub silent_since: Option<Moment>,
+    /// The messages about its support and its succession, read or not.
+    #[serde(default)]
+    pub notices: Vec<InboxItem>,
 }
 
 /// What an adoption costs, as stated in it.

@@ -3,13 +3,17 @@
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{Foreign, Moment, Publisher};
+use crate::{Foreign, InboxItem, Moment, Publisher};
 
 /// Changes of entries, in the order in which this node stored them.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct EventsData {
     /// The changes, the oldest first.
     pub items: Vec<EventItem>,
+    /// The unread notices about adopted entries. Time alone can cause them, so they are not in the
+    /// log of changes, and every response repeats them.
+    #[serde(default)]
+    pub notices: Vec<EventItem>,
     /// Number of the last change that was looked at: where to go on from.
     pub next: u64,
 }
@@ -40,6 +44,9 @@ pub struct EventItem {
     pub state: Option<String>,
     /// Why it was withdrawn.
     pub reason: Option<String>,
+    /// The message of a `notice`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub notice: Option<InboxItem>,
 }
 
 /// The kinds of changes.
@@ -56,6 +63,8 @@ pub enum EventKind {
     Adoption,
     /// An evaluation was published or changed.
     Evaluation,
+    /// An adopted entry is losing its support, or has a new publisher.
+    Notice,
 }
 
 impl EventKind {
@@ -68,6 +77,7 @@ impl EventKind {
             Self::EntryWithdrawn => "entry_withdrawn",
             Self::Adoption => "adoption",
             Self::Evaluation => "evaluation",
+            Self::Notice => "notice",
         }
     }
 }

@@ -30,7 +30,7 @@ pub struct InboxItem {
     pub about: Option<String>,
     /// Whose entry it is.
     pub publisher: Option<Publisher>,
-    /// Time of the event.
+    /// Time of the event. A block has no date, so it is the start of the current day.
     pub at: Moment,
     /// Title of the entry.
     pub title: Option<Foreign>,
@@ -40,9 +40,13 @@ pub struct InboxItem {
     pub version_after: Option<Foreign>,
     /// Stage of an adoption.
     pub stage: Option<String>,
-    /// Why: the reason of a withdrawal, the rule that an own entry breaks, or the last day of a
-    /// vouch.
+    /// The reason of a withdrawal, the rule that an own entry breaks, the last day of maintenance,
+    /// the day of a silent publisher's last head, the reference of the entry that is continued, or
+    /// the source of a block: `charter` or `policy`.
     pub reason: Option<String>,
+    /// Mailboxes of the other counties that use an entry which is losing its support.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub other_users: Vec<Foreign>,
     /// The rules that an own entry breaks.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub problems: Vec<Problem>,
@@ -58,6 +62,8 @@ pub struct InboxItem {
 pub enum InboxKind {
     /// What this county uses was recalled.
     Recall,
+    /// The charter or the local policy blocks an adopted entry or its publisher.
+    Blocked,
     /// Files that were fetched or adopted here, and that their publisher has not named since it
     /// recovered.
     FilesUnconfirmed,
@@ -65,12 +71,26 @@ pub enum InboxKind {
     Refused,
     /// What this county uses was withdrawn for another reason.
     Withdrawn,
+    /// An adopted entry was discontinued.
+    Discontinued,
+    /// The publisher of an adopted entry is no member any more, and nobody has taken the entry over.
+    Unavailable,
+    /// The maintenance of an adopted entry has ended.
+    MaintenanceEnded,
+    /// The maintenance of an adopted entry ends within 180 days.
+    MaintenanceEnding,
+    /// The publisher of an adopted entry has signed nothing for 30 days.
+    PublisherSilent,
+    /// A successor county continues an adopted entry.
+    Continued,
+    /// The county that publishes an adopted entry has a new identity.
+    NewIdentity,
     /// An operation has to be confirmed, or counts as unconfirmed.
     ConfirmDue,
-    /// An own vouch is about to end.
-    VouchEnding,
     /// There is another version of what this county adopted.
     NewVersion,
+    /// An adopted entry was changed, and its version is the same.
+    Revised,
     /// Somebody offers what this county looks for, looks for what it offers, or took its offer.
     Support,
     /// Somebody adopted an own entry, or went on with it.
@@ -92,16 +112,30 @@ impl InboxKind {
         self <= Self::NewVersion
     }
 
+    /// Whether the message warns that nobody may support an adopted entry any more.
+    #[must_use]
+    pub fn is_loss_of_support(self) -> bool {
+        self == Self::Blocked || (Self::Discontinued..=Self::PublisherSilent).contains(&self)
+    }
+
     /// Returns the name that JSON has.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Recall => "recall",
+            Self::Blocked => "blocked",
             Self::FilesUnconfirmed => "files_unconfirmed",
             Self::Refused => "refused",
             Self::Withdrawn => "withdrawn",
+            Self::Discontinued => "discontinued",
+            Self::Unavailable => "unavailable",
+            Self::MaintenanceEnded => "maintenance_ended",
+            Self::MaintenanceEnding => "maintenance_ending",
+            Self::PublisherSilent => "publisher_silent",
+            Self::Continued => "continued",
+            Self::NewIdentity => "new_identity",
+            Self::Revised => "revised",
             Self::ConfirmDue => "confirm_due",
-            Self::VouchEnding => "vouch_ending",
             Self::NewVersion => "new_version",
             Self::Support => "support",
             Self::Adoption => "adoption",

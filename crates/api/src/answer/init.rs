@@ -31,12 +31,14 @@ pub struct InitData {
 /// The network that the new identity belongs to.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct InitNetwork {
-    /// Digest of the network file, 64 hex digits.
+    /// Id of the network, 64 hex digits.
     pub id: String,
     /// Name of the network.
     pub name: String,
-    /// Number of founding counties.
-    pub founding: u64,
+    /// Check digits of the charter.
+    pub check_digits: String,
+    /// Number of trustees; 0 until the network is founded.
+    pub trustees: u64,
 }
 
 /// A file that `init` wrote.
@@ -44,7 +46,7 @@ pub struct InitNetwork {
 pub struct InitFile {
     /// Path of the file.
     pub path: String,
-    /// Role of the file: `config`, `draft`, `signing`, `delegation`, `transport`, `network` or `identity`.
+    /// Role of the file: `config`, `draft`, `signing`, `delegation`, `transport`, `charter` or `identity`.
     pub role: String,
 }
 

@@ -36,8 +36,12 @@ pub enum OpenPoint {
     Discontinued,
     /// The entry is mirrored, so its maker did not sign it.
     Mirrored,
-    /// The entry is outdated.
-    Stale,
+    /// Its publisher has been silent since this day.
+    Silent(Day),
+    /// The last day that the entry states has passed.
+    Expired,
+    /// The entry has not changed since this day, more than a year ago.
+    Unchanged(Day),
     /// It is still being planned or developed.
     Unfinished,
     /// No other county runs it.

@@ -30,6 +30,9 @@ pub struct PublishData {
     pub shown: String,
     /// Faults found in the drafts.
     pub problems: Vec<Problem>,
+    /// Members that lapse because the changes end vouches.
+    #[serde(default)]
+    pub lapsing: Vec<Publisher>,
     /// Publishers whose nodes are known to hold the new head. If empty, it may exist only here.
     pub held_by: Vec<Publisher>,
     /// The command that takes it back.

@@ -3,13 +3,16 @@
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{Day, LackNote, Moment, PendingStanding, Publisher, VoucherNote};
+use crate::{LackNote, Moment, PendingStanding, Publisher};
 
 /// One publisher in full: its identity, heads and membership.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct PublisherData {
     /// The publisher.
     pub publisher: Publisher,
+    /// Date of its last head if that is older than 30 days, otherwise `null`.
+    #[serde(default)]
+    pub silent_since: Option<crate::Moment>,
     /// The digits that two people compare by telephone.
     pub check_digits: String,
     /// Why it belongs to the network, or that it does not.
@@ -27,26 +30,19 @@ pub struct PublisherData {
 pub struct AdmissionPath {
     /// The rule that admits it.
     pub rule: AdmissionRule,
-    /// Who vouched for it: those with whom the rule first held.
+    /// The members whose vouches for it count, one for each AGS.
     pub vouchers: Vec<Publisher>,
     /// Where it stands, where it does not belong to the network.
     pub standing: Option<PendingStanding>,
-    /// Since when it is a member by vouches, or is one no more.
-    pub since: Option<Day>,
-    /// The vouches that count for it.
-    pub given: Vec<VoucherNote>,
     /// The conditions of membership that are not met.
     pub lacks: Vec<LackNote>,
-    /// Chains of vouches to it, each from a founder or one the local policy takes, with nobody but
-    /// itself in common.
-    pub chains: Vec<Vec<Publisher>>,
 }
 
 /// The rules by which a publisher can be a member.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AdmissionRule {
-    /// The network file names it.
+    /// The charter names it as a trustee or former trustee.
     Founding,
     /// The local policy takes it.
     Allowed,

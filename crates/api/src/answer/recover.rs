@@ -10,13 +10,15 @@ use crate::{Foreign, Moment};
 pub struct RecoverData {
     /// Whether nothing was written.
     pub dry_run: bool,
+    /// Whether it is the county's last head, whose key is not kept.
+    pub retire: bool,
     /// The publisher's id, 64 hex digits.
     pub publisher: String,
-    /// The name in its inception.
+    /// The name of the publisher.
     pub name: Foreign,
     /// Its check digits, as on the sheet.
     pub check_digits: String,
-    /// Check digits of the network file that the node will use.
+    /// Check digits of the charter that the node will use.
     pub network_check_digits: String,
     /// The new epoch.
     pub epoch: u64,
@@ -32,6 +34,10 @@ pub struct RecoverData {
     pub entries: Vec<RecoveredEntry>,
     /// Slugs of the source that are left out.
     pub dropped: Vec<String>,
+    /// Publishers whose vouches in the newest catalog are not published again, by AGS or id.
+    pub ended_vouches: Vec<String>,
+    /// Members that lapse as a result; `null` if this machine lacks the catalogs to tell.
+    pub lapsing: Option<Vec<crate::Publisher>>,
     /// Changes in the newest known catalog that are not published.
     pub ignored: Vec<IgnoredChange>,
     /// Id of the new transport key; `null` in a preview.

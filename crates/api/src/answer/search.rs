@@ -30,8 +30,8 @@ pub struct SearchData {
     pub filters: BTreeMap<String, Value>,
     /// Hits in all, not only those listed.
     pub total: u64,
-    /// Outdated hits that were left out.
-    pub hidden_stale: u64,
+    /// Expired hits that were left out.
+    pub hidden_expired: u64,
     /// Catalogs that were searched.
     pub catalogs: u64,
     /// How long it took.

@@ -24,9 +24,8 @@ pub struct ShowData {
     /// The files of an asset.
     #[serde(rename = "files_list")]
     pub files: Vec<File>,
-    /// Number of other counties whose nodes hold the files, where known: for an own asset those that
-    /// said so, for others those that should by their catalogs.
-    pub holders: Option<u64>,
+    /// The confirmed copies of the files; `null` without an audit in the last 30 days.
+    pub copies: Option<crate::Copies>,
     /// The counties that use the entry.
     pub adopters_list: Vec<Adopter>,
     /// The counties that stopped using it.
@@ -121,6 +120,9 @@ pub struct Usage {
     pub used_by: Vec<Foreign>,
     /// Whom to ask at its publisher.
     pub contact: Option<ContactNote>,
+    /// Whether the last day of maintenance that the entry states has passed.
+    #[serde(default)]
+    pub maintenance_ended: bool,
 }
 
 /// A measure of a strategy.

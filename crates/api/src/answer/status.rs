@@ -59,10 +59,25 @@ pub enum NodeState {
 /// The network that a node belongs to.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Network {
-    /// Digest of the network file, 64 hex digits.
+    /// Id of the network, 64 hex digits.
     pub id: String,
     /// Name of the network.
     pub name: String,
+    /// The charter in force.
+    pub charter: CharterStatus,
+}
+
+/// The charter in force.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct CharterStatus {
+    /// Number of the version.
+    pub version: u64,
+    /// 8 groups of 4 digits, to compare by telephone.
+    pub check_digits: String,
+    /// Number of trustees; 0 until the network is founded.
+    pub trustees: u64,
+    /// Whether the network has five counties of three Länder, but not as many trustees.
+    pub needs_trustees: bool,
 }
 
 /// The numbers of other nodes.
@@ -121,15 +136,24 @@ pub struct Replica {
     pub lag_s: Option<u64>,
 }
 
-/// The numbers of publishers by membership.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+/// The numbers of publishers by membership, and what the own membership rests on.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Members {
-    /// Founding and admitted ones, with the own.
+    /// Members, counting those with one AGS once.
     pub admitted: u64,
-    /// Not vouched for enough.
+    /// Known publishers with too few vouches.
     pub pending: u64,
-    /// With a second claim on their county.
-    pub conflict: u64,
+    /// AGS that several members have.
+    pub disputed: u64,
+    /// Former members that lack vouches and whose AGS has no member. They may be silent, and
+    /// unable to ask for vouches themselves.
+    pub lapsed: Vec<Publisher>,
+    /// Members that vouch for the own publisher.
+    pub vouches: u64,
+    /// The advised number; `null` unless the own membership rests on a quorum of vouches.
+    pub vouches_advised: Option<u64>,
+    /// Members whose loss alone would end the own membership.
+    pub sole_supports: Vec<Publisher>,
 }
 
 /// The numbers of messages.

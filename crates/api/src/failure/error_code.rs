@@ -110,6 +110,8 @@ slugs! {
     PermissionDenied "permission_denied" 14 403;
     /// A signature is not its publisher's.
     SignatureInvalid "signature_invalid" 20 422;
+    /// Too few trustees have signed a charter.
+    SignaturesMissing "signatures_missing" 20 422;
     /// Bytes are not those that were signed.
     HashMismatch "hash_mismatch" 20 422;
     /// A proof file does not hold.
@@ -118,7 +120,7 @@ slugs! {
     EncodingInvalid "encoding_invalid" 20 422;
     /// The publisher is not admitted.
     NotAdmitted "not_admitted" 21 403;
-    /// The publisher is blocked by local policy.
+    /// The charter or the local policy blocks the publisher or the entry.
     Blocked "blocked" 21 403;
     /// The publisher has recovered, and has not named these files since.
     FilesUnconfirmed "files_unconfirmed" 21 403;

@@ -288,19 +288,13 @@ fn numbers_in_sentences_are_grouped() {
 fn one_is_told_in_the_singular() {
     let told = |key: &str, name: &str| {
         let mut args = Args::default();
-        ["day", "need", "budget"]
-            .iter()
-            .for_each(|name| args.set(name, "3"));
+        ["have", "need"].iter().for_each(|name| args.set(name, "3"));
         args.set(name, 1_u64);
         Language::German.text(key, &args)
     };
     assert_eq!(
-        told("lack-counties", "have"),
-        "1 von 3 Kreisen bürgt für ihn"
-    );
-    assert_eq!(
-        told("vouch-left", "left"),
-        "1 von 3 Bürgschaften im Jahr ist übrig."
+        told("lack-counties", "missing"),
+        "die Bürgschaft von 1 Kreis (vorhanden: 3, erforderlich: 3)"
     );
 }
 

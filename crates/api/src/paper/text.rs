@@ -137,22 +137,27 @@ fn names(data: &PaperData) -> Vec<String> {
         .collect()
 }
 
-/// Returns where a solution comes from; whoever mirrors it did not make it.
-fn origin(entry: &Entry) -> &Foreign {
-    entry
-        .mirror
-        .as_ref()
-        .map_or(&entry.publisher.name, |mirror| &mirror.source)
+/// Returns where a solution comes from. Whoever mirrors it did not make it, and the source is only
+/// that publisher's claim.
+fn origin(language: Language, entry: &Entry) -> Foreign {
+    let name = &entry.publisher.name;
+    entry.mirror.as_ref().map_or_else(
+        || name.clone(),
+        |mirror| {
+            let args = args!["source" => &mirror.source, "name" => name];
+            language.text("paper-origin-mirror", &args).into()
+        },
+    )
 }
 
 /// Returns who states the upper end of the costs in five years, and their figures. The highest
 /// one-off and yearly costs of different counties would add up to more than the table says.
-fn dearest(shown: &ShowData) -> Option<(&Foreign, &Costs)> {
+fn dearest(language: Language, shown: &ShowData) -> Option<(Foreign, &Costs)> {
     let highest = shown.costs.five_years?.max_cents;
     shown
         .all_adopters()
-        .map(|adopter| (&adopter.publisher.name, &adopter.experience.costs))
-        .chain([(origin(&shown.entry), &shown.costs.publisher)])
+        .map(|adopter| (adopter.publisher.name.clone(), &adopter.experience.costs))
+        .chain([(origin(language, &shown.entry), &shown.costs.publisher)])
         .filter(|(_, costs)| costs.five_years.is_some_and(|sum| sum.cents == highest))
         .min_by_key(|(_, costs)| costs.five_years.map(|sum| sum.at_least))
 }
@@ -161,12 +166,12 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
     let (title, name, budget) = if let [(_, shown)] = solutions {
         let name = language.text(
             "paper-name",
-            &args!["title" => &shown.entry.title, "publisher" => origin(&shown.entry)],
+            &args!["title" => &shown.entry.title, "publisher" => &origin(language, &shown.entry)],
         );
         (
             language.text("paper-title-one", &args!["name" => &name]),
             name,
-            dearest(shown),
+            dearest(language, shown),
         )
     } else {
         let names: Vec<&str> = solutions.iter().map(|(name, _)| *name).collect();
@@ -181,7 +186,9 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
         Some(amount) if !amount.at_least => labels::euros(language, amount.cents),
         _ => language.say("paper-amount"),
     };
-    let (once, year) = budget.map_or((None, None), |(_, costs)| (costs.once, costs.year));
+    let (once, year) = budget
+        .as_ref()
+        .map_or((None, None), |(_, costs)| (costs.once, costs.year));
     let mut blocks = vec![Block::Paragraph(language.text(
         "paper-decision-text",
         &args!["name" => name, "once" => figure(once), "year" => figure(year)],
@@ -191,7 +198,7 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
     {
         blocks.push(Block::Note(language.text(
             "paper-budget",
-            &args!["name" => source, "sum" => costs::money(language, sum)],
+            &args!["name" => &source, "sum" => costs::money(language, sum)],
         )));
     }
     if let [(_, shown)] = solutions {
@@ -261,7 +268,10 @@ fn row(language: Language, name: &str, shown: &ShowData) -> Vec<TableCell> {
         TableCell {
             text: name.to_owned(),
             note: joined(
-                [Some(line(origin(entry))), entry.licence.as_ref().map(line)],
+                [
+                    Some(line(&origin(language, entry))),
+                    entry.licence.as_ref().map(line),
+                ],
                 ", ",
             ),
         },
@@ -327,7 +337,13 @@ fn open_point(language: Language, point: OpenPoint) -> String {
         OpenPoint::Recalled => "open-recalled",
         OpenPoint::Discontinued => "open-discontinued",
         OpenPoint::Mirrored => "open-mirrored",
-        OpenPoint::Stale => "open-stale",
+        OpenPoint::Silent(since) => {
+            return language.text("open-silent", &args!["day" => day(language, since)]);
+        }
+        OpenPoint::Unchanged(since) => {
+            return language.text("open-unchanged", &args!["day" => day(language, since)]);
+        }
+        OpenPoint::Expired => "open-expired",
         OpenPoint::Unfinished => "open-unfinished",
         OpenPoint::Unused => "open-unused",
         OpenPoint::CostsUnknown => "open-costs-unknown",

@@ -3,8 +3,8 @@
 use super::{Cell, Sheet};
 use crate::AdoptionsData;
 use crate::i18n::Language;
-use crate::wording::labels;
-use crate::wording::text::line;
+use crate::wording::text::{joined, line};
+use crate::wording::{labels, notices};
 
 /// Returns a row for each adoption.
 #[must_use]
@@ -35,14 +35,12 @@ pub fn sheet(data: &AdoptionsData, language: Language) -> Sheet {
             ("column-version", &|item| {
                 Cell::optional(item.version.as_ref().map(line))
             }),
-            (
-                "sheet-latest",
-                &|item| match item.provider_state.as_deref() {
-                    Some("recalled") => Cell::text(language.say("freshness-recalled")),
-                    Some("withdrawn") => Cell::text(language.say("freshness-withdrawn")),
-                    _ => Cell::optional(item.latest_version.as_ref().map(line)),
-                },
-            ),
+            ("sheet-latest", &|item| {
+                let latest = notices::provider_state(language, item)
+                    .or_else(|| item.latest_version.as_ref().map(line));
+                let parts = [latest, notices::silence(language, item)];
+                Cell::optional(Some(joined(parts, ", ")).filter(|text| !text.is_empty()))
+            }),
             ("column-confirm-by", &|item| {
                 item.confirm_by.map_or(Cell::Empty, Cell::Day)
             }),

@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::{Cell, Sheet, csv};
 use crate::i18n::Language;
 use crate::wording::{comparison, costs, labels};
-use crate::{Amount, CompareData, terminal};
+use crate::{Amount, CompareData, Freshness, terminal};
 
 /// Returns the comparison for people. Amounts are numbers, with their sureness in the row below.
 #[must_use]
@@ -18,7 +18,11 @@ pub fn sheet(data: &CompareData, language: Language) -> Sheet {
         .iter()
         .map(|item| terminal::line(&item.reference));
     let mut rows = Vec::new();
-    if data.items.iter().any(|item| item.recalled) {
+    if data
+        .items
+        .iter()
+        .any(|item| item.freshness != Freshness::Current)
+    {
         let cells = data
             .items
             .iter()

@@ -8,7 +8,7 @@ use crate::wording::text::{joined, line};
 use crate::wording::{costs, labels};
 
 /// Columns of CSV, by the names of JSON.
-const COLUMNS: [&str; 29] = [
+const COLUMNS: [&str; 30] = [
     "ref",
     "kind",
     "title",
@@ -38,6 +38,7 @@ const COLUMNS: [&str; 29] = [
     "our_year_cents_max",
     "used_by",
     "contact",
+    "silent_since",
 ];
 
 /// Returns hits as CSV (RFC 4180) in the words of JSON, several values of a cell apart by
@@ -84,6 +85,7 @@ pub fn csv(hits: &[SearchHit]) -> String {
                 .unwrap_or_default(),
             joined(hit.usage.used_by.iter().map(line), "; "),
             foreign(hit.usage.contact.as_ref().map(|contact| &contact.email)).to_owned(),
+            (entry.silent_since.map(|since| since.to_string())).unwrap_or_default(),
         ]);
         text.push_str(&csv::line(cells, ","));
     }

@@ -49,18 +49,60 @@ pub fn origin(language: Language, data: &ShowData) -> String {
 /// Returns what a reader must know before relying on the entry.
 #[must_use]
 pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
-    let freshness = match data.entry.freshness {
-        Freshness::Current => None,
-        Freshness::Stale => Some("show-stale"),
-        Freshness::Withdrawn if data.entry.recalled => Some("show-recalled"),
-        Freshness::Withdrawn => Some("show-withdrawn"),
-    };
-    let altered = is_altered(data).then_some("show-altered");
-    freshness
+    let withdrawn = (data.entry.freshness == Freshness::Withdrawn).then(|| {
+        language.say(if data.entry.recalled {
+            "show-recalled"
+        } else {
+            "show-withdrawn"
+        })
+    });
+    let altered = is_altered(data).then(|| language.say("show-altered"));
+    withdrawn
         .into_iter()
+        .chain(age_warnings(language, &data.entry))
         .chain(altered)
-        .map(|key| language.say(key))
         .collect()
+}
+
+/// Returns the notes on an entry that is old or expired, or whose publisher is silent.
+#[must_use]
+pub fn age_warnings(language: Language, entry: &crate::Entry) -> Vec<String> {
+    let dated = |key, at| language.text(key, &args!["day" => day_of(language, at)]);
+    let age = match entry.freshness {
+        Freshness::Unchanged => Some(dated("freshness-unchanged", entry.updated)),
+        Freshness::Expired => Some(language.say("show-expired")),
+        Freshness::Current | Freshness::Silent | Freshness::Withdrawn => None,
+    };
+    let silence = entry.silent_since.map(|since| dated("show-silent", since));
+    silence.into_iter().chain(age).collect()
+}
+
+/// Returns "REFERENCE: note" for each compared entry that is old, expired or of a silent publisher.
+#[must_use]
+pub fn age_notes(language: Language, entries: &[crate::Entry]) -> Vec<String> {
+    let aged = entries
+        .iter()
+        .filter(|entry| !matches!(entry.freshness, Freshness::Current | Freshness::Withdrawn));
+    aged.map(|entry| {
+        let note = labels::freshness(language, entry);
+        format!("{}: {note}", terminal::line(&entry.reference))
+    })
+    .collect()
+}
+
+/// Returns "5 confirmed copies (3 Jan 2027)".
+#[must_use]
+pub fn copies(language: Language, data: &ShowData) -> String {
+    data.copies.map_or_else(
+        || language.say("show-copies-unknown"),
+        |copies| {
+            let day = day_of(language, copies.checked);
+            language.text(
+                "show-copies",
+                &args!["count" => copies.confirmed, "day" => day],
+            )
+        },
+    )
 }
 
 /// Returns the first answers. For a solution: who uses it, what it costs, whether it works. For other
@@ -251,7 +293,7 @@ pub fn everything(language: Language, data: &ShowData) -> Vec<Fact> {
     facts.extend(related::twins(language, data));
     facts.extend(compared_with_us(language, data));
     facts.extend(related::similar(language, data));
-    facts.extend(files(language, data).map(|text| fact("show-files", text)));
+    facts.extend(files(language, data));
     for link in &data.links {
         let label = link
             .label
@@ -354,19 +396,14 @@ fn results(language: Language, data: &ShowData, most: Option<usize>) -> Vec<Fact
     facts
 }
 
-fn files(language: Language, data: &ShowData) -> Option<String> {
+/// Returns the number and size of the files, and their confirmed copies.
+#[must_use]
+pub fn files(language: Language, data: &ShowData) -> Option<Fact> {
     let files = data.entry.files.filter(|files| files.count > 0)?;
-    let key = if data.holders.is_some() {
-        "show-files-held"
-    } else {
-        "show-files-known"
-    };
-    let args = args![
-        "count" => files.count,
-        "size" => size(language, files.bytes),
-        "holders" => data.holders.unwrap_or_default(),
-    ];
-    Some(language.text(key, &args))
+    let args = args!["count" => files.count, "size" => size(language, files.bytes)];
+    let files = language.text("show-files-known", &args);
+    let text = format!("{files}, {}", copies(language, data));
+    Some(Fact::new(language, "show-files", text))
 }
 
 fn signed(language: Language, data: &ShowData) -> String {

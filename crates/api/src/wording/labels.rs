@@ -49,7 +49,6 @@ pub fn admission(language: Language, admission: Admission) -> String {
         Admission::Founding => "admission-founding",
         Admission::Admitted => "admission-admitted",
         Admission::Pending => "admission-pending",
-        Admission::Conflict => "admission-conflict",
         Admission::Blocked => "admission-blocked",
     })
 }
@@ -62,20 +61,26 @@ pub const fn admission_value(admission: Admission) -> &'static str {
         Admission::Founding => "founding",
         Admission::Admitted => "admitted",
         Admission::Pending => "pending",
-        Admission::Conflict => "conflict",
         Admission::Blocked => "blocked",
     }
 }
 
-/// Returns the word for how old an entry's statement is.
+/// Returns how current an entry is, such as "publisher silent since 3 Jan 2027".
 #[must_use]
 pub fn freshness(language: Language, entry: &Entry) -> String {
-    language.say(match entry.freshness {
-        Freshness::Current => "freshness-current",
-        Freshness::Stale => "freshness-stale",
-        Freshness::Withdrawn if entry.recalled => "freshness-recalled",
-        Freshness::Withdrawn => "freshness-withdrawn",
-    })
+    let dated = |key, at| language.text(key, &args!["day" => day_of(language, at)]);
+    let state = match entry.freshness {
+        Freshness::Current => Some(language.say("freshness-current")),
+        Freshness::Unchanged => Some(dated("freshness-unchanged", entry.updated)),
+        Freshness::Silent => None,
+        Freshness::Expired => Some(language.say("freshness-expired")),
+        Freshness::Withdrawn if entry.recalled => Some(language.say("freshness-recalled")),
+        Freshness::Withdrawn => Some(language.say("freshness-withdrawn")),
+    };
+    let silence = entry
+        .silent_since
+        .map(|since| dated("freshness-silent", since));
+    joined([state, silence], ", ")
 }
 
 /// Returns name and official key.
@@ -91,6 +96,10 @@ pub fn publisher(publisher: &Publisher) -> String {
 /// Returns the word for why an entry was withdrawn; another reason stays as it is.
 #[must_use]
 pub fn withdrawal(language: Language, value: &str) -> String {
+    // A blocked entry appears as withdrawn for this reason.
+    if value == "blocked" {
+        return language.say("withdrawal-blocked");
+    }
     term(&WITHDRAW_REASON, language, value)
 }
 

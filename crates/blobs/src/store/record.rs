@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
+use kreisnetz_entries::Slug;
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
 use kreisnetz_identity::{Digest, PublisherId};
 use serde::{Deserialize, Serialize};
@@ -28,6 +29,8 @@ pub enum Reason {
     Pinned,
     /// It is being fetched; kept for seven days.
     Wanted,
+    /// Its entry was removed or replaced, and `recover` may bring it back.
+    Retired,
 }
 
 /// An asset whose files are kept.
@@ -41,6 +44,12 @@ pub struct Kept {
     pub bytes: u64,
     /// Whether the SHA-256 sums in the manifest are correct; `None` until that is known.
     pub valid: Option<bool>,
+    /// The entry of [`publisher`](Self::publisher) that names or last named the manifest.
+    pub slug: Option<Slug>,
+    /// Unix time since when it has [`Reason::Retired`].
+    pub retired: Option<u64>,
+    /// Whether its entry was withdrawn for erasure, even if the slug is in use again.
+    pub is_erased: bool,
 }
 
 /// Even an empty file takes a disk block and a line of the manifest.
@@ -60,8 +69,14 @@ impl Kept {
 pub(super) struct Record {
     pub(super) v: u64,
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) slug: Option<Slug>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) valid: Option<bool>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) erased: bool,
     pub(super) reasons: BTreeSet<Reason>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) retired: Option<u64>,
     pub(super) manifest: ByteBuf,
     pub(super) publisher: PublisherId,
 }
@@ -110,6 +125,9 @@ pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, Kept>, WriteErr
                 reasons: record.reasons,
                 bytes,
                 valid: record.valid,
+                slug: record.slug,
+                retired: record.retired,
+                is_erased: record.erased,
             },
         );
     }

@@ -104,9 +104,15 @@ impl BlobStore {
                 reasons: BTreeSet::new(),
                 bytes: super::record::charged_bytes(manifest),
                 valid: None,
+                slug: None,
+                retired: None,
+                is_erased: false,
             },
         };
         next.reasons.insert(reason);
+        // The period starts again, so that it cannot end between storing own files and signing.
+        next.retired = None;
+        next.reasons.remove(&Reason::Retired);
         if next.is_counted() && !kept.contains_key(&digest) {
             self.check_quotas(&kept, &next)?;
         }
@@ -251,6 +257,11 @@ impl BlobStore {
                     .map(|file| Blob::from(file).file_name()),
             );
         }
+        lock(&self.known).retain(|blob, _| roots.contains(&blob.file_name()));
+        // A crash can leave an unfinished record, with the names of files in it.
+        let records = kept.keys().map(Digest::to_string).collect();
+        let mut unfinished = Collected::default();
+        self.sweep(&self.folder.join("kept"), &records, &mut unfinished)?;
         for part in ["files", "partial"] {
             self.sweep(&self.folder.join(part), &roots, &mut collected)?;
         }
@@ -294,7 +305,11 @@ impl BlobStore {
     }
 
     fn check_quotas(&self, kept: &BTreeMap<Digest, Kept>, next: &Kept) -> Result<(), KeepError> {
-        let counted = || kept.values().filter(|kept| kept.is_counted());
+        // Retired assets have a quota of their own, so that they cannot keep out a new version.
+        let counted = || {
+            kept.values()
+                .filter(|kept| kept.is_counted() && kept.retired.is_none())
+        };
         let needed = counted()
             .filter(|kept| kept.publisher == next.publisher)
             .map(|kept| kept.bytes)
@@ -316,10 +331,18 @@ impl BlobStore {
         }
     }
 
-    fn write(&self, digest: &Digest, kept: &Kept, manifest: Vec<u8>) -> Result<(), WriteError> {
+    pub(super) fn write(
+        &self,
+        digest: &Digest,
+        kept: &Kept,
+        manifest: Vec<u8>,
+    ) -> Result<(), WriteError> {
         let record = Record {
             v: 1,
             valid: kept.valid,
+            slug: kept.slug.clone(),
+            erased: kept.is_erased,
+            retired: kept.retired,
             reasons: kept.reasons.clone(),
             manifest: ByteBuf::from(manifest),
             publisher: kept.publisher,
@@ -335,7 +358,7 @@ impl BlobStore {
         sync_folder(&self.folder.join("kept"))
     }
 
-    fn record(&self, digest: &Digest) -> std::path::PathBuf {
+    pub(super) fn record(&self, digest: &Digest) -> std::path::PathBuf {
         record::record(&self.folder, digest)
     }
 }

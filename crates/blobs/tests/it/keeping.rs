@@ -198,3 +198,22 @@ fn a_record_that_cannot_be_read_ends_the_start_rather_than_losing_files() {
     assert!(BlobStore::open(shelf.folder.path(), LIMITS).is_err());
     assert!(shelf.store.is_whole(&blob(&bytes)));
 }
+
+#[test]
+fn retired_assets_have_their_own_quota_and_the_oldest_stay() {
+    let shelf = Shelf::empty();
+    let versions = [1, 2].map(|seed| manifest(&[("a", &content(seed, 6_000_000))]));
+    for (version, has_room) in versions.iter().zip([true, false]) {
+        let digest = version.digest();
+        shelf
+            .store
+            .keep(UELZEN, version, Reason::Stewarded)
+            .unwrap();
+        assert_eq!(shelf.store.retire(&digest, 100).unwrap(), has_room);
+        shelf.store.release(&digest, Reason::Stewarded).unwrap();
+    }
+    let (store, first) = (shelf.reopened(), versions[0].digest());
+    assert!(store.store.retire(&first, 200).unwrap());
+    let kept = store.store.kept();
+    assert_eq!((kept.len(), kept[&first].retired), (1, Some(100)));
+}

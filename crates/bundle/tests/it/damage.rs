@@ -103,7 +103,7 @@ fn one_forged_catalog_among_eight_is_refused_and_the_other_seven_hold() {
     assert!(
         matches!(
             report.refused[0].refusal,
-            Refusal::Catalog(BadCatalog::Missing(_))
+            Refusal::Catalog(BadCatalog::Unlisted)
         ),
         "{:?}",
         report.refused
@@ -112,7 +112,7 @@ fn one_forged_catalog_among_eight_is_refused_and_the_other_seven_hold() {
 }
 
 #[test]
-fn an_entry_left_out_and_an_entry_too_many_are_refused() {
+fn absent_entry_is_not_counted_and_extra_entry_is_refused() {
     let honest = counties(2);
     let fewer =
         Bundle::verify(&forged(&honest, 1, |entries| drop(entries.pop()))[..], None).unwrap();
@@ -121,16 +121,15 @@ fn an_entry_left_out_and_an_entry_too_many_are_refused() {
         None,
     )
     .unwrap();
-    assert!(matches!(
-        fewer.refused[0].refusal,
-        Refusal::Catalog(BadCatalog::Missing(_))
-    ));
+    let complete = Bundle::verify(&forged(&honest, 1, |_| {})[..], None).unwrap();
+    assert!(fewer.holds());
+    assert_eq!(fewer.entries(), complete.entries() - 1);
     assert_eq!(
         more.refused[0].refusal,
         Refusal::Form,
         "more bytes than the head promises are not even collected"
     );
-    assert_eq!((fewer.catalogs.len(), more.catalogs.len()), (1, 1));
+    assert_eq!((fewer.catalogs.len(), more.catalogs.len()), (2, 1));
 }
 
 #[test]
@@ -168,7 +167,7 @@ fn find_tells_damage_from_absence() {
         let mut reader = Reader::open(bytes).unwrap();
         reader.find(&county.identity.publisher())
     };
-    let bytes = forged(&honest[..2], 0, |entries| drop(entries.pop()));
+    let bytes = forged(&honest[..2], 0, |entries| entries[0][0] ^= 1);
     let (identity, update) = find(&bytes, &honest[1]).unwrap().unwrap();
     assert_eq!(identity, *honest[1].identity);
     assert_eq!(update.leaves(), honest[1].leaves);

@@ -1,38 +1,53 @@
-//! The result of admission: the members of a network as one node sees them, with the reasons.
+//! The result of admission: the members of a network, with the reasons.
 
 use std::collections::BTreeMap;
 
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{Ags, PublisherId};
 
-use super::{QUORUM, Reason, Voucher};
-use crate::NetworkFile;
+use super::rule::Lack;
 
-/// How a publisher stands to the network.
+/// The status of a publisher.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Membership {
-    /// Named by the network file.
+    /// A starting point of the charter: a trustee or a former one.
     Founding,
-    /// Taken by the local policy.
+    /// A starting point of the local policy.
     Allowed,
     /// Vouched for by members.
     Admitted,
-    /// Not a member: reachable by its id, not searched, not relayed.
+    /// Not a member. Its catalog is neither searched nor relayed.
     Pending,
-    /// A former member: what it published is kept, not searched, not relayed.
-    Lapsed,
-    /// The rule holds for it, and its AGS belongs to another: readable by exact id, not searched,
-    /// not relayed.
-    Conflict,
-    /// Never taken here, by the local policy.
+    /// Blocked by the charter or the local policy.
     Blocked,
 }
 
 impl Membership {
-    /// Says whether the publisher is a member, whose vouches and adoptions count.
+    /// Whether the publisher is a member, whose vouches and adoptions count.
     #[must_use]
     pub const fn is_member(self) -> bool {
         matches!(self, Self::Founding | Self::Allowed | Self::Admitted)
     }
+}
+
+/// A [`Membership`] with its details.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub enum Reason {
+    /// A starting point of the charter.
+    Founding,
+    /// A starting point of the local policy.
+    Allowed,
+    /// Enough members vouch for it.
+    Vouched,
+    /// Not a member.
+    Pending {
+        /// The unmet requirements; never empty.
+        lacks: Vec<Lack>,
+    },
+    /// Never a member, even if it is a starting point.
+    Blocked {
+        /// Whether the charter blocks it, and not only the local policy.
+        by_charter: bool,
+    },
 }
 
 impl From<&Reason> for Membership {
@@ -40,126 +55,105 @@ impl From<&Reason> for Membership {
         match reason {
             Reason::Founding => Self::Founding,
             Reason::Allowed => Self::Allowed,
-            Reason::Vouched { .. } => Self::Admitted,
+            Reason::Vouched => Self::Admitted,
             Reason::Pending { .. } => Self::Pending,
-            Reason::Lapsed { .. } => Self::Lapsed,
-            Reason::Conflict { .. } => Self::Conflict,
-            Reason::Blocked => Self::Blocked,
+            Reason::Blocked { .. } => Self::Blocked,
         }
     }
 }
 
-/// Where every publisher stands that the network file, the policy, an identity or a vouch names.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub(super) struct Row {
+    pub(super) id: PublisherId,
+    pub(super) ags: Option<Ags>,
+    pub(super) reason: Reason,
+    pub(super) vouchers: Vec<PublisherId>,
+}
+
+impl Row {
+    fn is_member(&self) -> bool {
+        Membership::from(&self.reason).is_member()
+    }
+}
+
+/// The status of every publisher that the charter or the policy names, or whose inception is held.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Admission {
-    /// In the order of the ids.
-    rows: Vec<(PublisherId, Reason)>,
-    /// Those that claim the AGS of another, by the active one.
-    claims: BTreeMap<PublisherId, Vec<PublisherId>>,
-    /// Vouchers that the policy asks a county or partner for.
-    quorum: usize,
+    /// Sorted by id.
+    rows: Vec<Row>,
+    members_by_ags: BTreeMap<Ags, Vec<PublisherId>>,
 }
 
 impl Admission {
-    /// Returns the members that a network file alone gives: its founders.
-    #[must_use]
-    pub fn of(network: &NetworkFile) -> Self {
-        let mut rows: Vec<_> = network
-            .founders()
-            .iter()
-            .map(|founder| (founder.publisher, Reason::Founding))
-            .collect();
-        rows.sort_unstable_by_key(|(publisher, _)| *publisher);
-        Self {
-            rows,
-            claims: BTreeMap::new(),
-            quorum: QUORUM,
-        }
-    }
-
-    /// Takes the rows, in the order of their ids.
-    pub(super) fn from_rows(rows: Vec<(PublisherId, Reason)>, quorum: usize) -> Self {
-        let mut claims: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for (publisher, reason) in &rows {
-            if let Reason::Conflict { with } = reason {
-                claims.entry(*with).or_default().push(*publisher);
+    pub(super) fn from_rows(rows: Vec<Row>) -> Self {
+        let mut members_by_ags: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for row in rows.iter().filter(|row| row.is_member()) {
+            if let Some(ags) = row.ags {
+                members_by_ags.entry(ags).or_default().push(row.id);
             }
         }
         Self {
             rows,
-            claims,
-            quorum,
+            members_by_ags,
         }
     }
 
-    /// Returns how a publisher stands to the network.
+    /// Returns the status of a publisher; an unknown one is pending.
     #[must_use]
     pub fn membership(&self, publisher: &PublisherId) -> Membership {
         self.reason(publisher)
             .map_or(Membership::Pending, Membership::from)
     }
 
-    /// Returns why; nothing for a publisher that nothing names.
+    /// Returns the status with its details, or `None` for an unknown publisher.
     #[must_use]
     pub fn reason(&self, publisher: &PublisherId) -> Option<&Reason> {
-        let place = self.place(publisher)?;
-        Some(&self.rows[place].1)
+        self.row(publisher).map(|row| &row.reason)
     }
 
-    /// Returns the members in the order of their ids.
+    /// Returns the members, sorted by id.
     pub fn members(&self) -> impl Iterator<Item = PublisherId> + '_ {
-        self.rows
-            .iter()
-            .filter(|(_, reason)| Membership::from(reason).is_member())
-            .map(|(publisher, _)| *publisher)
+        (self.rows.iter().filter(|row| row.is_member())).map(|row| row.id)
     }
 
-    /// Returns everybody, members or not, with the reason, in the order of their ids.
+    /// Returns all known publishers, sorted by id.
     pub fn all(&self) -> impl Iterator<Item = (PublisherId, &Reason)> + '_ {
-        self.rows
-            .iter()
-            .map(|(publisher, reason)| (*publisher, reason))
+        self.rows.iter().map(|row| (row.id, &row.reason))
     }
 
-    /// Returns the vouchers with whom the rule first held for a member; nothing for a founder, or
-    /// whoever is none.
+    /// Returns the members whose vouches for a publisher count, one for each AGS.
     #[must_use]
-    pub fn path(&self, publisher: &PublisherId) -> &[Voucher] {
-        match self.reason(publisher) {
-            Some(Reason::Vouched { vouchers, .. }) => vouchers,
-            _ => &[],
-        }
+    pub fn vouchers(&self, publisher: &PublisherId) -> &[PublisherId] {
+        self.row(publisher).map_or(&[], |row| &row.vouchers)
     }
 
-    /// Returns those with whom a publisher is in conflict over an AGS: for the active one all that
-    /// claim it, for these the active one.
+    /// Returns the members with an AGS, sorted by id. If there are several, the AGS is disputed.
     #[must_use]
-    pub fn conflicts(&self, publisher: &PublisherId) -> Vec<PublisherId> {
-        match self.reason(publisher) {
-            Some(Reason::Conflict { with }) => vec![*with],
-            _ => self.claims.get(publisher).cloned().unwrap_or_default(),
-        }
+    pub fn with_ags(&self, ags: Ags) -> &[PublisherId] {
+        self.members_by_ags.get(&ags).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns the place of a publisher among all.
-    pub(super) fn place(&self, publisher: &PublisherId) -> Option<usize> {
-        self.rows
-            .binary_search_by_key(publisher, |(publisher, _)| *publisher)
-            .ok()
+    /// Returns the other members that have a member's AGS; none for a non-member.
+    #[must_use]
+    pub fn disputes(&self, publisher: &PublisherId) -> Vec<PublisherId> {
+        let member = self.row(publisher).filter(|row| row.is_member());
+        (member.and_then(|row| row.ags).into_iter())
+            .flat_map(|ags| self.with_ags(ags))
+            .filter(|other| *other != publisher)
+            .copied()
+            .collect()
     }
 
-    /// Returns id and reason at a place.
-    pub(super) fn at(&self, place: usize) -> &(PublisherId, Reason) {
-        &self.rows[place]
+    /// Returns the members that are not members in `after`, sorted by id.
+    #[must_use]
+    pub fn lapsed_in(&self, after: &Self) -> Vec<PublisherId> {
+        self.members()
+            .filter(|member| !after.membership(member).is_member())
+            .collect()
     }
 
-    /// Returns how many vouchers a county or partner needs here.
-    pub(super) const fn quorum(&self) -> usize {
-        self.quorum
-    }
-
-    /// Returns how many rows there are.
-    pub(super) const fn len(&self) -> usize {
-        self.rows.len()
+    fn row(&self, publisher: &PublisherId) -> Option<&Row> {
+        let index = self.rows.binary_search_by_key(publisher, |row| row.id);
+        index.ok().map(|index| &self.rows[index])
     }
 }

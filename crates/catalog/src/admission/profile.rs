@@ -2,8 +2,6 @@
 
 use kreisnetz_identity::{Ags, Class, Identity};
 
-use super::claim::Claim;
-
 /// Class and AGS that a publisher claims in its inception.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Profile {
@@ -24,17 +22,6 @@ impl Profile {
         Self::new(identity.class(), identity.ags())
     }
 
-    /// Returns what is believed of a founder whose inception is not known yet: what the network file
-    /// says, and by the length of the key.
-    pub(super) fn named(ags: Option<Ags>) -> Self {
-        let class = match ags {
-            None => Class::Partner,
-            Some(ags) if ags.is_municipality() => Class::Municipality,
-            Some(_) => Class::County,
-        };
-        Self::new(class, ags)
-    }
-
     /// Returns the class.
     #[must_use]
     pub const fn class(&self) -> Class {
@@ -47,8 +34,8 @@ impl Profile {
         self.ags
     }
 
-    /// Returns class and AGS in numbers.
-    pub(super) fn claim(&self) -> Claim {
-        Claim::new(self.class, self.ags)
+    /// Returns the AGS if this is a county, the only class that can vouch.
+    pub(super) fn county(&self) -> Option<Ags> {
+        self.ags.filter(|_| self.class == Class::County)
     }
 }

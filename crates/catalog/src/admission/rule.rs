@@ -1,83 +1,79 @@
-//! The number and kind of vouchers that a publisher needs.
+//! The vouches that a publisher needs, and the limits on those that an author gives.
 
-use kreisnetz_identity::Class;
+use std::collections::BTreeSet;
 
-use super::Lack;
-use super::claim::Claim;
+use kreisnetz_identity::{Ags, Class};
 
-/// Counties that vouch for a county or partner, at least.
+/// Number of counties that must vouch for a county or partner.
 pub const QUORUM: usize = 3;
-/// Länder that they come from, at least.
+/// Number of Länder that these counties must come from.
 pub const LAENDER_MIN: usize = 2;
-/// Vouchers of a municipality: its own county, and one other county or municipality.
-pub const MUNICIPALITY_VOUCHERS: usize = 2;
+/// Number of vouches with which a member hardly ever depends on a single other one.
+pub const VOUCHES_ADVISED: usize = 5;
+/// Maximum number of vouches of one author that count, besides those for its own municipalities.
+pub const VOUCHES_MAX: usize = 24;
+/// Maximum number of a county's vouches for its own municipalities that count.
+pub const MUNICIPALITY_VOUCHES_MAX: usize = 300;
+/// Maximum number of members, which is the maximum size of a frontier.
+pub const MEMBERS_MAX: usize = 16_384;
 
-/// The vouchers of one publisher, as far as the rule for its class asks.
-#[derive(Clone, Copy, Debug, Default)]
+/// A requirement for membership that a publisher does not meet.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Lack {
+    /// Too few counties vouch.
+    Counties {
+        /// Counties that vouch.
+        have: usize,
+        /// Counties required.
+        need: usize,
+    },
+    /// The vouching counties come from too few Länder.
+    Laender {
+        /// Länder of the counties that vouch.
+        have: usize,
+        /// Länder required.
+        need: usize,
+    },
+    /// A municipality lacks the vouch of its county.
+    OwnCounty,
+    /// The network has [`MEMBERS_MAX`] members that take precedence.
+    Capacity,
+}
+
+/// The counties that vouch for one publisher. Each AGS has one voice.
+#[derive(Clone, Debug, Default)]
 pub(super) struct Tally {
-    vouchers: usize,
-    /// One bit a Land, for counties.
-    laender: u32,
-    has_own_county: bool,
+    counties: BTreeSet<Ags>,
+    laender: usize,
 }
 
 impl Tally {
-    /// Counts a voucher; one whose class does not count for this publisher is not counted, and that
-    /// is told.
-    pub(super) fn count(&mut self, publisher: Claim, voucher: Claim) -> bool {
-        let counts = match publisher.class() {
-            Class::County | Class::Partner => voucher.class() == Class::County,
-            Class::Municipality => voucher.class() != Class::Partner,
+    /// Counts a county. Returns `false` if its AGS was counted before.
+    pub(super) fn add(&mut self, county: Ags) -> bool {
+        // The AGS of one Land are adjacent in the set.
+        let before = self.counties.range(..county).next_back();
+        let after = self.counties.range(county..).next();
+        let is_known = (before.into_iter().chain(after)).any(|it| it.land() == county.land());
+        self.laender += usize::from(!is_known);
+        self.counties.insert(county)
+    }
+
+    /// Returns the unmet requirements. For a municipality, only its own county may have been added.
+    pub(super) fn lacks(&self, class: Class, quorum: usize) -> impl Iterator<Item = Lack> + use<> {
+        let (counties, laender) = (self.counties.len(), self.laender);
+        let lacks = match class {
+            Class::Municipality => [(counties == 0).then_some(Lack::OwnCounty), None],
+            Class::County | Class::Partner => [
+                (counties < quorum).then_some(Lack::Counties {
+                    have: counties,
+                    need: quorum,
+                }),
+                (laender < LAENDER_MIN).then_some(Lack::Laender {
+                    have: laender,
+                    need: LAENDER_MIN,
+                }),
+            ],
         };
-        if counts {
-            self.vouchers += 1;
-            self.laender |= voucher.land();
-            self.has_own_county |= publisher.lies_in(voucher);
-        }
-        counts
-    }
-
-    /// Says whether the rule for this class holds.
-    pub(super) fn suffices(&self, class: Class, quorum: usize) -> bool {
-        match class {
-            Class::County | Class::Partner => {
-                self.vouchers >= quorum && self.laender() >= LAENDER_MIN
-            }
-            Class::Municipality => self.has_own_county && self.vouchers >= MUNICIPALITY_VOUCHERS,
-        }
-    }
-
-    /// Returns what is missing until the rule for this class holds.
-    pub(super) fn lacks(&self, class: Class, quorum: usize) -> Vec<Lack> {
-        let mut lacks = Vec::new();
-        match class {
-            Class::County | Class::Partner => {
-                if self.vouchers < quorum {
-                    lacks.push(Lack::Counties {
-                        have: self.vouchers,
-                        need: quorum,
-                    });
-                }
-                if self.laender() < LAENDER_MIN {
-                    lacks.push(Lack::Laender {
-                        have: self.laender(),
-                        need: LAENDER_MIN,
-                    });
-                }
-            }
-            Class::Municipality => {
-                if !self.has_own_county {
-                    lacks.push(Lack::OwnCounty);
-                }
-                if self.vouchers == usize::from(self.has_own_county) {
-                    lacks.push(Lack::AnotherVoucher);
-                }
-            }
-        }
-        lacks
-    }
-
-    const fn laender(&self) -> usize {
-        self.laender.count_ones() as usize
+        lacks.into_iter().flatten()
     }
 }

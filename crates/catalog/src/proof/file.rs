@@ -15,7 +15,6 @@ const VERSION: u64 = 1;
 /// `leaf`, `path` and `entry`; a withdrawn entry has `leaf` and `path` alone. Heads, inceptions, leaves
 /// and entries are byte strings, as they were signed or hashed.
 #[derive(Debug, Deserialize, Serialize)]
-#[serde(deny_unknown_fields)]
 pub(super) struct File {
     v: u64,
     pub(super) head: ByteBuf,
@@ -41,7 +40,6 @@ enum Kind {
 
 /// A witness, and the identity of the county that speaks.
 #[derive(Debug, Deserialize, Serialize)]
-#[serde(deny_unknown_fields)]
 pub(super) struct WitnessRecord {
     pub(super) witness: ByteBuf,
     pub(super) inception: ByteBuf,
@@ -115,11 +113,13 @@ impl File {
             return Err(ProofError::TooLarge);
         }
         let form = |error: kreisnetz_canonical::DecodeError| ProofError::Form(error.to_string());
-        let version: Version = kreisnetz_canonical::peek(bytes, PROOF_BYTES_MAX).map_err(form)?;
+        let version: Version =
+            kreisnetz_canonical::decode_extensible(bytes, PROOF_BYTES_MAX).map_err(form)?;
         if version.v != VERSION {
             return Err(ProofError::UnknownVersion(version.v));
         }
-        let file: Self = kreisnetz_canonical::decode(bytes, PROOF_BYTES_MAX).map_err(form)?;
+        let file: Self =
+            kreisnetz_canonical::decode_extensible(bytes, PROOF_BYTES_MAX).map_err(form)?;
         if file.witnesses.len() > PROOF_WITNESSES_MAX {
             return Err(ProofError::TooLarge);
         }
@@ -153,7 +153,7 @@ fn chosen(mut candidates: Vec<(Sight, VerifiedWitness, Identity)>) -> Vec<Witnes
 }
 
 const _: () = assert!(
-    PROOF_WITNESSES_MAX * (INCEPTION_BYTES_MAX + WITNESS_BYTES_MAX + 32) + 64 * 1024
+    PROOF_WITNESSES_MAX * (INCEPTION_BYTES_MAX + WITNESS_BYTES_MAX + 32) + 128 * 1024
         <= PROOF_BYTES_MAX,
     "all witnesses fit beside an entry"
 );

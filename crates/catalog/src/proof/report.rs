@@ -7,7 +7,7 @@ use kreisnetz_identity::{
 
 use super::ProofError;
 use super::file::{File, WitnessRecord};
-use crate::absence_proof::LEAF_BYTES_MAX;
+use crate::LEAF_BYTES_MAX;
 use crate::{Content, Head, Leaf, Position, Sight, Witness, verify_head};
 
 /// What holds, after every signature, path and digest of the file was checked.

@@ -1,14 +1,183 @@
-//! Who is admitted, told with counties of the official list: a test for each part of
-//! docs/protocol.md, "Members".
+//! The membership rule (docs/protocol.md, "Members"): examples, and a comparison with an oracle.
 
-mod budget;
-mod conflicts;
-mod explanation;
-mod live;
-mod municipalities;
-mod net;
 mod oracle;
-mod policy;
-mod properties;
-mod random;
-mod rule;
+
+use std::collections::BTreeMap;
+
+use kreisnetz_catalog::admission::{
+    Counting, Lack, MEMBERS_MAX, MUNICIPALITY_VOUCHES_MAX, Policy, Profile, Reason, Register,
+    VOUCHES_MAX,
+};
+use kreisnetz_catalog::{Membership, Terms};
+use kreisnetz_entries::Vouch;
+use kreisnetz_identity::{Ags, Class, PublisherId};
+
+use crate::support::id_of;
+
+const FOUNDERS: [&str; 3] = ["03360", "03354", "05558"];
+
+/// A publisher is named by its AGS, with a suffix such as `/new` for a second identity. Any other name
+/// is a partner's.
+fn profile(name: &str) -> Profile {
+    let ags: Option<Ags> = name.split('/').next().unwrap().parse().ok();
+    let class = match ags {
+        None => Class::Partner,
+        Some(ags) if ags.is_municipality() => Class::Municipality,
+        Some(_) => Class::County,
+    };
+    Profile::new(class, ags)
+}
+
+fn vouch_for(name: &str) -> Vouch {
+    Vouch::new(id_of(name), profile(name).class(), profile(name).ags())
+}
+
+fn sorted(names: &[&str]) -> Vec<PublisherId> {
+    let mut ids: Vec<_> = names.iter().map(|name| id_of(name)).collect();
+    ids.sort_unstable();
+    ids
+}
+
+struct Network {
+    register: Register,
+    vouches: BTreeMap<PublisherId, Vec<Vouch>>,
+}
+
+impl Network {
+    fn founded_by(founders: &[&str]) -> Self {
+        let mut register = Register::starting_from(sorted(founders));
+        for name in founders {
+            register.set_identity(id_of(name), profile(name));
+        }
+        let vouches = BTreeMap::new();
+        Self { register, vouches }
+    }
+
+    fn vouch(&mut self, authors: &[&str], name: &str) {
+        self.register.set_identity(id_of(name), profile(name));
+        for author in authors {
+            let given = self.vouches.entry(id_of(author)).or_default();
+            given.push(vouch_for(name));
+            self.register.set_vouches(id_of(author), given.clone());
+        }
+    }
+
+    fn lacks(&self, name: &str) -> Vec<Lack> {
+        match self.register.admit().reason(&id_of(name)).unwrap() {
+            Reason::Pending { lacks } => lacks.clone(),
+            _ => Vec::new(),
+        }
+    }
+}
+
+#[test]
+fn quorum_needs_three_counties_of_two_states() {
+    let mut net = Network::founded_by(&["03360", "03354", "03351", "05558"]);
+    for name in ["08336", "institute"] {
+        net.vouch(&["03360", "03354", "03351"], name);
+        assert_eq!(net.lacks(name), [Lack::Laender { have: 1, need: 2 }]);
+        net.vouch(&["05558"], name);
+        assert_eq!(net.lacks(name), []);
+    }
+    net.vouch(&["03360", "05558"], "09374");
+    assert_eq!(net.lacks("09374"), [Lack::Counties { have: 2, need: 3 }]);
+}
+
+#[test]
+fn municipality_needs_only_its_county() {
+    let mut net = Network::founded_by(&FOUNDERS);
+    net.vouch(&["03354", "05558"], "03360025");
+    assert_eq!(net.lacks("03360025"), [Lack::OwnCounty]);
+    net.vouch(&["03360"], "03360025");
+    assert_eq!(net.lacks("03360025"), []);
+}
+
+#[test]
+fn only_counties_vouch() {
+    let mut net = Network::founded_by(&["03360", "05558", "03354001", "institute"]);
+    net.vouch(&["03360", "05558", "03354001", "institute"], "08336");
+    assert_eq!(net.lacks("08336"), [Lack::Counties { have: 2, need: 3 }]);
+}
+
+#[test]
+fn cycle_cannot_support_itself() {
+    let mut net = Network::founded_by(&FOUNDERS);
+    let ring = ["08336", "09374", "12069", "13075"];
+    for name in ring {
+        net.vouch(&ring, name);
+    }
+    assert_eq!(net.register.admit().members().count(), FOUNDERS.len());
+}
+
+#[test]
+fn disputed_identities_have_one_voice() {
+    let mut net = Network::founded_by(&["03360", "03360/new", "05558"]);
+    net.vouch(&["03360", "03360/new", "05558"], "08336");
+    assert_eq!(net.lacks("08336"), [Lack::Counties { have: 2, need: 3 }]);
+    let admission = net.register.admit();
+    assert_eq!(admission.disputes(&id_of("03360")), [id_of("03360/new")]);
+    assert_eq!(admission.disputes(&id_of("05558")), []);
+}
+
+#[test]
+fn first_slugs_count_beyond_a_limit() {
+    let mut net = Network::founded_by(&FOUNDERS);
+    let counties = (0..=VOUCHES_MAX).map(|number| format!("09{number:03}"));
+    let towns = (0..=MUNICIPALITY_VOUCHES_MAX).map(|number| format!("03360{number:03}"));
+    for name in counties.chain(towns).chain(["09000/new".to_owned()]) {
+        net.vouch(&["03360"], &name);
+    }
+    let mut refused = net.register.vouches(&id_of("03360"));
+    refused.retain(|(_, verdict)| *verdict != Counting::Counts);
+    let expected = [
+        (vouch_for("09024"), Counting::OverLimit),
+        (vouch_for("03360300"), Counting::OverLimit),
+        (vouch_for("09000/new"), Counting::Duplicate),
+    ];
+    assert_eq!(refused, expected);
+}
+
+#[test]
+fn block_removes_a_starting_point_and_its_vouches() {
+    let mut net = Network::founded_by(&FOUNDERS);
+    net.vouch(&FOUNDERS, "08336");
+    let before = net.register.admit();
+    net.register.set_charter(&Terms {
+        former_trustees: FOUNDERS.map(id_of).into(),
+        blocked: [id_of("05558")].into(),
+        ..Terms::default()
+    });
+    let allowing = Policy::default().allowing([id_of("05558")]);
+    net.register.set_policy(allowing);
+    let after = net.register.admit();
+    assert_eq!(after.membership(&id_of("05558")), Membership::Blocked);
+    assert_eq!(before.lapsed_in(&after), sorted(&["05558", "08336"]));
+}
+
+#[test]
+fn sole_supports_include_indirect_vouchers() {
+    let mut net = Network::founded_by(&["03360", "03354", "05558", "07231"]);
+    net.vouch(&FOUNDERS, "08336");
+    net.vouch(&["03360", "03354", "07231", "08336"], "09374");
+    let supports = net.register.sole_supports(&id_of("09374"));
+    assert_eq!(supports, sorted(&["03360", "03354"]));
+}
+
+#[test]
+fn counties_come_first_when_the_frontier_is_full() {
+    let mut net = Network::founded_by(&FOUNDERS);
+    let mut counties = FOUNDERS.map(str::to_owned).to_vec();
+    for number in 0..60 {
+        let name = format!("{:02}9{number:02}", 1 + number % 16);
+        let authors: Vec<&str> = counties.iter().rev().take(3).map(String::as_str).collect();
+        net.vouch(&authors, &name);
+        for town in 0..MUNICIPALITY_VOUCHES_MAX - VOUCHES_MAX {
+            net.vouch(&[&name], &format!("{name}{town:03}"));
+        }
+        counties.push(name);
+    }
+    let admission = net.register.admit();
+    assert_eq!(admission.members().count(), MEMBERS_MAX);
+    assert!((counties.iter()).all(|name| admission.membership(&id_of(name)).is_member()));
+    assert_eq!(net.lacks("12959275"), [Lack::Capacity]);
+}

@@ -63,6 +63,10 @@ fn valid() -> Vec<(&'static str, Vec<u8>)> {
         "the first head of a later epoch",
         county.head().bytes().to_vec(),
     ));
+    heads.push((
+        "an unknown field, and a signature of an unknown algorithm",
+        crate::later_versions::extended_head(&county),
+    ));
     heads
 }
 
@@ -137,7 +141,7 @@ fn invalid() -> Vec<(&'static str, Vec<u8>, Invalid)> {
         (
             "a later version",
             later_version(),
-            Invalid::Form(HeadError::UnknownVersion(2)),
+            Invalid::Form(HeadError::UnknownVersion(cose::Unsupported::Version(2))),
         ),
         refused(
             "another network",

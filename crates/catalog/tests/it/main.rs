@@ -2,9 +2,11 @@
 #![allow(clippy::unwrap_used)]
 
 mod admission;
+mod charter;
 mod conflict;
 mod county;
 mod heads;
+mod later_versions;
 mod merge;
 mod proofs;
 mod signed;

@@ -1,7 +1,7 @@
 //! Leaves, root and head as others see them: fixed bytes; and every way in which a delta is
 //! refused.
 
-use kreisnetz_catalog::{BadCatalog, Change, Delta, Leaf, Since, merkle_root};
+use kreisnetz_catalog::{BadCatalog, Change, Delta, Leaf, LeafTree, Since, merkle_root};
 use proptest::prelude::*;
 
 use crate::county::{entry, put, uelzen, withdraw};
@@ -105,6 +105,27 @@ fn a_delta_that_leaves_something_out_mixes_or_adds_is_refused() {
         BadCatalog::Root,
         "on another base it is not the catalog of the head"
     );
+}
+
+#[test]
+fn blocked_entry_needs_no_bytes_and_keeps_none() {
+    let sent = uelzen().publish(vec![put("a", "a"), put("b", "b")], 0);
+    let mut stripped = sent.clone();
+    stripped.entries.retain(|bytes| *bytes != entry("a", "a"));
+    let blocked = stripped.absent();
+    assert_eq!(
+        Vec::from_iter(blocked.iter().map(|slug| slug.as_str())),
+        ["a"]
+    );
+    for delta in [sent, stripped] {
+        let update = delta.verify_without(&LeafTree::default(), &blocked, |_| None);
+        let update = update.unwrap();
+        assert_eq!(update.leaves().len(), 2);
+        assert_eq!(
+            Vec::from_iter(update.entries().values()),
+            [&entry("b", "b")]
+        );
+    }
 }
 
 /// Returns a validly signed catalog in which the leaf `kuubu` names these bytes.

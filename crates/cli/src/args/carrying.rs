@@ -69,6 +69,8 @@ pub(crate) enum ExportAction {
     Bundle {
         #[arg(long, value_name = "COUNTY", value_delimiter = ',')]
         publisher: Vec<String>,
+        #[arg(long, value_name = "DAY")]
+        before_erasure: Option<String>,
         #[arg(short = 'o', value_name = "FILE")]
         file: PathBuf,
     },

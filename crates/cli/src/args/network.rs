@@ -24,40 +24,59 @@ pub(crate) enum PublisherAction {
 }
 
 #[derive(Args, Debug)]
-pub(crate) struct NetworkArgs {
+pub(crate) struct CharterArgs {
     #[command(subcommand)]
-    pub(crate) action: Option<NetworkAction>,
+    pub(crate) action: Option<CharterAction>,
 }
 
 #[derive(Debug, Subcommand)]
 #[command(disable_help_subcommand = true)]
-pub(crate) enum NetworkAction {
+pub(crate) enum CharterAction {
     #[command(aliases = ["zeige", "zeigen", "anzeigen"])]
     Show {
         #[arg(value_name = "FILE")]
         file: Option<PathBuf>,
+        #[arg(short = 'o', value_name = "FILE", conflicts_with = "file")]
+        output: Option<PathBuf>,
     },
-    #[command(aliases = ["neu", "anlegen"])]
-    New {
-        #[arg(value_name = "NAME")]
-        name: String,
-        #[arg(short = 'o', value_name = "FILE")]
-        output: PathBuf,
-    },
-    Found {
+    #[command(alias = "vorschlagen")]
+    Propose(Box<ProposeArgs>),
+    #[command(aliases = ["unterzeichnen", "signieren"])]
+    Sign {
         #[arg(value_name = "FILE")]
         file: PathBuf,
-        #[arg(value_name = "IDENTITY", required = true)]
-        identities: Vec<PathBuf>,
-        #[arg(long, value_name = "COUNTY=ADDR")]
-        address: Vec<String>,
-        #[arg(short = 'o', value_name = "FILE")]
-        output: PathBuf,
+        #[arg(long, value_name = "FILE")]
+        sheet: Vec<PathBuf>,
     },
+    #[command(alias = "uebernehmen")]
     Take {
         #[arg(value_name = "FILE")]
         file: PathBuf,
+        #[arg(long)]
+        without_majority: bool,
     },
+}
+
+#[derive(Args, Debug)]
+pub(crate) struct ProposeArgs {
+    #[arg(short = 'o', value_name = "FILE")]
+    pub(crate) output: PathBuf,
+    #[arg(long, value_name = "COUNTY|FILE", num_args = 1..)]
+    pub(crate) trustee: Vec<String>,
+    #[arg(long, value_name = "COUNTY")]
+    pub(crate) remove_trustee: Vec<String>,
+    #[arg(long, value_name = "COUNTY")]
+    pub(crate) drop: Vec<String>,
+    #[arg(long, value_name = "COUNTY=ADDR")]
+    pub(crate) address: Vec<String>,
+    #[arg(long, value_name = "COUNTY|REF")]
+    pub(crate) block: Vec<String>,
+    #[arg(long, value_name = "COUNTY")]
+    pub(crate) unblock: Vec<String>,
+    #[arg(long, value_name = "FILE")]
+    pub(crate) merge: Option<PathBuf>,
+    #[arg(long, value_name = "NAME")]
+    pub(crate) name: Option<String>,
 }
 
 #[derive(Args, Debug)]
@@ -66,11 +85,9 @@ pub(crate) struct VouchArgs {
     pub(crate) county: Option<String>,
     #[arg(long, value_name = "phone,letter,meeting", value_delimiter = ',')]
     pub(crate) method: Vec<String>,
-    #[arg(long, value_name = "24", value_parser = clap::value_parser!(u64).range(1..=24))]
-    pub(crate) months: Option<u64>,
     #[arg(long, value_name = "SEQ", value_parser = expected)]
     pub(crate) expect: Option<Expected>,
-    #[arg(long, requires = "county", conflicts_with_all = ["method", "months"])]
+    #[arg(long, requires = "county", conflicts_with = "method")]
     pub(crate) withdraw: bool,
 }
 

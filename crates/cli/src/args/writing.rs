@@ -16,6 +16,10 @@ pub(crate) struct PublishArgs {
     pub(crate) expect: Option<Expected>,
     #[arg(long, value_name = "N", value_parser = number)]
     pub(crate) wait: Option<u64>,
+    #[arg(long, value_name = "COUNTY")]
+    pub(crate) from: Option<String>,
+    #[arg(long, conflicts_with_all = ["from", "slugs"])]
+    pub(crate) confirm: bool,
     /// What a person has agreed to, as
     /// [`PublishRequest::shown`](kreisnetz_api::PublishRequest::shown).
     #[arg(skip)]

@@ -73,7 +73,7 @@ async fn create<B: Backend>(
         .await?
         .data
         .publisher;
-    let target = folder.join(file_name(&own.slug, session.output.now));
+    let target = folder.join(file_name(own.stable_slug(), session.output.now));
     if target.exists() {
         return Err(Failure::new(ErrorCode::Exists).with("path", target.display()));
     }
@@ -81,15 +81,16 @@ async fn create<B: Backend>(
         let data = BackupData {
             dry_run: true,
             file: target.display().to_string(),
-            publisher: own.id,
-            slug: own.slug,
+            publisher: own.id.clone(),
+            slug: own.stable_slug().to_owned(),
             ..BackupData::default()
         };
         return answered(session, data, render::backup::created);
     }
     let export: Export = access
         .export(ExportRequest {
-            publisher: vec![own.slug.clone()],
+            publisher: vec![own.id.clone()],
+            before_erasure: None,
         })
         .await
         .map_err(|failure| match failure.slug() {
@@ -115,7 +116,7 @@ async fn create<B: Backend>(
         .await
         .map_err(Failure::internal)??;
     let request = BackupRequest::Create {
-        slug: own.slug,
+        slug: own.stable_slug().to_owned(),
         catalog,
         target,
         now: session.output.now,

@@ -42,7 +42,7 @@ pub(crate) async fn run<B: Backend>(
         faults = faults_of(&access, session.lang()).await?;
         if let Access::Node(client) = access {
             if given.targets.is_empty() {
-                // Only a few addresses are tried, and those of the network file may be outdated.
+                // Only a few addresses are tried, and those of the charter may be outdated.
                 targets.splice(..0, told_by_peers(&client).await?);
             }
             node = Some(client.with_timeout(REACH_WITHIN));

@@ -258,11 +258,8 @@ async fn compare_with_published(
         };
         PublishRequest {
             drafts: drafts.iter().filter(is_sound).cloned().collect(),
-            slugs: Vec::new(),
-            expect: None,
-            wait: None,
-            shown: None,
             dry_run: true,
+            ..PublishRequest::default()
         }
     };
     let planned = match client.publish(&sound(answer)).await {

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    CatalogueRequest, FetchRequest, PubliccodeRequest, SearchData, SearchRequest, ShowRequest,
-    Warning, sheet,
+    CatalogueRequest, ExportRequest, FetchRequest, PubliccodeRequest, SearchData, SearchRequest,
+    ShowRequest, Warning, sheet,
 };
 use kreisnetz_node::query::Rdf;
 use kreisnetz_node::service::Reading;
@@ -34,7 +34,17 @@ pub(crate) async fn run<B: Backend>(
 ) -> Result<u8, Failure> {
     session.start("export")?;
     match given.action {
-        ExportAction::Bundle { publisher, file } => bundle::run(session, publisher, file).await,
+        ExportAction::Bundle {
+            publisher,
+            before_erasure,
+            file,
+        } => {
+            let request = ExportRequest {
+                publisher,
+                before_erasure,
+            };
+            bundle::run(session, request, file).await
+        }
         ExportAction::Dcat(given) => dcat(session, given).await,
         ExportAction::Publiccode {
             reference,

@@ -59,7 +59,7 @@ pub(crate) fn perform<B: Backend>(
     let screen = style::screen(process, global, &loaded.config);
     let home = loaded.home().to_path_buf();
     let mut request = prompts::ask(process, global, given, home, screen.language)?;
-    request.network = request.network.or_else(|| loaded.machine_network_file());
+    request.network = request.network.or_else(|| loaded.machine_charter_file());
     backend.init(&request, &mut SecretScreen::new(process, global, &screen))
 }
 

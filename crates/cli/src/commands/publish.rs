@@ -5,11 +5,14 @@
 
 use std::time::Duration;
 
-use kreisnetz_api::PublishRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{DraftText, PublishRequest};
+use kreisnetz_node::authoring::drafts;
 use kreisnetz_node::authoring::drafts::published::{Published, read_drafts};
 use kreisnetz_node::config::Loaded;
+use kreisnetz_node::home::{PLAIN_MODE, replace};
+use kreisnetz_node::system::clock::Clock;
 
 use crate::args::{Global, PublishArgs};
 use crate::backend::Backend;
@@ -22,6 +25,8 @@ use crate::{prompts, render, style};
 
 /// Timeout for the node's response to `publish --wait`.
 const WAITED_FOR_OTHERS_MAX: Duration = Duration::from_secs(90);
+/// Timeout for `publish --from`, which fetches all files of a county.
+const TAKE_OVER_MAX: Duration = Duration::from_secs(6 * 60 * 60);
 
 /// Plans it, shows what would become public, and asks; `--yes` has said so before. Where nothing
 /// would change, nothing is asked.
@@ -43,15 +48,9 @@ pub(crate) fn confirm<B: Backend>(
     let runtime = runtime()?;
     let screen = style::screen(process, global, &loaded.config);
     let client = || runtime.block_on(node_of(backend, loaded, global));
-    let drafts = read_drafts(loaded.home(), &loaded.config.node.drafts)?;
-    let (slugs, expect) = (given.slugs.clone(), given.expect);
     let plan = PublishRequest {
-        drafts,
-        slugs,
-        expect,
-        wait: None,
-        shown: None,
         dry_run: true,
+        ..request(loaded, &given)?
     };
     let mut plan = runtime.block_on(client()?.publish(&plan))?;
     DraftPaths::new(loaded, global).complete_problems(&mut plan.data.problems);
@@ -60,7 +59,8 @@ pub(crate) fn confirm<B: Backend>(
             process,
             global,
             language,
-            &render::publish::plan(&plan.data, &screen),
+            &(render::publish::plan(&plan.data, &screen)
+                + &render::publish::confirmation(given.confirm, &screen)),
             "publish-go-on",
         )?;
     }
@@ -70,32 +70,74 @@ pub(crate) fn confirm<B: Backend>(
     })
 }
 
+/// Reads the drafts. With `--confirm`, the text of `county` already has today's date.
+fn request(loaded: &Loaded, given: &PublishArgs) -> Result<PublishRequest, Failure> {
+    let mut request = PublishRequest {
+        slugs: given.slugs.clone(),
+        from: given.from.clone(),
+        expect: given.expect,
+        ..PublishRequest::default()
+    };
+    if given.from.is_none() {
+        request.drafts = read_drafts(loaded.home(), &loaded.config.node.drafts)?;
+    }
+    if given.confirm {
+        let county = drafts::confirm(&mut request.drafts, Clock::of_environment()?.today())?;
+        request.slugs = vec![county.slug.clone()];
+    }
+    Ok(request)
+}
+
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     given: PublishArgs,
 ) -> Result<u8, Failure> {
     session.start("publish")?;
     let client = node(session).await?;
-    let is_patient = given.wait.is_some() && session.global.timeout.is_none();
-    let client = if is_patient {
-        client.with_timeout(WAITED_FOR_OTHERS_MAX)
-    } else {
-        client
+    let patience = (given.from.as_ref().map(|_| TAKE_OVER_MAX))
+        .or(given.wait.map(|_| WAITED_FOR_OTHERS_MAX))
+        .filter(|_| session.global.timeout.is_none());
+    let client = match patience {
+        Some(timeout) => client.with_timeout(timeout),
+        None => client,
     };
     let folder = session.home().join(&session.config().node.drafts);
     let request = PublishRequest {
-        drafts: read_drafts(session.home(), &session.config().node.drafts)?,
-        slugs: given.slugs,
-        expect: given.expect,
         // For the node, 0 is the short wait for a first holder.
         wait: match given.wait {
             None => Some(0),
             Some(0) => None,
             wait => wait,
         },
-        shown: given.shown,
+        shown: given.shown.clone(),
         dry_run: session.global.dry_run,
+        ..request(session.loaded, &given)?
     };
+    if request.from.is_some() {
+        // The node writes these drafts, and their list.
+        let (answer, screen) = (client.publish(&request).await?, session.screen);
+        session.output.answer(&answer, &session.global.fields, || {
+            if answer.data.dry_run {
+                render::publish::plan(&answer.data, screen)
+            } else {
+                render::publish::text(&answer, screen)
+            }
+        })?;
+        return Ok(0);
+    }
+    let is_county = |draft: &&DraftText| given.confirm && request.slugs.contains(&draft.slug);
+    if let Some(county) = request
+        .drafts
+        .iter()
+        .find(is_county)
+        .filter(|_| !request.dry_run)
+    {
+        replace(
+            &session.home().join(&county.path),
+            PLAIN_MODE,
+            county.text.as_bytes(),
+        )?;
+    }
     // Whoever is interrupted does not learn what the drafts became: until the answer is here, it is
     // not known.
     let before = Published::of(&folder);
@@ -131,7 +173,13 @@ pub(crate) async fn run<B: Backend>(
     let (mut answer, screen) = (published?, session.screen);
     DraftPaths::new(session.loaded, session.global).complete_problems(&mut answer.data.problems);
     session.output.answer(&answer, &session.global.fields, || {
-        render::publish::text(&answer, screen)
+        if given.confirm && answer.data.dry_run {
+            render::publish::plan(&answer.data, screen)
+                + &render::publish::confirmation(true, screen)
+        } else {
+            render::publish::text(&answer, screen)
+                + &render::publish::confirmation(given.confirm, screen)
+        }
     })?;
     Ok(0)
 }

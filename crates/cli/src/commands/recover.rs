@@ -4,7 +4,7 @@ use std::ffi::OsString;
 use std::fs::File;
 use std::io::Write;
 use std::os::fd::AsRawFd;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Answer, RecoverData};
@@ -29,11 +29,11 @@ use crate::{prompts, render, style};
 pub(crate) fn continue_as_owner(
     process: &mut Process<'_>,
     home: &Home,
-    given: &RecoverArgs,
+    sheets: &[PathBuf],
 ) -> Result<(), Failure> {
     let mut copies = Vec::new();
     let mut words: Vec<OsString> = std::env::args_os().skip(1).collect();
-    for path in given.sheet.iter().filter(|path| *path != Path::new(DASH)) {
+    for path in sheets.iter().filter(|path| *path != Path::new(DASH)) {
         let (text, _) = read_sheet(process, path)?;
         let copy = memfd_create("sheet", MemfdFlags::empty()).map_err(Failure::internal)?;
         let mut copy = File::from(copy);
@@ -53,7 +53,7 @@ pub(crate) fn continue_as_owner(
     home.become_owner_with(words)
 }
 
-fn read_sheet(
+pub(super) fn read_sheet(
     process: &mut Process<'_>,
     path: &Path,
 ) -> Result<(Zeroizing<String>, Sheet), Failure> {
@@ -82,6 +82,7 @@ pub(crate) fn perform(
         drop: given.drop,
         keep: given.keep,
         offline: given.offline,
+        retire: given.retire,
         dry_run: global.dry_run,
         language: screen.language,
     };
@@ -122,6 +123,11 @@ impl Operator for Person<'_, '_> {
         }
         let shown = render::recover::question(preview, &self.screen);
         let language = self.screen.language;
-        prompts::confirm_shown(self.process, self.global, language, &shown, "recover-go-on")
+        let question = if preview.data.retire {
+            "retire-go-on"
+        } else {
+            "recover-go-on"
+        };
+        prompts::confirm_shown(self.process, self.global, language, &shown, question)
     }
 }

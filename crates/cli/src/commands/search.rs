@@ -63,7 +63,7 @@ pub(super) fn request<B>(session: &Session<'_, B>, given: SearchArgs) -> SearchR
         has: given.has.into_iter().map(word).collect(),
         facet: given.facet,
         since: given.since,
-        all: given.all || !session.config().search.hide_stale,
+        all: given.all,
         sort: given.sort.map(word),
         limit: Some(
             given

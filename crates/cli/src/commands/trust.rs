@@ -47,6 +47,37 @@ pub(crate) fn confirm<B: Backend>(
     runtime.block_on(client.set_trust(&request))
 }
 
+/// Asks before a rule removes other publishers from the members.
+pub(crate) fn confirm_rule<B: Backend>(
+    backend: &B,
+    process: &mut Process<'_>,
+    global: &Global,
+    loaded: &Loaded,
+    given: TrustArgs,
+    language: Language,
+) -> Result<TrustArgs, Failure> {
+    let Some(rule) = given.rule().filter(|_| !global.yes && !global.dry_run) else {
+        return Ok(given);
+    };
+    let runtime = runtime()?;
+    let client = runtime.block_on(node_of(backend, loaded, global))?;
+    let request = TrustRequest {
+        county: given.county.clone(),
+        rule: Some(rule.to_owned()),
+        dry_run: true,
+    };
+    let plan = runtime.block_on(client.set_trust(&request))?.data;
+    if !plan.lapsing.is_empty() {
+        let screen = style::screen(process, global, &loaded.config);
+        let shown = render::admission::lapsing(&plan.lapsing, &screen);
+        prompts::confirm_shown(process, global, language, &shown, "trust-lapse-go-on")?;
+    }
+    Ok(TrustArgs {
+        county: plan.publisher.id,
+        ..given
+    })
+}
+
 /// Prints what was noted.
 pub(crate) fn print<B>(
     session: &mut Session<'_, B>,
@@ -66,12 +97,7 @@ pub(crate) async fn run<B: Backend>(
     given: TrustArgs,
 ) -> Result<u8, Failure> {
     session.start("trust")?;
-    let rule = match (given.allow, given.block, given.forget) {
-        (true, ..) => Some("allow"),
-        (_, true, _) => Some("block"),
-        (.., true) => Some("forget"),
-        _ => None,
-    };
+    let rule = given.rule();
     let request = TrustRequest {
         county: given.county,
         rule: rule.map(str::to_owned),
@@ -86,4 +112,15 @@ pub(crate) async fn run<B: Backend>(
         render::admission::trust(&answer, screen)
     })?;
     Ok(0)
+}
+
+impl TrustArgs {
+    const fn rule(&self) -> Option<&'static str> {
+        match (self.allow, self.block, self.forget) {
+            (true, ..) => Some("allow"),
+            (_, true, _) => Some("block"),
+            (.., true) => Some("forget"),
+            _ => None,
+        }
+    }
 }

@@ -34,7 +34,6 @@ pub(crate) fn vouch<B: Backend>(
     let request = VouchRequest {
         county: given.county.clone().unwrap_or_default(),
         method: given.method.clone(),
-        months: given.months,
         expect: given.expect,
         dry_run: true,
     };
@@ -125,7 +124,9 @@ pub(crate) fn withdraw<B: Backend>(
     }
     if !global.yes {
         let text = language.text("vouch-withdraw", &args!["name" => &named.slug]);
-        let _ = writeln!(process.stderr, "{text}");
+        let screen = style::screen(process, global, &loaded.config);
+        let lapsing = render::admission::lapsing(&planned.data.lapsing, &screen);
+        let _ = write!(process.stderr, "{text}\n{lapsing}");
         prompts::confirm_deliberately(process, global, language, "vouch-withdraw-go-on")?;
     }
     runtime.block_on(client.withdraw(&WithdrawRequest {
@@ -162,7 +163,7 @@ impl VouchArgs {
     ///
     /// `usage` for flags that are for a vouch, without one.
     pub(crate) fn is_for_somebody(&self) -> Result<bool, Failure> {
-        let is_bare = self.method.is_empty() && self.months.is_none() && self.expect.is_none();
+        let is_bare = self.method.is_empty() && self.expect.is_none();
         if self.county.is_none() && !is_bare {
             return Err(Failure::new(ErrorCode::Usage)
                 .detail("missing")

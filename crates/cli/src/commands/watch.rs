@@ -1,5 +1,6 @@
 //! `watch`: prints changes in the catalogs as they happen.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -39,6 +40,7 @@ pub(crate) async fn run<B: Backend>(
         mine: given.mine,
     };
     let mut left = given.count.unwrap_or(u64::MAX);
+    let mut printed = BTreeSet::new();
     loop {
         let answer = match client.events(&request).await {
             Ok(answer) => answer,
@@ -53,7 +55,10 @@ pub(crate) async fn run<B: Backend>(
             let text = warning.text(session.output.language);
             session.output.say(&text);
         }
-        for item in &answer.data.items {
+        let notices = answer.data.notices.iter().filter(|item| {
+            (item.notice.as_ref()).is_some_and(|notice| printed.insert(notice.id.clone()))
+        });
+        for item in answer.data.items.iter().chain(notices) {
             match session.output.form {
                 OutputFormat::Text => session
                     .output

@@ -39,13 +39,15 @@ pub(crate) fn confirm<B: Backend>(
     let client = || runtime.block_on(node_of(backend, loaded, global));
     let request = request(&given, true)?;
     let plan = runtime.block_on(client()?.withdraw(&request))?;
-    prompts::confirm_shown(
-        process,
-        global,
-        language,
-        &render::publish::plan(&plan.data, &screen),
-        "withdraw-go-on",
-    )?;
+    let mut shown = render::publish::plan(&plan.data, &screen);
+    if plan
+        .warnings
+        .iter()
+        .any(|warning| warning.slug == "erasure_limits")
+    {
+        shown += &render::publish::erasure_limits(&screen);
+    }
+    prompts::confirm_shown(process, global, language, &shown, "withdraw-go-on")?;
     Ok(WithdrawArgs {
         shown: Some(plan.data.shown),
         ..given

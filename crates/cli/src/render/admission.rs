@@ -2,12 +2,12 @@
 
 use kreisnetz_api::i18n::{Args, args, day};
 use kreisnetz_api::{
-    Answer, LackNote, LackWhat, LocalRule, PendingData, PendingNote, PendingStanding, TrustData,
-    VouchCounts, VouchData, VouchGiven, VouchNote, VoucherNote, terminal,
+    Admission, Answer, LackNote, LackWhat, LocalRule, PendingData, PendingNote, PendingStanding,
+    Publisher, TrustData, VouchCounts, VouchData, VouchGiven, VouchNote,
 };
 
 use super::labels;
-use super::layout::{Fact, command, facts, marked, next, said, undo};
+use super::layout::{Fact, command, facts, hanging, marked, next, said, undo};
 use super::screen::{Layout, Mark, Screen};
 use super::table::{Cell, Column, Table};
 use crate::command_names::translated;
@@ -27,7 +27,8 @@ pub fn vouch(answer: &Answer<VouchData>, screen: &Screen) -> String {
                 &args!["seq" => given.seq_after.to_string()],
             );
     }
-    let told = args!["name" => labels::publisher(&given.publisher), "seq" => given.seq_after.to_string(), "day" => day(screen.language, given.expires)];
+    let told =
+        args!["name" => labels::publisher(&given.publisher), "seq" => given.seq_after.to_string()];
     let is_new = given.seq_after > given.seq_before;
     let mut text = marked(
         screen,
@@ -39,11 +40,7 @@ pub fn vouch(answer: &Answer<VouchData>, screen: &Screen) -> String {
         },
         &told,
     );
-    text.push_str(&said(
-        screen,
-        "vouch-left",
-        &args!["left" => data.budget_left, "budget" => data.budget],
-    ));
+    text.push_str(&consequences(given, screen));
     text.push_str(&undo(screen, given.undo.as_deref()));
     text + &next(screen, "vouch-next", &args!["id" => &given.publisher.id])
 }
@@ -60,7 +57,28 @@ pub fn vouch_plan(data: &VouchData, screen: &Screen) -> String {
         &args!["name" => labels::publisher(&given.publisher)],
     );
     text.push_str(&facts(screen, &plan_facts(data, given, screen)));
+    text.push_str(&consequences(given, screen));
     text + &said(screen, "vouch-compare", &Args::default())
+}
+
+fn consequences(given: &VouchGiven, screen: &Screen) -> String {
+    let replaces = (given.replaces.as_ref())
+        .map(|id| marked(screen, Mark::Warning, "vouch-replaces", &args!["id" => id]));
+    replaces.unwrap_or_default() + &lapsing(&given.lapsing, screen)
+}
+
+/// Lists the members that a change removes. Empty if there are none.
+#[must_use]
+pub fn lapsing(publishers: &[Publisher], screen: &Screen) -> String {
+    if publishers.is_empty() {
+        return String::new();
+    }
+    let count = args!["count" => publishers.len()];
+    let mut text = marked(screen, Mark::Warning, "lapsing", &count);
+    for publisher in publishers {
+        text += &hanging(screen, "    ", 6, &labels::publisher(publisher), None);
+    }
+    text
 }
 
 fn plan_facts(data: &VouchData, given: &VouchGiven, screen: &Screen) -> Vec<Fact> {
@@ -74,16 +92,7 @@ fn plan_facts(data: &VouchData, given: &VouchGiven, screen: &Screen) -> Vec<Fact
         Fact::new(screen, "vouch-ours", &data.own_check_digits),
         Fact::new(screen, "publisher-id", &given.publisher.id),
         Fact::new(screen, "vouch-compared", methods.join(", ")),
-        Fact::new(screen, "vouch-until", day(screen.language, given.expires)),
         Fact::new(screen, "vouch-entry", &given.reference),
-        Fact::new(
-            screen,
-            "vouch-budget",
-            screen.language.text(
-                "vouch-of",
-                &args!["left" => data.budget_left, "budget" => data.budget],
-            ),
-        ),
     ]
 }
 
@@ -91,7 +100,6 @@ fn vouches(data: &VouchData, screen: &Screen) -> String {
     let columns = vec![
         Column::reference(screen, "column-entry"),
         Column::text(screen, "column-publisher"),
-        Column::reference(screen, "column-until"),
         Column::text(screen, "column-counts"),
         Column::text(screen, "column-digits").beyond_terminal(),
     ];
@@ -99,17 +107,7 @@ fn vouches(data: &VouchData, screen: &Screen) -> String {
     for item in &data.items {
         table.row(vouch_row(item, screen));
     }
-    let text = table.text();
-    match screen.form() {
-        Layout::Pipe => text,
-        Layout::Terminal | Layout::Accessible => {
-            text + &said(
-                screen,
-                "vouch-left",
-                &args!["left" => data.budget_left, "budget" => data.budget],
-            )
-        }
-    }
+    table.text()
 }
 
 fn vouch_row(item: &VouchNote, screen: &Screen) -> Vec<Cell> {
@@ -121,7 +119,6 @@ fn vouch_row(item: &VouchNote, screen: &Screen) -> Vec<Cell> {
     vec![
         Cell::same(&item.reference),
         Cell::of(name, &item.id),
-        Cell::of(day(screen.language, item.expires), item.expires.to_string()),
         Cell::of(screen.language.say(key), value),
         Cell::same(&item.check_digits),
     ]
@@ -130,14 +127,11 @@ fn vouch_row(item: &VouchNote, screen: &Screen) -> Vec<Cell> {
 const fn counts(counts: VouchCounts) -> (&'static str, &'static str) {
     match counts {
         VouchCounts::Yes => ("counts-yes", "yes"),
-        VouchCounts::OfItself => ("counts-of_itself", "of_itself"),
-        VouchCounts::NotYet => ("counts-not_yet", "not_yet"),
-        VouchCounts::Expired => ("counts-expired", "expired"),
-        VouchCounts::TooLong => ("counts-too_long", "too_long"),
+        VouchCounts::Duplicate => ("counts-duplicate", "duplicate"),
+        VouchCounts::OverLimit => ("counts-over_limit", "over_limit"),
         VouchCounts::Unknown => ("counts-unknown", "unknown"),
         VouchCounts::Mismatch => ("counts-mismatch", "mismatch"),
-        VouchCounts::Superseded => ("counts-superseded", "superseded"),
-        VouchCounts::OverBudget => ("counts-over_budget", "over_budget"),
+        VouchCounts::NotEligible => ("counts-not_eligible", "not_eligible"),
     }
 }
 
@@ -189,26 +183,13 @@ fn pending_one(item: &PendingNote, screen: &Screen) -> String {
         .publisher
         .as_ref()
         .map_or_else(|| language.say("pending-unnamed"), labels::publisher);
-    let since = item
-        .since
-        .map(|since| day(language, since))
-        .unwrap_or_default();
-    let held_by = item
-        .held_by
-        .as_deref()
-        .map(terminal::line)
-        .unwrap_or_default();
     let (key, _) = standing(item.standing);
-    let told = args!["since" => since, "held_by" => held_by];
     let mut text = match screen.form() {
         Layout::Accessible => format!("{name}\n"),
         Layout::Terminal | Layout::Pipe => format!("{}\n", screen.strong(&name)),
     };
-    let mut rows = vec![Fact::new(
-        screen,
-        "pending-state",
-        language.text(key, &told),
-    )];
+    let mut rows = vec![Fact::new(screen, "pending-state", language.say(key))];
+    rows.extend((item.held_by.iter()).map(|id| Fact::new(screen, "pending-held", id)));
     rows.extend(
         item.lacks
             .iter()
@@ -217,7 +198,7 @@ fn pending_one(item: &PendingNote, screen: &Screen) -> String {
     rows.extend(
         item.vouchers
             .iter()
-            .map(|voucher| Fact::new(screen, "pending-voucher", voucher_line(voucher, screen))),
+            .map(|voucher| Fact::new(screen, "pending-voucher", labels::publisher(voucher))),
     );
     rows.push(Fact::new(screen, "publisher-digits", &item.check_digits));
     rows.push(Fact::new(screen, "publisher-id", &item.id));
@@ -230,6 +211,9 @@ fn pending_one(item: &PendingNote, screen: &Screen) -> String {
                 &args!["command" => translated(screen.language, next)],
             )
         }
+        None if item.held_by.is_some() && item.standing == PendingStanding::Pending => {
+            text + &said(screen, "pending-rival", &Args::default())
+        }
         None => text,
     }
 }
@@ -240,17 +224,13 @@ pub(super) fn lack(note: &LackNote, screen: &Screen) -> String {
         LackWhat::Counties => "lack-counties",
         LackWhat::Laender => "lack-laender",
         LackWhat::OwnCounty => "lack-own_county",
-        LackWhat::AnotherVoucher => "lack-another_voucher",
+        LackWhat::Capacity => "lack-capacity",
     };
-    screen
-        .language
-        .text(key, &args!["have" => note.have, "need" => note.need])
-}
-
-/// Returns who vouches, and until when.
-pub(super) fn voucher_line(voucher: &VoucherNote, screen: &Screen) -> String {
-    let told = args!["name" => labels::publisher(&voucher.publisher), "since" => day(screen.language, voucher.issued), "day" => day(screen.language, voucher.expires)];
-    screen.language.text("voucher-line", &told)
+    let missing = note.need.saturating_sub(note.have);
+    (screen.language).text(
+        key,
+        &args!["missing" => missing, "have" => note.have, "need" => note.need],
+    )
 }
 
 /// Returns the message for a standing, and how JSON names it.
@@ -258,7 +238,8 @@ pub(super) const fn standing(standing: PendingStanding) -> (&'static str, &'stat
     match standing {
         PendingStanding::Pending => ("standing-pending", "pending"),
         PendingStanding::Lapsed => ("standing-lapsed", "lapsed"),
-        PendingStanding::Conflict => ("standing-conflict", "conflict"),
+        PendingStanding::Replaced => ("standing-replaced", "replaced"),
+        PendingStanding::BlockedByCharter => ("standing-blocked_by_charter", "blocked_by_charter"),
         PendingStanding::Blocked => ("standing-blocked", "blocked"),
         PendingStanding::Unknown => ("standing-unknown", "unknown"),
     }
@@ -278,6 +259,13 @@ pub fn trust(answer: &Answer<TrustData>, screen: &Screen) -> String {
         Layout::Accessible => format!("{name}\n"),
         Layout::Terminal | Layout::Pipe => format!("{}\n", screen.strong(&name)),
     };
+    if data.publisher.admission == Admission::Own {
+        let rows = [
+            Fact::new(screen, "vouch-ours", &data.own_check_digits),
+            Fact::new(screen, "publisher-id", &data.publisher.id),
+        ];
+        return text + &facts(screen, &rows);
+    }
     let mut rows = vec![
         Fact::new(screen, "vouch-theirs", &data.check_digits),
         Fact::new(screen, "vouch-ours", &data.own_check_digits),
@@ -317,6 +305,7 @@ pub fn trust(answer: &Answer<TrustData>, screen: &Screen) -> String {
     if data.decided.is_none() {
         return text + &said(screen, "trust-how", &Args::default());
     }
+    text.push_str(&lapsing(&data.lapsing, screen));
     let key = if data.dry_run {
         "trust-would"
     } else {

@@ -1,6 +1,8 @@
 //! The entries that this county uses, one row each.
 
 use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::wording::notices;
+use kreisnetz_api::wording::text::joined;
 use kreisnetz_api::{AdoptionItem, AdoptionsData, Answer, terminal};
 
 use super::adopters::date;
@@ -46,6 +48,9 @@ pub fn text(answer: &Answer<AdoptionsData>, screen: &Screen) -> String {
             &place,
         ));
     }
+    for item in items {
+        text.push_str(&super::inbox::sentences(&item.notices, screen));
+    }
     let newer: Vec<&AdoptionItem> = items.iter().filter(|item| item.newer).collect();
     text.push_str(&said(
         screen,
@@ -69,20 +74,21 @@ fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
         .as_ref()
         .filter(|_| item.newer)
         .map(|version| terminal::line(version.as_untrusted()));
-    let taken_back = match item.provider_state.as_deref() {
-        Some("recalled") => Some("freshness-recalled"),
-        Some("withdrawn") => Some("freshness-withdrawn"),
-        _ => None,
-    };
-    let shown = match (&latest, taken_back) {
-        (Some(latest), _) => screen.language.text(
+    let language = screen.language;
+    let revised = (latest.as_ref() == Some(&version)).then(|| language.say("inbox-what-revised"));
+    let state = notices::provider_state(language, item).or(revised);
+    let marks = joined([state, notices::silence(language, item)], ", ");
+    let versions = match latest.filter(|latest| *latest != version) {
+        Some(latest) => language.text(
             "version-change",
             &args!["before" => &version, "after" => latest],
         ),
-        (None, Some(key)) => format!("{version} ({})", screen.language.say(key))
-            .trim_start()
-            .to_owned(),
-        (None, None) => version.clone(),
+        None => version.clone(),
+    };
+    let shown = if marks.is_empty() {
+        versions
+    } else {
+        format!("{versions} ({marks})").trim_start().to_owned()
     };
     vec![
         Cell::same(number.to_string()),

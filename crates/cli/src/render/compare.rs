@@ -2,12 +2,13 @@
 
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::sheet::comparison::plain;
+use kreisnetz_api::wording::entry::age_notes;
 use kreisnetz_api::wording::text::joined;
 use kreisnetz_api::wording::{comparison, costs};
 use kreisnetz_api::{Answer, CompareData, CompareRow, Entry};
 use kreisnetz_entries::kind::Kind;
 
-use super::layout::{next_commands, said, sources};
+use super::layout::{hanging, next_commands, said, sources};
 use super::screen::{Layout, Screen};
 use super::table::{Cell, Column, Table};
 
@@ -91,6 +92,9 @@ fn page(data: &CompareData, rows: &[&CompareRow], is_shortened: bool, screen: &S
     let mut text = table.across();
     if screen.form() == Layout::Pipe {
         return text;
+    }
+    for note in age_notes(language, &data.items) {
+        text.push_str(&hanging(screen, "", 0, &note, None));
     }
     if !common.is_empty() {
         text.push_str(&said(

@@ -1,6 +1,7 @@
 //! The events of `watch`, one line each.
 
 use kreisnetz_api::i18n::{Args, instant};
+use kreisnetz_api::wording::notices;
 use kreisnetz_api::{EventItem, terminal};
 
 use super::labels;
@@ -17,6 +18,21 @@ pub fn line(item: &EventItem, screen: &Screen) -> String {
         .unwrap_or_default();
     let about: Vec<String> = item.about.iter().map(|name| terminal::line(name)).collect();
     let reference = terminal::line(&item.reference);
+    if let Some(notice) = &item.notice {
+        if screen.form() == Layout::Pipe {
+            let (at, what) = (item.signed_at, notice.what.name());
+            let detail = super::inbox::plain(notice);
+            return format!(
+                "{at}\t{what}\t{reference}\t{version}\t\t{}\n",
+                terminal::line(&detail)
+            );
+        }
+        let text = notices::text(language, notice).unwrap_or_default();
+        return format!(
+            "{}  {text}\n",
+            instant(language, item.signed_at, screen.now)
+        );
+    }
     if screen.form() == Layout::Pipe {
         let cells = [
             item.signed_at.to_string(),

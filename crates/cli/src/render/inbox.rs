@@ -1,11 +1,12 @@
 //! Messages that concern this county, one row each, the most urgent first.
 
-use kreisnetz_api::i18n::{Args, ago, args, day};
-use kreisnetz_api::{Answer, Day, Foreign, InboxData, InboxItem, InboxKind, terminal};
+use kreisnetz_api::i18n::{Args, ago, args};
+use kreisnetz_api::wording::notices;
+use kreisnetz_api::{Answer, Foreign, InboxData, InboxItem, InboxKind, terminal};
 
 use super::labels;
-use super::layout::{command, said};
-use super::screen::{Layout, Screen};
+use super::layout::{command, hanging, said};
+use super::screen::{Layout, Mark, Screen};
 use super::table::{Cell, Column, Table};
 use crate::command_names::translated;
 
@@ -48,6 +49,7 @@ pub fn text(answer: &Answer<InboxData>, screen: &Screen) -> String {
     if screen.form() == Layout::Accessible {
         text.push('\n');
     }
+    text.push_str(&sentences(&data.items, screen));
     text.push_str(&said(
         screen,
         "inbox-count",
@@ -58,24 +60,47 @@ pub fn text(answer: &Answer<InboxData>, screen: &Screen) -> String {
     text + &command(screen, "inbox-read", &args!["id" => &first.id])
 }
 
+/// Returns the messages about support and succession in full. A table would cut off the mailboxes.
+pub(super) fn sentences(items: &[InboxItem], screen: &Screen) -> String {
+    let texts = items.iter().filter_map(|item| match item.what {
+        InboxKind::ConfirmDue => Some(
+            screen
+                .language
+                .text("inbox-confirm-how", &args!["ref" => &item.reference]),
+        ),
+        _ => notices::text(screen.language, item),
+    });
+    texts
+        .map(|text| hanging(screen, &screen.mark(Mark::Warning), 2, &text, None))
+        .collect()
+}
+
 fn row(item: &InboxItem, screen: &Screen) -> Vec<Cell> {
     let language = screen.language;
     let what = language.text(
         &format!("inbox-what-{}", item.what.name()),
         &Args::default(),
     );
+    let when = match item.what {
+        // A block has no date.
+        InboxKind::Blocked => String::new(),
+        _ => ago(language, item.at, screen.now),
+    };
     vec![
         Cell::same(&item.id),
         Cell::of(what, item.what.name()),
         Cell::same(&item.reference),
         Cell::of(detail(item, screen), plain(item)),
-        Cell::of(ago(language, item.at, screen.now), item.at.to_string()),
+        Cell::of(when, item.at.to_string()),
         Cell::same(item.title.as_ref().map_or("", |title| title.as_untrusted())),
     ]
 }
 
 fn detail(item: &InboxItem, screen: &Screen) -> String {
     let language = screen.language;
+    if notices::text(language, item).is_some() {
+        return String::new();
+    }
     if let Some(problem) = item.problems.first() {
         return format!(
             "{}: {}",
@@ -101,10 +126,7 @@ fn detail(item: &InboxItem, screen: &Screen) -> String {
             let reason = item
                 .reason
                 .as_ref()
-                .map(|reason| match reason.parse::<Day>() {
-                    Ok(last) => language.text("inbox-until", &args!["day" => day(language, last)]),
-                    Err(_) => labels::withdrawal(language, reason),
-                });
+                .map(|reason| labels::withdrawal(language, reason));
             let doubt = (item.what == InboxKind::FilesUnconfirmed)
                 .then(|| language.say("inbox-files-unconfirmed"));
             [doubt, state, before, reason]
@@ -116,11 +138,16 @@ fn detail(item: &InboxItem, screen: &Screen) -> String {
     }
 }
 
-fn plain(item: &InboxItem) -> String {
+pub(super) fn plain(item: &InboxItem) -> String {
     let versions = [&item.version_before, &item.version_after]
         .map(|version| version.as_ref().map(|version| version.as_untrusted()));
     let words = versions
         .into_iter()
         .chain([item.stage.as_deref(), item.reason.as_deref()]);
-    words.flatten().collect::<Vec<_>>().join(" ")
+    let mailboxes = item.other_users.iter().map(Foreign::as_untrusted);
+    words
+        .flatten()
+        .chain(mailboxes)
+        .collect::<Vec<_>>()
+        .join(" ")
 }

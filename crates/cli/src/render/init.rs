@@ -8,9 +8,6 @@ use super::layout::{Fact, facts, hanging, marked, next, said};
 use super::screen::{Mark, Screen};
 use crate::command_names::in_a_row;
 
-/// Hex digits shown of a network's digest, at each end.
-const DIGEST_PART: usize = 4;
-
 /// Returns the identity, its network, what is missing and what comes next.
 #[must_use]
 pub fn text(answer: &Answer<InitData>, screen: &Screen) -> String {
@@ -25,7 +22,7 @@ pub fn text(answer: &Answer<InitData>, screen: &Screen) -> String {
         "init-keys",
         &args!["digits" => &data.check_digits],
     );
-    text.push_str(&marked(screen, Mark::Good, "init-network", &network(data)));
+    text.push_str(&charter(data, screen));
     if matches!(data.publisher.admission, Admission::Pending) {
         let told = screen.language.say("init-not-admitted");
         text.push_str(&hanging(
@@ -65,7 +62,7 @@ fn plan(data: &InitData, screen: &Screen) -> String {
         "init-would",
         &args!["publisher" => labels::publisher(&data.publisher)],
     );
-    text.push_str(&said(screen, "init-network", &network(data)));
+    text.push_str(&charter(data, screen));
     for path in data.files.iter().map(|file| &file.path).chain(&data.sheets) {
         text.push_str(&format!("  + {}\n", kreisnetz_api::terminal::line(path)));
     }
@@ -83,16 +80,11 @@ fn places(data: &InitData, screen: &Screen) -> Vec<Fact> {
         .collect()
 }
 
-fn network(data: &InitData) -> Args {
-    let id: Vec<char> = data.network.id.chars().collect();
-    let short = if id.len() > 2 * DIGEST_PART {
-        let (begin, end) = (
-            id.iter().take(DIGEST_PART),
-            id.iter().skip(id.len() - DIGEST_PART),
-        );
-        begin.chain(['…'].iter()).chain(end).collect::<String>()
-    } else {
-        data.network.id.clone()
-    };
-    args!["name" => &data.network.name, "id" => short, "founding" => data.network.founding]
+fn charter(data: &InitData, screen: &Screen) -> String {
+    let network = &data.network;
+    if network.trustees == 0 {
+        return marked(screen, Mark::Warning, "charter-unfounded", &Args::default());
+    }
+    let args = args!["name" => &network.name, "digits" => &network.check_digits];
+    marked(screen, Mark::Good, "init-network", &args)
 }

@@ -58,6 +58,23 @@ pub fn text(answer: &Answer<PublishData>, screen: &Screen) -> String {
     text + &undo(screen, data.undo.as_deref())
 }
 
+/// Renders what an erasure does not reach, for the question before it.
+#[must_use]
+pub fn erasure_limits(screen: &Screen) -> String {
+    let key = "warning-erasure_limits";
+    marked(screen, Mark::Warning, key, &Args::default())
+}
+
+/// Renders what `publish --confirm` states; empty for any other publication.
+#[must_use]
+pub fn confirmation(is_confirmation: bool, screen: &Screen) -> String {
+    if is_confirmation {
+        said(screen, "publish-confirms", &Args::default())
+    } else {
+        String::new()
+    }
+}
+
 /// Renders a dry run of `withdraw --source`, with the command that carries it out.
 #[must_use]
 pub fn mirror_end_plan(data: &PublishData, source: &str, screen: &Screen) -> String {
@@ -121,8 +138,9 @@ pub fn plan(data: &PublishData, screen: &Screen) -> String {
         String::new()
     };
     format!(
-        "{heading}{}{files}{problems}",
-        changes(&data.changes, screen)
+        "{heading}{}{files}{problems}{}",
+        changes(&data.changes, screen),
+        super::admission::lapsing(&data.lapsing, screen)
     )
 }
 

@@ -1,6 +1,6 @@
 //! One publisher: its identity, membership and heads.
 
-use kreisnetz_api::i18n::{args, day, day_of};
+use kreisnetz_api::i18n::{Args, args, day_of};
 use kreisnetz_api::wording::heads::conflicting;
 use kreisnetz_api::{AdmissionRule, Answer, HeadLink, HeadNote, PublisherData};
 
@@ -25,6 +25,10 @@ pub fn text(answer: &Answer<PublisherData>, screen: &Screen) -> String {
         Layout::Terminal | Layout::Pipe => format!("{}   {regard}\n", screen.strong(&name)),
     };
     text.push_str(&facts(screen, &all_facts(data, screen)));
+    if data.publisher.disputed {
+        let none = Args::default();
+        text.push_str(&marked(screen, Mark::Warning, "publisher-disputed", &none));
+    }
     text.push_str(&section(screen, "publisher-heads", &heads(data, screen)));
     text + &conflict(data, screen)
 }
@@ -45,23 +49,20 @@ fn all_facts(data: &PublisherData, screen: &Screen) -> Vec<Fact> {
         Fact::new(screen, "publisher-digits", &data.check_digits),
         Fact::new(screen, "publisher-path", reason(data, screen)),
     ];
+    facts.extend(data.silent_since.map(|since| {
+        let day = kreisnetz_api::i18n::day_of(screen.language, since);
+        Fact::new(screen, "publisher-silent", day)
+    }));
     facts.extend(
         data.path
             .lacks
             .iter()
             .map(|note| Fact::new(screen, "publisher-missing", admission::lack(note, screen))),
     );
-    facts.extend(data.path.given.iter().map(|voucher| {
-        Fact::new(
-            screen,
-            "publisher-voucher",
-            admission::voucher_line(voucher, screen),
-        )
-    }));
-    for chain in &data.path.chains {
-        let names: Vec<String> = chain.iter().map(labels::publisher).collect();
-        facts.push(Fact::new(screen, "publisher-chain", names.join(" → ")));
-    }
+    facts.extend(
+        (data.path.vouchers.iter())
+            .map(|voucher| Fact::new(screen, "publisher-voucher", labels::publisher(voucher))),
+    );
     facts.extend(
         data.rivals
             .iter()
@@ -73,15 +74,6 @@ fn all_facts(data: &PublisherData, screen: &Screen) -> Vec<Fact> {
 /// Says in a sentence why it belongs to the network, or where it stands.
 fn reason(data: &PublisherData, screen: &Screen) -> String {
     let path = &data.path;
-    let since = path
-        .since
-        .map(|since| day(screen.language, since))
-        .unwrap_or_default();
-    let held_by = data
-        .rivals
-        .first()
-        .map(|rival| rival.id.clone())
-        .unwrap_or_default();
     let key = match (path.rule, path.standing) {
         (AdmissionRule::Founding, _) => "publisher-admitted",
         (AdmissionRule::Allowed, _) => "publisher-allowed",
@@ -89,9 +81,7 @@ fn reason(data: &PublisherData, screen: &Screen) -> String {
         (AdmissionRule::None, Some(standing)) => admission::standing(standing).0,
         (AdmissionRule::None, None) => "standing-pending",
     };
-    screen
-        .language
-        .text(key, &args!["since" => since, "held_by" => held_by])
+    screen.language.say(key)
 }
 
 fn heads(data: &PublisherData, screen: &Screen) -> String {

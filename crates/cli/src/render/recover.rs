@@ -31,6 +31,12 @@ pub fn text(data: &RecoverData, with_preview: bool, screen: &Screen) -> String {
     } else {
         String::new()
     };
+    if data.retire {
+        let command = args!["command" => data.next.join(" · ")];
+        return before
+            + &marked(screen, Mark::Good, "retire-done", &Args::default())
+            + &next(screen, "retire-next", &command);
+    }
     before
         + &marked(
             screen,
@@ -139,6 +145,16 @@ fn preview(data: &RecoverData, screen: &Screen) -> String {
         text += &marked(screen, Mark::Warning, "recover-ignored", &Args::default());
         text += &facts(screen, &changes.collect::<Vec<_>>());
         text += &more(data.ignored.len());
+    }
+    if !data.ended_vouches.is_empty() {
+        let listed = &data.ended_vouches[..data.ended_vouches.len().min(LISTED_MAX)];
+        let names = args!["names" => listed.join(", ")];
+        text += &marked(screen, Mark::Warning, "recover-vouches", &names);
+        text += &more(data.ended_vouches.len());
+        text += &data.lapsing.as_ref().map_or_else(
+            || said(screen, "lapsing-unknown", &Args::default()),
+            |lapsing| super::admission::lapsing(lapsing, screen),
+        );
     }
     if !matches!(data.source, CatalogSource::Trusted | CatalogSource::None) {
         text += &said(screen, "recover-check", &Args::default());

@@ -2,6 +2,7 @@
 
 use kreisnetz_api::i18n::{Args, ago, args};
 use kreisnetz_api::wording::adopters;
+use kreisnetz_api::wording::notices;
 use kreisnetz_api::wording::text::{joined, line};
 use kreisnetz_api::{
     AdoptionCounts, Answer, Foreign, Freshness, SearchData, SearchHit, quoted_words, terminal,
@@ -66,7 +67,7 @@ fn nothing(data: &SearchData, screen: &Screen) -> String {
     if data.total > 0 {
         return text + &said(screen, "search-past-end", &Args::default());
     }
-    if !data.filters.is_empty() || data.hidden_stale > 0 {
+    if !data.filters.is_empty() || data.hidden_expired > 0 {
         text += &said(screen, "search-next-none", &Args::default());
     }
     for word in &data.suggestions {
@@ -104,12 +105,13 @@ fn shell_safe(text: &str) -> String {
 
 fn block(number: usize, hit: &SearchHit, screen: &Screen) -> String {
     let (entry, language) = (&hit.entry, screen.language);
-    let is_outdated = matches!(entry.freshness, Freshness::Stale | Freshness::Withdrawn);
     let is_adopted = entry.adopters != AdoptionCounts::default();
     let facts = [
         Some(terminal::line(&entry.reference)),
         Some(labels::kind(language, &entry.kind)),
-        is_outdated.then(|| labels::freshness(language, entry)),
+        (entry.publisher.disputed).then(|| language.say("admission-disputed")),
+        (entry.freshness != Freshness::Current).then(|| labels::freshness(language, entry)),
+        notices::unsupported(language, hit),
         is_adopted.then(|| adopters::in_use(language, entry.adopters, &[])),
         Some(costs(hit, screen)),
     ];
@@ -185,7 +187,7 @@ fn more(data: &SearchData, listed: usize, screen: &Screen) -> String {
 }
 
 fn hidden(data: &SearchData, screen: &Screen) -> String {
-    match data.hidden_stale {
+    match data.hidden_expired {
         0 => String::new(),
         count => said(screen, "search-hidden-only", &args!["count" => count]),
     }
@@ -216,8 +218,9 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
     let (entry, language) = (&hit.entry, screen.language);
     let in_use = entry.adopters.confirmed;
     let standing = match entry.freshness {
+        _ if entry.publisher.disputed && !entry.recalled => language.say("admission-disputed"),
         Freshness::Current => labels::admission(language, entry.publisher.admission),
-        Freshness::Stale | Freshness::Withdrawn => labels::freshness(language, entry),
+        _ => labels::freshness(language, entry),
     };
     vec![
         Cell::same(&entry.reference),
@@ -234,7 +237,9 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
             standing,
             match entry.freshness {
                 Freshness::Withdrawn => "recalled",
-                Freshness::Stale => "stale",
+                _ if entry.publisher.disputed => "disputed",
+                Freshness::Expired => "expired",
+                Freshness::Silent => "silent",
                 // The membership of its publisher says nothing about it.
                 _ if entry.mirror.is_some() => "mirrored",
                 _ => labels::admission_value(entry.publisher.admission),
@@ -265,7 +270,7 @@ fn summary(data: &SearchData, screen: &Screen) -> String {
         },
         &args,
     );
-    let text = match data.hidden_stale {
+    let text = match data.hidden_expired {
         0 => hanging(screen, "", 0, &found, None),
         count => said(
             screen,

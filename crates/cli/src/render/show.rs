@@ -3,7 +3,7 @@
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::wording::text::{joined, line, shortened};
 use kreisnetz_api::wording::{self, adopters, difference, entry};
-use kreisnetz_api::{Admission, Answer, Freshness, ShowData, terminal};
+use kreisnetz_api::{Admission, Answer, ShowData, terminal};
 use unicode_width::UnicodeWidthStr;
 
 use super::layout::{Fact, facts, hanging, next_commands, paragraphs, said, sources};
@@ -24,12 +24,13 @@ const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
 #[must_use]
 pub fn text(answer: &Answer<ShowData>, screen: &Screen) -> String {
     let data = &answer.data;
-    let contacts = entry::contacts(screen.language, data);
+    let mut fixed = Vec::from_iter(entry::files(screen.language, data));
+    fixed.extend(entry::contacts(screen.language, data));
     let page = |overview: &[wording::Fact], screen: &Screen| {
         [
             heading(data, screen),
             introduction(data, screen),
-            listed(screen, &[overview, &contacts].concat()),
+            listed(screen, &[overview, &fixed].concat()),
             credits(data, screen),
             next_steps(data, screen, true),
         ]
@@ -118,6 +119,20 @@ pub fn all(answer: &Answer<ShowData>, screen: &Screen) -> String {
         ));
     }
     text + &credits(data, screen) + &next_steps(data, screen, false)
+}
+
+/// Returns the text above the list of files, with the reason if that list is empty.
+#[must_use]
+pub fn files(data: &ShowData, screen: &Screen) -> String {
+    let text = heading(data, screen);
+    let Some(summary) = entry::files(screen.language, data) else {
+        return text + &said(screen, "show-no-files", &Args::default());
+    };
+    let text = text + &listed(screen, &[summary]);
+    if data.files.is_empty() {
+        return text + &said(screen, "show-files-not-listed", &Args::default());
+    }
+    text
 }
 
 /// Returns what changed since the version that this county adopted.
@@ -210,9 +225,7 @@ fn credits(data: &ShowData, screen: &Screen) -> String {
 fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
     let shown = &data.entry;
     let is_own = shown.publisher.admission == Admission::Own;
-    let is_offered = !is_own
-        && shown.is_adoptable()
-        && matches!(shown.freshness, Freshness::Current | Freshness::Stale);
+    let is_offered = shown.is_offered();
     let ours = data
         .adopters_list
         .iter()

@@ -127,6 +127,16 @@ fn all_facts(answer: &Answer<StatusData>, screen: &Screen) -> Vec<Fact> {
         language.text(key, &replica),
     ));
     facts.push(members(data, screen));
+    facts.extend(membership(&data.members, screen));
+    let charter = &data.network.charter;
+    if charter.trustees > 0 {
+        let args = args!["version" => charter.version, "trustees" => charter.trustees];
+        let mut line = language.text("status-charter-version", &args);
+        if charter.needs_trustees {
+            line = language.text("status-charter-advice", &args!["charter" => line]);
+        }
+        facts.push(Fact::new(screen, "status-charter", line));
+    }
     if let Some(count @ 1..) = data.proposals {
         let waiting = language.text("status-proposals-waiting", &args!["count" => count]);
         facts.push(Fact::new(screen, "status-proposals", waiting).see("kreisnetz draft list"));
@@ -173,10 +183,38 @@ fn catalog(data: &StatusData, screen: &Screen) -> String {
     screen.language.text("status-head", &told)
 }
 
+/// Advice on the own vouches and on lapsed members. The node works regardless, so these are no checks.
+fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
+    let language = screen.language;
+    let listed = |[label, key]: [&str; 2], publishers: &[kreisnetz_api::Publisher], shown| {
+        let names = publishers.iter().map(labels::publisher);
+        let names = kreisnetz_api::wording::text::listed(language, names, shown);
+        let text = language.text(key, &args!["names" => names]);
+        (!publishers.is_empty()).then(|| Fact::new(screen, label, text))
+    };
+    let vouches = members.vouches_advised.map(|advised| {
+        let text = if members.vouches < advised {
+            let args = args!["count" => members.vouches, "advised" => advised];
+            language.text("status-vouches-few", &args)
+        } else {
+            members.vouches.to_string()
+        };
+        Fact::new(screen, "status-vouches", text)
+    });
+    let supports = listed(
+        ["status-supports", "status-supports-names"],
+        &members.sole_supports,
+        members.sole_supports.len(),
+    );
+    let lapsed = listed(["status-lapsed", "status-lapsed-names"], &members.lapsed, 5);
+    let lapsed = lapsed.map(|fact| fact.see("kreisnetz pending"));
+    [vouches, supports, lapsed].into_iter().flatten().collect()
+}
+
 fn members(data: &StatusData, screen: &Screen) -> Fact {
-    let members = data.members;
-    let told = args!["admitted" => members.admitted, "pending" => members.pending, "conflict" => members.conflict];
-    let key = if members.conflict > 0 {
+    let members = &data.members;
+    let told = args!["admitted" => members.admitted, "pending" => members.pending, "disputed" => members.disputed];
+    let key = if members.disputed > 0 {
         "status-members-trouble"
     } else {
         "status-members-count"

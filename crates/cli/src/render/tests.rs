@@ -49,6 +49,7 @@ fn county(slug: &str, name: &str, ags: &str) -> Publisher {
         land: Some(ags[..2].into()),
         kind: PublisherKind::County,
         admission: Admission::Founding,
+        disputed: false,
     }
 }
 
@@ -65,6 +66,7 @@ fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &st
         publisher,
         state: None,
         freshness: Freshness::Current,
+        silent_since: None,
         recalled: false,
         mirror: None,
         updated: moment(updated),

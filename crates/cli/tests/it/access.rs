@@ -31,7 +31,7 @@ fn root_opens_nothing_in_the_home() {
     inotify::add_watch(&opens, &secret, inotify::WatchFlags::OPEN).unwrap();
     let was_opened = || rustix::io::read(&opens, &mut [0; 4096]).is_ok();
 
-    for file in ["network.toml", "counties.csv", "config.toml"] {
+    for file in ["charter.cbor", "counties.csv", "config.toml"] {
         let _ = fs::remove_file(node.home.join(file));
         symlink(&secret, node.home.join(file)).unwrap();
         for line in [

@@ -1,6 +1,6 @@
-//! A county that nobody founded: it makes itself known, is vouched for, is found by everybody, and
-//! leaves search again.
+//! Membership with real nodes: admission by vouches, lapses and disputes.
 
+use kreisnetz_catalog::Chain;
 use serde_json::Value;
 
 use crate::town::{Node, Town, service, wait_for};
@@ -35,125 +35,155 @@ fn vouch(node: &Node) -> Value {
         .clone()
 }
 
+fn slugs(publishers: &Value) -> Vec<&str> {
+    let publishers = publishers.as_array().unwrap().iter();
+    publishers.map(|it| it["slug"].as_str().unwrap()).collect()
+}
+
+fn wait_found(node: &Node) {
+    wait_for(&format!("the catalog at {}", node.slug), || {
+        node.finds("Grillplatz") == ["bernkastel-wittlich/landraeume"]
+    });
+}
+
 #[test]
-fn a_fifth_county_is_admitted_by_three_vouches_and_lapses_when_one_is_taken_back() {
-    let mut town = Town::of(4);
-    for node in &town.nodes {
-        node.wait_peers(3);
-    }
+fn membership_outlives_a_founder_and_ends_only_by_withdrawal() {
+    let mut town = Town::of(3);
     town.join("07231", STRANGER);
-    let [uelzen, luechow, coesfeld, loerrach, stranger] = &town.nodes[..] else {
+    let [uelzen, luechow, coesfeld, stranger] = &town.nodes[..] else {
         unreachable!()
     };
-    stranger.wait_peers(1);
-    stranger.draft("landraeume", &service("LandRäume"));
-    stranger.publish();
-    for node in [uelzen, luechow, coesfeld, loerrach] {
-        wait_for(
-            &format!("the stranger to be pending at {}", node.slug),
-            || pending(node).is_some(),
-        );
-        assert!(
-            node.finds("Grillplatz").is_empty(),
-            "a stranger is in no search"
-        );
+    stranger.publish_service("landraeume", "LandRäume");
+    for node in [uelzen, luechow, coesfeld] {
+        wait_for("the stranger to be pending", || pending(node).is_some());
+        assert!(node.finds("Grillplatz").is_empty());
     }
-    let own = pending(stranger).unwrap();
+    let plan = uelzen.run(&["vouch", STRANGER, "--dry-run", "--json"]).ok();
     assert_eq!(
-        (&own["standing"], &own["next"]),
-        (&"pending".into(), &"kreisnetz help admission".into())
-    );
-
-    let plan = uelzen
-        .run(&["vouch", STRANGER, "--dry-run", "--json"])
-        .ok()
-        .json()["data"]
-        .clone();
-    let theirs =
-        stranger.run(&["trust", "self", "--json"]).ok().json()["data"]["check_digits"].clone();
-    assert_eq!(
-        (&plan["given"]["check_digits"], &plan["dry_run"]),
-        (&theirs, &true.into()),
-        "both read the same digits"
+        plan.json()["data"]["given"]["check_digits"],
+        stranger.status()["keys"]["check_digits"]
     );
     uelzen
         .run(&["vouch", STRANGER, "--no-input", "--json"])
         .fails(2, "missing_input");
-    assert_eq!(
-        uelzen.run(&["vouch", "--json"]).ok().json()["data"]["items"]
-            .as_array()
-            .unwrap()
-            .len(),
-        0
-    );
-
-    assert_eq!(vouch(uelzen)["budget_left"], 11);
+    vouch(uelzen);
     vouch(luechow);
-    wait_for("two vouches of one Land at Lörrach", || {
-        let lacks = pending(loerrach).unwrap()["lacks"].clone();
+    wait_for("two vouches of one Land at Coesfeld", || {
+        let lacks = pending(coesfeld).unwrap()["lacks"].clone();
         lacks[0]["have"] == 2 && lacks[1]["have"] == 1 && lacks[1]["what"] == "laender"
     });
-    assert_eq!(
-        pending(uelzen).unwrap()["next"],
-        Value::Null,
-        "Uelzen has done its part"
-    );
+    assert_eq!(pending(uelzen).unwrap()["next"], Value::Null);
     vouch(coesfeld);
-    for node in [uelzen, luechow, coesfeld, loerrach] {
-        wait_for(&format!("the admission at {}", node.slug), || {
-            admission(node) == "admitted"
-        });
-        wait_for(&format!("the catalog at {}", node.slug), || {
-            node.finds("Grillplatz") == ["bernkastel-wittlich/landraeume"]
-        });
-    }
-    wait_for("the stranger to see itself admitted", || {
-        pending(stranger).is_none()
-    });
-    let path = loerrach
-        .run(&["publisher", "show", STRANGER, "--json"])
-        .ok()
-        .json()["data"]["path"]
-        .clone();
+    [uelzen, luechow, coesfeld].into_iter().for_each(wait_found);
+    wait_for("the own admission", || pending(stranger).is_none());
     assert_eq!(
-        (&path["rule"], path["chains"].as_array().unwrap().len()),
-        (&"vouched".into(), 3)
+        slugs(&stranger.status()["members"]["sole_supports"]),
+        ["coesfeld", "luechow-dannenberg", "uelzen"]
     );
+    let status = stranger.run(&["status"]).out;
+    assert!(status.contains("3; 5 are advised"), "{status}");
 
-    coesfeld
-        .run(&["vouch", STRANGER, "--withdraw", "--no-input", "--json"])
-        .fails(2, "missing_input");
-    coesfeld
-        .run(&[
-            "vouch",
-            "luechow-dannenberg",
-            "--withdraw",
-            "--yes",
-            "--json",
-        ])
-        .fails(4, "not_found");
-    let taken_back = coesfeld
-        .run(&[
-            "vouch",
-            STRANGER,
-            "--withdraw",
-            "--yes",
-            "--no-input",
-            "--json",
-        ])
-        .ok()
-        .json();
-    assert_eq!(
-        taken_back["data"]["changes"][0]["op"], "withdraw",
-        "{taken_back}"
-    );
-    for node in [uelzen, luechow, coesfeld, loerrach, stranger] {
-        wait_for(&format!("the lapse at {}", node.slug), || {
+    // Coesfeld is switched off for good.
+    for node in &mut town.nodes {
+        node.stop();
+    }
+    let dropped = town.nodes[2].recover(&["--drop", "vouch-*", "--offline", "--dry-run"]);
+    assert_eq!(slugs(&dropped.ok().json()["data"]["lapsing"]), [STRANGER]);
+    town.nodes.remove(2);
+    town.pass_days(3_653);
+    for node in &mut town.nodes {
+        node.start();
+        node.wait_answers();
+    }
+    let [uelzen, luechow, stranger] = &town.nodes[..] else {
+        unreachable!()
+    };
+    for node in [uelzen, luechow, stranger] {
+        assert_eq!(node.status()["members"]["admitted"], 4, "{}", node.slug);
+    }
+    stranger.publish_service("landraeume", "LandRäume 2");
+    uelzen.wait_title("bernkastel-wittlich/landraeume", "LandRäume 2");
+
+    let block = ["trust", "coesfeld", "--block", "--no-input", "--json"];
+    uelzen.run(&block).fails(2, "missing_input");
+    let planned = uelzen.run(&[&block[..], &["--dry-run"]].concat()).ok();
+    assert_eq!(slugs(&planned.json()["data"]["lapsing"]), [STRANGER]);
+    let withdraw = |flag| luechow.run(&["vouch", STRANGER, "--withdraw", flag]).ok();
+    let planned = withdraw("--dry-run").out;
+    assert!(planned.contains("Bernkastel-Wittlich (07231)"), "{planned}");
+    withdraw("--yes");
+    for node in [uelzen, luechow] {
+        wait_for("the lapse", || {
             pending(node).is_some_and(|item| item["standing"] == "lapsed")
         });
-        if node.slug != STRANGER {
-            assert!(node.finds("Grillplatz").is_empty(), "{}", node.slug);
-        }
+        assert!(node.finds("Grillplatz").is_empty(), "{}", node.slug);
+        assert_eq!(slugs(&node.status()["members"]["lapsed"]), [STRANGER]);
+    }
+    wait_for("the former member to learn of it", || {
+        stranger.failing().contains(&"not_admitted".to_owned())
+    });
+}
+
+#[test]
+fn disputed_members_are_marked_everywhere_and_count_as_one() {
+    let mut town = Town::of(2);
+    town.join("3354", "luechow-dannenberg");
+    let [uelzen, luechow, rival] = &town.nodes[..] else {
+        unreachable!()
+    };
+    let id = |node: &Node| {
+        node.status()["publisher"]["id"]
+            .as_str()
+            .unwrap()
+            .to_owned()
+    };
+    let slug = |node| format!("luechow-dannenberg-{}", &id(node)[..8]);
+    let rival_id = id(rival);
+    uelzen.publish_service("bus", "Bus");
+    for node in [luechow, rival] {
+        node.publish_service("landraeume", "LandRäume");
+        node.wait_title("uelzen/bus", "Bus");
+    }
+    wait_for("Lüchow-Dannenberg", || {
+        uelzen.run(&["vouch", &id(luechow), "--yes"]).code == 0
+    });
+    for node in [uelzen, luechow] {
+        wait_for("the rival's identity", || {
+            node.run(&["trust", &rival_id, "--allow"]).code == 0
+        });
+        assert!(node.failing().contains(&"disputed".to_owned()));
+    }
+    for node in [luechow, rival] {
+        node.run(&["adopt", "uelzen/bus", "--yes", "--no-input"])
+            .ok();
+        wait_for("both adoptions", || {
+            let adoption = ["search", "--kind", "adoption", "--json"];
+            uelzen.run(&adoption).out.contains(&id(node))
+        });
+        uelzen.wait_title(&format!("{}/landraeume", slug(node)), "LandRäume");
+    }
+    uelzen
+        .run(&["show", "luechow-dannenberg/landraeume", "--json"])
+        .fails(2, "ambiguous");
+    let members = &uelzen.status()["members"];
+    assert_eq!([&members["admitted"], &members["disputed"]], [2, 1]);
+    let adopters = uelzen
+        .run(&["adopters", "uelzen/bus", "--json"])
+        .ok()
+        .json();
+    assert_eq!(adopters["data"]["items"].as_array().unwrap().len(), 1);
+    let reference = format!("{}/landraeume", slug(rival));
+    for words in [
+        &["show", &reference][..],
+        &["show", &format!("{}/county", slug(rival))],
+        &["search", "LandRäume"],
+        &["search", "LandRäume", "--json"],
+        &["adopters", "uelzen/bus"],
+        &["paper", &reference],
+        &["export", "dcat", "--all"],
+    ] {
+        let out = uelzen.run(words).ok().out;
+        assert!(out.contains("umstritten"), "{words:?}: {out}");
     }
 }
 
@@ -241,10 +271,14 @@ fn a_newcomer_that_only_another_county_has_met_is_found_by_its_id() {
     town.nodes[0].wait_peers(1);
     let port = town.nodes[0].port.to_string();
     town.join_after("07231", STRANGER, |node| {
-        let network = node.home.join("network.toml");
-        let text = std::fs::read_to_string(&network).unwrap();
-        let without_uelzen: Vec<&str> = text.lines().filter(|line| !line.contains(&port)).collect();
-        std::fs::write(network, without_uelzen.join("\n")).unwrap();
+        let path = node.home.join("charter.cbor");
+        let charter = Chain::parse(&std::fs::read(&path).unwrap()).unwrap();
+        let mut terms = charter.terms().clone();
+        for trustee in &mut terms.trustees {
+            trustee.addresses.retain(|address| !address.contains(&port));
+        }
+        let without_uelzen = Chain::found(charter.network(), terms).unwrap();
+        std::fs::write(path, without_uelzen.encode()).unwrap();
     });
     let [uelzen, luechow, stranger] = &town.nodes[..] else {
         unreachable!()

@@ -449,10 +449,7 @@ fn one_file_is_fetched_and_verified_without_adopting_and_show_says_what_is_here(
     wait_known(&[reader]);
     let shown = || reader.run(&["show", REF, "--json"]).ok().json()["data"].clone();
     let before = shown();
-    assert_eq!(
-        (&before["holders"], bytes(&before["files"], "held_bytes")),
-        (&Value::from(1), 0)
-    );
+    assert_eq!(bytes(&before["files"], "held_bytes"), 0);
     assert_eq!(
         before["files_list"],
         Value::Array(Vec::new()),
@@ -606,7 +603,7 @@ fn errors_have_an_error_status() {
 }
 
 #[test]
-fn blocking_withholds_adopted_files_until_it_is_undone() {
+fn blocking_deletes_adopted_files() {
     let mut town = town(3, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
@@ -615,7 +612,9 @@ fn blocking_withholds_adopted_files_until_it_is_undone() {
     wait_known(&[&town.nodes[1], &town.nodes[2]]);
     adopt(&town.nodes[1], &[]).ok();
     let shown = || town.nodes[2].run(&["show", REF, "--json"]).ok().json();
-    wait_for("the adopter", || shown()["data"]["holders"] == 2);
+    wait_for("the adopter", || {
+        shown()["data"]["copies"]["confirmed"] == 2
+    });
     town.nodes[0].stop();
     let (adopter, other) = (&town.nodes[1], &town.nodes[2]);
     let trust = |rule| {
@@ -647,8 +646,10 @@ fn blocking_withholds_adopted_files_until_it_is_undone() {
         adopt(other, &["--dry-run"]).code == 30
     });
 
-    trust("--forget");
-    wait_for("the files", || adopt(other, &[]).code == 0);
+    wait_for("the deletion", || {
+        let mut files = fs::read_dir(adopter.home.join("blobs/files")).unwrap();
+        files.next().is_none()
+    });
 }
 
 #[test]

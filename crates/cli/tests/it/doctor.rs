@@ -139,12 +139,9 @@ fn check<'a>(answer: &'a Value, id: &str) -> &'a Value {
 }
 
 fn peer_id_of(node: &Node) -> String {
-    let network = fs::read_to_string(node.home.join("network.toml")).unwrap();
-    let mut parts = network.split(['/', '"']);
-    parts
-        .find(|part| part.starts_with("12D3"))
-        .unwrap()
-        .to_owned()
+    let key = node.home.join("keys/transport.key");
+    let key = kreisnetz_node::home::read_key(&key, kreisnetz_identity::KeyRole::Transport);
+    kreisnetz_node::home::peer_id(&key.unwrap())
 }
 
 #[test]
@@ -417,7 +414,7 @@ fn tries_current_address_of_moved_peer() {
     let [uelzen, luechow] = &mut town.nodes[..] else {
         unreachable!()
     };
-    // Neither is at the address in the network file, and only the running node knows the new one.
+    // Neither is at the address in the charter, and only the running node knows the new one.
     let moved = format!(
         "{}/p2p/{}",
         move_to_another_port(uelzen),

@@ -73,7 +73,6 @@ fn an_adoption_names_a_version_that_is_no_longer_offered() {
     neighbour.draft(
         "nutzung",
         r#"kind = "Nachnutzung"
-title = "kuubu bei uns"
 summary = "Wir setzen eine ältere Version von kuubu ein."
 about = "uelzen/kuubu@0.9.1"
 stage = "Interesse"

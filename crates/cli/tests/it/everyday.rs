@@ -84,7 +84,7 @@ fn a_dash_is_standard_output_and_never_the_name_of_a_file() {
         ])
         .ok();
     for words in [
-        ["network", "new", "heide", "-o", "-", "--json"].as_slice(),
+        ["charter", "show", "-o", "-", "--json"].as_slice(),
         &["export", "bundle", "-", "--json"],
     ] {
         let refused: Ran = reader

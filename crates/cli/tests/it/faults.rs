@@ -181,7 +181,7 @@ fn keys_that_others_can_read_and_keys_that_cannot_be_read_stop_the_start() {
 }
 
 #[test]
-fn a_busy_port_a_second_run_and_a_foreign_network_file_are_refused() {
+fn a_busy_port_a_second_run_and_a_foreign_charter_are_refused() {
     let mut town = Town::founded(2);
     let port = town.nodes[1].port;
     let _busy = std::net::TcpListener::bind(("127.0.0.1", port)).unwrap();
@@ -201,13 +201,8 @@ fn a_busy_port_a_second_run_and_a_foreign_network_file_are_refused() {
     town.nodes[0].run(&["status", "--json"]);
     town.nodes[0].wait_ready();
 
-    let file = town.nodes[1].home.join("network.toml");
-    let ours = fs::read_to_string(&file).unwrap();
-    fs::write(
-        &file,
-        ours.replace("name = \"testnet\"", "name = \"other\""),
-    )
-    .unwrap();
+    let other = kreisnetz_catalog::Chain::unfounded(kreisnetz_identity::NetworkId::real(), "other");
+    fs::write(town.nodes[1].home.join("charter.cbor"), other.encode()).unwrap();
     let foreign = town.nodes[1].run(&["run"]);
     assert_eq!(foreign.code, 13, "{foreign:?}");
     assert!(foreign.err.contains("network_mismatch"), "{}", foreign.err);

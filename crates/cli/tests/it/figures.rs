@@ -16,7 +16,7 @@ const UNCHANGED: &[&str] = &[
     "revision",
     "store.format",
     "kreisnetz_build_info",
-    // Fixed by the identity and the network file.
+    // Fixed by the identity and the charter.
     "publisher.",
     "network.",
     "keys.check_digits",
@@ -25,6 +25,10 @@ const UNCHANGED: &[&str] = &[
     "kreisnetz_moved",
     "kreisnetz_foreign_heads",
     "keys.foreign_heads.",
+    // Tested in `admission`.
+    "members.lapsed",
+    "members.sole_supports",
+    "members.vouches",
     // Tested in `health`.
     "kreisnetz_check{",
     "kreisnetz_ready",
@@ -74,7 +78,7 @@ impl Seen {
 /// Starts a second identity that claims the county of the first node, and returns its
 /// publisher id and peer id.
 fn impostor(town: &Town, node: &mut Node) -> (String, String) {
-    let made = node.init("03360", &town.folder().join("network.toml"));
+    let made = node.init("03360", &town.folder().join("charter.cbor"));
     let made = made.ok().json();
     node.listen();
     node.start();
@@ -123,7 +127,7 @@ fn every_figure_changes() {
     };
     wait_members("pending", 1);
     node.run(&["trust", &id, "--allow"]).ok();
-    wait_members("conflict", 1);
+    wait_members("disputed", 1);
     wait_members("pending", 0);
     node.run(&["trust", &id, "--forget"]).ok();
     let founder = uelzen.run(&["status", "--json"]).json()["data"]["publisher"]["id"].take();

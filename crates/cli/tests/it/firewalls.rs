@@ -1,7 +1,5 @@
 //! Counties whose firewalls let nothing in: nobody can dial them, and they are full members.
 
-use std::fs;
-
 use serde_json::Value;
 
 use crate::assets::{adopt, wait_known, write_asset};
@@ -14,16 +12,9 @@ fn town(count: usize, open: &[usize]) -> Town {
         .filter(|place| !open.contains(place))
         .map(|place| &town.nodes[place])
         .collect();
-    let is_closed = |line: &str| {
-        closed
-            .iter()
-            .any(|node| line.contains(&format!("/tcp/{}/", node.port)))
-    };
+    let ports: Vec<u16> = closed.iter().map(|node| node.port).collect();
     for node in &town.nodes {
-        let path = node.home.join("network.toml");
-        let text = fs::read_to_string(&path).unwrap();
-        let lines: Vec<&str> = text.lines().filter(|line| !is_closed(line)).collect();
-        fs::write(&path, lines.join("\n")).unwrap();
+        crate::paper::forget_addresses(&node.home, &ports);
     }
     for node in closed {
         node.run(&["config", "set", "network.inbound", "false"])
@@ -55,9 +46,9 @@ fn files_get_from_one_county_behind_a_firewall_to_another_by_a_steward_that_both
     );
     let held_by = || {
         let shown = town.nodes[0].run(&["show", "uelzen/kuubu", "--json"]);
-        shown.ok().json()["data"]["holders"].clone()
+        shown.ok().json()["data"]["copies"]["confirmed"].clone()
     };
-    wait_for("a steward to have the files", || held_by() == 1);
+    wait_for("a steward to have the files", || held_by() == 2);
 
     wait_known(&[&town.nodes[2]]);
     assert_eq!(town.nodes[0].stop(), 0);

@@ -52,18 +52,24 @@ const WITH_CATALOGS: &[Row] = &[
     ("status", "KREISNETZ_UI__ACCESSIBLE=true", "+County: "),
 ];
 
+const OFFER: &str = r#"kind = "support-offer"
+title = "Beratung"
+summary = "Zwei Tage in der Leitstelle: Fahrten annehmen, Touren planen, abrechnen."
+topics = ["mobility"]
+state = "open"
+forms = ["mentoring"]
+cost = "free"
+"#;
+
 #[rustfmt::skip]
 const TEN_DAYS_LATER: &[Row] = &[
-    ("search", "KREISNETZ_SEARCH__STALE_AFTER=5d", "-uelzen/lotse"),
-    ("search KREISNETZ_SEARCH__STALE_AFTER=5d", "--all", "+uelzen/lotse"),
-    ("search KREISNETZ_SEARCH__STALE_AFTER=5d", "KREISNETZ_SEARCH__HIDE_STALE=false", "+uelzen/lotse"),
+    ("search", "--all", "+uelzen/beratung"),
 ];
 
 #[rustfmt::skip]
 const STOPPED: &[Row] = &[
     ("status --timeout 1s --json", "--wait", "+\"timeout\""),
-    ("status", "KREISNETZ_NODE__NETWORK_FILE=other.toml", "+other.toml"),
-    ("config check", "KREISNETZ_NODE__POLICY_FILE=network.toml", "+local policy"),
+    ("config check", "KREISNETZ_NODE__POLICY_FILE=config.toml", "+local policy"),
     ("draft new service x -n", "KREISNETZ_NODE__DRAFTS=entwuerfe", "+entwuerfe/x.toml"),
     ("man", "--to TMP/man", "-.SH"),
 ];
@@ -145,6 +151,10 @@ fn flags_change_answers() {
     let alone = run(&town, uelzen, "publish --yes --wait 2 --timeout 2s --json");
     alone.fails(33, "outcome_unknown");
 
+    let soon = jiff::Zoned::now().date() + jiff::Span::new().days(5);
+    uelzen.draft("beratung", &format!("{OFFER}valid_until = {soon}\n"));
+    uelzen.publish();
+    neighbour.wait_title("uelzen/beratung", "Beratung");
     town.nodes[1].stop();
     town.pass_days(10);
     assert_effects(&town, &town.nodes[1], TEN_DAYS_LATER);

@@ -126,11 +126,7 @@ fn a_client_of_another_libp2p_greets_verifies_a_catalog_and_hears_of_the_next_he
     node.publish();
     let status = node.run(&["status", "--json"]).json();
     let id = |of: &str| status["data"][of]["id"].as_str().unwrap().to_owned();
-    let network = std::fs::read_to_string(node.home.join("network.toml")).unwrap();
-    let address = network
-        .split('"')
-        .find(|text| text.contains("/tcp/"))
-        .unwrap();
+    let address = &crate::paper::address_of(node);
     let mut client = Command::new("node")
         .arg(folder.join("client.js"))
         .args([address, &id("network"), &id("publisher")])

@@ -243,10 +243,6 @@ const EXAMPLES: [Example; 13] = [
         slug: "nachnutzung-baukasten",
         filled: &[
             (
-                "title",
-                r#"{ de = "Der Baukasten in Uelzen", en = "The kit in Uelzen" }"#,
-            ),
-            (
                 "summary",
                 r#"{ de = "Uelzen übernimmt ihn für das Bauamt.", en = "Uelzen takes it over for its building office." }"#,
             ),

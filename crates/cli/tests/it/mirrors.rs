@@ -171,29 +171,24 @@ fn a_mirror_is_marked_gives_way_to_the_maker_and_comes_back() {
 }
 
 #[test]
-fn a_mirror_is_found_while_its_makers_entry_is_hidden_as_stale() {
+fn mirror_returns_while_its_maker_is_silent() {
     let mut town = Town::of(2);
-    let stale_after =
-        |node: &Node, age| node.run(&["config", "set", "search.stale_after", age]).ok();
     town.nodes[1].draft("bus", ORIGINAL);
     town.nodes[1].publish();
     let original = format!("{}/bus", town.nodes[1].slug);
+    Directory::with(&town, &["Rufbus"]).import(&town.nodes[0]);
+    town.nodes[0].publish();
     wait_finds(&town.nodes[0], "Rufbus", &[&original]);
-    stale_after(&town.nodes[0], "3d");
     for node in &mut town.nodes {
         node.stop();
     }
-    town.pass_days(5);
-    town.nodes.iter_mut().for_each(Node::start);
-    let uelzen = &town.nodes[0];
-    uelzen.wait_ready();
-    Directory::with(&town, &["Rufbus"]).import(uelzen);
-    uelzen.publish();
-    wait_finds(uelzen, "Rufbus", &[MIRROR]);
+    town.pass_days(32);
+    town.nodes[0].start();
+    town.nodes[0].wait_ready();
+    crate::town::wait_for("both entries", || town.nodes[0].finds("Rufbus").len() == 2);
 
-    stale_after(uelzen, "30d");
-    uelzen.signal("-HUP");
-    wait_finds(uelzen, "Rufbus", &[&original]);
+    town.nodes[1].start();
+    wait_finds(&town.nodes[0], "Rufbus", &[&original]);
 }
 
 #[test]
@@ -374,7 +369,13 @@ fn one_command_ends_a_mirror() {
     uelzen.publish();
     wait_assets(reader, 4);
     let withdraw = |words: &[&str]| {
-        uelzen.run(&[&["withdraw", "--reason", "legal", "--yes", "--json"], words].concat())
+        uelzen.run(
+            &[
+                &["withdraw", "--reason", "replaced", "--yes", "--json"],
+                words,
+            ]
+            .concat(),
+        )
     };
     withdraw(&["bauhof"]).ok();
     fs::remove_file(uelzen.home.join("drafts/abfall.toml")).unwrap();
@@ -394,6 +395,23 @@ fn one_command_ends_a_mirror() {
         [false, true, true]
     );
     withdraw(&["--source", "opencode"]).fails(4, "not_found");
+}
+
+#[test]
+fn erased_mirror_is_not_imported_again() {
+    let town = Town::of(1);
+    let uelzen = &town.nodes[0];
+    let directory = Directory::with(&town, &["Rufbus", "Bauhof"]);
+    directory.import(uelzen);
+    uelzen.publish();
+    uelzen.withdraw("bauhof", "personal-data");
+    let report = directory.report(uelzen, &["openCode"]);
+    assert!(report.contains("mirrored-erased.txt"), "{report}");
+    for file in fs::read_dir(uelzen.home.join("drafts")).unwrap() {
+        let path = file.unwrap().path();
+        let text = fs::read_to_string(&path).unwrap_or_default();
+        assert!(!text.contains("Bauhof"), "{}", path.display());
+    }
 }
 
 #[test]

@@ -79,7 +79,7 @@ fn a_pipe_in_the_place_of_a_file_is_refused_by_name_and_holds_no_command() {
         &["verify", name],
         &["import", name, "--check"],
         &["backup", "verify", name],
-        &["network", "show", name],
+        &["charter", "show", name],
         &["recover", "--sheet", name, "--yes"],
         &[
             "recover",
@@ -101,7 +101,7 @@ fn a_pipe_in_the_place_of_a_file_is_refused_by_name_and_holds_no_command() {
         "drafts/rohr.toml",
         "synonyms.txt",
         "policy.toml",
-        "network.toml",
+        "charter.cbor",
         "config.toml",
         "store.redb",
     ] {

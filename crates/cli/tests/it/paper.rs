@@ -1,12 +1,11 @@
 //! Counties that exist as signed bytes only: members without a node, for bundles of any size.
 
 use std::convert::Infallible;
-use std::io::Write;
 use std::path::Path;
 use std::sync::Arc;
 
 use kreisnetz_bundle::{Totals, Writer};
-use kreisnetz_catalog::{Change, Head, Leaf, LeafTree, NetworkFile, Revision, seen_root};
+use kreisnetz_catalog::{Chain, Change, Head, Leaf, LeafTree, Revision, Terms, seen_root};
 use kreisnetz_identity::{
     Ags, Class, FIRST_EPOCH, Identity, NetworkId, SecretKey, Signer, Timestamp, Verified,
 };
@@ -26,11 +25,42 @@ fn now() -> Timestamp {
     Timestamp::from_seconds(since.as_secs())
 }
 
-/// Returns the network of a home.
+pub(crate) fn charter_of(home: &Path) -> Chain {
+    Chain::parse(&std::fs::read(home.join("charter.cbor")).unwrap()).unwrap()
+}
+
 pub(crate) fn network_of(home: &Path) -> NetworkId {
-    NetworkFile::parse(&std::fs::read_to_string(home.join("network.toml")).unwrap())
-        .unwrap()
-        .id()
+    charter_of(home).network()
+}
+
+/// Returns the TCP address of a trustee's node, which ends in its peer id.
+pub(crate) fn address_of(node: &crate::town::Node) -> String {
+    let charter = charter_of(&node.home);
+    let mut addresses = charter.trustees.iter().flat_map(|it| &it.addresses);
+    let own = format!("/tcp/{}/", node.port);
+    addresses.find(|it| it.contains(&own)).unwrap().clone()
+}
+
+/// Replaces the charter of a stopped node by another first version.
+pub(crate) fn edit_charter(home: &Path, edit: impl FnOnce(&mut Terms)) {
+    let mut terms = charter_of(home).terms().clone();
+    edit(&mut terms);
+    let charter = Chain::found(network_of(home), terms).unwrap();
+    std::fs::write(home.join("charter.cbor"), charter.encode()).unwrap();
+}
+
+/// Removes the addresses of the trustees that listen on these ports.
+pub(crate) fn forget_addresses(home: &Path, ports: &[u16]) {
+    let is_named = |address: &String| {
+        ports
+            .iter()
+            .any(|port| address.contains(&format!("/{port}/")))
+    };
+    edit_charter(home, |terms| {
+        for trustee in &mut terms.trustees {
+            trustee.addresses.retain(|address| !is_named(address));
+        }
+    });
 }
 
 /// Makes so many counties with so many entries each, sorted by publisher.
@@ -42,16 +72,10 @@ pub(crate) fn counties(network: NetworkId, count: usize, entries: usize) -> Vec<
     counties
 }
 
-/// Names the counties as founders in the network file of a home, whose node does not run.
+/// Makes the counties starting points in the charter of a stopped node.
 pub(crate) fn found(home: &Path, counties: &[Paper]) {
-    let mut file = std::fs::OpenOptions::new()
-        .append(true)
-        .open(home.join("network.toml"))
-        .unwrap();
-    for county in counties {
-        let (ags, id) = (county.identity.ags().unwrap(), county.identity.publisher());
-        write!(file, "[[founder]]\nags = \"{ags}\"\npublisher = \"{id}\"\n").unwrap();
-    }
+    let ids = counties.iter().map(|county| county.identity.publisher());
+    edit_charter(home, |terms| terms.former_trustees.extend(ids));
 }
 
 /// Writes the bundle of counties that are sorted.

@@ -47,7 +47,7 @@ pub(crate) fn get(port: u16, path: &str, more: &[&str]) -> (u16, String, String)
         .arg(url)
         .output()
         .unwrap();
-    let text = String::from_utf8(ran.stdout).unwrap();
+    let text = String::from_utf8_lossy(&ran.stdout);
     let (rest, kind) = text.rsplit_once('\n').unwrap();
     let (body, code) = rest.rsplit_once('\n').unwrap();
     (

@@ -157,11 +157,8 @@ fn a_county_behind_a_proxy_that_opens_tls_is_a_full_member() {
         unreachable!()
     };
     set(uelzen, "network.https_listen", &https.to_string());
-    let network = fs::read_to_string(uelzen.home.join("network.toml")).unwrap();
-    let peer_id = network
-        .split(['/', '"'])
-        .find(|part| part.starts_with("12D3"));
-    let peer_id = peer_id.unwrap();
+    let address = crate::paper::address_of(uelzen);
+    let peer_id = address.rsplit('/').next().unwrap();
     // Without private ranges, the open county's addresses on loopback are not dialled.
     set(luechow, "network.private_ranges", "[]");
     set(luechow, "network.inbound", "false");

@@ -77,7 +77,7 @@ fn deleted_home_recovers_from_the_sheet_alone() {
 fn recovers_from_a_bundle_without_a_network() {
     let mut town = Town::of(1);
     let path = |name: &str| town.folder().join(name).display().to_string();
-    let (bundle, network) = (path("kreise.bundle"), path("network.toml"));
+    let (bundle, network) = (path("kreise.bundle"), path("charter.cbor"));
     let uelzen = &mut town.nodes[0];
     uelzen.publish_service("raeume", "Räume");
     uelzen.publish_service("lotse", "Lotse");
@@ -180,4 +180,43 @@ fn thief_raises_the_alarm_and_recover_drops_the_changes() {
         .run(&["publish", "--yes", "--json"])
         .fails(23, "moved");
     assert_eq!(uelzen.status()["keys"]["foreign_heads"]["count"], 0);
+}
+
+#[test]
+fn erased_catalog_recovers_from_a_holders_export() {
+    let mut town = Town::founded(2);
+    let bundle = town.folder().join("uelzen.bundle").display().to_string();
+    let [uelzen, holder] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    for node in [&mut *uelzen, holder] {
+        node.start();
+        node.wait_ready();
+    }
+    uelzen.publish_service("lotse", "Lotse");
+    uelzen.publish_service("raeume", "Räume");
+    holder.wait_title("uelzen/raeume", "Räume");
+    // A block deletes the catalog, and it is pulled again afterwards.
+    holder.run(&["trust", "uelzen", "--block", "--yes"]).ok();
+    wait_for("the deletion", || holder.log().contains("store_rewritten"));
+    holder.run(&["trust", "uelzen", "--forget", "--yes"]).ok();
+    holder.wait_title("uelzen/raeume", "Räume");
+
+    let export = ["export", "bundle", "--publisher", "uelzen", "-o", &bundle];
+    let export = [&export[..], &["--before-erasure", "2020-01-01", "--json"]].concat();
+    holder.run(&export).fails(4, "not_found");
+
+    // The thief has the machine.
+    for slug in ["lotse", "raeume"] {
+        uelzen.withdraw(slug, "personal-data");
+        let reference = format!("uelzen/{slug}");
+        wait_for("the erasure", || holder.title(&reference).is_none());
+    }
+    uelzen.kill();
+    fs::remove_dir_all(&uelzen.home).unwrap();
+    holder.run(&export).ok();
+    uelzen.recover(&["--from", &bundle]).ok();
+    uelzen.listen();
+    uelzen.start();
+    holder.wait_title("uelzen/raeume", "Räume");
 }

@@ -17,9 +17,10 @@ const LEAVE_ALTERNATE_SCREEN: &str = "\u{1b}[?1049l";
 /// Returns a county without a home, and its `init` without the flags for the sheet.
 fn county() -> (Town, Command) {
     let town = Town::unfounded(1);
-    let network = town.folder().join("network.toml");
-    let text = "name = \"testnet\"\nsalt = \"00112233445566778899aabbccddeeff\"\n";
-    fs::write(&network, text).unwrap();
+    let network = town.folder().join("charter.cbor");
+    let charter =
+        kreisnetz_catalog::Chain::unfounded(kreisnetz_identity::NetworkId::real(), "testnet");
+    fs::write(&network, charter.encode()).unwrap();
     let init = town.nodes[0].init_command("03360", &network);
     (town, init)
 }
@@ -134,7 +135,7 @@ fn init_without_a_terminal_needs_a_sheet_file() {
         refused.code == 2 && refused.err.contains("--sheet"),
         "{refused:?}"
     );
-    let network = town.folder().join("network.toml");
+    let network = town.folder().join("charter.cbor");
     town.nodes[0].init("03360", &network).ok();
 }
 

@@ -218,10 +218,10 @@ fn a_backup_that_is_whole_fails_the_rehearsal_if_no_node_would_start_from_it() {
         back_up_and_verify("montag").ok().json()["data"]["rehearsed"],
         true
     );
-    fs::write(uelzen.home.join("network.toml"), "kaputt").unwrap();
+    fs::write(uelzen.home.join("charter.cbor"), "kaputt").unwrap();
     let failed = back_up_and_verify("dienstag");
     assert!(
-        failed.code != 0 && failed.out.contains("network.toml"),
+        failed.code != 0 && failed.out.contains("charter.cbor"),
         "{failed:?}"
     );
     assert_eq!(fs::read_dir(&scratch).unwrap().count(), 0);

@@ -10,6 +10,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
+use kreisnetz_catalog::{Chain, Trustee};
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -132,32 +133,35 @@ impl Town {
     /// As [`Self::founded`], with another build of the program.
     pub(crate) fn founded_by(program: &Path, count: usize) -> Self {
         let folder = Folder::new();
-        let file = folder.path().join("network.toml");
-        let head = "name = \"testnet\"\nsalt = \"000102030405060708090a0b0c0d0e0f\"\n";
-        let mut founders = String::new();
+        let file = folder.path().join("charter.cbor");
+        let network = kreisnetz_identity::NetworkId::derive("testnet", &[1; 16]);
+        let mut charter = Chain::unfounded(network, "testnet");
         let mut nodes = Vec::new();
         // The first county is initialised last, so that its sheet has the others' addresses.
         for (ags, slug) in COUNTIES.into_iter().take(count).rev() {
-            std::fs::write(&file, format!("{head}{founders}")).unwrap();
+            std::fs::write(&file, charter.encode()).unwrap();
             let mut node = Node::new(slug, folder.path().join(ags));
             node.program = program.into();
             let made = node.init(ags, &file).ok().json();
-            let (id, peer) = (
-                made["data"]["publisher"]["id"].as_str().unwrap(),
-                made["data"]["peer_id"].as_str().unwrap(),
-            );
-            let port = node.port;
-            founders = format!(
-                "[[founder]]\nags = \"{ags}\"\npublisher = \"{id}\"\naddresses = [\"/ip4/127.0.0.1/udp/{port}/quic-v1/p2p/{peer}\", \"/ip4/127.0.0.1/tcp/{port}/p2p/{peer}\"]\n{founders}"
-            );
+            let (peer, port) = (made["data"]["peer_id"].as_str().unwrap(), node.port);
+            let inception = std::fs::read(node.home.join("identity.cbor")).unwrap();
+            let identity = kreisnetz_identity::Identity::verify(&inception, network);
+            let mut terms = charter.terms().clone();
+            terms.add_trustee(Trustee {
+                identity: identity.unwrap().into(),
+                addresses: vec![
+                    format!("/ip4/127.0.0.1/udp/{port}/quic-v1/p2p/{peer}"),
+                    format!("/ip4/127.0.0.1/tcp/{port}/p2p/{peer}"),
+                ],
+            });
+            charter = Chain::found(network, terms).unwrap();
             nodes.insert(0, node);
         }
-        founders.insert_str(0, head);
         for node in &nodes {
-            std::fs::write(node.home.join("network.toml"), &founders).unwrap();
+            std::fs::write(node.home.join("charter.cbor"), charter.encode()).unwrap();
             node.listen();
         }
-        std::fs::write(&file, founders).unwrap();
+        std::fs::write(&file, charter.encode()).unwrap();
         Self { nodes, folder }
     }
 
@@ -175,36 +179,31 @@ impl Town {
     /// Founds a network of these counties by `docs/founding.md`: each makes its identity, one puts
     /// them together with an address for each.
     pub(crate) fn found(&mut self, address: impl Fn(usize, &Node) -> String) {
-        let (begun, network) = (
-            self.folder.path().join("founding.toml"),
-            self.folder.path().join("network.toml"),
-        );
+        let file = self.folder.path().join("charter.cbor");
+        std::fs::write(
+            &file,
+            Chain::unfounded(kreisnetz_identity::NetworkId::real(), "kreisnetz").encode(),
+        )
+        .unwrap();
         let text = |path: &Path| path.to_str().unwrap().to_owned();
-        self.nodes[0]
-            .run(&["network", "new", "heide", "-o", &text(&begun)])
-            .ok();
-        let (mut identities, mut addresses) = (Vec::new(), Vec::new());
+        let mut words = Vec::from(["charter", "propose", "-o", &text(&file)].map(str::to_owned));
         for (place, node) in self.nodes.iter().enumerate() {
-            let made = node.init(COUNTIES[place].0, &begun).ok().json();
+            let made = node.init(COUNTIES[place].0, &file).ok().json();
             node.listen();
             let peer = made["data"]["peer_id"].as_str().unwrap();
-            identities.push(text(&node.home.join("identity.cbor")));
-            addresses.extend([
+            words.extend([
+                "--trustee".to_owned(),
+                text(&node.home.join("identity.cbor")),
                 "--address".to_owned(),
                 format!("{}={}/p2p/{peer}", node.slug, address(place, node)),
             ]);
         }
-        let file = text(&network);
-        let words = ["network".to_owned(), "found".to_owned(), text(&begun)]
-            .into_iter()
-            .chain(identities)
-            .chain(addresses);
-        let words: Vec<String> = words.chain(["-o".to_owned(), file.clone()]).collect();
+        std::fs::remove_file(&file).unwrap();
         self.nodes[0]
             .run(&words.iter().map(String::as_str).collect::<Vec<_>>())
             .ok();
         for node in &self.nodes {
-            node.run(&["network", "take", &file, "--yes", "--no-input"])
+            node.run(&["charter", "take", &text(&file), "--yes", "--no-input"])
                 .ok();
         }
     }
@@ -234,7 +233,7 @@ impl Town {
         clone
     }
 
-    /// Adds the node of a county that the network file does not name, started and answering.
+    /// Adds the node of a county that the charter does not name, started and answering.
     pub(crate) fn join(&mut self, ags: &str, slug: &'static str) {
         self.join_after(ags, slug, |_| ());
     }
@@ -242,7 +241,8 @@ impl Town {
     /// As [`Self::join`], once something was done to its home.
     pub(crate) fn join_after(&mut self, ags: &str, slug: &'static str, done: impl FnOnce(&Node)) {
         let mut node = Node::new(slug, self.folder.path().join(ags));
-        node.init(ags, &self.folder.path().join("network.toml"))
+        node.ahead = self.nodes[0].ahead;
+        node.init(ags, &self.folder.path().join("charter.cbor"))
             .ok();
         node.listen();
         done(&node);

@@ -5,12 +5,12 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, ensure};
+use kreisnetz_catalog::{Chain, Trustee};
+use kreisnetz_identity::Identity;
 
 use super::{Carried, Room, watched};
 use crate::node::{Node, answer};
 
-/// What both networks of a run begin with.
-const NETWORK: &str = "name = \"compare\"\nsalt = \"07070707070707070707070707070707\"\n";
 /// The entry that names the files.
 const DRAFT: &str = r#"kind = "asset"
 title = "kuubu"
@@ -62,9 +62,10 @@ pub(super) fn carry(room: &Room, content: &Path) -> anyhow::Result<Carried> {
 /// Makes both homes, founders of one network.
 fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
     fs::create_dir_all(folder)?;
-    let file = folder.join("network.toml");
-    fs::write(&file, NETWORK)?;
-    let mut founders = NETWORK.to_owned();
+    let file = folder.join("charter.cbor");
+    let unfounded = crate::home::charter([])?;
+    fs::write(&file, unfounded.encode())?;
+    let mut terms = unfounded.terms().clone();
     let mut make = |county: &str| {
         let node = Node::at(folder.join(county))?;
         let mut command = node.command(&[
@@ -83,19 +84,21 @@ fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
             .arg("--network")
             .arg(&file);
         let made = answer(command)?;
-        let (id, peer) = (
-            made["publisher"]["id"].as_str().context("an id")?,
-            made["peer_id"].as_str().context("a peer")?,
-        );
-        let port = node.port;
-        founders += &format!(
-            "[[founder]]\nags = \"{county}\"\npublisher = \"{id}\"\naddresses = [\"/ip4/127.0.0.1/udp/{port}/quic-v1/p2p/{peer}\", \"/ip4/127.0.0.1/tcp/{port}/p2p/{peer}\"]\n"
-        );
+        let (peer, port) = (made["peer_id"].as_str().context("a peer")?, node.port);
+        let inception = fs::read(node.home.join("identity.cbor"))?;
+        terms.add_trustee(Trustee {
+            identity: Identity::verify(&inception, unfounded.network())?.into(),
+            addresses: vec![
+                format!("/ip4/127.0.0.1/udp/{port}/quic-v1/p2p/{peer}"),
+                format!("/ip4/127.0.0.1/tcp/{port}/p2p/{peer}"),
+            ],
+        });
         anyhow::Ok(node)
     };
     let nodes = [make("03360")?, make("05558")?];
+    let charter = Chain::found(unfounded.network(), terms)?;
     for node in &nodes {
-        fs::write(node.home.join("network.toml"), &founders)?;
+        fs::write(node.home.join("charter.cbor"), charter.encode())?;
         let port = node.port;
         let listen =
             format!("[\"/ip4/127.0.0.1/udp/{port}/quic-v1\", \"/ip4/127.0.0.1/tcp/{port}\"]");

@@ -139,6 +139,8 @@ impl<'a> CountyView<'a> {
         short_name: text;
         /// Returns the area in km², decimal.
         area_km2: text;
+        /// The day on which the publisher last confirmed that its entries are still accurate.
+        confirmed_on: date;
     }
 
     /// Returns the AGS; a partner has none.
@@ -174,6 +176,13 @@ impl<'a> CountyView<'a> {
     pub fn predecessors(&self) -> impl Iterator<Item = Ags> {
         self.0
             .texts("predecessors")
+            .filter_map(|ags| ags.parse().ok())
+    }
+
+    /// The counties that succeed this one after a merger or a split, in the stated order.
+    pub fn successors(&self) -> impl Iterator<Item = Ags> {
+        self.0
+            .texts("successors")
             .filter_map(|ags| ags.parse().ok())
     }
 
@@ -395,13 +404,7 @@ impl<'a> AssetView<'a> {
     /// Returns digest, size and number of the files.
     #[must_use]
     pub fn manifest(&self) -> Option<ManifestSummary> {
-        let manifest = self.0.map("manifest")?;
-        let digest = Digest::from_bytes(manifest.get("digest")?.as_bytes32()?);
-        Some(ManifestSummary {
-            digest,
-            bytes: manifest.uint("bytes")?,
-            files: manifest.uint("files")?,
-        })
+        ManifestSummary::of(self.0)
     }
 }
 
@@ -417,6 +420,15 @@ impl<'a> FileView<'a> {
 }
 
 impl ManifestSummary {
+    pub(super) fn of(body: &TreeMap) -> Option<Self> {
+        let manifest = body.map("manifest")?;
+        Some(Self {
+            digest: Digest::from_bytes(manifest.get("digest")?.as_bytes32()?),
+            bytes: manifest.uint("bytes")?,
+            files: manifest.uint("files")?,
+        })
+    }
+
     /// Returns the digest of the manifest's bytes.
     #[must_use]
     pub const fn digest(&self) -> Digest {

@@ -1,6 +1,7 @@
 //! `adoption`: "we use what they made", said by the adopter.
 //!
-//! The author is the adopter; there is no field to name somebody else.
+//! The author is the adopter; there is no field to name somebody else. An adoption has no title: it
+//! would quote the adopted entry, and outlive its erasure. Readers build one when they display it.
 
 use super::check::Check;
 use super::envelope::COSTS_8;
@@ -16,7 +17,7 @@ pub(super) const ADOPTION: Schema = Schema {
     kind: Kind::Adoption,
     writers: WITH_AGS,
     life: Some(&lifecycle::ADOPTION),
-    summary: Need::Required,
+    summary: Need::Optional,
     description: Need::Optional,
     topics: Need::Optional,
     contact: Need::Optional,

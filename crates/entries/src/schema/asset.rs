@@ -195,7 +195,7 @@ const FILE: Shape = Shape::Table(&[
     ),
 ]);
 
-const MANIFEST: Shape = Shape::Table(&[
+pub(super) const MANIFEST: Shape = Shape::Table(&[
     Field::required("digest", Shape::Digest, "Prüfsumme", "digest"),
     Field::required(
         "bytes",

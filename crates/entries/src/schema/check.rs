@@ -75,6 +75,11 @@ impl<'a> Check<'a> {
         self.known.author
     }
 
+    /// Whether the entry is checked for a reader, not for its author.
+    pub(super) const fn is_reader(&self) -> bool {
+        self.known.is_reader
+    }
+
     /// Notes a fault.
     pub(crate) fn fault<const N: usize>(
         &mut self,

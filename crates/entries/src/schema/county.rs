@@ -64,11 +64,26 @@ pub(super) const COUNTY: Schema = Schema {
         Field::optional(
             "predecessors",
             Shape::List {
-                of: &Shape::FormerAgs,
+                of: &Shape::CountyAgs,
                 max: 16,
             },
-            "frühere Schlüssel",
-            "former keys",
+            "Rechtsvorgänger, amtliche Schlüssel",
+            "predecessors, official keys",
+        ),
+        Field::optional(
+            "successors",
+            Shape::List {
+                of: &Shape::CountyAgs,
+                max: 16,
+            },
+            "Rechtsnachfolger, amtliche Schlüssel",
+            "successors, official keys",
+        ),
+        Field::optional(
+            "confirmed_on",
+            Shape::FactDate,
+            "Einträge bestätigt am; setzt kreisnetz publish --confirm",
+            "entries confirmed on; set by kreisnetz publish --confirm",
         ),
     ],
     facets: &["rural_type", "population_class", "similar"],
@@ -149,6 +164,9 @@ fn level_and_key(check: &mut Check<'_>) {
             slug::AGS_LENGTH,
             [("expected", digits.to_owned())],
         );
+        return;
+    }
+    if check.is_reader() {
         return;
     }
     let Some(county) = county::by_ags(ags).filter(|_| COUNTY_OR_CITY.contains(&level)) else {

@@ -4,6 +4,7 @@
 //! them are at the same level.
 
 use super::{Field, Need, Schema, Shape};
+use crate::kind::Kind;
 use crate::vocabulary::{COST_BASIS, COST_CONFIDENCE, REL, TOPIC};
 
 /// The version of the entry format written here.
@@ -129,12 +130,23 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
         )
         .needed(schema.topics),
     ];
+    if schema.kind == Kind::Adoption {
+        fields.retain(|field| field.name != "title");
+    }
     if let Some(life) = schema.life.filter(|life| life.key == "state") {
         fields.push(Field::required(
             "state",
             Shape::State(life),
             "Zustand",
             "state",
+        ));
+    }
+    if !matches!(schema.kind, Kind::County | Kind::Node | Kind::Vouch) {
+        fields.push(Field::optional(
+            "continues",
+            Shape::Ref(&[]),
+            "Fortführung von, Eintrag eines Rechtsvorgängers",
+            "continues, an entry of a predecessor county",
         ));
     }
     fields.extend([

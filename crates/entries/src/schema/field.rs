@@ -112,8 +112,8 @@ pub enum Shape {
     Org,
     /// A county's or municipality's key (`ags`).
     Ags,
-    /// The key of a county that was merged into another; the official list no longer has it.
-    FormerAgs,
+    /// The five digits of a county, which need not be in the official list of this version.
+    CountyAgs,
     /// The two digits of a Land, the first of an AGS.
     Land,
     /// A NUTS 3 code of Germany.

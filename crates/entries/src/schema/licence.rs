@@ -134,6 +134,12 @@ pub fn family(expression: &str) -> Family {
         .unwrap_or(Family::NotOpen)
 }
 
+/// Whether this version knows every licence of an expression.
+#[must_use]
+pub fn is_known(expression: &str) -> bool {
+    Expression::parse_mode(expression, MODE).is_ok()
+}
+
 const fn strictness(family: Family) -> u8 {
     match family {
         Family::PublicDomain => 0,

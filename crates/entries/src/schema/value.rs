@@ -3,7 +3,7 @@
 use super::check::Check;
 use super::fault::PathStep;
 use super::{Field, Path, Shape, licence, slug};
-use crate::language::{LANGUAGES, MIRRORED_LANGUAGES};
+use crate::language::{LANGUAGES, MIRRORED_LANGUAGES, is_token};
 use crate::lifecycle::Life;
 use crate::person::{self, PersonFound};
 use crate::scalar;
@@ -12,7 +12,7 @@ use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::{Term, Vocabulary};
 
 /// The keys of a resolved reference.
-const REF_KEYS: &[&str] = &["publisher", "slug", "seq", "digest", "part"];
+pub(super) const REF_KEYS: &[&str] = &["publisher", "ags", "slug", "seq", "digest", "part"];
 
 /// One score: 1 weak to 5 strong.
 pub(crate) const SCORE: &Shape = &Shape::Uint { min: 1, max: 5 };
@@ -81,6 +81,10 @@ impl<'a> Check<'a> {
     fn text(&mut self, value: &str, shape: &Shape) {
         match shape {
             Shape::Line { max } => self.prose(value, 1, *max, Form::Line),
+            Shape::Term(_) | Shape::State(_) if self.is_reader() && is_token(value) => {}
+            Shape::Spdx if self.is_reader() => {
+                self.prose(value, 1, licence::LICENCE_BYTES_MAX, Form::Line)
+            }
             Shape::Term(vocabulary) => self.term(value, vocabulary, vocabulary.values().collect()),
             Shape::State(life) => self.state(value, life),
             Shape::Date => {
@@ -102,7 +106,7 @@ impl<'a> Check<'a> {
                 scalar::decimal(value).as_deref() == Some(value),
                 slug::BAD_DECIMAL,
             ),
-            Shape::FormerAgs => (
+            Shape::CountyAgs => (
                 value.len() == 5 && value.parse::<kreisnetz_identity::Ags>().is_ok(),
                 slug::BAD_AGS,
             ),
@@ -143,7 +147,10 @@ impl<'a> Check<'a> {
         };
         for (language, value) in map.iter() {
             self.inside(&PathStep::Key(language.to_owned()), |check| match value {
-                _ if !LANGUAGES.contains(&language) && !further.contains(&language) => {
+                _ if !(LANGUAGES.contains(&language)
+                    || further.contains(&language)
+                    || check.is_reader() && is_token(language)) =>
+                {
                     check.here(slug::UNKNOWN_LANGUAGE, [("allowed", LANGUAGES.join(", "))])
                 }
                 Tree::Text(value) => {
@@ -189,6 +196,9 @@ impl<'a> Check<'a> {
                 slug::TEXT_TOO_SHORT,
                 [("limit", min.to_string()), ("actual", clusters.to_string())],
             );
+        }
+        if self.is_reader() {
+            return;
         }
         for (_, address) in person::mail_addresses(value) {
             if let Err(found) = person::check_mailbox(&address) {
@@ -297,7 +307,7 @@ impl<'a> Check<'a> {
     fn keyed(&mut self, map: &'a TreeMap, vocabulary: &Vocabulary, of: &Shape) {
         for (key, value) in map.iter() {
             self.inside(&PathStep::Key(key.to_owned()), |check| match value {
-                _ if vocabulary.term(key).is_none() => {
+                _ if vocabulary.term(key).is_none() && !(check.is_reader() && is_token(key)) => {
                     let nearest = vocabulary
                         .by_label(key)
                         .map(|term| term.value)

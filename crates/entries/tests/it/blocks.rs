@@ -67,7 +67,6 @@ software = { platforms = ["web"], type = "standalone/web", languages = ["de"], l
 
 /// The draft `luechow-dannenberg/nachnutzung-kuubu`.
 pub(crate) const ADOPTION: &str = r#"kind = "adoption"
-title = "kuubu in Lüchow-Dannenberg"
 summary = "Einführung mit dem Freiwilligenverband, Betrieb beim kommunalen IT-Dienstleister."
 about = "uelzen/kuubu@2.1.0"
 stage = "operation"
@@ -268,8 +267,6 @@ fn blocks() -> [(&'static str, &'static str, Author, &'static [&'static str]); 8
             county("luechow-dannenberg"),
             &[
                 "kind",
-                "title",
-                "summary",
                 "about",
                 "stage",
                 "dates",
@@ -422,25 +419,16 @@ fn blocks_of_the_programme() -> [(&'static str, &'static str, Author, &'static [
 
 /// The draft `uelzen/vouch-03354`, as the dialogue writes it.
 pub(crate) const VOUCH: &str = r#"kind = "vouch"
-title = "Landkreis Lüchow-Dannenberg"
+title = "Bürgschaft für 03354"
 publisher = "3e57977650fbb30dc3d9a15ca2011c45db21bb83136abdbe8c3a36c6a60e7926"
 class = "county"
 ags = "03354"
 methods = ["phone", "letter"]
-expires = 2028-10-11
 "#;
 
 fn every_block()
 -> impl Iterator<Item = (&'static str, &'static str, Author, &'static [&'static str])> {
-    let vouch: &[&str] = &[
-        "kind",
-        "title",
-        "publisher",
-        "class",
-        "ags",
-        "methods",
-        "expires",
-    ];
+    let vouch: &[&str] = &["kind", "title", "publisher", "class", "ags", "methods"];
     blocks()
         .into_iter()
         .chain(blocks_of_the_programme())
@@ -550,7 +538,11 @@ fn inside_its_tables_a_block_is_refused_without_any_required_key() {
 
 #[test]
 fn an_unknown_key_is_refused_with_the_nearest_one() {
-    for (slug, toml, author, _) in every_block() {
+    for (slug, toml, author, required) in every_block() {
+        if !required.contains(&"title") {
+            author.refuses(slug, &add(toml, "title = \"x\""), "unknown_key", "title");
+            continue;
+        }
         let draft = add(toml, "titel = \"x\"");
         let problems = author.try_publish(slug, &draft).unwrap_err();
         assert_eq!(problems.len(), 1, "{problems:?}");
@@ -644,10 +636,8 @@ fn the_views_say_what_the_drafts_said() {
         view.dates().map(|(stage, _)| stage).collect::<Vec<_>>(),
         ["interest", "agreed", "rollout", "operation"]
     );
-    assert_eq!(
-        (entry.kind(), entry.title().unwrap().get("de")),
-        (Some(Kind::Adoption), Some("kuubu in Lüchow-Dannenberg"))
-    );
+    assert_eq!(entry.kind(), Some(Kind::Adoption));
+    assert!(entry.title().is_none());
 }
 
 #[test]

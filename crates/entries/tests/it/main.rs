@@ -5,6 +5,7 @@ mod blocks;
 mod bounds;
 mod drafts;
 mod golden;
+mod naming;
 mod persons;
 mod programme;
 mod readers;

@@ -2,7 +2,7 @@
 
 use jiff::civil::date;
 use kreisnetz_entries::ENTRY_BYTES_MAX;
-use kreisnetz_entries::entry::{Conformance, Entry, NotWellFormed, Writer};
+use kreisnetz_entries::entry::{Conformance, Entry, NotWellFormed, Reading, Status, Writer};
 use kreisnetz_entries::schema::Known;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_identity::Class;
@@ -225,7 +225,154 @@ fn what_is_no_entry_is_refused_with_its_reason() {
     assert!(matches!(filled(room + 1), Err(NotWellFormed::Encoding(_))));
 }
 
+fn read(entry: Entry) -> Reading {
+    entry.read(&county("uelzen").writer)
+}
+
+fn asset_with(change: impl FnOnce(&mut TreeMap)) -> Reading {
+    read(forged(&entries()[3], change))
+}
+
+fn table<const N: usize>(fields: [(&str, Tree); N]) -> Tree {
+    Tree::Map(fields.into_iter().collect())
+}
+
+fn list<const N: usize>(texts: [&str; N]) -> Tree {
+    Tree::List(texts.map(Tree::from).into())
+}
+
+fn hidden(reading: &Reading) -> Vec<String> {
+    assert!(reading.status.is_readable(), "{:?}", reading.status);
+    let faults = reading.status.faults().iter();
+    faults.map(|fault| fault.path().to_string()).collect()
+}
+
+#[test]
+fn unknown_fields_are_dropped() {
+    let reading = asset_with(|root| {
+        // Each is known in the other half of the entry.
+        root.insert("licence", Tree::Uint(1));
+        body(root).insert("title", Tree::Uint(1));
+        let Some(Tree::Map(maintenance)) = body(root).get_mut("maintenance") else {
+            panic!("no maintenance")
+        };
+        maintenance.insert("new", "x".into());
+    });
+    assert!(hidden(&reading).is_empty());
+    assert_eq!(reading.entry.root(), entries()[3].root());
+}
+
+#[test]
+fn unknown_fields_may_have_any_value() {
+    let entry = &entries()[3];
+    // {0: [], -1: 1("")}, sorted before all text keys.
+    let pairs = [entry.bytes()[0] + 2, 0x00, 0x80, 0x20, 0xc1, 0x60];
+    let bytes = [&pairs[..], &entry.bytes()[1..]].concat();
+    assert_eq!(Entry::parse(&bytes).unwrap().root(), entry.root());
+}
+
+#[test]
+fn unknown_terms_languages_and_licences_are_kept() {
+    let reading = asset_with(|root| {
+        root.insert("title", table([("tlh", "qaStaH".into())]));
+        root.insert("topics", list(["space"]));
+        root.insert("state", "archived".into());
+        body(root).insert("licence", "EUPL-9.0".into());
+    });
+    assert!(hidden(&reading).is_empty());
+    let entry = &reading.entry;
+    assert_eq!(entry.title().unwrap().best("de"), Some(("tlh", "qaStaH")));
+    assert_eq!(Vec::from_iter(entry.topics()), ["space"]);
+    assert_eq!(entry.state(), Some("archived"));
+    assert_eq!(entry.asset().unwrap().licence(), Some("EUPL-9.0"));
+}
+
+#[test]
+fn bad_optional_value_hides_only_itself() {
+    let link = |url: &str| table([("rel", "new".into()), ("url", url.into())]);
+    let reading = asset_with(|root| {
+        let links = ["javascript:x", "https://example.org/", "ftp://example.org/"];
+        root.insert("links", Tree::List(links.map(link).into()));
+        root.insert("topics", list(["a\u{202e}b", "mobility", "<b>"]));
+        body(root).insert("version", Tree::Uint(3));
+    });
+    assert_eq!(hidden(&reading).len(), 5);
+    let entry = &reading.entry;
+    let links = Vec::from_iter(entry.links().map(|link| link.url()));
+    assert_eq!(links, [Some("https://example.org/")]);
+    assert_eq!(Vec::from_iter(entry.topics()), ["mobility"]);
+    assert_eq!(entry.content_version(), None);
+    assert!(entry.manifest().is_some());
+}
+
+#[test]
+fn bad_required_value_leaves_the_entry_out() {
+    let unsafe_title = table([("de", "a\u{202e}b".into())]);
+    let reading = asset_with(|root| drop(root.insert("title", unsafe_title)));
+    assert!(matches!(reading.status, Status::Invalid(_)));
+    assert!(reading.entry.title().is_none());
+    assert!(
+        !read(entries()[4].clone()).status.is_readable(),
+        "adopts itself"
+    );
+}
+
+#[test]
+fn persons_and_the_county_table_bind_authors_only() {
+    let entry = forged(&entries()[0], |root| {
+        let role = table([("de", "Herr Dr. Max Mustermann".into())]);
+        let email = "max.mustermann@gmail.com".into();
+        root.insert("contact", table([("role", role), ("email", email)]));
+        body(root).insert("short_name", "renamed".into());
+        body(root).insert("level", "city".into());
+    });
+    assert!(reasons(&entry).len() >= 4);
+    assert!(hidden(&read(entry)).is_empty());
+}
+
+#[test]
+fn unknown_kind_keeps_the_shared_fields() {
+    let Reading { entry, status } = asset_with(|root| drop(root.insert("kind", "new".into())));
+    assert!(status.is_readable());
+    assert!(entry.title().is_some() && entry.summary().is_some() && entry.manifest().is_some());
+    assert_eq!(entry.body().unwrap().len(), 1);
+}
+
+#[test]
+fn crit_and_later_versions_leave_the_entry_out() {
+    for (key, value, is_left_out) in [
+        ("crit", list(["licence", "title"]), false),
+        ("crit", list(["licence", "new"]), true),
+        ("crit", list(["state"]), true),
+        ("crit", "licence".into(), true),
+        ("v", Tree::Uint(2), true),
+    ] {
+        let reading = asset_with(|root| {
+            root.insert("state", "archived".into());
+            root.insert(key, value.clone());
+        });
+        assert_eq!(
+            reading.status == Status::NeedsUpgrade,
+            is_left_out,
+            "{value:?}"
+        );
+        assert_eq!(reading.entry.asset().is_none(), is_left_out);
+        assert!(reading.entry.manifest().is_some());
+    }
+}
+
 proptest! {
+    #[test]
+    fn reading_leaves_nothing_to_hide(which in 0_usize..4, at in any::<prop::sample::Index>(), with in 0_u8..128) {
+        let mut bytes = entries()[which].bytes().to_vec();
+        let at = at.index(bytes.len());
+        bytes[at] = with;
+        if let Ok(Reading { entry, status: Status::Readable { .. } }) = Entry::parse(&bytes).map(read) {
+            let again = read(entry.clone());
+            prop_assert_eq!(again, Reading { entry, status: Status::Readable { hidden: Vec::new() } });
+        }
+    }
+
     #[test]
     fn one_changed_byte_ends_in_a_verdict(which in 0_usize..5, at in any::<prop::sample::Index>(), with in any::<u8>()) {
         let entry = &entries()[which];

@@ -146,7 +146,7 @@ fn shape(shape: &Shape) -> String {
         Shape::RefOrUrl(of) => format!("{} or address", kinds(of)),
         Shape::Org => "actor or county entry, or `{ name }`".to_owned(),
         Shape::Ags => "official key (AGS)".to_owned(),
-        Shape::FormerAgs => "former official key".to_owned(),
+        Shape::CountyAgs => "official key of a county, also a former or future one".to_owned(),
         Shape::Land => "two digits of a Land".to_owned(),
         Shape::Nuts3 => "NUTS 3 code".to_owned(),
         Shape::Leika => "LeiKa key, 14 digits".to_owned(),

@@ -7,11 +7,11 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, anyhow};
 use kreisnetz_api::{Moment, Query, SearchRequest};
 use kreisnetz_bundle::Writer;
-use kreisnetz_catalog::{Conflict, Evidence, Leaf, Proof, Ranked, Since};
+use kreisnetz_catalog::{Chain, Conflict, Evidence, Leaf, Proof, Ranked, Since, Terms, Trustee};
 use kreisnetz_entries::draft::{Draft, Resolved};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_fuzz::{Author, County, START, entry, network};
-use kreisnetz_identity::Verified;
+use kreisnetz_identity::{Identity, Verified};
 use kreisnetz_node::backup::{BackupRequest, perform};
 use kreisnetz_node::config::{HomeLocation, Sources, load};
 use kreisnetz_protocol::{Announcement, DeltaFrames, Hello, Request, Response, SmallDelta};
@@ -110,8 +110,9 @@ fn main() -> Result<()> {
         &Announcement::Change(small_delta(&coesfeld, &of_coesfeld)?).encode(),
     )?;
     corpus.keep("inception", uelzen.identity().bytes())?;
+    corpus.keep("charter", &charter(&uelzen)?.encode())?;
     corpus.keep("sheet", RECOVERY_KEY.as_bytes())?;
-    corpus.keep("sheet", sheet(&uelzen).as_bytes())?;
+    corpus.keep("sheet", sheet(&uelzen)?.as_bytes())?;
 
     let slug = "kuubu".parse()?;
     let leaf = uelzen
@@ -132,7 +133,7 @@ fn main() -> Result<()> {
     corpus.keep("proof", &Proof::of(evidence)?.into_bytes())?;
 
     let mut bundle = Vec::new();
-    let mut writer = Writer::begin(&mut bundle, network().id())?;
+    let mut writer = Writer::begin(&mut bundle, network())?;
     writer.catalog(
         uelzen.identity(),
         &newest,
@@ -205,15 +206,26 @@ fn bytes_of(county: &County) -> impl Iterator<Item = Vec<u8>> {
         .filter_map(|leaf| county.entries.get(&leaf.entry()?.0).cloned())
 }
 
-fn sheet(county: &County) -> String {
+fn charter(county: &County) -> Result<Chain> {
+    let terms = Terms {
+        name: "fuzzed".to_owned(),
+        trustees: vec![Trustee {
+            identity: Identity::clone(county.identity()).into(),
+            addresses: vec!["/ip4/203.0.113.10/tcp/4480".to_owned()],
+        }],
+        ..Terms::default()
+    };
+    Ok(Chain::found(network(), terms.clone())?.propose(terms, None)?)
+}
+
+fn sheet(county: &County) -> Result<String> {
     let inception = hex::encode(county.identity().bytes());
-    format!(
+    let charter = hex::encode(charter(county)?.encode());
+    Ok(format!(
         "1 2 3 4 5 6 7 8\n{RECOVERY_KEY}\
          -----BEGIN KREISNETZ IDENTITY-----\n{inception}\n-----END KREISNETZ IDENTITY-----\n\
-         -----BEGIN KREISNETZ NETWORK-----\nname = \"fuzzed\"\nsalt = \"{}\"\n\
-         -----END KREISNETZ NETWORK-----\n",
-        "07".repeat(16)
-    )
+         -----BEGIN KREISNETZ CHARTER-----\n{charter}\n-----END KREISNETZ CHARTER-----\n"
+    ))
 }
 
 fn backup(bundle: &[u8]) -> Result<Vec<u8>> {
@@ -252,7 +264,8 @@ fn backup(bundle: &[u8]) -> Result<Vec<u8>> {
 
 fn hello() -> Hello {
     Hello {
-        network: Hello::network_prefix(&network().id()),
+        charter: None,
+        network: Hello::network_prefix(&network()),
         fingerprint: kreisnetz_catalog::fingerprint(&[]),
         count: 0,
     }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use kreisnetz_entries::entry::{Contact, Entry, FileView};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
-use kreisnetz_entries::vocabulary::{TOPIC, topic};
+use kreisnetz_entries::vocabulary::{STATE, TOPIC, topic};
 
 use super::graph::Graph;
 use super::names::{
@@ -314,6 +314,7 @@ fn add_distribution(
 fn state_of(entry: &Entry) -> Option<&'static str> {
     Some(match entry.state() {
         None if entry.mirror().is_some() => return None,
+        Some(state) if STATE.term(state).is_none() => return None,
         Some("idea" | "development" | "piloted" | "draft" | "interim" | "planned") => "DEVELOP",
         Some("discontinued" | "expired" | "superseded" | "archived") => "DEPRECATED",
         _ => "COMPLETED",

@@ -86,7 +86,8 @@ fn status(graph: &mut Graph, entry: &Entry, iri: &str) {
     let code = match state {
         "planned" | "trial" => "DEVELOP",
         "operation" => "COMPLETED",
-        _ => "WITHDRAWN",
+        "suspended" | "discontinued" => "WITHDRAWN",
+        _ => return graph.text(iri, kn::STATE, state),
     };
     let status = authority("dataset-status", code);
     graph.link(iri, adms::STATUS, &status);

@@ -61,6 +61,14 @@ impl Driver {
                 self.feed(Input::OwnersChanged { owners });
                 let _ = done.send(());
             }
+            Command::Charter { chain, done } => {
+                self.feed(Input::CharterChanged { chain });
+                let _ = done.send(());
+            }
+            Command::CatalogDeleted { publisher, done } => {
+                self.feed(Input::CatalogDeleted { publisher });
+                let _ = done.send(());
+            }
             Command::WantIdentities { publishers, done } => {
                 self.feed(Input::IdentitiesWanted { publishers });
                 let _ = done.send(());
@@ -71,6 +79,10 @@ impl Driver {
                 done,
             } => {
                 self.dialler.learn(source, contacts, &mut self.entropy);
+                let _ = done.send(());
+            }
+            Command::SetSilent { peers, done } => {
+                self.dialler.set_silent(peers);
                 let _ = done.send(());
             }
             Command::Follow { nodes, done } => {
@@ -160,6 +172,7 @@ impl Driver {
             guests: self.swarm.behaviour().limits.guests().count(),
             publishers: self.engine.frontier().len(),
             lag: self.engine.lag(),
+            left_out: self.engine.left_out(),
             is_catching_up: self.engine.is_catching_up(),
             clock: self.engine.clock_difference(),
             listening: self.swarm.listeners().cloned().collect(),

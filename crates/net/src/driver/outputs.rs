@@ -69,6 +69,7 @@ impl Driver {
             Output::Merge { delta } => {
                 self.store_catalog(delta, |outcome| Input::Merged { outcome });
             }
+            Output::StoreCharter { chain } => self.store(StoreJob::Charter { chain }),
             Output::StoreConflict { conflict } => self.store(StoreJob::Conflict { conflict }),
             Output::Examine { peer, head } => {
                 let (reply, found) = oneshot::channel();

@@ -17,7 +17,7 @@ fn dialler(contacts: u64) -> Dialler {
     let contacts = (0..contacts).map(|number| {
         Contact::of(&numbered(number).to_string(), ["/ip4/80.10.0.1/tcp/4480"]).unwrap()
     });
-    dialler.learn(AddressSource::NetworkFile, contacts, || 0);
+    dialler.learn(AddressSource::Charter, contacts, || 0);
     dialler
 }
 

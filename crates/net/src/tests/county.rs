@@ -7,8 +7,8 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use kreisnetz_catalog::{
-    Admission, Change, Delta, Head, Leaf, LeafTree, NetworkFile, Ranked, Revision, Since,
-    VerifiedUpdate, seen_root,
+    Admission, Chain, Change, Delta, Head, Leaf, LeafTree, Ranked, Revision, Since, VerifiedUpdate,
+    seen_root,
 };
 use kreisnetz_identity::{
     Class, Digest, FIRST_EPOCH, Identity, NetworkId, PublisherId, SecretKey, Signer, Timestamp,
@@ -131,7 +131,9 @@ impl SharedShelf {
                     StoreJob::Identity { identity } => {
                         shelf.identities.insert(identity.publisher(), identity);
                     }
-                    StoreJob::Conflict { .. } | StoreJob::ForgetIdentity { .. } => {}
+                    StoreJob::Charter { .. }
+                    | StoreJob::Conflict { .. }
+                    | StoreJob::ForgetIdentity { .. } => {}
                     StoreJob::Examine { reply, .. } => drop(reply.send(Examined::default())),
                     StoreJob::Catalog { delta, reply } => drop(reply.send(shelf.store(*delta))),
                 }
@@ -180,10 +182,11 @@ impl County {
                 Some(signer.delegation().clone()),
                 signer.publisher().as_bytes()[0].into(),
             ),
+            charter: Arc::new(Chain::unfounded(network(), "driver-tests")),
             admission: Arc::new(admission()),
             owners: NodeOwners::default(),
             knowledge: Knowledge::new(network(), [Arc::clone(signer.identity())], [], []),
-            contacts: BTreeMap::from([(AddressSource::NetworkFile, contacts)]),
+            contacts: BTreeMap::from([(AddressSource::Charter, contacts)]),
             memory,
             wall: Clock::new(move || Duration::from_secs(START.as_seconds()) + since.elapsed()),
             entropy: Box::new(move || {
@@ -343,32 +346,11 @@ impl County {
 }
 
 fn network() -> NetworkId {
-    network_file().id()
-}
-
-fn network_file() -> NetworkFile {
-    let founders: String = FOUNDERS
-        .iter()
-        .map(|name| {
-            format!(
-                "[[founder]]\npublisher = \"{}\"\n",
-                hex::encode(signer(name).publisher().as_bytes())
-            )
-        })
-        .collect();
-    NetworkFile::parse(&format!(
-        "name = \"driver-tests\"\nsalt = \"{}\"\n{founders}",
-        "07".repeat(16)
-    ))
-    .unwrap()
-}
-
-fn network_without_founders() -> NetworkId {
     NetworkId::derive("driver-tests", &[7; 16])
 }
 
 pub(super) fn admission() -> Admission {
-    Admission::of(&network_file())
+    Admission::starting_from(FOUNDERS.map(|name| signer(name).publisher()))
 }
 
 fn signer(name: &str) -> Signer {
@@ -382,7 +364,7 @@ fn signer(name: &str) -> Signer {
         SecretKey::from_seed(&seed)
     };
     let (root, ags) = (key(1), format!("03{number:03}").parse().ok());
-    let network = network_without_founders();
+    let network = network();
     let identity = Identity::create(network, Class::County, ags, name, &[&root], 1).unwrap();
     Signer::delegate(Arc::new(identity), &[&root], key(2), FIRST_EPOCH).unwrap()
 }

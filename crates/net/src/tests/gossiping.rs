@@ -172,6 +172,9 @@ async fn a_message_beyond_its_size_is_not_sent() {
     subscribed(&mut uelzen, &mut coesfeld).await;
     let heads = topic();
     let behaviour = uelzen.swarm.behaviour_mut();
-    assert_eq!(behaviour.announce(&heads, vec![0; 4096]), Announced::Unfit);
-    assert_eq!(behaviour.announce(&heads, vec![0; 2048]), Announced::Sent);
+    assert_eq!(
+        behaviour.announce(&heads, vec![0; 66_000]),
+        Announced::Unfit
+    );
+    assert_eq!(behaviour.announce(&heads, vec![0; 65_536]), Announced::Sent);
 }

@@ -19,10 +19,10 @@ use crate::test_peers::{COESFELD, UELZEN, numbered, peer};
 
 const EXEMPT: &str = "127.0.0.0/8";
 
-/// Takes 40 connections each way, and counts those from all blocks but the exempt one.
+/// Accepts 40 members and 5 guests, and limits all IP blocks but the exempt one.
 fn limits(exempt: &str, clock: Clock) -> ConnectionLimits {
     let rules = DialRules::new(&[exempt.parse().unwrap()], &[]);
-    ConnectionLimits::new(40, 40, usize::MAX, rules, Standing::default(), clock)
+    ConnectionLimits::new(45, 40, usize::MAX, rules, Standing::default(), clock)
 }
 
 fn address(ip: &str) -> Multiaddr {
@@ -206,8 +206,8 @@ fn handshake_flood_spares_members_and_other_carriers() {
 #[test]
 fn guest_yields_to_member_when_full() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
-    limits.set_members(Arc::new((1..=40).map(numbered).collect()));
-    for number in 0..=40 {
+    limits.set_members(Arc::new((6..=45).map(numbered).collect()));
+    for number in 0..=45 {
         let peer = numbered(number as u64);
         assert!(arrives(&mut limits, "127.0.0.9", number, peer));
     }
@@ -293,12 +293,16 @@ fn a_member_that_comes_back_for_a_place_gets_that_of_whoever_had_one_for_longest
 }
 
 #[test]
-fn strangers_push_no_member_out_however_often_they_come() {
+fn full_node_keeps_slots_for_guests() {
     let (mut limits, seconds) = full_of_members();
-    for second in 100..1_000 {
+    let mut guest = |ip, number| arrives(&mut limits, ip, number, numbered(number as u64));
+    assert!((100..105).all(|number| guest("127.0.0.7", number)));
+    assert!(!guest("127.0.0.7", 105));
+    assert!(guest("127.0.0.8", 106), "one address cannot hold them all");
+    assert_eq!(yielded(&mut limits), [numbered(100)]);
+    for second in [100, 105] {
         seconds.store(second, Ordering::Relaxed);
-        let stranger = numbered(1_000 + second % 7);
-        assert!(!arrives(&mut limits, "127.0.0.7", 1_000, stranger));
+        arrives(&mut limits, "127.0.0.9", 200, peer(UELZEN));
     }
-    assert!(yielded(&mut limits).is_empty());
+    assert_eq!(yielded(&mut limits), [numbered(0)], "no guest yields");
 }

@@ -1,4 +1,4 @@
-//! Filters, facets, admission, staleness, order, limits and snippets.
+//! Filters, facets, admission, silence, order, limits and snippets.
 
 use std::collections::BTreeSet;
 
@@ -202,45 +202,23 @@ fn only_admitted_publishers_are_searched() {
 }
 
 #[test]
-fn stale_entries_are_hidden_and_counted() {
+fn silent_publishers_rank_lower_unless_still_used() {
     let searcher = indexed(corpus::documents()).searcher();
-    let all = ask(&searcher, &text("Bus")).total;
-    let old = Query {
-        stale_before: Some(2_000),
-        hide_stale: true,
+    let before = ask(&searcher, &text("Bus"));
+    let first = &before.hits[0];
+    let silent = Query {
+        silent_publishers: [first.publisher].into(),
         ..text("Bus")
     };
-    let answer = ask(&searcher, &old);
-    assert_eq!(
-        (references(&answer), answer.hidden_stale),
-        (vec!["coesfeld/rufbus"], all - 1)
-    );
-    assert_eq!(
-        answer.facets["kind"],
-        [("service".to_owned(), 1)],
-        "hidden ones are in no count"
-    );
-    let expired = Query {
-        stale_publishers: [corpus::publisher("coesfeld")].into(),
-        hide_stale: true,
-        ..text("Bus")
+    let after = ask(&searcher, &silent);
+    let same = after.hits.iter().find(|hit| hit.slug == first.slug);
+    assert_eq!(after.total, before.total);
+    assert!(same.unwrap().score < first.score);
+    let used = Query {
+        still_used: vec![(first.publisher, first.slug.clone())],
+        ..silent
     };
-    let answer = ask(&searcher, &expired);
-    assert_eq!(
-        (references(&answer), answer.hidden_stale),
-        (vec!["uelzen/buergerbus"], 1)
-    );
-    assert_eq!(
-        ask(
-            &searcher,
-            &Query {
-                hide_stale: false,
-                ..old
-            }
-        )
-        .total,
-        all
-    );
+    assert_eq!(&ask(&searcher, &used).hits[0], first);
 }
 
 #[test]

@@ -199,8 +199,8 @@ fn a_missing_directory_is_missing_and_a_strange_one_must_be_rebuilt() {
     let meta = place.join("meta.json");
     let good = fs::read_to_string(&meta).unwrap();
     for (from, to) in [
-        ("kreisnetz-search 6 1", "kreisnetz-search 999 1"),
-        ("kreisnetz-search 6 1", "someone else"),
+        ("kreisnetz-search ", "kreisnetz-search 99"),
+        ("kreisnetz-search ", "someone else "),
         ("summary_de", "summary_xx"),
         ("segments", ""),
     ] {
@@ -335,4 +335,46 @@ fn an_entry_is_looked_up_by_its_links_until_it_is_removed() {
         linked("source code.example", 9, 0).is_empty(),
         "a link is looked up letter by letter"
     );
+}
+
+#[test]
+fn excluded_entry_gives_no_hit_or_correction() {
+    let searcher = indexed(corpus::documents()).searcher();
+    let mut query = Query {
+        text: "kuubo".into(),
+        limit: 1_000,
+        ..Query::default()
+    };
+    let found = searcher.search(&query).unwrap();
+    assert_eq!(found.guesses, ["kuubu"]);
+    query.excluded = (found.hits.into_iter())
+        .map(|hit| (hit.publisher, hit.slug))
+        .collect();
+    let found = searcher.search(&query).unwrap();
+    assert!(found.total == 0 && found.guesses.is_empty() && found.suggestions.is_empty());
+}
+
+#[test]
+fn requested_purge_survives_a_restart() {
+    let dir = tempfile::tempdir().unwrap();
+    let uelzen = corpus::publisher("uelzen");
+    let is_on_disk = |index: &Index| {
+        let slugs = index.searcher().on_disk(&uelzen, Some("kuubu"));
+        !slugs.unwrap().is_empty()
+    };
+    let index = Index::open_or_create(dir.path()).unwrap();
+    filled(&index, 7);
+    let mut writer = index.writer().unwrap();
+    writer.remove(&uelzen, "kuubu");
+    writer.request_purge();
+    writer.commit(8).unwrap();
+    drop((writer, index));
+
+    let index = Index::open_or_create(dir.path()).unwrap();
+    let (mut writer, documents) = (index.writer().unwrap(), index.searcher().documents());
+    assert!(writer.needs_purge() && is_on_disk(&index));
+    writer.purge(8).unwrap();
+    assert!(!writer.needs_purge() && !is_on_disk(&index));
+    assert_eq!(index.searcher().documents(), documents);
+    assert_eq!(index.watermark().unwrap(), 8);
 }

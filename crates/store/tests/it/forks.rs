@@ -180,7 +180,18 @@ fn recovery_restores_the_trusted_catalog() {
         recover(&mut store, &uelzen().signer, &trusted, Vec::new(), NOW).is_err(),
         "same epoch"
     );
-    recover(&mut store, &owner.signer, &trusted, Vec::new(), NOW).unwrap();
+    let erased = store
+        .reader()
+        .quarantined(&owner.id(), &trusted[0])
+        .unwrap();
+    recover(
+        &mut store,
+        &owner.signer,
+        &trusted,
+        vec![erased.unwrap()],
+        NOW,
+    )
+    .unwrap();
     assert_eq!(describe(&catalog(&store).leaves), ["kuubu", "radweg"]);
     assert_eq!(assert_whole(store.reader(), &owner.id()), 1);
     assert_eq!(store.reader().foreign_heads().unwrap().count, 0);

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_identity::Digest;
-use kreisnetz_store::Store;
+use kreisnetz_store::{KeptVersion, Store};
 
 use crate::persons::{County, entry, put, slug, store_of, uelzen, withdraw};
 
@@ -12,17 +12,19 @@ fn kuubu(text: &str) -> (Digest, Vec<u8>) {
     (Digest::of(&bytes), bytes)
 }
 
+fn versions<const N: usize>(digests: [Digest; N]) -> BTreeSet<KeptVersion> {
+    digests
+        .map(|digest| (uelzen().id(), slug("kuubu"), digest))
+        .into()
+}
+
 /// Uelzen offers kuubu, then another version of it.
 fn store_with_kuubu(uelzen: &County, keep: bool) -> Store {
     let mut store = store_of(&[uelzen]);
     let first = uelzen.whole(&[], vec![put("kuubu", "2.1.0")], 1, &[]);
     store.put(&first).unwrap();
     if keep {
-        assert!(
-            store
-                .keep_entries(&BTreeSet::from([kuubu("2.1.0").0]))
-                .unwrap()
-        );
+        assert!(store.keep_entries(&versions([kuubu("2.1.0").0])).unwrap());
     }
     let held = store.reader().leaves(&uelzen.id()).unwrap();
     store
@@ -62,7 +64,7 @@ fn a_withdrawn_entry_stays_with_its_adopter_until_the_adoption_is_gone() {
         .unwrap();
     assert_eq!(store.reader().entry(&digest).unwrap(), Some(bytes));
     assert!(
-        !store.keep_entries(&BTreeSet::from([digest])).unwrap(),
+        !store.keep_entries(&versions([digest])).unwrap(),
         "it is kept already"
     );
     assert!(store.keep_entries(&BTreeSet::new()).unwrap());
@@ -83,7 +85,7 @@ fn what_is_kept_and_listed_goes_with_the_last_of_both() {
     let (digest, bytes) = kuubu("2.2.0");
     let mut store = store_with_kuubu(&uelzen, true);
     store
-        .keep_entries(&BTreeSet::from([digest, Digest::of(b"never seen")]))
+        .keep_entries(&versions([digest, Digest::of(b"never seen")]))
         .unwrap();
     store.keep_entries(&BTreeSet::new()).unwrap();
     assert_eq!(

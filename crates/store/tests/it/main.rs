@@ -5,11 +5,11 @@
 mod crash;
 mod damage;
 mod disk;
+mod erasure;
 mod files;
 mod forks;
 mod frontiers;
 mod full_disk;
-mod holds;
 mod index_log;
 mod kept;
 mod order;

@@ -2,10 +2,9 @@
 
 use jiff::ToSpan as _;
 use kreisnetz_api::i18n::{Args, Language, args};
-use kreisnetz_api::wording::text::line;
 use kreisnetz_api::{Entry, Problem};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::text::{clean_line, clean_paragraphs, shortened};
+use kreisnetz_entries::text::{clean_line, clean_paragraphs};
 use kreisnetz_entries::vocabulary::STAGE;
 use serde_json::{Value, json};
 
@@ -14,8 +13,6 @@ use crate::ui::Ui;
 
 /// Values of a form that are read at most; the largest form sends fewer than half as many.
 const VALUES_MAX: usize = 128;
-/// Characters of a name within a generated title.
-const QUOTED_MAX: usize = 40;
 /// Months for which a support request is open, unless its author changes that.
 const REQUEST_MONTHS: i64 = 3;
 
@@ -109,15 +106,6 @@ impl Answers {
             (Kind::Adoption, Some(about)) => {
                 let slug = about.reference.rsplit('/').next().unwrap_or_default();
                 name = format!("nachnutzung-{slug}");
-                let title = ui.source.title(&about.reference, Language::German);
-                let quoted = |text| shortened(&line(text), QUOTED_MAX);
-                let names = args![
-                    "title" => quoted(title.as_ref().unwrap_or(&about.title)),
-                    "provider" => quoted(&about.publisher.name),
-                    "adopter" => quoted(&ui.overview.own.name)
-                ];
-                fields.push(("title", german("form-adoption-title", &names)));
-                fields.push(("summary", german("form-adoption-summary", &names)));
                 fields.push(("about", json!(about.reference)));
                 if self.one("stage") == "operation" {
                     fields.push(("confirmed_on", json!(ui.now.day())));

@@ -3,6 +3,7 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, day_of};
+use kreisnetz_api::wording::entry::age_notes;
 use kreisnetz_api::wording::text::{joined, line};
 use kreisnetz_api::wording::{comparison, costs, praise};
 use kreisnetz_api::{CompareData, CompareRequest, CompareRow, CostRange, Entry, sheet};
@@ -54,6 +55,7 @@ struct Page<'a> {
     /// What the costs assume; `None` unless solutions are compared.
     basis: Option<String>,
     recalled: Vec<String>,
+    age_notes: Vec<String>,
     table: Table,
     common: String,
     removals: Vec<Link>,
@@ -133,6 +135,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         names: joined(data.items.iter().map(|item| line(&item.title)), ", "),
         basis: of_solutions
             .then(|| ui.fill("web-compare-basis", costs::basis(language, data.population))),
+        age_notes: age_notes(language, &data.items),
         recalled: data
             .items
             .iter()

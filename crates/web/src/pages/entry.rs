@@ -6,9 +6,10 @@ mod usage;
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{args, day_of, size};
+use kreisnetz_api::wording::entry::{age_warnings, copies};
 use kreisnetz_api::wording::text::{capital, joined, line, quoted};
 use kreisnetz_api::wording::{self, findings, labels};
-use kreisnetz_api::{Admission, Answer, Freshness, InboxKind, ShowData};
+use kreisnetz_api::{Answer, Freshness, InboxKind, ShowData};
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, REL, STATE};
 use kreisnetz_identity::PublisherId;
 
@@ -97,9 +98,6 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
             &args!["day" => day_of(language, entry.updated)],
         )),
     ];
-    let is_offered = entry.is_adoptable()
-        && entry.publisher.admission != Admission::Own
-        && matches!(entry.freshness, Freshness::Current | Freshness::Stale);
     let id: PublisherId = entry.publisher.id.parse().map_err(Failure::internal)?;
     Response::html(&Page {
         ui,
@@ -114,8 +112,8 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         adopters: usage::adopter_table(ui, data),
         costs: usage::cost_table(ui, data),
         findings: found_out(ui, data),
-        talk_to: is_offered.then(|| talk_to(ui, data).into_iter().collect()),
-        files_summary: entry.files.filter(|files| files.count > 0).map(|files| ui.text("web-files", &args!["count" => files.count, "size" => size(language, files.bytes)])),
+        talk_to: entry.is_offered().then(|| talk_to(ui, data).into_iter().collect()),
+        files_summary: entry.files.filter(|files| files.count > 0).map(|files| ui.text("web-files", &args!["count" => files.count, "size" => size(language, files.bytes)]) + ", " + &copies(language, data)),
         files: files(ui, data),
         links: links(ui, data),
         signature: ui.text("web-signature", &args!["name" => &entry.publisher.name, "day" => day_of(language, data.signed.issued), "seq" => data.signed.seq.to_string()]),
@@ -136,10 +134,11 @@ fn notices(ui: &Ui<'_>, answer: &Answer<ShowData>) -> Vec<Notice> {
     let (data, entry) = (&answer.data, &answer.data.entry);
     let mut notices = Vec::new();
     let mut add = |level, text, link| notices.push(Notice { level, text, link });
-    match entry.freshness {
-        Freshness::Withdrawn => add("bad", ui.say("web-recalled"), None),
-        Freshness::Stale => add("warn", capital(&ui.say("show-stale")), None),
-        Freshness::Current => {}
+    if entry.freshness == Freshness::Withdrawn {
+        add("bad", ui.say("web-recalled"), None);
+    }
+    for text in age_warnings(ui.language, entry) {
+        add("warn", capital(&text), None);
     }
     for warning in answer.warnings.iter().take(3) {
         match (warning.slug.as_str(), &warning.place) {

@@ -21,6 +21,7 @@ struct Page<'a> {
 pub(crate) fn status(failure: &Failure) -> u16 {
     match failure.slug() {
         ErrorCode::Withdrawn => 410,
+        ErrorCode::Blocked if failure.context().contains_key("ref") => 410,
         ErrorCode::Ambiguous | ErrorCode::NotAdmitted | ErrorCode::Blocked => 404,
         _ => failure.http_status(),
     }
@@ -31,6 +32,7 @@ pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> 
     let context = |name| failure.context().get(name).map_or("", String::as_str);
     let case = match status(failure) {
         404 => "missing",
+        410 if failure.slug() == ErrorCode::Blocked => "blocked",
         410 => "withdrawn",
         500.. => "failed",
         _ if ui.path.starts_with("/compare") => "compare",
@@ -39,7 +41,7 @@ pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> 
         _ => "address",
     };
     let mut text = ui.say(&format!("web-error-text-{case}"));
-    if case == "withdrawn" {
+    if status(failure) == 410 {
         text = format!("{}. {text}", failure.message(ui.language));
     }
     let named = ui.all("ref");

@@ -230,8 +230,11 @@ impl View {
             .remove("publisher")
             .unwrap_or_default();
         let counts: BTreeMap<_, _> = counts.into_iter().map(|of| (of.value, of.count)).collect();
-        for member in &ui.overview.members {
-            let count = counts.get(&member.slug).copied().unwrap_or_default();
+        for member in ui.distinct_members() {
+            let count = counts
+                .get(member.stable_slug())
+                .copied()
+                .unwrap_or_default();
             if count > 0 || topic.is_none() {
                 let role = if member.admission == Admission::Own {
                     Role::Own

@@ -4,7 +4,7 @@ use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{args, day_of};
 use kreisnetz_api::wording::text::line;
-use kreisnetz_api::wording::{difference, labels};
+use kreisnetz_api::wording::{difference, labels, notices};
 use kreisnetz_api::{InboxItem, InboxKind, Moment, ShowRequest};
 
 use crate::exchange::Response;
@@ -64,12 +64,20 @@ impl Message {
         Self {
             id: item.id.clone(),
             at: item.at,
-            day: day_of(ui.language, item.at),
+            day: match item.what {
+                // A block has no date.
+                InboxKind::Blocked => String::new(),
+                _ => day_of(ui.language, item.at),
+            },
             label: ui.say(&format!("web-news-label-{what}")),
-            is_recall: matches!(item.what, InboxKind::Recall | InboxKind::FilesUnconfirmed),
+            is_recall: matches!(
+                item.what,
+                InboxKind::Recall | InboxKind::Blocked | InboxKind::FilesUnconfirmed
+            ),
             title: title.as_ref().map_or_else(|| item.reference.clone(), line),
             href: ui.entry_href(&item.reference),
-            text: ui.text(&format!("web-news-text-{what}"), &args),
+            text: notices::text(ui.language, item)
+                .unwrap_or_else(|| ui.text(&format!("web-news-text-{what}"), &args)),
             details: Vec::new(),
         }
     }
@@ -131,7 +139,9 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
                 command("web-command-update"),
             ])
         }
-        InboxKind::ConfirmDue => Some(vec![command("web-command-adopt")]),
+        InboxKind::ConfirmDue | InboxKind::Continued | InboxKind::NewIdentity => {
+            Some(vec![command("web-command-adopt")])
+        }
         _ => None,
     }
 }

@@ -2,7 +2,7 @@
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{args, day, day_of};
+use kreisnetz_api::i18n::{args, day_of};
 use kreisnetz_api::wording::text::{capital, joined, line, listed};
 use kreisnetz_api::wording::{heads, labels, related};
 use kreisnetz_api::{Admission, PublisherData, PublisherRequest, SearchRequest, ShowData};
@@ -113,6 +113,9 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
             [
                 publisher.land.as_deref().map(labels::land),
                 Some(labels::admission(language, publisher.admission)),
+                data.silent_since.map(|since| {
+                    ui.text("freshness-silent", &args!["day" => day_of(language, since)])
+                }),
             ],
             " · ",
         ),
@@ -148,6 +151,9 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
 }
 
 fn conflict_notice(ui: &Ui<'_>, data: &PublisherData) -> Option<String> {
+    if data.publisher.disputed {
+        return Some(ui.say("publisher-disputed"));
+    }
     let seq = data.conflict.as_ref()?.seq.to_string();
     let args = args!["name" => &data.publisher.name, "seq" => seq];
     Some(ui.text("publisher-conflict", &args))
@@ -161,9 +167,6 @@ fn details(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec
     );
     let admission = [
         Some(labels::admission(ui.language, data.publisher.admission)),
-        data.path
-            .since
-            .map(|since| ui.fill("web-since", day(ui.language, since))),
         (!vouchers.is_empty()).then(|| ui.fill("web-county-vouchers", vouchers)),
     ];
     let contact = profile.and_then(|profile| {

@@ -35,7 +35,7 @@ struct Page<'a> {
     orders: Vec<Link>,
     chosen: Vec<Link>,
     hits: Vec<Teaser>,
-    /// Other pages, and the outdated hits.
+    /// Other pages, and the expired hits.
     more: Vec<Link>,
     csv: Link,
     facets: Vec<facets::Group>,
@@ -173,9 +173,9 @@ fn more(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
     let links = [
         (page > 1).then(|| to("web-previous", last.min(page - 1))),
         (page < last).then(|| to("web-next", page + 1)),
-        (data.hidden_stale > 0).then(|| {
+        (data.hidden_expired > 0).then(|| {
             Link::new(
-                ui.fill("web-search-stale", data.hidden_stale),
+                ui.fill("web-search-expired", data.hidden_expired),
                 ui.with("all", "yes"),
             )
         }),

@@ -1,9 +1,9 @@
 //! The start page.
 
 use askama::Template;
-use kreisnetz_api::SearchRequest;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::wording::labels;
+use kreisnetz_api::wording::{labels, notices};
+use kreisnetz_api::{SearchHit, SearchRequest};
 
 use super::news::Message;
 use crate::exchange::Response;
@@ -14,6 +14,8 @@ use crate::ui::Ui;
 
 /// Rows of each list.
 const ROWS: usize = 3;
+/// Maximum number of hits that are examined for one list.
+const HITS_MAX: u64 = 60;
 
 #[derive(Template)]
 #[template(path = "start.html")]
@@ -28,14 +30,27 @@ struct Page<'a> {
     lists: [(String, Vec<Teaser>); 2],
 }
 
+/// Returns the first hits that are neither discontinued nor past the end of their maintenance.
+fn supported(ui: &Ui<'_>, mut request: SearchRequest) -> Result<Vec<SearchHit>, Failure> {
+    let mut hits = Vec::new();
+    while hits.len() < ROWS && request.offset < HITS_MAX {
+        let found = ui.source.search(&request)?.data;
+        let is_supported = |hit: &SearchHit| notices::unsupported(ui.language, hit).is_none();
+        hits.extend(found.items.into_iter().filter(is_supported));
+        request.offset += ROWS as u64;
+        if request.offset >= found.total {
+            break;
+        }
+    }
+    hits.truncate(ROWS);
+    Ok(hits)
+}
+
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let facets = ui.source.search(&ui.search_request(0))?.data.facets;
     let topics = facets.get("topic").map_or(&[][..], Vec::as_slice);
     let list = |key, request: SearchRequest| {
-        Ok::<_, Failure>((
-            ui.say(key),
-            Teaser::list(ui, &ui.source.search(&request)?.data.items),
-        ))
+        Ok::<_, Failure>((ui.say(key), Teaser::list(ui, &supported(ui, request)?)))
     };
     let solutions = SearchRequest {
         kind: ["asset", "service", "training"].map(str::to_owned).into(),

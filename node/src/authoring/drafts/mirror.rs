@@ -25,7 +25,8 @@ use kreisnetz_entries::text;
 use self::candidate::{Candidate, refusal};
 use self::collection::Member;
 pub use self::collection::is_collection;
-use self::drafts::{Drafts, Existing, Generated};
+pub(super) use self::drafts::forget_erased;
+use self::drafts::{Drafts, ERASED, Existing, Generated, read_erased};
 use self::stamp::Stamp;
 pub(crate) use self::stamp::is_same_source;
 use super::offline_context::Offline;
@@ -33,7 +34,7 @@ use super::{DraftsFolder, update};
 use crate::derived::Repository;
 use crate::system::clock::moment_of;
 
-/// Days after which an unchanged draft gets a new date, so that its entry does not become stale. A
+/// Days after which an unchanged draft gets a new date, so that its entry does not look old. A
 /// new date at every import would send the whole mirror to every node each time.
 const REDATE_AFTER_DAYS: i32 = 90;
 
@@ -85,8 +86,13 @@ pub fn import(
     let mut still_listed = still_listed(&members, &refused, &drafts);
     still_listed.extend(candidates.iter().map(|candidate| candidate.repository));
 
-    let mut items = Vec::new();
+    let (mut items, erased) = (Vec::new(), read_erased(&place.drafts())?);
     for candidate in without_duplicates(candidates, &drafts, &mut refused) {
+        if let Some(slug) = erased.get(&candidate.repository.digest().to_string()) {
+            let args = [("slug", slug.as_str()), ("list", ERASED)];
+            refused.push(refusal(&candidate.file, "mirror_erased", &args));
+            continue;
+        }
         match drafts.existing.remove(&candidate.repository) {
             Some(other) if !other.stamp.delisted && !other.stamp.has_source_of(&stamp) => {
                 let args = [

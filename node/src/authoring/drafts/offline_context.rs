@@ -15,10 +15,9 @@ use kreisnetz_identity::{Ags, Class, PublisherId};
 
 use super::DraftsFolder;
 use crate::authoring::{DraftContext, FileLister, View};
-use crate::derived::{MembershipView, derive};
-use crate::home::read_text;
+use crate::derived::derive;
+use crate::home::charter_file;
 use crate::home::store::{ask_store, open_reader, own_identity_of};
-use crate::network::founding::FILE_BYTES_MAX;
 use crate::storage::membership_of;
 
 /// Slug of the entry that names the own node.
@@ -134,22 +133,14 @@ pub(super) fn ask_bench<T>(
 fn context(place: &DraftsFolder<'_>) -> Result<DraftContext, Failure> {
     let reader = open_reader(&place.home())?;
     let own = own_identity_of(&reader)?.publisher();
-    let derived = derive(&reader)?;
+    let mut derived = derive(&reader)?;
     let known = derived
         .publisher(&own)
         .cloned()
         .ok_or_else(|| Failure::internal("the own identity is not stored"))?;
-    let path = place.home().resolve(&place.loaded.config.node.network_file);
-    // Without the network file nobody is known to belong to it; names lead to publishers all the
-    // same.
-    let network = read_text(&path, FILE_BYTES_MAX)
-        .ok()
-        .and_then(|text| kreisnetz_catalog::NetworkFile::parse(&text).ok());
+    let charter = charter_file::of_home(&place.home())?;
     let day = place.clock.today();
-    let membership = match network {
-        Some(network) => membership_of(own, &network, Policy::default(), (&derived, &reader), day)?,
-        None => MembershipView::alone(own),
-    };
+    let membership = membership_of(own, charter, Policy::default(), &mut derived);
     let next = known
         .head
         .as_ref()

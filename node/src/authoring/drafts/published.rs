@@ -203,6 +203,19 @@ impl Published {
         self.entries.insert(slug.to_owned(), entry.to_string());
     }
 
+    /// Returns the slugs of the drafts that were published.
+    pub(crate) fn slugs(&self) -> impl Iterator<Item = &str> {
+        self.drafts
+            .keys()
+            .filter_map(|name| name.strip_suffix(".toml"))
+    }
+
+    /// Forgets a draft; returns whether it was listed.
+    pub(crate) fn remove(&mut self, slug: &str) -> bool {
+        let draft = self.drafts.remove(&format!("{slug}.toml"));
+        self.entries.remove(slug).or(draft).is_some()
+    }
+
     /// Writes the list; where there is no folder of drafts, none is made.
     ///
     /// # Errors

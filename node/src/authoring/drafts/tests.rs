@@ -29,16 +29,7 @@ fn clock() -> Clock {
 
 fn uelzen() -> County {
     let folder = TempDir::new().unwrap();
-    fs::write(
-        folder.path().join("given.toml"),
-        "name = \"testnet\"\nsalt = \"00112233445566778899aabbccddeeff\"\n",
-    )
-    .unwrap();
-    test_home(
-        folder.path(),
-        "03360",
-        Some(&folder.path().join("given.toml")),
-    );
+    test_home(folder.path(), "03360", None);
     let place = crate::config::HomeLocation {
         home: folder.path().join("home"),
         named: true,

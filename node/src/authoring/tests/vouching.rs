@@ -1,15 +1,15 @@
 //! Vouches from the command to admission: what is refused, and what each node computes from what it
 //! holds.
 
-use jiff::civil::Date;
-use kreisnetz_api::{LackWhat, VouchData, VouchRequest};
+use kreisnetz_api::{LackWhat, PendingStanding, PublisherRequest, VouchData, VouchRequest};
 use kreisnetz_catalog::Membership;
-use kreisnetz_catalog::admission::VOUCHES_A_YEAR;
-use kreisnetz_identity::PublisherId;
+use kreisnetz_catalog::admission::VOUCHES_MAX;
+use kreisnetz_identity::{Class, Identity, PublisherId};
 
 use super::*;
-use crate::derived::MembershipView;
+use crate::derived::{MembershipView, NamingError};
 use crate::query::{QuerySettings, QueryView};
+use crate::system::entropy::Entropy;
 
 async fn vouch(place: &Place, county: &str) -> Result<VouchData, Failure> {
     vouch_with(place, county, |_| {}).await
@@ -71,156 +71,187 @@ fn catalogs(place: &Place) -> QueryView {
     QueryView::of_node(&place.store_view, QuerySettings::default(), clock().now())
 }
 
-#[tokio::test]
-async fn three_vouches_admit_a_fifth_county_and_a_withdrawn_one_makes_it_lapse() {
-    let town = network_founded_by(
-        4,
-        [
-            "uelzen",
-            "luechow-dannenberg",
-            "coesfeld",
-            "loerrach",
-            "bernkastel-wittlich",
-        ],
-    );
-    let [uelzen, luechow, coesfeld, loerrach, bernkastel] = &town;
-    for place in &town {
-        introduce(&town, place).await;
-    }
-    bernkastel.write("buergerbus", SERVICE);
-    bernkastel
-        .authoring
-        .publish(bernkastel.request())
-        .await
-        .unwrap();
-    bernkastel.hand_to(loerrach).await;
-    let stranger = id(bernkastel);
-    for (voucher, missing) in [
-        (uelzen, vec![LackWhat::Counties, LackWhat::Laender]),
-        (luechow, vec![LackWhat::Counties, LackWhat::Laender]),
-    ] {
-        assert_eq!(
-            admit(loerrach).await.admission.membership(&stranger),
-            Membership::Pending
-        );
-        let given = vouch(voucher, "bernkastel-wittlich").await.unwrap();
-        assert_eq!(given.given.unwrap().publisher.id, stranger.to_string());
-        voucher.hand_to(loerrach).await;
-        admit(loerrach).await;
-        let pending = catalogs(loerrach).pending().data.items;
-        let item = pending
-            .iter()
-            .find(|item| item.id == stranger.to_string())
-            .unwrap();
-        assert_eq!(
-            item.lacks.iter().map(|lack| lack.what).collect::<Vec<_>>(),
-            missing
-        );
-        assert_eq!(
-            item.next.as_deref(),
-            Some("kreisnetz vouch bernkastel-wittlich")
-        );
-        assert!(
-            loerrach.found("Bürgerbus").is_empty(),
-            "it is in no search yet"
-        );
-    }
-    vouch(coesfeld, "07231").await.unwrap();
-    coesfeld.hand_to(loerrach).await;
-    let membership = admit(loerrach).await;
-    assert_eq!(
-        membership.admission.membership(&stranger),
-        Membership::Admitted
-    );
-    assert_eq!(
-        loerrach.finds("Bürgerbus", 1).await,
-        ["bernkastel-wittlich/buergerbus"]
-    );
-    let shown = catalogs(loerrach)
-        .publisher_shown(&kreisnetz_api::PublisherRequest {
-            county: "07231".to_owned(),
-        })
-        .unwrap()
-        .data
-        .path;
-    assert_eq!(
-        (shown.vouchers.len(), shown.given.len(), shown.chains.len()),
-        (3, 3, 3),
-        "three chains, one from each founder"
-    );
-    assert!(shown.since.is_some() && shown.lacks.is_empty());
-
-    let withdraw = WithdrawRequest {
-        slug: "vouch-07231".to_owned(),
-        reason: "mistake".to_owned(),
-        ..WithdrawRequest::default()
+/// Stores a new identity with this AGS, or of a partner if that is empty.
+async fn invent(place: &Place, ags: &str, name: &str) -> PublisherId {
+    let class = match ags.len() {
+        5 => Class::County,
+        8 => Class::Municipality,
+        _ => Class::Partner,
     };
-    coesfeld.authoring.withdraw(withdraw).await.unwrap();
-    coesfeld.hand_to(loerrach).await;
+    let network = place.store_view.membership().charter.network();
+    let key = Entropy::system().unwrap().secret_key();
+    let identity = Identity::create(network, class, ags.parse().ok(), name, &[&key], 1).unwrap();
+    let id = identity.publisher();
+    let stored = place.authoring.storage.put_identity(Arc::new(identity));
+    stored.await.unwrap().unwrap();
+    id
+}
+
+fn slugs(publishers: &[Publisher]) -> Vec<&str> {
+    publishers.iter().map(|it| it.slug.as_str()).collect()
+}
+
+/// Returns three founders and a county that they all vouch for. The first holds all vouches.
+async fn with_fourth_member() -> [Place; 4] {
+    let town = network_founded_by(3, ["uelzen", "luechow-dannenberg", "coesfeld", "loerrach"]);
+    for founder in &town[..3] {
+        introduce(&town, founder).await;
+        vouch(founder, "loerrach").await.unwrap();
+    }
+    for founder in &town[1..3] {
+        founder.hand_to(&town[0]).await;
+    }
+    admit(&town[0]).await;
+    town
+}
+
+#[tokio::test]
+async fn withdrawal_lists_who_lapses_and_hides_the_catalog() {
+    let [uelzen, _luechow, _coesfeld, loerrach] = with_fourth_member().await;
+    loerrach.write("buergerbus", SERVICE);
+    let published = loerrach.authoring.publish(loerrach.request()).await;
+    assert!(published.unwrap().data.lapsing.is_empty());
+    loerrach.hand_to(&uelzen).await;
+    assert_eq!(uelzen.finds("Bürgerbus", 1).await, ["loerrach/buergerbus"]);
+    let withdraw = |dry_run| {
+        uelzen.authoring.withdraw(WithdrawRequest {
+            slug: "vouch-08336".to_owned(),
+            reason: "mistake".to_owned(),
+            dry_run,
+            ..WithdrawRequest::default()
+        })
+    };
+    // The local policy must not hide what happens on other nodes.
+    let allowing = Policy::default().allowing([id(&loerrach)]);
+    uelzen.authoring.storage.admit(allowing).await.unwrap();
+    let plan = withdraw(true).await.unwrap().data;
+    assert_eq!(slugs(&plan.lapsing), ["loerrach"]);
+
+    withdraw(false).await.unwrap();
+    let uelzen = open(uelzen.stop().await);
+    assert!(uelzen.found("Bürgerbus").is_empty());
+    let [item] = &catalogs(&uelzen).pending().data.items[..] else {
+        panic!("not one pending publisher");
+    };
     assert_eq!(
-        admit(loerrach).await.admission.membership(&stranger),
-        Membership::Lapsed
-    );
-    assert!(loerrach.found("Bürgerbus").is_empty());
-    assert!(
-        loerrach.store_view.derived().head(&stranger).is_some(),
-        "what it published is kept"
+        (item.standing, item.lacks[0].what, item.next.as_deref()),
+        (
+            PendingStanding::Lapsed,
+            LackWhat::Counties,
+            Some("kreisnetz vouch loerrach")
+        )
     );
 }
 
 #[tokio::test]
-async fn who_was_a_member_is_known_after_a_restart() {
-    let town = network_founded_by(
-        4,
-        [
-            "uelzen",
-            "luechow-dannenberg",
-            "coesfeld",
-            "loerrach",
-            "bernkastel-wittlich",
-        ],
+async fn draft_that_replaces_a_vouch_lists_who_lapses() {
+    let town = with_fourth_member().await;
+    let other = format!(
+        "kind = \"vouch\"\ntitle = \"Bürgschaft\"\npublisher = \"{}\"\nclass = \"county\"\n\
+         ags = \"08336\"\nmethods = [\"phone\"]\n",
+        "ab".repeat(32)
     );
-    let stranger = id(&town[4]);
-    for place in &town {
-        introduce(&town, place).await;
-    }
-    for voucher in &town[..3] {
-        vouch(voucher, "07231").await.unwrap();
-        if id(voucher) != id(&town[0]) {
-            voucher.hand_to(&town[0]).await;
+    // An earlier slug takes the place of the vouch without touching it.
+    town[0].write("a-vouch", &other);
+    let request = PublishRequest {
+        slugs: vec!["a-vouch".to_owned()],
+        dry_run: true,
+        ..town[0].request()
+    };
+    let plan = town[0].authoring.publish(request).await.unwrap().data;
+    assert_eq!(slugs(&plan.lapsing), ["loerrach"]);
+}
+
+#[tokio::test]
+async fn vouch_for_new_identity_replaces_the_old_one() {
+    let town = with_fourth_member().await;
+    let (uelzen, old) = (&town[0], id(&town[3]));
+    let new = invent(uelzen, "08336", "Landkreis Lörrach").await;
+    assert_eq!(
+        vouch(uelzen, "loerrach").await.unwrap_err().slug(),
+        ErrorCode::Ambiguous
+    );
+    let done = vouch(uelzen, &new.to_string()).await.unwrap();
+    let given = done.given.unwrap();
+    assert_eq!(given.reference, "uelzen/vouch-08336");
+    assert_eq!(given.replaces, Some(old.to_string()));
+    assert_eq!(given.undo, Some(format!("kreisnetz vouch {old}")));
+    assert_eq!(slugs(&given.lapsing), ["loerrach"]);
+    let ids: Vec<_> = done.items.iter().map(|item| item.id.clone()).collect();
+    assert_eq!(ids, [new.to_string()]);
+}
+
+#[tokio::test]
+async fn disputed_ags_is_marked_and_ambiguous() {
+    let town = network(["uelzen", "coesfeld"]);
+    let (uelzen, coesfeld) = (&town[0], id(&town[1]));
+    introduce(&town, uelzen).await;
+    let rival = invent(uelzen, "05558", "Kreis Coesfeld").await;
+    let resolve = |name: &str| {
+        let view = uelzen.authoring.sources.view();
+        let found = view.membership.resolve(&view.derived, name);
+        found.map(|(_, known)| view.membership.publisher(known))
+    };
+    assert_eq!(resolve("coesfeld").unwrap().id, coesfeld.to_string());
+
+    let policy = Policy::default().allowing([rival]);
+    uelzen.authoring.storage.admit(policy).await.unwrap();
+    for name in ["coesfeld", "05558", "Kreis Coesfeld"] {
+        let Err(NamingError::Ambiguous { slugs }) = resolve(name) else {
+            panic!("{name} picks one");
+        };
+        assert_eq!(slugs.len(), 2);
+        for slug in slugs {
+            let found = resolve(&slug).unwrap();
+            assert!(found.disputed && found.name.as_untrusted().contains("umstritten"));
+            assert_eq!((found.stable_slug(), &found.slug), ("coesfeld", &slug));
         }
     }
+
+    admit(uelzen).await;
+    let settled = resolve(&format!("coesfeld-{}", &coesfeld.to_string()[..8])).unwrap();
     assert_eq!(
-        admit(&town[0]).await.admission.membership(&stranger),
-        Membership::Admitted
+        (settled.disputed, settled.slug.as_str()),
+        (false, "coesfeld")
     );
-    let [uelzen, luechow, ..] = town;
-    let uelzen = open(uelzen.stop().await);
-    assert_eq!(
-        uelzen
-            .store_view
-            .membership()
-            .admission
-            .membership(&stranger),
-        Membership::Admitted,
-        "from the start on"
-    );
-    let withdraw = WithdrawRequest {
-        slug: "vouch-07231".to_owned(),
-        reason: "mistake".to_owned(),
-        ..WithdrawRequest::default()
+}
+
+#[tokio::test]
+async fn chosen_names_never_lead_past_a_county() {
+    let [uelzen] = network(["uelzen"]);
+    invent(&uelzen, "", "Landkreis Celle").await;
+    invent(&uelzen, "03360001", "Neustadt").await;
+    let shown = |county: &str| {
+        let request = PublisherRequest {
+            county: county.to_owned(),
+        };
+        let shown = catalogs(&uelzen).publisher_shown(&request);
+        shown
+            .map(|it| it.data.publisher.slug)
+            .map_err(|it| it.slug())
     };
-    luechow.authoring.withdraw(withdraw).await.unwrap();
-    luechow.hand_to(&uelzen).await;
-    let uelzen = open(uelzen.stop().await);
+    assert_eq!(shown("landkreis-celle"), Err(ErrorCode::NotFound));
+    let town = "gemeinde-neustadt-03360001";
+    assert_eq!(shown("03360001").unwrap(), town);
+    invent(&uelzen, "03354001", "Neustadt").await;
+    assert_eq!(shown(town).unwrap(), town);
+    assert_eq!(shown("neustadt"), Err(ErrorCode::Ambiguous));
+}
+
+#[tokio::test]
+async fn vouch_quotes_no_name() {
+    let [uelzen] = network(["uelzen"]);
+    let partner = invent(&uelzen, "", "Büro Mustermann").await;
+    let given = vouch(&uelzen, "buero-mustermann").await.unwrap().given;
+    let slug = format!("vouch-{}", &partner.to_string()[..16]);
+    assert_eq!(given.unwrap().reference, format!("uelzen/{slug}"));
+    let (reader, view) = (&uelzen.store_view.reader, uelzen.authoring.sources.view());
+    let entry = changes::published(reader, &view, &slug.parse().unwrap());
+    let entry = entry.unwrap().unwrap();
+    assert!(!String::from_utf8_lossy(entry.bytes()).contains("ustermann"));
     assert_eq!(
-        uelzen
-            .store_view
-            .membership()
-            .admission
-            .membership(&stranger),
-        Membership::Lapsed,
-        "it is remembered that it was one"
+        entry.conformance(),
+        kreisnetz_entries::entry::Conformance::Conforming
     );
 }
 
@@ -250,48 +281,24 @@ async fn what_admission_reads_is_told_of_and_nothing_else() {
 }
 
 #[tokio::test]
-async fn the_thirteenth_vouch_of_a_year_is_refused_before_it_is_signed() {
-    let town = network_founded_by(
-        1,
-        [
-            "uelzen",
-            "luechow-dannenberg",
-            "coesfeld",
-            "loerrach",
-            "bernkastel-wittlich",
-            "potsdam-mittelmark",
-            "vorpommern-greifswald",
-            "neustadt-a-d-waldnaab",
-            "celle",
-            "gifhorn",
-            "goslar",
-            "hildesheim",
-            "holzminden",
-            "northeim",
-        ],
-    );
-    introduce(&town, &town[0]).await;
-    for stranger in &town[1..=VOUCHES_A_YEAR] {
-        vouch(&town[0], &id(stranger).to_string()).await.unwrap();
+async fn vouch_beyond_the_limit_is_refused() {
+    let [uelzen] = network(["uelzen"]);
+    for number in 0..VOUCHES_MAX {
+        let county = invent(&uelzen, &format!("099{number:02}"), "Kreis").await;
+        vouch(&uelzen, &county.to_string()).await.unwrap();
     }
-    let (seq, last) = (town[0].seq(), id(&town[13]).to_string());
-    for dry_run in [true, false] {
-        let refused = vouch_with(&town[0], &last, |request| request.dry_run = dry_run)
-            .await
-            .unwrap_err();
+    let seq = uelzen.seq();
+    // The first would push another vouch beyond the limit.
+    for ags in ["01999", "16999"] {
+        invent(&uelzen, ags, "Kreis").await;
+        let refused = vouch(&uelzen, ags).await.unwrap_err();
         assert_eq!(refused.slug(), ErrorCode::VouchLimit);
     }
-    assert_eq!(town[0].seq(), seq, "nothing was signed");
-    let again = vouch_with(&town[0], &id(&town[1]).to_string(), |request| {
-        request.months = Some(6)
-    })
-    .await
-    .unwrap();
-    assert_eq!(
-        (again.budget_left, again.items.len()),
-        (0, VOUCHES_A_YEAR),
-        "one that is changed takes no more of the budget"
-    );
+    assert_eq!(uelzen.seq(), seq);
+    let replacement = invent(&uelzen, "09900", "Kreis").await;
+    vouch(&uelzen, &replacement.to_string()).await.unwrap();
+    invent(&uelzen, "03360002", "Bad Bevensen").await;
+    vouch(&uelzen, "bad-bevensen").await.unwrap();
 }
 
 #[tokio::test]
@@ -325,10 +332,8 @@ async fn a_vouch_for_oneself_or_somebody_unknown_is_refused_and_a_plan_signs_not
         slug(vouch(uelzen, &id(coesfeld).to_string()).await),
         ErrorCode::NotFound
     );
-    assert_eq!(
-        slug(vouch_with(uelzen, "03354", |request| request.months = Some(25)).await),
-        ErrorCode::Usage
-    );
+    invent(uelzen, "03354006", "Gartow").await;
+    assert_eq!(slug(vouch(uelzen, "gartow").await), ErrorCode::Usage);
     assert_eq!(
         slug(
             vouch_with(uelzen, "03354", |request| request.method =
@@ -350,34 +355,14 @@ async fn a_vouch_for_oneself_or_somebody_unknown_is_refused_and_a_plan_signs_not
     );
     assert_eq!((uelzen.seq(), planned.items.len()), (0, 0));
 
-    let given = vouch_with(uelzen, "03354", |request| request.months = Some(12))
-        .await
-        .unwrap()
-        .given
-        .unwrap();
-    assert_eq!(
-        (
-            given.reference.as_str(),
-            given.issued.date(),
-            given.expires.date()
-        ),
-        ("uelzen/vouch-03354", day("2026-11-23"), day("2027-11-23"))
-    );
+    let given = vouch(uelzen, "03354").await.unwrap().given.unwrap();
     assert_eq!(
         given.undo.as_deref(),
-        Some("kreisnetz withdraw vouch-03354 --reason mistake")
+        Some("kreisnetz vouch luechow-dannenberg --withdraw")
     );
     let seq = uelzen.seq();
-    vouch_with(uelzen, "03354", |request| request.months = Some(12))
-        .await
-        .unwrap();
-    assert_eq!(uelzen.seq(), seq, "the same once more is nothing new");
-    let renewed = vouch_with(uelzen, "03354", |request| request.months = Some(18)).await;
-    assert_eq!(
-        renewed.unwrap().given.unwrap().undo,
-        None,
-        "withdrawing would end the earlier vouch"
-    );
+    let again = vouch(uelzen, "03354").await.unwrap().given.unwrap();
+    assert_eq!((uelzen.seq(), again.undo), (seq, None));
 }
 
 #[tokio::test]
@@ -414,8 +399,4 @@ async fn whom_the_local_policy_blocks_is_no_member_here_and_gets_no_vouch() {
         next.as_deref(),
         Some("kreisnetz trust luechow-dannenberg --forget")
     );
-}
-
-fn day(text: &str) -> Date {
-    text.parse().unwrap()
 }

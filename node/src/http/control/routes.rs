@@ -10,9 +10,9 @@ use axum::middleware::{self, Next};
 use axum::routing::{get, post};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    AcknowledgeRequest, AdoptRequest, Answer, CatalogueRequest, DialRequest, EventsRequest,
-    ExportRequest, ImportRequest, PubliccodeRequest, PublishRequest, ReadRequest, Source,
-    TrustRequest, VersionData, VouchRequest, WithdrawRequest,
+    AcknowledgeRequest, AdoptRequest, Answer, CatalogueRequest, CharterOperation, DialRequest,
+    EventsRequest, ExportRequest, ImportRequest, PubliccodeRequest, PublishRequest, ReadRequest,
+    Source, TrustRequest, VersionData, VouchRequest, WithdrawRequest,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -24,6 +24,9 @@ use crate::http::reply::{self, Reply};
 use crate::http::{holding, question};
 use crate::query::{self, Answered, Question, SignedBytes, Visitor};
 use crate::service::Service;
+
+/// A charter file in hexadecimal, and the other fields of the request.
+const CHARTER_BYTES_MAX: usize = 2 * kreisnetz_catalog::CHAIN_BYTES_MAX + BODY_BYTES_MAX;
 
 type Owned<S> = State<Arc<Shared<S>>>;
 
@@ -41,6 +44,10 @@ pub(super) fn all<S: Service>(shared: Arc<Shared<S>>, places: Places) -> Router 
         )
         .route("/v1/withdraw", post(withdraw::<S>))
         .route("/v1/acknowledge", post(acknowledge::<S>))
+        .route(
+            "/v1/charter/file",
+            post(charter::<S>).layer(DefaultBodyLimit::max(CHARTER_BYTES_MAX)),
+        )
         .route("/v1/adopt", post(adopt::<S>))
         .route("/v1/vouch", post(vouch::<S>))
         .route("/v1/trust", post(set_trust::<S>))
@@ -324,6 +331,13 @@ async fn vouch<S: Service>(State(shared): Owned<S>, headers: HeaderMap, body: By
 async fn acknowledge<S: Service>(State(shared): Owned<S>, body: Bytes) -> Reply {
     match read::<AcknowledgeRequest>(&body) {
         Ok(request) => reply::json(shared.service.acknowledge(request).await),
+        Err(failure) => reply::failed(&failure),
+    }
+}
+
+async fn charter<S: Service>(State(shared): Owned<S>, body: Bytes) -> Reply {
+    match read::<CharterOperation>(&body) {
+        Ok(operation) => reply::json(shared.service.charter(operation).await),
         Err(failure) => reply::failed(&failure),
     }
 }

@@ -7,6 +7,8 @@ use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_search::Family;
 
+use crate::derived::Derived;
+
 /// The role in which an entry is referred to.
 #[derive(Clone, Copy)]
 enum Role {
@@ -17,12 +19,13 @@ enum Role {
     Material,
 }
 
-pub(super) fn of(publisher: PublisherId, entry: &Entry) -> Family {
+pub(super) fn of(publisher: PublisherId, entry: &Entry, derived: &Derived) -> Family {
     let own = |role| anchor(role, publisher, entry.slug());
     let anchors = |role, named: Vec<EntryRef>| {
         named
             .into_iter()
-            .map(move |named| anchor(role, named.publisher(), named.slug()))
+            .map(|named| derived.resolve(&named))
+            .map(move |(publisher, slug)| anchor(role, publisher, &slug))
     };
     let mut family = Family::default();
     if let Some(adoption) = entry.adoption() {

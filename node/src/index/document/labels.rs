@@ -9,7 +9,7 @@ use crate::derived::KnownPublisher;
 
 /// Returns the names of an entry's publisher, Land, kind, topics, audience, licence and programmes.
 pub(super) fn of(publisher: &KnownPublisher, entry: &Entry, programmes: &[Entry]) -> String {
-    let (name, slug) = (publisher.name(), publisher.slug());
+    let (name, slug) = (publisher.claim().name(), publisher.stable_slug());
     let ags = publisher.identity.ags().map(|ags| ags.to_string());
     let mut labels = vec![&*name, &slug];
     labels.extend(ags.as_deref());
@@ -76,6 +76,7 @@ fn land_abbreviation(code: &str) -> &str {
 
 fn licence_names(expression: &str) -> &'static str {
     match licence::family(expression) {
+        _ if !licence::is_known(expression) => "Lizenz",
         Family::NotOpen => "Lizenz proprietär",
         _ if expression.starts_with("CC") => "offene freie Lizenz Open-Source Creative Commons",
         Family::OpenData => "offene freie Lizenz Open-Data",

@@ -81,7 +81,7 @@ pub(crate) fn add_facets(entry: &Entry, add: &mut impl FnMut(&str, Vec<String>))
     match kind {
         Kind::Programme => add("call_open", is_open()),
         Kind::Participation => add("open_now", is_open()),
-        // An open course has a date ahead; behind the last one it is stale.
+        // An open course has a date ahead; after the last one it has expired.
         Kind::Training => add("date_ahead", is_open()),
         Kind::SupportRequest => add(
             "deadline",

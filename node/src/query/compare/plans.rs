@@ -119,7 +119,7 @@ impl QueryView {
             funder
                 .map("ref")
                 .and_then(EntryRef::of)
-                .map(|to| self.name_of(&to.publisher(), to.slug()))
+                .map(|to| self.target_of(&to))
         };
         let best = |tree: Option<&Tree>| {
             tree.and_then(LangMap::of)

@@ -30,7 +30,7 @@ fn counts(world: &World, days: u64) -> AdoptionCounts {
     let hit = search
         .items
         .iter()
-        .find(|hit| hit.entry.reference == "uelzen/kuubu")
+        .find(|hit| hit.entry.reference.ends_with("/kuubu"))
         .unwrap();
     assert_eq!(
         hit.entry.adopters, list.counts,

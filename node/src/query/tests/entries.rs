@@ -213,6 +213,19 @@ pub(super) fn with_field(change: Change, key: &str, value: Tree) -> Change {
     put_tree(slug.as_str(), root)
 }
 
+/// Replaces a field of the envelope.
+pub(super) fn with_envelope(change: Change, key: &str, value: impl Into<Tree>) -> Change {
+    let Change::Put { slug, kind, entry } = change else {
+        unreachable!()
+    };
+    let Ok(Tree::Map(mut root)) = Tree::decode(&entry, entry.len()) else {
+        unreachable!()
+    };
+    root.insert(key, value.into());
+    let entry = Tree::Map(root).encode();
+    Change::Put { slug, kind, entry }
+}
+
 pub(super) fn with_keywords(change: Change, keywords: &[&str]) -> Change {
     let Change::Put { slug, entry, .. } = change else {
         unreachable!()

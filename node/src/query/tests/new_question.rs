@@ -63,7 +63,7 @@ use crate::service::{Reading as _, StoppedNode};
 async fn a_new_question_is_answered_to_the_command_line_and_over_http() {
     let world = World::with_kuubu();
     let (_kept, home) = world.killed();
-    let node = StoppedNode::open(&home, world.network.clone(), &Config::default(), START).unwrap();
+    let node = StoppedNode::open(&home, &Config::default(), START).unwrap();
     let question = KindsRequest {
         county: "uelzen".to_owned(),
     };

@@ -25,7 +25,7 @@ fn found(world: &World, days: u64, request: SearchRequest) -> (Vec<String>, u64)
     let answer = world.catalogs(days).search(&request).unwrap();
     (
         references(&answer).into_iter().map(str::to_owned).collect(),
-        answer.data.hidden_stale,
+        answer.data.hidden_expired,
     )
 }
 
@@ -310,14 +310,14 @@ fn what_is_over_leaves_search_the_day_after_and_is_told_of() {
         .items;
     assert_eq!(
         all.iter()
-            .filter(|hit| hit.entry.freshness == Freshness::Stale)
+            .filter(|hit| hit.entry.freshness == Freshness::Expired)
             .count(),
         4,
         "who asks for all is told so"
     );
     assert_eq!(
         show(&world, "uelzen/angebot").entry.freshness,
-        Freshness::Stale
+        Freshness::Expired
     );
 }
 

@@ -59,7 +59,7 @@ fn a_members_word_is_kept_counted_and_put_into_the_proof() {
     assert_eq!(witnesses(&world), Some(1));
     let report = Proof::verify(
         &world.catalogs(9).proof("uelzen/kuubu").unwrap(),
-        Some(world.network.id()),
+        Some(world.charter.network()),
     )
     .unwrap();
     assert!(matches!(report.claim, ProvenClaim::Entry { .. }));
@@ -188,7 +188,7 @@ async fn signatures_of_replaced_keys_are_marked_and_not_counted() {
     let bytes = world.catalogs(9).proof("uelzen/kuubu").unwrap();
     let superseded = async |world: &World| {
         let (_kept, home) = world.killed();
-        let node = StoppedNode::open(&home, world.network.clone(), &Config::default(), START);
+        let node = StoppedNode::open(&home, &Config::default(), START);
         let mut shown = proof_report::verify("x", &bytes, None, "en").shown.unwrap();
         crate::service::mark_superseded(&mut shown, &node.unwrap())
             .await

@@ -539,23 +539,51 @@ fn own_adoptions_tell_what_they_cost_and_that_a_newer_version_is_there() {
 }
 
 #[test]
-fn entries_of_a_silent_publisher_are_stale_and_hidden() {
+fn silent_publishers_are_found_and_marked() {
     let world = World::with_kuubu();
-    let late = world.catalogs(31);
+    let first = |days| {
+        search(&world.catalogs(days), "Ehrenamt")
+            .data
+            .items
+            .remove(0)
+    };
+    let (before, after) = (first(30), first(31));
+    assert_eq!(before.entry.silent_since, None);
+    assert_eq!(after.entry.silent_since, Some(at(0)));
+    assert!(after.score < before.score * 0.9);
+    assert_eq!(first(3_650).entry.freshness, Freshness::Silent);
+}
+
+#[test]
+fn offline_node_qualifies_silence() {
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
+    world.publish(UELZEN, vec![super::entries::kuubu("2.1.0")]);
+    let is_qualified = |world: &World| {
+        let warnings = search(&world.catalogs(40), "Ehrenamt").warnings;
+        warnings
+            .iter()
+            .any(|warning| warning.slug == "out_of_touch")
+    };
+    assert!(is_qualified(&world));
+    let recently = super::world::START.plus(38 * super::world::DAY);
+    world.publish_at(LUECHOW, Vec::new(), recently);
+    assert!(!is_qualified(&world));
+}
+
+#[test]
+fn unchanged_entries_are_found_with_their_age() {
+    let mut world = World::with_kuubu();
+    let recently = super::world::START.plus(399 * super::world::DAY);
+    world.publish_at(UELZEN, Vec::new(), recently);
+    let entry = search(&world.catalogs(400), "Ehrenamt")
+        .data
+        .items
+        .remove(0)
+        .entry;
     assert_eq!(
-        show(&late, "uelzen/kuubu").unwrap().data.entry.freshness,
-        Freshness::Stale
+        (entry.freshness, entry.updated),
+        (Freshness::Unchanged, at(0))
     );
-    let answer = search(&late, "Ehrenamt");
-    assert_eq!((answer.data.total, answer.data.hidden_stale), (0, 1));
-    let all = late
-        .search(&SearchRequest {
-            q: "Ehrenamt".to_owned(),
-            all: true,
-            ..Default::default()
-        })
-        .unwrap();
-    assert_eq!(all.data.items[0].entry.freshness, Freshness::Stale);
 }
 
 #[test]
@@ -602,7 +630,10 @@ fn an_entry_that_breaks_a_rule_is_shown_with_the_reason_and_not_searched() {
     );
     world.publish(UELZEN, vec![broken, later]);
     let catalogs = world.catalogs(3);
-    assert_eq!(references(&search(&catalogs, "Ehrenamt")), ["uelzen/kuubu"]);
+    let found = search(&catalogs, "Ehrenamt");
+    let mut found = references(&found);
+    found.sort_unstable();
+    assert_eq!(found, ["uelzen/kuubu", "uelzen/plan"]);
     let slugs = |reference: &str| {
         show(&catalogs, reference)
             .unwrap()
@@ -647,7 +678,8 @@ fn the_bytes_of_a_catalog_give_the_root_of_its_head() {
         head.claims().root
     );
     let inception = catalogs.signed_bytes("uelzen", crate::query::SignedBytes::Inception);
-    let identity = kreisnetz_identity::Identity::verify(&inception.unwrap(), world.network.id());
+    let identity =
+        kreisnetz_identity::Identity::verify(&inception.unwrap(), world.charter.network());
     assert_eq!(identity.unwrap().publisher(), world.id(UELZEN));
     let entry = leaves.iter().find_map(Leaf::entry).unwrap().0;
     assert_eq!(

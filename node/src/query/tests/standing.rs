@@ -23,6 +23,7 @@ pub(super) const VIEW: NetworkView = NetworkView {
     lonely_seconds: 0,
     unreached: Vec::new(),
     proxy: None,
+    left_out: 0,
     held_by: Some(2),
     reconciled_at: Some(START),
     clock: None,
@@ -35,6 +36,7 @@ pub(super) const VIEW: NetworkView = NetworkView {
     },
     failed: Vec::new(),
     lost_files: Vec::new(),
+    is_erasure_overdue: false,
     space: Space::Plenty,
     changed_settings: Some(ChangedSettings {
         to_reload: Vec::new(),
@@ -54,7 +56,6 @@ pub(super) fn status(
     let store = world.home().store();
     catalogs
         .status(&StatusContext {
-            network: &world.network,
             store: &store,
             backups: None,
             drafts: &world.home().drafts(),
@@ -164,6 +165,37 @@ fn a_county_that_reaches_nobody_is_told_why_and_what_helps() {
 }
 
 #[test]
+fn publisher_and_adopter_are_warned_of_few_copies() {
+    use crate::derived::copies::{self, Audit};
+
+    for own in [UELZEN, COESFELD] {
+        let mut world = World::new(own, &[UELZEN, COESFELD]);
+        world.publish(UELZEN, vec![super::entries::table("haushalt")]);
+        let about = world.pin(UELZEN, "haushalt");
+        let adoption = super::entries::adoption("nutzung", &about, "operation");
+        world.publish(COESFELD, vec![adoption]);
+        let mut is_warned = |holders: &[&str], days| {
+            let holders = holders.iter().map(|ags| world.id(ags)).collect();
+            let manifest = kreisnetz_identity::Digest::from_bytes([7; 32]);
+            let audits = [(manifest, Audit::after(None, holders, START))].into();
+            let key = copies::key(&world.id(UELZEN));
+            world
+                .store
+                .remember(&key, &copies::encode(&audits))
+                .unwrap();
+            warnings(&status(&world, &world.catalogs(days), Some(&VIEW))).contains(&"few_copies")
+        };
+        assert!(!is_warned(&[UELZEN], 0), "stewards need a moment");
+        assert!(is_warned(&[UELZEN], 1));
+        assert!(
+            is_warned(&[UELZEN, super::world::LUECHOW], 1),
+            "not a member"
+        );
+        assert!(!is_warned(&[UELZEN, COESFELD], 1), "two cannot have more");
+    }
+}
+
+#[test]
 fn warns_of_lag_and_silence() {
     let mut world = World::with_kuubu();
     let late = status(&world, &world.catalogs(2), Some(&VIEW));
@@ -195,12 +227,12 @@ fn a_county_that_is_not_admitted_is_told_so() {
 fn the_home_of_a_stopped_node_answers_from_its_store() {
     let mut world = World::with_kuubu();
     let home = world.home();
-    let network = world.network.clone();
+    let network = world.charter.clone();
     let now = START.plus(2 * DAY);
     let open = |home: &Home| {
         open_stopped(
             home,
-            &network,
+            network.clone(),
             Policy::default(),
             QuerySettings::default(),
             now,
@@ -256,7 +288,7 @@ fn a_home_that_a_crash_left_is_not_repaired_while_another_process_has_it() {
     let open = || {
         open_stopped(
             &killed,
-            &world.network,
+            world.charter.clone(),
             Policy::default(),
             QuerySettings::default(),
             START,
@@ -273,7 +305,7 @@ fn status_builds_no_index_and_a_search_gives_way_to_a_node_that_starts() {
     let (_kept, home) = world.killed();
     let catalogs = open_stopped(
         &home,
-        &world.network,
+        world.charter.clone(),
         Policy::default(),
         QuerySettings::default(),
         START,
@@ -294,7 +326,7 @@ fn an_index_that_lags_behind_the_store_is_not_believed() {
     drop(kreisnetz_search::Index::open_or_create(&home.index()).unwrap());
     let catalogs = open_stopped(
         &home,
-        &world.network,
+        world.charter.clone(),
         Policy::default(),
         QuerySettings::default(),
         START,
@@ -311,7 +343,7 @@ fn an_index_that_lags_behind_the_store_is_not_believed() {
         .unwrap();
     let catalogs = open_stopped(
         &home,
-        &world.network,
+        world.charter.clone(),
         Policy::default(),
         QuerySettings::default(),
         START,
@@ -327,14 +359,11 @@ fn an_index_that_lags_behind_the_store_is_not_believed() {
 fn a_home_of_another_network_or_of_nobody_is_refused() {
     let world = World::with_kuubu();
     let (_kept, home) = world.killed();
-    let other = kreisnetz_catalog::NetworkFile::parse(
-        "name = \"other\"\nsalt = \"00112233445566778899aabbccddeeff\"\n",
-    )
-    .unwrap();
+    let other = kreisnetz_catalog::Chain::unfounded(kreisnetz_identity::NetworkId::real(), "other");
     assert_eq!(
         open_stopped(
             &home,
-            &other,
+            other.into(),
             Policy::default(),
             QuerySettings::default(),
             START
@@ -346,7 +375,7 @@ fn a_home_of_another_network_or_of_nobody_is_refused() {
     let empty = tempfile::tempdir().unwrap();
     let nobody = open_stopped(
         &Home::new(empty.path()),
-        &world.network,
+        world.charter.clone(),
         Policy::default(),
         QuerySettings::default(),
         START,
@@ -358,8 +387,7 @@ fn a_home_of_another_network_or_of_nobody_is_refused() {
 async fn the_command_line_asks_a_stopped_home_as_it_asks_a_node() {
     let world = World::with_kuubu();
     let (_kept, home) = world.killed();
-    let stopped =
-        StoppedNode::open(&home, world.network.clone(), &Config::default(), START).unwrap();
+    let stopped = StoppedNode::open(&home, &Config::default(), START).unwrap();
     let found = stopped
         .ask(SearchRequest {
             q: "Ehrenamt".to_owned(),

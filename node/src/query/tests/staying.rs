@@ -1,9 +1,11 @@
 //! A county learns what became of what it uses: new versions, recalls, adopters, judgements.
 
 use kreisnetz_api::failure::ErrorCode;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::wording::notices;
 use kreisnetz_api::{
-    AdoptersRequest, EventKind, EventsRequest, Freshness, InboxItem, InboxKind, InboxRequest,
-    ShowRequest,
+    AdoptersRequest, AdoptionsRequest, EventKind, EventsRequest, Freshness, InboxItem, InboxKind,
+    InboxRequest, ShowRequest,
 };
 use serde_json::json;
 
@@ -183,6 +185,53 @@ fn another_withdrawal_is_told_and_hides_the_entry() {
     world.withdraw(UELZEN, "kuubu", "replaced");
     assert_eq!(kinds(&world, 3), [InboxKind::Withdrawn]);
     assert!(!references(&search(&world.catalogs(3), "Ehrenamt")).contains(&"uelzen/kuubu"));
+}
+
+#[test]
+fn an_erasure_leads_to_help_instead_of_the_entry() {
+    let mut world = adopted();
+    world.withdraw(UELZEN, "kuubu", "personal-data");
+    let item = &inbox(&world, 3)[0];
+    assert_eq!(item.next, "kreisnetz help withdrawn");
+    let text = notices::text(Language::English, item).unwrap();
+    assert!(text.contains("Delete the copies that you saved"), "{text}");
+}
+
+#[test]
+fn a_block_by_the_charter_is_no_withdrawal() {
+    for whole_publisher in [false, true] {
+        let mut world = adopted();
+        let (uelzen, mut terms) = (world.id(UELZEN), world.charter.terms().clone());
+        if whole_publisher {
+            terms.block(uelzen);
+        } else {
+            terms
+                .blocked_entries
+                .insert((uelzen, "kuubu".parse().unwrap()));
+        }
+        world.store.block_entries(&terms.blocked_entries).unwrap();
+        world.charter = world.charter.propose(terms, None).unwrap().into();
+
+        assert_eq!(kinds(&world, 3), [InboxKind::Blocked]);
+        let text = notices::text(Language::German, &inbox(&world, 3)[0]).unwrap();
+        assert!(
+            text.starts_with("Die Treuhänder des Netzes haben uelzen/kuubu"),
+            "{text}"
+        );
+        let catalogs = world.catalogs(3);
+        let adoptions = catalogs.adoptions(&AdoptionsRequest::default()).unwrap();
+        assert_eq!(
+            adoptions.data.items[0].provider_state.as_deref(),
+            Some("blocked")
+        );
+        let failure = catalogs.find("uelzen/kuubu").err().unwrap();
+        assert!(
+            failure
+                .message(Language::English)
+                .contains("by the trustees")
+        );
+        assert!(failure.hints(Language::English)[0].starts_with("kreisnetz charter"));
+    }
 }
 
 #[test]

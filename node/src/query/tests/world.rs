@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use kreisnetz_api::{Answer, Moment, SearchData, SearchRequest, Source};
 use kreisnetz_catalog::{
-    Change, Conflict, Delta, Founder, FrontierItem, Head, LeafTree, NetworkFile, Revision, Since,
-    VerifiedUpdate, VerifiedWitness, parse_head, seen_root, verify_head,
+    Chain, Change, Conflict, Delta, FrontierItem, Head, LeafTree, Revision, Since, VerifiedUpdate,
+    VerifiedWitness, parse_head, seen_root, verify_head,
 };
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_identity::{
@@ -16,8 +16,8 @@ use kreisnetz_identity::{
 use kreisnetz_store::{Publication, Store};
 use tempfile::TempDir;
 
-use crate::derived::{MembershipView, derive};
-use crate::home::Home;
+use crate::derived::derive;
+use crate::home::{Home, charter_file};
 use crate::index::{IndexView, index_in_memory};
 use crate::query::{QuerySettings, QueryView};
 use crate::system::clock::{day_of, moment_of};
@@ -45,7 +45,7 @@ pub(super) const SUDERBURG: &str = "03360023";
 pub(super) struct World {
     folder: TempDir,
     pub(super) store: Store,
-    pub(super) network: NetworkFile,
+    pub(super) charter: Arc<Chain>,
     own: &'static str,
     publishers: BTreeMap<&'static str, Signer>,
 }
@@ -53,34 +53,30 @@ pub(super) struct World {
 impl World {
     /// Makes the node of `own` in a network of these founders; only they belong to it.
     pub(super) fn new(own: &'static str, founders: &[&'static str]) -> Self {
-        let bare =
-            NetworkFile::parse("name = \"probe\"\nsalt = \"00112233445566778899aabbccddeeff\"\n")
-                .unwrap();
         let mut publishers = BTreeMap::new();
         for ags in [UELZEN, UELZEN_AGAIN, COESFELD, LUECHOW, BEVENSEN, DUELMEN]
             .iter()
             .chain(founders)
             .copied()
         {
-            publishers.insert(ags, signer(ags, &bare));
+            publishers.insert(ags, signer(ags));
         }
-        let founder = |ags: &&str| Founder {
-            ags: None,
-            publisher: publishers[ags].publisher(),
-            addresses: Vec::new(),
-        };
-        let network = with_founders(&bare, founders.iter().map(founder).collect());
+        let founders = founders
+            .iter()
+            .map(|ags| Arc::clone(publishers[ags].identity()));
+        let charter = charter_file::founded_by(&founders.collect::<Vec<_>>());
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
-        let mut store = Store::create(&home.store(), network.id()).unwrap();
+        let mut store = Store::create(&home.store(), network()).unwrap();
         store.put_identity(publishers[own].identity()).unwrap();
         store.set_own(&publishers[own].publisher()).unwrap();
         std::fs::create_dir_all(home.keys()).unwrap();
         home.write_signer(&publishers[own]).unwrap();
+        std::fs::write(home.charter(), charter.encode()).unwrap();
         Self {
             folder,
             store,
-            network,
+            charter,
             own,
             publishers,
         }
@@ -177,7 +173,7 @@ impl World {
         let adopted = derived
             .ledger
             .by(self.id(self.own))
-            .map(|(_, adoption)| adoption.about_digest)
+            .map(|(_, it)| (it.named.0, it.named.1.clone(), it.about_digest))
             .collect();
         self.store.keep_entries(&adopted).unwrap();
     }
@@ -234,24 +230,20 @@ impl World {
             leaf.rev(),
             leaf.entry().unwrap().0,
         )
+        .with_ags(self.publishers[ags].identity().ags())
     }
 
     /// Returns what the running node answers from, some days after the first head.
     pub(super) fn catalogs(&self, days: u64) -> QueryView {
         let now = START.plus(days * DAY);
         let reader = self.store.reader().clone();
-        let membership = MembershipView::founded(self.id(self.own), &self.network);
-        let derived = derive(&reader).unwrap();
+        let mut derived = derive(&reader).unwrap();
+        let (own, charter) = (self.id(self.own), Arc::clone(&self.charter));
+        let membership =
+            crate::storage::membership_of(own, charter, Default::default(), &mut derived);
         let settings = QuerySettings::default();
-        let searcher = index_in_memory(
-            &reader,
-            &derived,
-            &membership,
-            day_of(now),
-            settings.stale_after_seconds,
-            || Ok(()),
-        )
-        .unwrap();
+        let searcher =
+            index_in_memory(&reader, &derived, &membership, day_of(now), || Ok(())).unwrap();
         QueryView {
             reader,
             index: IndexView::of_stopped(searcher),
@@ -272,6 +264,7 @@ impl World {
         std::fs::create_dir_all(home.keys()).unwrap();
         std::fs::copy(self.home().store(), home.store()).unwrap();
         home.write_signer(&self.publishers[self.own]).unwrap();
+        std::fs::write(home.charter(), self.charter.encode()).unwrap();
         (folder, home)
     }
 }
@@ -299,18 +292,9 @@ pub(super) fn at(days: u64) -> Moment {
     moment_of(START.plus(days * DAY))
 }
 
-fn with_founders(bare: &NetworkFile, founders: Vec<Founder>) -> NetworkFile {
-    let mut text = format!(
-        "name = \"{}\"\nsalt = \"00112233445566778899aabbccddeeff\"\n",
-        bare.name()
-    );
-    for founder in founders {
-        text.push_str(&format!(
-            "[[founder]]\npublisher = \"{}\"\n",
-            founder.publisher
-        ));
-    }
-    NetworkFile::parse(&text).unwrap()
+pub(super) fn network() -> kreisnetz_identity::NetworkId {
+    let salt = 0x0011_2233_4455_6677_8899_aabb_ccdd_eeff_u128.to_be_bytes();
+    kreisnetz_identity::NetworkId::derive("probe", &salt)
 }
 
 fn key_of(ags: &str, purpose: u8) -> SecretKey {
@@ -324,7 +308,7 @@ fn signed(head: &Head, signer: &Signer) -> Verified<Head> {
     verify_head(head, signer.identity()).unwrap()
 }
 
-fn signer(ags: &str, network: &NetworkFile) -> Signer {
+fn signer(ags: &str) -> Signer {
     let (root, key) = (key_of(ags, 1), key_of(ags, 2));
     let name = match ags {
         SUDERBURG => format!("=evil\"><script>\u{202e}{}", "W".repeat(150)),
@@ -336,6 +320,6 @@ fn signer(ags: &str, network: &NetworkFile) -> Signer {
     } else {
         Class::County
     };
-    let identity = Identity::create(network.id(), class, Some(ags), &name, &[&root], 1).unwrap();
+    let identity = Identity::create(network(), class, Some(ags), &name, &[&root], 1).unwrap();
     Signer::delegate(Arc::new(identity), &[&root], key, FIRST_EPOCH).unwrap()
 }

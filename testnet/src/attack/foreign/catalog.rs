@@ -14,6 +14,7 @@ const LEAVES_PER_FRAME: usize = 1_000;
 const ENTRIES_PER_FRAME: u64 = 6;
 
 /// One entry as it stands in a catalog.
+#[derive(Clone)]
 pub(crate) struct Entry {
     pub(crate) slug: String,
     pub(crate) kind: &'static str,
@@ -33,6 +34,15 @@ pub(crate) struct Catalog {
 impl Catalog {
     /// Makes the catalog of so many entries, which are given in the order of their slugs.
     pub(crate) fn new(count: u64, entry: impl Fn(u64) -> Entry + Send + Sync + 'static) -> Self {
+        Self::with_leaves(count, entry, |leaf| leaf)
+    }
+
+    /// The same, with every leaf passed through `edit`.
+    pub(crate) fn with_leaves(
+        count: u64,
+        entry: impl Fn(u64) -> Entry + Send + Sync + 'static,
+        edit: fn(Value) -> Value,
+    ) -> Self {
         let mut bytes = 0;
         let leaf = |number| {
             let Entry {
@@ -49,7 +59,7 @@ impl Catalog {
                 (entry.len() as u64).into(),
             ])
         };
-        let leaves: Vec<Value> = (0..count).map(leaf).collect();
+        let leaves: Vec<Value> = (0..count).map(leaf).map(edit).collect();
         let hashes: Vec<Id> = leaves
             .iter()
             .map(|leaf| cbor::sha256(&[&[0][..], &cbor::encode(leaf)].concat()))

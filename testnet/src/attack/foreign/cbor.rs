@@ -33,3 +33,31 @@ pub(crate) fn bytes(bytes: impl AsRef<[u8]>) -> Value {
 pub(crate) fn sha256(bytes: &[u8]) -> [u8; 32] {
     Sha256::digest(bytes).into()
 }
+
+/// Decodes what was encoded here.
+pub(crate) fn decode(bytes: &[u8]) -> Value {
+    ciborium::from_reader(bytes).unwrap_or(Value::Null)
+}
+
+/// Sets a field of a map.
+pub(crate) fn with(map: Value, key: &str, value: Value) -> Value {
+    let mut fields = map.into_map().unwrap_or_default();
+    fields.retain(|(other, _)| other.as_text() != Some(key));
+    fields.push((key.into(), value));
+    fields.sort_by_key(|(key, _)| encode(key));
+    Value::Map(fields)
+}
+
+/// Adds an unknown field to a map, or an unknown element to an array.
+pub(crate) fn extend(value: Value) -> Value {
+    let unknown = Value::Map(vec![((-1).into(), Value::Array(Vec::new()))]);
+    match value {
+        Value::Map(_) => with(value, "later", unknown),
+        Value::Array(items) => items
+            .into_iter()
+            .chain([unknown])
+            .collect::<Vec<_>>()
+            .into(),
+        other => other,
+    }
+}

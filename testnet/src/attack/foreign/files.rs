@@ -32,6 +32,8 @@ pub(crate) struct Asset {
     /// The SHA-256 in the manifest.
     pub(crate) sha256: Id,
     pub(crate) licence: &'static str,
+    /// Whether the manifest has unknown fields.
+    pub(crate) is_extended: bool,
     /// How often a node has requested the file; shared by clones.
     requests: Arc<AtomicU64>,
 }
@@ -43,6 +45,7 @@ impl Asset {
             slug,
             sha256: cbor::sha256(slug.as_bytes()),
             licence: "CC0-1.0",
+            is_extended: false,
             requests: Arc::default(),
         }
     }
@@ -87,10 +90,17 @@ impl Asset {
             cbor::bytes(self.sha256),
             self.root(),
         ]);
-        cbor::encode(&cbor::map([
+        let edit = |value| {
+            if self.is_extended {
+                cbor::extend(value)
+            } else {
+                value
+            }
+        };
+        cbor::encode(&edit(cbor::map([
             ("v", 1.into()),
-            ("files", Value::Array(vec![file])),
-        ]))
+            ("files", Value::Array(vec![edit(file)])),
+        ])))
     }
 
     fn digest(&self) -> Value {
@@ -98,10 +108,10 @@ impl Asset {
     }
 
     /// Returns the header of the response and the bytes after it, if the request is for this asset.
-    fn respond(&self, kind: u64, body: &Value) -> Option<Vec<Vec<u8>>> {
+    pub(crate) fn respond(&self, kind: u64, body: &Value) -> Option<Vec<Vec<u8>>> {
         let follows =
             |bytes: Vec<u8>| vec![sync::message(GROUPS, (bytes.len() as u64).into()), bytes];
-        match kind {
+        match kind.checked_sub(FILE_REQUESTS)? {
             MANIFEST if *body == self.digest() => Some(follows(self.manifest())),
             HAVE if *body == self.digest() => Some(vec![sync::message(
                 HAVE,
@@ -115,7 +125,7 @@ impl Asset {
         }
     }
 
-    fn entry(&self) -> Entry {
+    pub(crate) fn entry(&self) -> Entry {
         let german = |text: &str| cbor::map([("de", text.trim().into())]);
         let one = |value: Value| Value::Array(vec![value]);
         let body = cbor::map([
@@ -181,7 +191,7 @@ fn entry<'a>(
 }
 
 /// Returns the `node` entry that makes a visitor a holder of the member's files.
-fn node_entry(member: &Publisher, node: &Visitor) -> Entry {
+pub(crate) fn node_entry(member: &Publisher, node: &Visitor) -> Entry {
     let proof = node.node_proof(&member.id).unwrap_or_default();
     let node = cbor::map([
         ("peer_id", node.peer_id().into()),
@@ -206,9 +216,7 @@ pub(crate) async fn offer(target: Target, member: Publisher, assets: Vec<Asset>)
     let head = member.head(1, None, catalog.summary);
     let otherwise = catalog.served_by(&target, &member);
     let answers: Answers = Arc::new(move |kind, body| {
-        let response = assets
-            .iter()
-            .find_map(|asset| asset.respond(kind.checked_sub(FILE_REQUESTS)?, body));
+        let response = assets.iter().find_map(|asset| asset.respond(kind, body));
         match response {
             Some(frames) => Box::new(frames.into_iter()),
             None => otherwise(kind, body),

@@ -39,7 +39,7 @@ impl Gossip {
         Ok(gossip)
     }
 
-    /// Sends messages of one topic in one packet; a node takes at most 32 of them and 16 KiB.
+    /// Sends messages of one topic in one packet; a node takes at most 32 of them and 64 KiB.
     ///
     /// # Errors
     ///

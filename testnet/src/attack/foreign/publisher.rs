@@ -1,6 +1,8 @@
 //! A publisher with its inception, delegation and heads: COSE (RFC 9052) around deterministic CBOR,
 //! signed with Ed25519.
 
+pub(crate) mod later;
+
 use std::sync::LazyLock;
 use std::time::{Duration, SystemTime};
 
@@ -86,7 +88,11 @@ impl Publisher {
     /// Signs a head of this number.
     pub(crate) fn head(&self, seq: u64, prev: Option<Id>, catalog: Summary) -> Vec<u8> {
         let author = (&self.network, &self.id, self.delegation.as_slice());
-        let payload = cbor::encode(&head(author, seq, prev, catalog));
+        self.sign_head(&head(author, seq, prev, catalog))
+    }
+
+    fn sign_head(&self, payload: &Value) -> Vec<u8> {
+        let payload = cbor::encode(payload);
         let structure = Value::Array(vec![
             "Signature1".into(),
             cbor::bytes(HEAD_HEADER),

@@ -60,6 +60,7 @@ fn greeting(stage: &Stage<'_>) -> Vec<u8> {
         network,
         fingerprint: kreisnetz_catalog::fingerprint([]),
         count,
+        charter: None,
     })
     .encode()
 }

@@ -127,6 +127,7 @@ impl Forger {
             network: Hello::network_prefix(&stage.cast.network),
             fingerprint: fingerprint(self.claimed.values()),
             count: self.claimed.len() as u64,
+            charter: None,
         }
     }
 

@@ -66,5 +66,6 @@ fn hello(stage: &Stage<'_>) -> kreisnetz_protocol::Hello {
         network,
         fingerprint: kreisnetz_catalog::fingerprint(&items),
         count: items.len() as u64,
+        charter: None,
     }
 }

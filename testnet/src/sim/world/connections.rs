@@ -1,7 +1,5 @@
-//! Decides which nodes are connected: through the network file, peers learned from catalogs, and
+//! Decides which nodes are connected: through the charter, peers learned from catalogs, and
 //! anchors that are dialled again after a cut.
-
-use std::sync::Arc;
 
 use kreisnetz_protocol::{Config, Engine, Failure, Input};
 
@@ -9,7 +7,6 @@ use super::World;
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{MILLISECOND, Micros, SECOND, moment};
 use crate::sim::event::Event;
-use crate::sim::trust::Trust;
 
 /// Peers that a node knows when it first starts.
 const BOOTSTRAP: usize = 3;
@@ -47,6 +44,7 @@ impl World {
     /// Makes the engine of a node that starts.
     pub(super) fn start(&mut self, node: NodeId) {
         let seed = self.chance.starts.number();
+        self.load_trust(node);
         let state = self.node(node);
         let own = state.signer.as_ref().map(|own| own.delegation().clone());
         let mut config = Config::new(self.cast.network, own, seed);
@@ -55,8 +53,7 @@ impl World {
         if let Some(bytes) = self.scenario.intake_bytes_per_day {
             config.intake_bytes_per_day = bytes;
         }
-        let admission = state.trust.as_ref().map(Trust::admission);
-        let admission = Arc::clone(admission.unwrap_or(&self.cast.admission));
+        let admission = self.admission(node);
         let (knowledge, now) = (
             state.store.knowledge(&self.cast),
             moment(self.now, state.skew),
@@ -67,6 +64,8 @@ impl World {
         engine.handle(now, Input::Losers { heads });
         self.node_mut(node).engine = Some(engine);
         self.plan_deadline(node);
+        self.announce_charter(node);
+        self.want_identities(node);
         self.follow_publisher(node);
         self.open_doors(node);
         let wait = self.chance.peers.below(SEEK);
@@ -135,6 +134,13 @@ impl World {
         }
         if self.node(node).reputation.refuses(peer_id, self.now) {
             self.node_mut(node).anchors.remove(&peer);
+        } else if self.node(peer).is_absent {
+            let wanted = self.scenario.links.anchors;
+            let anchors = &mut self.node_mut(node).anchors;
+            if anchors.len() >= wanted && anchors.contains_key(&peer) {
+                self.plan(self.now + SECOND, Event::Seek { node, run });
+            }
+            self.node_mut(node).anchors.remove(&peer);
         } else if self.may_connect(node, peer) {
             self.node_mut(node)
                 .anchors
@@ -162,6 +168,7 @@ impl World {
         if anchors < self.scenario.links.anchors || connections < CONNECTIONS_LOW {
             let peer = NodeId::of(self.chance.peers.below(self.nodes.len() as u64) as usize);
             if peer != node
+                && !self.node(peer).is_absent
                 && self.node(node).store.catalog(peer).is_some()
                 && !self
                     .node(node)

@@ -49,12 +49,10 @@ impl World {
             Output::DialBack { stream, .. } => self.respond(node, stream, Answer::absent()),
             Output::StoreIdentity { identity } => {
                 if let Some(publisher) = self.cast.number(&identity.publisher()) {
-                    self.node_mut(node).store.keep_identity(publisher);
-                }
-                if let Some(trust) = self.node_mut(node).trust.as_mut() {
-                    trust.learn(&identity);
+                    self.keep_identity(node, publisher);
                 }
             }
+            Output::StoreCharter { chain } => self.store_charter(node, chain),
             // Whoever is known here stays so.
             Output::ForgetIdentity { .. } => {}
             Output::StoreConflict { conflict } => {

@@ -3,13 +3,12 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Since, seen_root};
+use kreisnetz_catalog::{Change, Since, seen_root};
 use kreisnetz_identity::{Digest, Verified};
 use kreisnetz_protocol::Input;
 use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 
 use super::World;
-use super::admitting::VOUCHING;
 use super::recalling::RECALL;
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{Micros, SECOND, moment};
@@ -22,8 +21,30 @@ use crate::sim::signed_catalog::{Draft, SignedCatalog};
 const WAIT: Micros = SECOND;
 /// First number of the changes that [`World::plan_change`] adds to those of the scenario.
 const ADDITIONAL: u64 = 1 << 32;
+/// Number of a publication of the node's drafts.
+const DRAFTED: u64 = u64::MAX - 1;
 
 impl World {
+    /// Publishes changes within a second, together with those that are already waiting.
+    pub(super) fn submit(&mut self, node: NodeId, changes: impl IntoIterator<Item = Change>) {
+        if self.node(node).drafts.is_none() {
+            let at = self.now + self.chance.peers.below(SECOND);
+            let (number, measured) = (DRAFTED, false);
+            self.plan(
+                at,
+                Event::Publish {
+                    node,
+                    number,
+                    measured,
+                },
+            );
+        }
+        self.node_mut(node)
+            .drafts
+            .get_or_insert_default()
+            .extend(changes);
+    }
+
     /// Plans a change that differs from all others.
     pub(super) fn plan_change(&mut self, at: Micros, node: NodeId) {
         let (number, measured) = (ADDITIONAL + self.next_token(), false);
@@ -70,7 +91,7 @@ impl World {
         let mut dice = Dice::of(self.seed, &format!("{name} {number}"));
         let changes = match held {
             None => entries::first(self.scenario.entries),
-            Some(_) if number == VOUCHING => std::mem::take(&mut self.node_mut(node).drafts),
+            Some(_) if number == DRAFTED => self.node_mut(node).drafts.take().unwrap_or_default(),
             Some(held) if number == RECALL => entries::recall(&held.leaves).into_iter().collect(),
             Some(held) => {
                 let title = entries::title(number, self.scenario.entry_bytes);

@@ -1,6 +1,6 @@
 //! Creates a world with its nodes and their catalogs, and plans the events of the scenario.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kreisnetz_catalog::{Rank, RevisionError, seen_root};
@@ -17,6 +17,7 @@ use crate::sim::event::Event;
 use crate::sim::firewalls::Company;
 use crate::sim::invariants::Checker;
 use crate::sim::library::Library;
+use crate::sim::matchmaking::grown;
 use crate::sim::messages::Messages;
 use crate::sim::node::Node;
 use crate::sim::propagation::Propagation;
@@ -25,6 +26,8 @@ use crate::sim::scenario::{RESTORED, Scenario};
 use crate::sim::signed_catalog::{Draft, SignedCatalog};
 use crate::sim::store::{InitialState, Store};
 use crate::sim::trace::Trace;
+use crate::sim::trust::Outcomes;
+use crate::sim::vouches;
 
 /// Microseconds over which nodes start that start "at once".
 const AT_ONCE: Micros = SECOND;
@@ -36,8 +39,8 @@ pub(crate) enum Side {
     Honest,
 }
 
-/// Returns the catalogs that everybody holds when a scenario begins in step; the same for every
-/// seed.
+/// Returns the catalogs that everybody holds when a scenario begins in step. Only the vouches
+/// depend on the seed.
 ///
 /// # Errors
 ///
@@ -45,17 +48,32 @@ pub(crate) enum Side {
 pub(crate) fn initial_state(
     cast: &Cast,
     scenario: &Scenario,
+    seed: u64,
 ) -> Result<Arc<InitialState>, RevisionError> {
     if !scenario.synced {
         return Ok(InitialState::new(cast, Vec::new()));
     }
-    let draft = Draft {
-        changes: entries::first(scenario.entries),
-        issued: START,
-        seen_root: seen_root([]),
-    };
-    let signed = cast.all().take(cast.real()).map(|node| {
-        SignedCatalog::sign(&cast.part(node).signer, None, draft.clone()).map(Arc::new)
+    let given = (scenario.vouching.as_ref())
+        .map(|vouching| grown(cast, vouching.founders, &mut Dice::of(seed, "vouches")));
+    let signed = cast.initial().map(|node| {
+        let changes = match &given {
+            None => entries::first(scenario.entries),
+            Some(given) => {
+                let assets = (0..scenario.entries as u64).filter_map(|number| {
+                    let title = format!("{} {number}", cast.name(node));
+                    Some(entries::put(entries::slug(number)?, &title))
+                });
+                let subjects = given[node.index()].iter();
+                let vouches = subjects.filter_map(|subject| vouches::put(cast, *subject));
+                assets.chain(vouches).collect()
+            }
+        };
+        let draft = Draft {
+            changes,
+            issued: START,
+            seen_root: seen_root([]),
+        };
+        SignedCatalog::sign(&cast.part(node).signer, None, draft).map(Arc::new)
     });
     Ok(InitialState::new(cast, signed.collect::<Result<_, _>>()?))
 }
@@ -99,7 +117,8 @@ impl World {
             offences: BTreeMap::new(),
             recall: None,
             matchmaking: None,
-            compromised: BTreeSet::new(),
+            outcomes: Outcomes::default(),
+            figures: BTreeMap::new(),
             false_members: 0,
             company: Company::default(),
             counts: Counts::default(),
@@ -153,7 +172,6 @@ impl World {
         self.plan_outages(&mut dice);
         self.plan_recall();
         self.plan_vouching(&mut dice);
-        self.plan_sybils();
         self.plan_copies(&mut dice);
         self.plan_forgers(&mut dice);
         self.empty_newcomers(&mut dice);
@@ -168,7 +186,9 @@ impl World {
     fn plan_joins(&mut self, dice: &mut Dice) {
         let over = (self.scenario.join_over_s * SECOND).max(AT_ONCE);
         for node in self.cast.all() {
-            self.plan(dice.below(over), Event::Join { node });
+            if !self.node(node).is_absent {
+                self.plan(dice.below(over), Event::Join { node });
+            }
         }
     }
 
@@ -253,17 +273,15 @@ fn nodes(
         } else {
             scenario.links.kbit
         };
-        let is_compromised = scenario
-            .sybil
-            .iter()
-            .any(|plan| plan.compromised.iter().any(|name| name == cast.name(id)));
         let is_armed = scenario
             .hostile
             .iter()
             .any(|hostile| hostile.node == cast.name(id));
-        let is_suspect = is_armed || is_compromised || cast.is_false(id);
-        let store = Store::new(Arc::clone(initial_state), id);
+        let is_suspect = is_armed || cast.is_false(id);
+        let mut store = Store::new(Arc::clone(initial_state), id);
+        store.charter.clone_from(&cast.charter);
         Node {
+            is_absent: scenario.is_scripted() && store.catalog(id).is_none(),
             signer: (!cast.is_guest(id)).then(|| Arc::clone(&cast.part(id).signer)),
             ..Node::new(id, store, skew, kbit, is_suspect)
         }

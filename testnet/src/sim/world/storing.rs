@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{BadCatalog, Delta, Head, Ranked, Since};
+use kreisnetz_catalog::{BadCatalog, Chain, Delta, Head, Ranked, Since};
 use kreisnetz_identity::{Signer, Verified};
 use kreisnetz_protocol::{Input, StoreOutcome};
 
@@ -81,7 +81,10 @@ impl World {
     }
 
     fn store(&mut self, node: NodeId, publisher: NodeId, delta: Delta) -> StoreOutcome {
-        if self.node(node).store.rank(publisher) >= Some(delta.head.rank()) {
+        let store = &self.node(node).store;
+        let is_blocked = |chain: &Arc<Chain>| chain.blocked.contains(&delta.head.publisher);
+        if store.rank(publisher) >= Some(delta.head.rank()) || store.charter.iter().any(is_blocked)
+        {
             return StoreOutcome::Superseded;
         }
         let catalog = match self.verify(node, publisher, delta) {
@@ -141,10 +144,20 @@ impl World {
         delta: Delta,
     ) -> Result<Arc<SignedCatalog>, Box<StoreOutcome>> {
         let is_partial = delta.since != Since::Nothing;
-        let held = self.nodes[node.index()].store.catalog(publisher);
-        self.library.apply(delta, held).map_err(|error| {
+        let store = &self.nodes[node.index()].store;
+        let blocked = store.blocked_slugs(&delta.head.publisher);
+        let applied = self
+            .library
+            .apply(delta, store.catalog(publisher), &blocked);
+        if let Err(BadCatalog::Missing(_)) = applied
+            && self.scenario.is_scripted()
+        {
+            self.count("pulls that lacked a blocked entry", 1);
+        }
+        applied.map_err(|error| {
             Box::new(match error {
                 BadCatalog::Root if is_partial => StoreOutcome::RootMismatch,
+                BadCatalog::Missing(_) => StoreOutcome::Incomplete,
                 _ => StoreOutcome::BadCatalog,
             })
         })
@@ -158,7 +171,7 @@ impl World {
         self.node_mut(node)
             .store
             .put(publisher, Arc::clone(&catalog));
-        self.read_vouches(node, publisher, &catalog);
+        self.set_vouches(node, publisher, catalog.vouches());
         if self.node(node).is_suspect || self.cast.is_copy(node) {
             return;
         }

@@ -1,85 +1,238 @@
-//! Lets compromised counties vouch for false identities.
+//! Two attacks in which stolen signing keys vouch for false identities.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use jiff::Span;
-use jiff::civil::Date;
-use kreisnetz_catalog::Change;
-use kreisnetz_entries::VOUCH_MONTHS_MAX;
+use kreisnetz_catalog::admission::VOUCHES_MAX;
+use kreisnetz_catalog::{Change, stewards};
 use kreisnetz_identity::Class;
 
 use super::World;
-use crate::sim::cast::NodeId;
-use crate::sim::clock::{DAY, day};
-use crate::sim::event::Event;
-use crate::sim::vouches::{self, Term};
+use super::people::{People, withdraw_vouches};
+use crate::sim::cast::{Cast, NodeId};
+use crate::sim::clock::SECOND;
+use crate::sim::invariants::{Invariant, Violation};
+use crate::sim::matchmaking::VOUCHERS;
+use crate::sim::scenario::SybilPlan;
+use crate::sim::vouches;
 
-/// False identities that are given one day, so that the days of all vouchers agree.
-const A_DAY: usize = 12;
-/// Days that they pretend to have vouched ago.
-const AGO: [i64; 6] = [0, 366, 365, 30, 730, 400];
-/// Days between two tries.
-const EVERY: u64 = 14;
-/// Others for which one false identity vouches.
-const BY_EACH: usize = 24;
+struct Attack<'a> {
+    people: People<'a>,
+    cast: Arc<Cast>,
+    /// The node that serves all false catalogs.
+    attacker: NodeId,
+    /// False counties and partners.
+    sybils: Vec<NodeId>,
+    municipalities: Vec<NodeId>,
+}
 
-impl World {
-    pub(super) fn plan_sybils(&mut self) {
-        let Some(plan) = self.scenario.sybil.clone() else {
-            return;
-        };
-        let nodes: BTreeSet<NodeId> = plan
-            .compromised
-            .iter()
-            .filter_map(|name| self.cast.by_name(name))
-            .collect();
-        self.compromised = nodes
-            .iter()
-            .map(|node| self.cast.publisher(*node))
-            .collect();
-        self.plan(plan.from_day * DAY, Event::SybilDay { round: 0 });
+pub(super) fn run(world: &mut World, plan: &SybilPlan) -> Result<(), Violation> {
+    let cast = Arc::clone(&world.cast);
+    let (municipalities, sybils) = (cast.all().filter(|node| cast.is_false(*node)))
+        .partition(|node| cast.part(*node).identity.class() == Class::Municipality);
+    let mut attack = Attack {
+        people: People::new(world)?,
+        attacker: NodeId::of(cast.real()),
+        cast,
+        sybils,
+        municipalities,
+    };
+    attack.prepare()?;
+    attack.with_one_land(&plan.one_land.0, plan.one_land.1)?;
+    attack.with_quorum(&plan.quorum)
+}
+
+impl Attack<'_> {
+    /// Signs the false catalogs. Each three false counties vouch for the next 24 identities, so that
+    /// the stolen keys need to admit only the first 24.
+    fn prepare(&mut self) -> Result<(), Violation> {
+        let (cast, attacker) = (Arc::clone(&self.cast), self.attacker);
+        let mut given = vec![Vec::new(); cast.len()];
+        let mut counties = self.sybils.clone();
+        counties.retain(|node| cast.ags(*node).is_some());
+        let subjects = self.sybils.chunks(VOUCHES_MAX).skip(1);
+        for (authors, subjects) in counties.chunks(VOUCHERS).zip(subjects) {
+            for author in authors {
+                given[author.index()] = self.vouches(subjects);
+            }
+        }
+        let charter = self.people.charter(self.people.observer()?)?;
+        (self.people).init(attacker, charter, given[attacker.index()].clone())?;
+        for node in cast.all().skip(attacker.index() + 1) {
+            let catalog = self.people.sign(node, None, given[node.index()].clone())?;
+            let store = &mut self.people.world.node_mut(attacker).store;
+            store.keep_identity(node);
+            store.put(node, Arc::new(catalog));
+        }
+        self.people.world.node_mut(attacker).anchors = cast.initial().map(|it| (it, 0)).collect();
+        self.people.switch_on(attacker);
+        self.people.expect_members()
     }
 
-    /// Everybody in false hands vouches for all that are false; the false vouch for each other.
-    pub(super) fn sybil_day(&mut self, round: usize) {
-        let today = day(self.now);
-        let cast = Arc::clone(&self.cast);
-        let sybils: Vec<NodeId> = cast.all().filter(|node| cast.is_false(*node)).collect();
-        let compromised: Vec<NodeId> = self
-            .compromised
-            .iter()
-            .filter_map(|id| self.cast.number(id))
-            .collect();
-        for author in compromised {
-            let changes = self.lies(&sybils, today);
-            self.vouch(author, changes);
-        }
-        for (place, author) in sybils
-            .iter()
-            .enumerate()
-            .filter(|(_, author)| cast.part(**author).identity.class() != Class::Partner)
-        {
-            let others: Vec<NodeId> = sybils
-                .iter()
-                .cycle()
-                .skip(place + 1)
-                .take(BY_EACH.min(sybils.len() - 1))
-                .copied()
-                .collect();
-            let changes = self.lies(&others, today);
-            self.vouch(*author, changes);
-        }
-        self.plan(self.now + EVERY * DAY, Event::SybilDay { round: round + 1 });
+    fn vouches(&self, subjects: &[NodeId]) -> Vec<Change> {
+        let subjects = subjects.iter();
+        subjects
+            .filter_map(|it| vouches::put(&self.cast, *it))
+            .collect()
     }
 
-    fn lies(&self, sybils: &[NodeId], today: Date) -> Vec<Change> {
-        let lie = |(place, sybil): (usize, &NodeId)| {
-            let group = place / A_DAY % AGO.len();
-            let issued = today.saturating_sub(Span::new().days(AGO[group]));
-            let expires = issued.saturating_add(Span::new().months(VOUCH_MONTHS_MAX));
-            vouches::put(&self.cast, *sybil, Term { issued, expires })
-        };
-        sybils.iter().enumerate().filter_map(lie).collect()
+    /// Returns a victim's vouches for up to `count` of the first false identities, and for its false
+    /// municipalities. They never replace a genuine vouch for the same AGS.
+    fn false_vouches(&self, victim: NodeId, genuine: &[Change], count: usize) -> Vec<Change> {
+        let mut own = self.municipalities.clone();
+        own.retain(|it| self.cast.ags(*it).map(|ags| ags.county()) == self.cast.ags(victim));
+        let mut first = self.vouches(&self.sybils[..self.sybils.len().min(VOUCHES_MAX)]);
+        first.retain(|vouch| genuine.iter().all(|it| it.slug() != vouch.slug()));
+        first.truncate(count);
+        [first, self.vouches(&own)].concat()
+    }
+
+    /// Returns the false members, of all classes.
+    fn admitted(&self) -> Result<Vec<NodeId>, Violation> {
+        let world = &*self.people.world;
+        let mut members = world.members(&world.admission(self.people.observer()?));
+        members.retain(|member| self.cast.is_false(*member));
+        Ok(members)
+    }
+
+    fn expect_no_false_member(&self) -> Result<(), Violation> {
+        match self.admitted()?.first() {
+            Some(node) => {
+                Err((self.people.world).failure(Invariant::FalseMembers, *node, "a member"))
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// The thief leaves the genuine vouches in place, so that all robbed counties stay members.
+    fn with_one_land(&mut self, land: &str, keys: usize) -> Result<(), Violation> {
+        let mut victims: Vec<NodeId> = self.cast.initial().collect();
+        victims.retain(|it| self.cast.land(*it).as_deref() == Some(land));
+        victims.truncate(keys);
+        let mut trusted = Vec::new();
+        for victim in &victims {
+            let genuine = withdraw_vouches(&*self.people.catalog(*victim, *victim)?);
+            let changes = self.false_vouches(*victim, &genuine, VOUCHES_MAX - genuine.len());
+            trusted.push(self.people.forge(*victim, self.attacker, |_| changes)?);
+        }
+        self.people.expect_members()?;
+        // Inceptions of pending identities arrive with later rounds of reconciliation.
+        let world = &mut *self.people.world;
+        world.run_until(world.now + 2 * world.scenario.reconcile_every_s * SECOND)?;
+        let (admitted, observer) = (self.admitted()?, self.people.observer()?);
+        let world = &mut *self.people.world;
+        if world.false_members > 0 {
+            let what = "the keys of one Land admitted a county or partner";
+            return Err(world.failure(Invariant::FalseMembers, self.attacker, what));
+        }
+        let admission = world.admission(observer);
+        let vouchers = |node: &NodeId| admission.vouchers(&self.cast.publisher(*node)).len();
+        let most = self.sybils.iter().map(vouchers).max().unwrap_or(0);
+        if most < keys {
+            let what = format!("only {most} of {keys} stolen keys vouch for one identity");
+            return Err(self.people.impossible(observer, what));
+        }
+        world.count("one Land: stolen keys", keys);
+        world.count("one Land: false counties and partners admitted", 0);
+        world.count("one Land: false municipalities admitted", admitted.len());
+        for (victim, genuine) in victims.into_iter().zip(trusted) {
+            self.people.recover(victim, &genuine)?;
+        }
+        self.people.expect_members()?;
+        self.expect_no_false_member()
+    }
+
+    fn with_quorum(&mut self, names: &[String]) -> Result<(), Violation> {
+        let victims: Vec<NodeId> = names
+            .iter()
+            .filter_map(|it| self.cast.by_name(it))
+            .collect();
+        let received = self.received_bytes();
+        for victim in &victims {
+            let vouches = self.false_vouches(*victim, &[], VOUCHES_MAX);
+            self.people.forge(*victim, self.attacker, |genuine| {
+                [withdraw_vouches(genuine), vouches].concat()
+            })?;
+            self.people.counties.remove(victim);
+        }
+        self.people.converge()?;
+        self.measure(self.received_bytes() - received)?;
+        let mut terms = self.people.terms()?;
+        for victim in &victims {
+            terms.block(self.cast.publisher(*victim));
+        }
+        if !self.people.amend(terms)? {
+            return Err(self
+                .people
+                .impossible(self.attacker, "the trustees could not block"));
+        }
+        self.expect_no_false_member()?;
+        let (observer, seconds) = (self.people.observer()?, self.people.took / SECOND);
+        let world = &mut *self.people.world;
+        let is_stored = |it: &NodeId| world.node(observer).store.catalog(*it).is_some();
+        let stored = self
+            .cast
+            .all()
+            .skip(self.cast.real())
+            .filter(is_stored)
+            .count();
+        world.count(
+            "when blocked: seconds until no node has a false member",
+            seconds as usize,
+        );
+        world.count(
+            "when blocked: false catalogs that stay stored, hidden",
+            stored,
+        );
+        self.people.readmit()?;
+        self.expect_no_false_member()
+    }
+
+    /// Returns the mean over the real counties.
+    fn received_bytes(&self) -> u64 {
+        let received = self.cast.initial().map(|node| {
+            let sums = self.people.world.node(node).ledger.received;
+            sums.gossip.bytes + sums.reconcile.bytes + sums.pull.bytes + sums.frames.bytes
+        });
+        received.sum::<u64>() / self.cast.real() as u64
+    }
+
+    fn measure(&mut self, received_bytes: u64) -> Result<(), Violation> {
+        let (observer, lapsed) = (self.people.observer()?, self.people.lapsed()?.len());
+        let (admitted, seconds) = (self.admitted()?.len(), self.people.took / SECOND);
+        let (cast, world) = (&self.cast, &mut *self.people.world);
+        let admission = world.admission(observer);
+        let is_disputed = |it: &&NodeId| !admission.disputes(&cast.publisher(**it)).is_empty();
+        let disputed = self.people.counties.iter().filter(is_disputed).count();
+        let (files, candidates) = (world.live_files(observer), world.candidates(observer));
+        let captured = files.iter().filter(|(publisher, file)| {
+            let chosen = stewards(
+                file,
+                &cast.publisher(*publisher),
+                candidates.iter().copied(),
+            );
+            (chosen.iter().filter_map(|id| cast.number(id))).all(|node| cast.is_false(node))
+        });
+        let figures = [
+            ("two Länder: false members admitted", admitted),
+            (
+                "two Länder: seconds until all nodes hold them",
+                seconds as usize,
+            ),
+            ("two Länder: honest counties that lapsed", lapsed),
+            ("two Länder: honest members with a disputed AGS", disputed),
+            ("two Länder: files", files.len()),
+            (
+                "two Länder: files with only false stewards",
+                captured.count(),
+            ),
+            (
+                "two Länder: KiB received by a node",
+                received_bytes as usize / 1_024,
+            ),
+        ];
+        for (figure, value) in figures {
+            world.count(figure, value);
+        }
+        Ok(())
     }
 }

@@ -22,6 +22,7 @@ const ENTRIES = 5
 const ABSENT = 6
 const BUSY = 7
 const END = 8
+const KNOWN = [GREETING, CATALOG, IDENTITY, LEAVES, ENTRIES, ABSENT, BUSY, END]
 const MAX_ANSWER = 40 * 1024 * 1024
 
 // js-libp2p expects Node.js 22
@@ -53,7 +54,7 @@ async function ask (connection, type, body) {
     if (size > MAX_ANSWER) throw new Error('answer is too long')
     chunks.push(chunk.subarray())
   }
-  const frames = [...split(Buffer.concat(chunks))]
+  const frames = [...split(Buffer.concat(chunks))].filter(([type]) => KNOWN.includes(type))
   const [last, value] = frames.at(-1) ?? []
   if (last === BUSY) return sleep(value).then(() => ask(connection, type, body))
   if (![END, ABSENT, IDENTITY].includes(last)) throw new Error('answer was cut off')

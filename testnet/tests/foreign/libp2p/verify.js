@@ -31,11 +31,9 @@ function isPlain (value, depth) {
   return depth > 0 && Object.values(value instanceof Tagged ? [value.value] : value).every(part => isPlain(part, depth - 1))
 }
 
-function checkFields (map, required, optional = '') {
-  const names = Object.keys(map)
-  const known = `${required} ${optional}`.split(' ')
-  check(names.every(name => known.includes(name)), `unknown field among ${names}`)
-  check(required.split(' ').every(name => names.includes(name)), `missing field among ${names}`)
+// Unknown fields are ignored
+function checkFields (map, required) {
+  check(required.split(' ').every(name => name in map), `missing field among ${Object.keys(map)}`)
 }
 
 // Points of small order, without the sign bit. A signature by such a key fits many messages, and OpenSSL accepts it
@@ -72,9 +70,10 @@ function open (bytes, domain, limit) {
   const none = Buffer.alloc(0)
   const form = new Tagged(98, [none, {}, payload, signatures.map(([header, , signature]) => [header, {}, signature])])
   check(Buffer.compare(encode(form), bytes) === 0, `${domain} is not of its form`)
-  const signers = signatures.map(([header, , signature]) => {
+  // Signatures of other algorithms are skipped
+  const signers = signatures.filter(([header]) => hex(header).startsWith('a2013204')).map(([header, , signature]) => {
     const key = header.subarray(-32)
-    check(hex(header) === `a20132045820${hex(key)}`, `${domain} is signed with another algorithm`)
+    check(hex(header) === `a20132045820${hex(key)}`, `${domain} has a malformed header`)
     check(isSigned(encode(['Signature', none, header, Buffer.from(domain), payload]), key, signature), `signature of ${domain} is invalid`)
     return hex(key)
   })
@@ -84,8 +83,8 @@ function open (bytes, domain, limit) {
 
 export function readIdentity (bytes, publisher, network) {
   check(hex(digest(bytes)) === hex(publisher), 'inception is of another publisher')
-  const { claims, signers } = open(bytes, 'kreisnetz/inception/1', 2048)
-  checkFields(claims, 'v keys name class network threshold', 'ags')
+  const { claims, signers } = open(bytes, 'kreisnetz/inception/1', 16 * 1024)
+  checkFields(claims, 'v keys name class network threshold')
   const { v, keys, threshold } = claims
   check(v === 1 && hex(claims.network) === hex(network), 'inception is of another version or network')
   check(keys.length <= 5 && threshold > keys.length / 2 && threshold <= keys.length, 'threshold is out of bounds')
@@ -94,7 +93,7 @@ export function readIdentity (bytes, publisher, network) {
 }
 
 function readDelegation (bytes, { publisher, roots, threshold }) {
-  const { claims, signers } = open(bytes, 'kreisnetz/delegation/1', 800)
+  const { claims, signers } = open(bytes, 'kreisnetz/delegation/1', 12 * 1024)
   checkFields(claims, 'v epoch signer publisher')
   check(claims.v === 1 && claims.epoch >= 1, 'delegation is malformed')
   check(hex(claims.publisher) === hex(publisher), 'delegation is of another publisher')
@@ -112,13 +111,13 @@ export function isHigher (a, b) {
 }
 
 export function readHead (bytes, identity) {
-  check(bytes.length <= 1280, 'head is too long')
+  check(bytes.length <= 16 * 1024, 'head is too long')
   const { value: [, , payload, signature] } = read(bytes)
   const algorithm = Buffer.from('a10132', 'hex')
   check(Buffer.compare(encode(new Tagged(18, [algorithm, {}, payload, signature])), bytes) === 0, 'head is not of its form')
 
   const head = read(payload)
-  checkFields(head, 'v seq root bytes count epoch issued network publisher seen_root delegation purge_floor', 'prev')
+  checkFields(head, 'v seq root bytes count epoch issued network publisher seen_root delegation purge_floor')
   check(head.v === 1 && head.seq >= 1 && (head.seq === 1) === !head.prev && head.purge_floor < head.seq, 'head is malformed')
   check(head.count <= 20000 && head.bytes <= MAX_BYTES, 'head promises too much')
   check(hex(head.network) === hex(identity.network), 'head is of another network')
@@ -135,9 +134,9 @@ export function readHead (bytes, identity) {
 
 // Returns the signed head of a message, and its change if it has one. Messages of unknown types give undefined
 export function readAnnouncement (bytes) {
-  if (bytes[0] !== 0x82) return { signed: bytes }
+  if (bytes[0] >> 5 !== 4) return { signed: bytes }
   const [type, deflated] = read(bytes)
-  if (type !== 19) return undefined
+  if (type !== 19 || bytes.length > 3584) return undefined
   const [signed, since, leaves, entries] = read(inflateRawSync(deflated, { maxOutputLength: 4608 }))
   return { signed, change: { since, leaves, entries } }
 }
@@ -151,15 +150,18 @@ export function merkleRoot (leaves) {
   return digest(Buffer.of(1), merkleRoot(leaves.slice(0, half)), merkleRoot(leaves.slice(half)))
 }
 
+// A leaf may have further elements, so its length says nothing
+const isLive = leaf => leaf[3] instanceof Uint8Array
+
 const PERMANENT = ['recall', 'legal', 'personal-data']
 
 // Returns the catalog that results from a change. It has still to be checked against the head
 export function applyChange (held, head, { since, leaves, entries }) {
   const bySlug = new Map([...(since === 0 ? [] : held.leaves), ...leaves].map(leaf => [leaf[0], leaf]))
-  const isPurged = leaf => leaf.length === 4 && leaf[2] <= head.purge_floor && !PERMANENT.includes(leaf[3])
+  const isPurged = leaf => !isLive(leaf) && leaf[2] <= head.purge_floor && !PERMANENT.includes(leaf[3])
   const next = [...bySlug.keys()].sort().map(slug => bySlug.get(slug)).filter(leaf => !isPurged(leaf))
   const byDigest = new Map([...held.entries, ...entries].map(bytes => [hex(digest(bytes)), bytes]))
-  return { leaves: next, entries: next.filter(leaf => leaf.length === 5).flatMap(leaf => byDigest.get(hex(leaf[3])) ?? []) }
+  return { leaves: next, entries: next.filter(isLive).flatMap(leaf => byDigest.get(hex(leaf[3])) ?? []) }
 }
 
 export function checkCatalog (head, leaves, entries) {
@@ -167,8 +169,8 @@ export function checkCatalog (head, leaves, entries) {
   check(leaves.length === head.count && hex(merkleRoot(leaves.map(encode))) === hex(head.root), 'leaves are not those of the head')
   check(leaves.every(([slug, kind, rev]) => SLUG.test(slug) && NAME.test(kind) && rev >= 1 && rev <= head.seq), 'leaf is malformed')
 
-  const live = leaves.filter(leaf => leaf.length === 5)
-  check(leaves.every(leaf => leaf.length === 5 || (leaf.length === 4 && NAME.test(leaf[3]))), 'leaf is malformed')
+  const live = leaves.filter(isLive)
+  check(leaves.every(leaf => isLive(leaf) || NAME.test(leaf[3])), 'leaf is malformed')
   check(live.length <= 10000 && live.reduce((sum, leaf) => sum + leaf[4], 0) === head.bytes, 'lengths are not those of the head')
 
   const found = new Map(entries.map(bytes => [hex(digest(bytes)), bytes]))

@@ -22,7 +22,7 @@ use crate::session::Session;
 /// Writes a bundle beside its name, verifies what is written, and only then gives it its name.
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
-    publisher: Vec<String>,
+    request: ExportRequest,
     file: PathBuf,
 ) -> Result<u8, Failure> {
     let dry_run = session.global.dry_run;
@@ -31,10 +31,7 @@ pub(crate) async fn run<B: Backend>(
             .with("path", file.display())
             .hint("yes"));
     }
-    let export: Export = open(session)
-        .await?
-        .export(ExportRequest { publisher })
-        .await?;
+    let export: Export = open(session).await?.export(request).await?;
     let (plan, source, as_of) = (export.plan.clone(), export.source, export.as_of);
     let counter = Arc::new(AtomicU64::new(0));
     let target = if dry_run {

@@ -10,6 +10,7 @@ use crate::render::screen::Screen;
 fn adoption(reference: &str, state: &str) -> AdoptionItem {
     AdoptionItem {
         files_unconfirmed: false,
+        notices: Vec::new(),
         reference: reference.into(),
         adoption_ref: "luechow-dannenberg/nachnutzung".into(),
         publisher: county("uelzen", "Uelzen", "03360"),
@@ -28,6 +29,7 @@ fn adoption(reference: &str, state: &str) -> AdoptionItem {
         },
         held_bytes: 0,
         total_bytes: 0,
+        silent_since: None,
         provider_state: Some(state.into()),
     }
 }
@@ -67,5 +69,19 @@ fn what_uelzen_took_back_is_marked_in_its_row() {
         "uelzen/kuubu\toperation\t\t2.1.0\t\trecalled\n\
          uelzen/bus\toperation\t\t2.1.0\t\twithdrawn\n\
          uelzen/wiki\toperation\t\t2.1.0\t\toperation\n",
+    );
+}
+
+#[test]
+fn blocks_and_silence_are_marked() {
+    let silent = AdoptionItem {
+        silent_since: Some(super::moment("2026-01-01T12:00:00Z")),
+        ..adoption("uelzen/bus", "operation")
+    };
+    let items = vec![adoption("uelzen/kuubu", "blocked"), silent];
+    let text = adoptions::text(&answer(AdoptionsData { items }), &screen(Language::German));
+    assert!(
+        text.contains("2.1.0 (gesperrt)") && text.contains("2.1.0 (Anbieter verstummt)"),
+        "{text}"
     );
 }

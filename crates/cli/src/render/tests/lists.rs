@@ -52,7 +52,7 @@ fn found() -> Answer<SearchData> {
         not_found: Vec::new(),
         filters: BTreeMap::new(),
         total: 3,
-        hidden_stale: 2,
+        hidden_expired: 2,
         catalogs: 41,
         took_ms: 4,
         facets: BTreeMap::new(),
@@ -94,7 +94,10 @@ fn kuubu(language: Language) -> Answer<ShowData> {
         contact: None,
         links: Vec::new(),
         files: Vec::new(),
-        holders: Some(6),
+        copies: Some(kreisnetz_api::Copies {
+            confirmed: 6,
+            checked: "2026-11-23T09:00:00Z".parse().unwrap(),
+        }),
         adopters_list: vec![kreisnetz_api::Adopter {
             publisher: county("coesfeld", "Coesfeld", "05558"),
             stage: "rollout".into(),
@@ -134,7 +137,7 @@ fn a_search_lists_its_hits_in_both_languages() {
 3   landraeume
     bernkastel-wittlich/landraeume · service · 3 counties use it
 
-3 hits in 41 catalogs, 4 ms (searched: \"ehrenamtlich\"). 2 outdated hidden: --all
+3 hits in 41 catalogs, 4 ms (searched: \"ehrenamtlich\"). 2 expired hidden: --all
 Next: kreisnetz show 1
 ",
     );
@@ -148,7 +151,7 @@ Next: kreisnetz show 1
 3   landraeume
     bernkastel-wittlich/landraeume · Dienst · 3 Kreise nutzen es
 
-3 Treffer, 41 Kataloge, 4 ms (gesucht: „ehrenamtlich“). 2 veraltete: --all
+3 Treffer, 41 Kataloge, 4 ms (gesucht: „ehrenamtlich“). 2 abgelaufene: --all
 Weiter: kreisnetz zeige 1
 ",
     );
@@ -173,7 +176,7 @@ fn a_screen_reader_gets_a_line_for_each_value() {
     let mut found = found();
     found.data.items.truncate(1);
     found.data.total = 1;
-    found.data.hidden_stale = 0;
+    found.data.hidden_expired = 0;
     let screen = Screen {
         accessible: true,
         ..screen(Language::English)
@@ -309,13 +312,13 @@ fn no_hit_is_said_with_what_helps() {
     let mut found = found();
     found.data.items.clear();
     found.data.total = 0;
-    found.data.hidden_stale = 0;
+    found.data.hidden_expired = 0;
     found.data.words.clear();
     found.data.query.clear();
     found.data.filters = [("kind".to_owned(), serde_json::json!(["asset"]))].into();
     same(
         &search::text(&found, &screen(Language::English)),
-        "0 hits in 41 catalogs, 4 ms\nNext: leave out a filter, or add --all for outdated entries\n",
+        "0 hits in 41 catalogs, 4 ms\nNext: leave out a filter, or add --all for expired entries\n",
     );
     assert_eq!(
         search::text(
@@ -330,6 +333,26 @@ fn no_hit_is_said_with_what_helps() {
 }
 
 #[test]
+fn an_empty_list_of_files_is_explained() {
+    let (mut data, screen) = (kuubu(Language::English).data, screen(Language::English));
+    data.files.clear();
+    let text = show::files(&data, &screen);
+    assert!(
+        text.contains("6 confirmed copies") && text.contains("not available here"),
+        "{text}"
+    );
+    data.entry.files = None;
+    assert!(show::files(&data, &screen).ends_with("This entry has no files.\n"));
+}
+
+#[test]
+fn a_discontinued_entry_is_not_suggested() {
+    let mut kuubu = kuubu(Language::English);
+    kuubu.data.entry.state = Some("discontinued".into());
+    assert!(!show::text(&kuubu, &screen(Language::English)).contains("kreisnetz adopt "));
+}
+
+#[test]
 fn an_entry_is_shown_in_both_languages() {
     same(
         &show::text(&kuubu(Language::English), &screen(Language::English)),
@@ -339,6 +362,7 @@ uelzen/kuubu 2.4.0   kuubu: a portal for sharing knowledge and skills
   In use    4 counties use it, 1 county is on the way
   Costs     not stated by anybody yet
   Findings  no report of a pilot or evaluation yet
+  Files     3 files, 148 MB, 6 confirmed copies (23 Nov 2026)
 Next: kreisnetz show uelzen/kuubu --all
       kreisnetz paper uelzen/kuubu -o paper.html
       kreisnetz adopt uelzen/kuubu
@@ -352,13 +376,17 @@ uelzen/kuubu 2.4.0   kuubu: Portal zur Vermittlung von Wissen und Fähigkeiten
   Nutzung    4 Kreise nutzen es, 1 Kreis prüft es oder führt es ein
   Kosten     bisher von niemandem beziffert
   Erfahrung  noch kein Bericht über eine Erprobung oder Evaluation
+  Dateien    3 Dateien, 148 MB, 6 bestätigte Kopien (23.11.2026)
 Weiter: kreisnetz zeige uelzen/kuubu --all
         kreisnetz vorlage uelzen/kuubu -o vorlage.html
         kreisnetz nachnutzen uelzen/kuubu
 ",
     );
     let all = show::all(&kuubu(Language::English), &screen(Language::English));
-    assert!(all.contains("3 files, 148 MB, held by 6 nodes"), "{all}");
+    assert!(
+        all.contains("3 files, 148 MB, 6 confirmed copies (23 Nov 2026)"),
+        "{all}"
+    );
     assert!(all.contains("witnessed by 38 other counties"), "{all}");
 }
 
@@ -464,6 +492,7 @@ fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {
         version_after: None,
         stage: None,
         reason: None,
+        other_users: Vec::new(),
         problems: Vec::new(),
         read: false,
         next: format!("kreisnetz show {reference}"),
@@ -578,17 +607,17 @@ fn piped_search_reports_omissions_and_recalls() {
     found.data.total = 170;
     found.data.items[0].entry.recalled = true;
     found.data.items[0].entry.freshness = kreisnetz_api::Freshness::Withdrawn;
-    found.data.items[1].entry.freshness = kreisnetz_api::Freshness::Stale;
+    found.data.items[1].entry.freshness = kreisnetz_api::Freshness::Silent;
     let text = search::text(&found, &pipe);
     let standings: Vec<_> = text
         .lines()
         .filter_map(|row| row.split('\t').nth(4))
         .collect();
-    assert_eq!(standings, ["recalled", "stale", "founding"]);
+    assert_eq!(standings, ["recalled", "silent", "founding"]);
     same(
         &search::advice(&found.data, &pipe),
-        "3 of 170 are listed; to go on: --offset 3\n2 outdated hidden: --all\n",
+        "3 of 170 are listed; to go on: --offset 3\n2 expired hidden: --all\n",
     );
-    (found.data.total, found.data.hidden_stale) = (3, 0);
+    (found.data.total, found.data.hidden_expired) = (3, 0);
     same(&search::advice(&found.data, &pipe), "");
 }

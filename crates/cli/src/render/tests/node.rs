@@ -28,6 +28,12 @@ fn degraded() -> Answer<StatusData> {
         network: Network {
             id: "7".repeat(64),
             name: "kreisnetz".into(),
+            charter: kreisnetz_api::CharterStatus {
+                version: 1,
+                check_digits: String::new(),
+                trustees: 0,
+                needs_trustees: false,
+            },
         },
         peers: PeerCounts {
             connected: 9,
@@ -51,7 +57,7 @@ fn degraded() -> Answer<StatusData> {
         members: Members {
             admitted: 41,
             pending: 0,
-            conflict: 0,
+            ..Members::default()
         },
         inbox: Inbox { unread: None },
         proposals: Some(0),

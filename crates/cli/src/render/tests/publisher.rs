@@ -30,16 +30,14 @@ fn forked() -> Answer<PublisherData> {
         issued: moment("2026-11-21T12:00:00Z"),
     };
     answer(PublisherData {
+        silent_since: None,
         publisher: county("uelzen", "Uelzen", "03360"),
         check_digits: DIGITS.into(),
         path: AdmissionPath {
             rule: AdmissionRule::Founding,
             vouchers: Vec::new(),
             standing: None,
-            since: None,
-            given: Vec::new(),
             lacks: Vec::new(),
-            chains: Vec::new(),
         },
         heads: vec![
             head(17, HeadLink::Linked),
@@ -67,7 +65,7 @@ fn shows_heads_and_the_conflicting_pair() {
 Uelzen (03360)   admitted
   Id        {zero}
   Digits    {DIGITS}
-  Admitted  admitted because it is a founding county: the network file names it
+  Admitted  the charter names it as a trustee or former trustee
 Heads
 Seq  Epoch  Signed       Entries  Follows
  17      1  21 Nov 2026       12  linked

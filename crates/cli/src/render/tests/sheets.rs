@@ -161,5 +161,5 @@ fn a_comparison_keeps_its_texts_and_counts_with_its_numbers() {
 fn a_program_gets_the_same_csv_in_every_language() {
     let text = hits::csv(&[kuubu()]);
     assert!(text.starts_with("ref,kind,title,"), "{text}");
-    assert!(text.contains(",Uelzen,03360,,current,2026-11-11T09:00:00Z,2.1.0,EUPL-1.2,community,4,0,390000,510050,2,,,,,,,,,390000,510050,,\r\n"), "{text}");
+    assert!(text.contains(",Uelzen,03360,,current,2026-11-11T09:00:00Z,2.1.0,EUPL-1.2,community,4,0,390000,510050,2,,,,,,,,,390000,510050,,,\r\n"), "{text}");
 }

@@ -32,6 +32,7 @@ fn plan() -> Answer<PublishData> {
         args,
     );
     answer(PublishData {
+        lapsing: Vec::new(),
         dry_run: true,
         publisher: county("uelzen", "Uelzen", "03360"),
         epoch: 1,

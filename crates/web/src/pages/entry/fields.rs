@@ -82,8 +82,7 @@ pub(super) fn translated<'a>(ui: &Ui<'_>, texts: &'a Value) -> Option<(String, &
     let (lang, text) = texts
         .as_object()?
         .iter()
-        .filter(|(lang, _)| kreisnetz_entries::language::is_known(lang))
-        .max_by_key(|(lang, _)| (*lang == ui.language.tag(), *lang == "de"))?;
+        .max_by_key(|(lang, _)| (*lang == ui.language.tag(), *lang == "de", *lang == "en"))?;
     Some((lang.clone(), text.as_str()?))
 }
 

@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::ErrorKind;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use kreisnetz_api::MirrorsData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
+use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::text::slug_of;
 use serde::{Deserialize, Serialize};
@@ -16,11 +17,15 @@ use super::candidate::Candidate;
 use super::stamp::Stamp;
 use crate::authoring::drafts::folder;
 use crate::derived::Repository;
-use crate::home::{FOLDER_MODE, PLAIN_MODE, create_folder, io_failure, read_file, replace};
+use crate::home::{
+    FOLDER_MODE, PLAIN_MODE, create_folder, io_failure, read_file, read_text, replace,
+};
 
 /// Name of the file that holds [`Generated`] by slug.
 const GENERATED: &str = "mirrored.json";
 const GENERATED_BYTES_MAX: u64 = 8 * CATALOG_BYTES_MAX;
+/// Name of the file with a line for each erased mirror: the digest of its repository, and its slug.
+pub(super) const ERASED: &str = "mirrored-erased.txt";
 /// Characters of a slug that leave room for a number behind them.
 const STEM_MAX: usize = 56;
 
@@ -52,18 +57,7 @@ pub(super) struct Drafts {
 
 impl Drafts {
     pub(super) fn read(folder: PathBuf, published: &MirrorsData) -> Result<Self, Failure> {
-        let path = folder.join(GENERATED);
-        let mut generated: BTreeMap<String, Generated> = match read_file(&path, GENERATED_BYTES_MAX)
-        {
-            Ok(bytes) => serde_json::from_slice(&bytes).map_err(|error| {
-                Failure::new(ErrorCode::ImportInvalid)
-                    .detail("mirror_record")
-                    .with("file", path.display())
-                    .with("line", error.line())
-            })?,
-            Err(error) if error.kind() == ErrorKind::NotFound => BTreeMap::new(),
-            Err(error) => return Err(io_failure(&path, &error)),
-        };
+        let mut generated = read_generated(&folder)?;
         let (mut existing, mut taken) = (BTreeMap::new(), BTreeSet::new());
         for path in folder::all_of(&folder)? {
             let slug = path
@@ -156,6 +150,67 @@ impl Drafts {
         let generated = serde_json::to_vec_pretty(&self.generated).map_err(Failure::internal)?;
         replace(&self.folder.join(GENERATED), PLAIN_MODE, &generated)
     }
+}
+
+fn read_generated(folder: &Path) -> Result<BTreeMap<String, Generated>, Failure> {
+    let path = folder.join(GENERATED);
+    match read_file(&path, GENERATED_BYTES_MAX) {
+        Ok(bytes) => serde_json::from_slice(&bytes).map_err(|error| {
+            Failure::new(ErrorCode::ImportInvalid)
+                .detail("mirror_record")
+                .with("file", path.display())
+                .with("line", error.line())
+        }),
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(BTreeMap::new()),
+        Err(error) => Err(io_failure(&path, &error)),
+    }
+}
+
+/// Returns the slugs of erased mirrors by the digest of their repository.
+pub(super) fn read_erased(folder: &Path) -> Result<BTreeMap<String, String>, Failure> {
+    let path = folder.join(ERASED);
+    let text = match read_text(&path, GENERATED_BYTES_MAX) {
+        Ok(text) => text,
+        Err(error) if error.kind() == ErrorKind::NotFound => String::new(),
+        Err(error) => return Err(io_failure(&path, &error)),
+    };
+    let rows = text.lines().filter_map(|line| line.split_once(' '));
+    Ok(rows
+        .map(|(repository, slug)| (repository.to_owned(), slug.to_owned()))
+        .collect())
+}
+
+/// Forgets the imported text of those drafts that are mirrors, and keeps later imports from creating
+/// them again. Call this before the drafts are removed.
+pub(crate) fn forget_erased(folder: &Path, slugs: &BTreeSet<Slug>) -> Result<(), Failure> {
+    let repository_of = |slug: &Slug| {
+        let text = folder::text(&folder.join(format!("{slug}.toml"))).ok()?;
+        let draft = text.parse::<DocumentMut>().ok()?;
+        Stamp::of(&draft).and(Repository::at(draft.get("repository")?.as_str()?))
+    };
+    let mirrors: Vec<(String, String)> = slugs
+        .iter()
+        .filter_map(|slug| Some((repository_of(slug)?.digest().to_string(), slug.to_string())))
+        .collect();
+    if mirrors.is_empty() {
+        return Ok(());
+    }
+    let mut erased = read_erased(folder)?;
+    erased.extend(mirrors);
+    let lines = erased
+        .iter()
+        .map(|(repository, slug)| format!("{repository} {slug}\n"));
+    replace(
+        &folder.join(ERASED),
+        PLAIN_MODE,
+        lines.collect::<String>().as_bytes(),
+    )?;
+    let mut generated = read_generated(folder)?;
+    for slug in slugs {
+        generated.remove(slug.as_str());
+    }
+    let generated = serde_json::to_vec_pretty(&generated).map_err(Failure::internal)?;
+    replace(&folder.join(GENERATED), PLAIN_MODE, &generated)
 }
 
 fn shortened(name: &str) -> String {

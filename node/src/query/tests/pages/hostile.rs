@@ -225,7 +225,7 @@ fn the_name_that_a_member_gave_itself_stays_text() {
     let pages = Site::new(&world, 0).crawl(&["/"], "de", |link| !link.contains('&'));
     for address in ["/map", "/new", "/entries", KUUBU] {
         assert!(
-            pages[address].text.contains("=evil\"><script>"),
+            pages[address].text.contains("Gemeinde „=evil'><script>"),
             "{address}"
         );
     }

@@ -41,7 +41,7 @@ impl Site {
     pub(super) fn new(world: &World, days: u64) -> Self {
         Self {
             catalogs: world.catalogs(days),
-            home: HomeView::new(&world.home(), world.network.clone(), &Config::default()),
+            home: HomeView::new(&world.home(), &Config::default()),
             has_forms: false,
         }
     }

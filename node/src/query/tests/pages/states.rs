@@ -75,15 +75,13 @@ fn data_are_called_old_from_the_second_day_on() {
 }
 
 #[test]
-fn outdated_entries_are_one_link_away() {
+fn silent_publishers_are_listed_and_marked() {
     let world = adopted();
     let site = Site::new(&world, 800);
-    let page = site.page("/entries?q=kuubu", "de");
-    assert!(page.all(".hits").is_empty());
-    let all = local_links(&page)
-        .find(|link| link.contains("all="))
-        .unwrap();
-    assert!(local_links(&site.page(all, "de")).any(|link| link == KUUBU));
+    for address in ["/entries?q=kuubu", KUUBU] {
+        assert_says(&site, address, ["verstummt seit", "silent since"]);
+    }
+    assert!(local_links(&site.page("/entries?q=kuubu", "de")).any(|link| link == KUUBU));
     assert_no_dead_link(&site, KUUBU);
 }
 

@@ -122,7 +122,7 @@ proptest! {
 
     #[test]
     fn descriptions_keep_every_word(texts in vec(text(30), 100)) {
-        let texts: Vec<_> = texts.iter().map(|text| format!("{text} Ende")).collect();
+        let texts: Vec<_> = texts.iter().map(|text| format!("{text} Ende").trim().to_owned()).collect();
         let world = world(&texts);
         let (site, catalogs) = (Site::new(&world, 3), world.catalogs(3));
         let screen = Screen { language: Language::German, width: 40, height: None, is_terminal: true, color: false, accessible: false, now: at(3) };

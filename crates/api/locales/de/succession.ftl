@@ -1,0 +1,77 @@
+## Nachrichten an Nachnutzer
+
+notice-discontinued = { $name } hat { $ref } eingestellt.
+notice-erased = Der Anbieter hat { $ref } zur Löschung zurückgezogen ({ $reason }). Der Knoten löscht seine eigene Kopie. Löschen Sie Kopien, die Sie gespeichert oder weitergegeben haben, etwa mit nachnutzen --to angelegte Ordner.
+notice-blocked =
+    { $source ->
+        [policy] Der Anbieter von { $ref } ist durch die lokale Regel dieses Knotens gesperrt.
+       *[charter] Die Treuhänder des Netzes haben { $ref } oder dessen Anbieter gesperrt. Erfragen Sie den Grund bei einem Treuhänder.
+    } Der Knoten löscht den Eintrag und seine Dateien, nicht aber anderswo gespeicherte oder installierte Kopien. Prüfen Sie, ob diese weiter genutzt werden dürfen; andernfalls löschen Sie sie und beenden die Nachnutzung.
+notice-unavailable = { $ref } ist nicht mehr verfügbar: Die Identität, unter der der Eintrag veröffentlicht wurde, ist kein Mitglied mehr, und niemand hat ihn übernommen.
+notice-maintenance_ended = Die Wartung von { $ref } endete am { $day }.
+notice-maintenance_ending = Die Wartung von { $ref } endet am { $day }.
+notice-publisher_silent = Von { $name }, dem Anbieter von { $ref }, gibt es seit dem { $day } kein Lebenszeichen. Der Eintrag bleibt verfügbar; mit Aktualisierungen ist nicht zu rechnen.
+notice-continued = { $name } führt { $former } als { $ref } fort. Unsere Nachnutzung zählt jetzt dort.
+notice-new_identity = { $name } veröffentlicht { $ref } jetzt unter einer neuen Identität. Unsere Nachnutzung zählt jetzt dort.
+other-users = Weitere Nachnutzer: { $mailboxes }
+other-users-none = Postfächer weiterer Nachnutzer sind nicht bekannt.
+
+inbox-what-discontinued = eingestellt
+inbox-what-blocked = gesperrt
+inbox-what-unavailable = nicht verfügbar
+inbox-what-maintenance_ended = Wartung beendet
+inbox-what-maintenance_ending = Wartung endet
+inbox-what-publisher_silent = Anbieter verstummt
+inbox-what-continued = fortgeführt
+inbox-what-new_identity = neue Identität
+inbox-what-revised = überarbeitet
+web-news-label-discontinued = Eingestellt
+web-news-label-blocked = Gesperrt
+web-news-label-unavailable = Nicht mehr verfügbar
+web-news-label-maintenance_ended = Wartung beendet
+web-news-label-maintenance_ending = Wartung endet
+web-news-label-publisher_silent = Anbieter verstummt
+web-news-label-continued = Vom Rechtsnachfolger fortgeführt
+web-news-label-new_identity = Neue Identität
+web-news-label-revised = Überarbeitet
+web-news-text-revised = { $name } hat einen Eintrag geändert, den wir nachnutzen. Die Versionsnummer ist unverändert.
+
+warning-discontinued = Der Anbieter hat { $where } eingestellt
+warning-succeeded = Rechtsnachfolger des Kreises, der diesen Eintrag veröffentlicht hat: { $where }
+warning-continued = Dieser Eintrag führt { $where } fort. Den alten Eintrag sehen Sie, wenn Sie @VERSION an dessen Namen anhängen
+
+check-support_ending = von Ihnen nachgenutzt, aber die Wartung ist nicht mehr gesichert: { $names }
+check-support_ending-hint = kreisnetz posteingang nennt die weiteren Nachnutzer; die Warnung endet, wenn die Nachricht als gelesen markiert ist
+help-check-support_ending = Ein Eintrag, den Ihr Kreis nachnutzt, wurde gesperrt oder eingestellt, seine Wartung endet innerhalb von 180 Tagen oder ist beendet, oder sein Anbieter ist seit 30 Tagen verstummt oder kein Mitglied mehr. `kreisnetz posteingang` nennt die Postfächer der weiteren Nachnutzer, damit Sie sich abstimmen können. Die Warnung endet mit `kreisnetz inbox read ID`; `kreisnetz adoptions` zeigt die Nachricht weiterhin.
+
+## Alte Einträge bestätigen
+
+check-entries_old = seit einem Jahr weder geändert noch bestätigt: { $names }
+check-entries_old-hint = Überholtes berichtigen oder zurückziehen, dann: kreisnetz veröffentlichen --confirm
+help-check-entries_old = Einige Ihrer Einträge sind älter als ein Jahr. Sie werden weiterhin gefunden und mit ihrem Alter angezeigt. Berichtigen Sie Überholtes oder ziehen Sie es zurück, und bestätigen Sie den Rest mit `kreisnetz veröffentlichen --confirm`. Dabei ändert sich nur ein Datum in Ihrem Eintrag `county`; Nachnutzer sehen keine neue Version.
+publish-confirms = Damit bestätigen Sie, dass alle Ihre veröffentlichten Einträge noch zutreffen. Es ändert sich nur das Datum in Ihrem Eintrag county.
+error-usage-county_draft = Das Datum der Bestätigung steht in Ihrem Eintrag county. Dessen Entwurf fehlt oder enthält unveröffentlichte Änderungen
+hint-usage-county_draft = kreisnetz veröffentlichen county; dann diesen Befehl wiederholen
+
+## Einträge übernehmen
+
+error-not_found-old_catalog = Dieser Knoten hat keinen Katalog einer früheren Identität von { $name }
+hint-not_found-old_catalog = Ist diese Identität noch Mitglied, warten Sie, bis kreisnetz status keinen Rückstand mehr meldet. Andernfalls kopieren Sie deren Entwürfe außer node.toml in Ihren Entwurfsordner, dann: kreisnetz veröffentlichen
+error-usage-not_successor = { $name } und Ihr Kreis nennen einander nicht als Rechtsvorgänger und Rechtsnachfolger, oder einer von beiden ist kein unbestrittenes Mitglied
+hint-usage-not_successor = { $name } veröffentlicht im Eintrag county successors = ["{ $own }"], Sie in Ihrem predecessors = ["{ $old }"]
+error-usage-no_succession = { $name } ist weder Rechtsvorgänger noch eine frühere Identität Ihres Kreises
+hint-usage-no_succession = Nur Kreise haben Rechtsnachfolger, und Partner haben keine früheren Identitäten. Kopieren Sie stattdessen die Entwürfe, dann: kreisnetz veröffentlichen
+warning-not_taken_over = Nicht übernommen, weil sie in Ihrem Katalog ungültig wären oder ihr Name vergeben ist: { $where }
+warning-lineage_lost = Die alte Identität nannte andere Rechtsvorgänger oder Rechtsnachfolger als Sie. Übertragen Sie diese in drafts/county.toml und veröffentlichen Sie den Eintrag; sonst werden Verweise nicht weitergeleitet
+warning-drafts_taken_over = Die Entwürfe dieser Einträge liegen jetzt in { $where }. Bitte prüfen Sie die Kontaktangaben
+warning-drafts_not_written = Die Einträge sind veröffentlicht, aber ihre Entwürfe wurden nicht geschrieben: { $where }. Wiederholen Sie den Befehl
+warning-files_not_taken_over = Veröffentlicht, aber die Dateien konnten noch nicht abgerufen oder gespeichert werden: { $where }. Wiederholen Sie den Befehl später; eine neue Identität muss dafür unter Umständen erst aufgenommen sein
+warning-original_remains = { $where } wird dadurch nicht gelöscht und kann dieselben Texte und Dateien enthalten. Ziehen Sie diesen Eintrag mit dem Wiederherstellungsblatt seines Herausgebers ebenfalls zurück, oder bitten Sie die Treuhänder, ihn zu sperren
+warning-predecessor_returns = Ohne diesen Eintrag führen Verweise wieder zu { $where }, und dessen Nachnutzer werden nicht benachrichtigt. Ziehen Sie ihn mit dem Wiederherstellungsblatt des alten Kreises ebenfalls zurück
+
+## Der letzte Katalogstand
+
+retire-go-on = Dies ist die letzte Veröffentlichung des Kreises. Danach hat dieser Rechner keinen Signierschlüssel mehr, und der Knoten startet nicht mehr. Signieren? [j/N]
+retire-done = Der letzte Katalogstand ist signiert, sein Schlüssel ist vernichtet. Andere Kreise erfahren davon, sobald ein Mitglied ihn importiert.
+retire-next = Weiter: { $command } · diese Datei und das Blatt dem Rechtsnachfolger übergeben
+warning-retire_no_successor = Der Eintrag county nennt keinen Rechtsnachfolger; kein anderer Kreis kann diese Einträge fortführen

@@ -1,0 +1,77 @@
+## Messages to adopters
+
+notice-discontinued = { $name } has discontinued { $ref }.
+notice-erased = Its publisher has withdrawn { $ref } for deletion ({ $reason }). The node deletes its own copy. Delete the copies that you saved or passed on, such as folders written by adopt --to.
+notice-blocked =
+    { $source ->
+        [policy] This node's local policy blocks the publisher of { $ref }.
+       *[charter] The trustees of the network have blocked { $ref } or its publisher. Ask one of them for the reason.
+    } The node deletes the entry and its files, but not copies that were saved or installed elsewhere. Check whether these may still be used; if not, delete them and end the adoption.
+notice-unavailable = { $ref } is no longer available: the identity that published it is not a member any more, and nobody has taken the entry over.
+notice-maintenance_ended = The maintenance of { $ref } ended on { $day }.
+notice-maintenance_ending = The maintenance of { $ref } ends on { $day }.
+notice-publisher_silent = { $name }, the publisher of { $ref }, has been silent since { $day }. The entry stays available, but do not count on updates.
+notice-continued = { $name } continues { $former } as { $ref }. Our adoption now counts there.
+notice-new_identity = { $name } now publishes { $ref } under a new identity. Our adoption now counts there.
+other-users = Other users: { $mailboxes }
+other-users-none = No mailbox of another user is known.
+
+inbox-what-discontinued = discontinued
+inbox-what-blocked = blocked
+inbox-what-unavailable = unavailable
+inbox-what-maintenance_ended = maintenance ended
+inbox-what-maintenance_ending = maintenance ending
+inbox-what-publisher_silent = publisher silent
+inbox-what-continued = continued
+inbox-what-new_identity = new identity
+inbox-what-revised = revised
+web-news-label-discontinued = Discontinued
+web-news-label-blocked = Blocked
+web-news-label-unavailable = No longer available
+web-news-label-maintenance_ended = Maintenance ended
+web-news-label-maintenance_ending = Maintenance ending
+web-news-label-publisher_silent = Publisher silent
+web-news-label-continued = Continued by a successor
+web-news-label-new_identity = New identity
+web-news-label-revised = Revised
+web-news-text-revised = { $name } has changed an entry that we adopted. Its version number is the same.
+
+warning-discontinued = its publisher has discontinued { $where }
+warning-succeeded = the county that published this entry is succeeded by: { $where }
+warning-continued = this entry continues { $where }; add @VERSION to that name to see the old entry
+
+check-support_ending = adopted here, but its maintenance is no longer assured: { $names }
+check-support_ending-hint = kreisnetz inbox names the other users; this warning ends when the message is marked as read
+help-check-support_ending = An entry that your county adopted was blocked or discontinued, its maintenance ends within 180 days or has ended, or its publisher has been silent for 30 days or is no member any more. `kreisnetz inbox` names the mailboxes of the other users, so that you can plan together. The warning ends with `kreisnetz inbox read ID`; `kreisnetz adoptions` keeps showing the message.
+
+## Confirming old entries
+
+check-entries_old = neither changed nor confirmed for a year: { $names }
+check-entries_old-hint = correct or withdraw what is no longer true, then: kreisnetz publish --confirm
+help-check-entries_old = Some of your entries are older than a year. They stay in every search, marked with their age. Correct or withdraw what is no longer true, and confirm the rest with `kreisnetz publish --confirm`. That changes only a date in your entry `county`, so adopters see no new version.
+publish-confirms = This states that all your published entries are still accurate. It changes only the date in your entry county.
+error-usage-county_draft = the date of the confirmation is stored in your entry county, whose draft is missing or has unpublished changes
+hint-usage-county_draft = kreisnetz publish county; then repeat this command
+
+## Taking over entries
+
+error-not_found-old_catalog = this node holds no catalog of an earlier identity of { $name }
+hint-not_found-old_catalog = If that identity is still a member, wait until kreisnetz status reports no lag. Otherwise copy its drafts, except node.toml, into your folder of drafts and run: kreisnetz publish
+error-usage-not_successor = { $name } and your county do not name each other as predecessor and successor, or one of them is not an undisputed member
+hint-usage-not_successor = { $name } publishes successors = ["{ $own }"] in its entry county, and you publish predecessors = ["{ $old }"] in yours
+error-usage-no_succession = { $name } is neither a predecessor of your county nor an earlier identity of it
+hint-usage-no_succession = Only counties have successors, and partners have no earlier identities. Copy the drafts instead, and run: kreisnetz publish
+warning-not_taken_over = not taken over, because they would be invalid in your catalog or their name is taken: { $where }
+warning-lineage_lost = the old identity named other predecessors or successors than you do; copy them into drafts/county.toml and publish it, or references will not follow
+warning-drafts_taken_over = the drafts of these entries are now in { $where }; check their contacts
+warning-drafts_not_written = the entries are published, but their drafts were not written: { $where }. Repeat this command
+warning-files_not_taken_over = published, but the files could not be fetched or saved yet: { $where }. Repeat this command later; a new identity may have to be admitted first
+warning-original_remains = this does not erase { $where }, which may have the same text and files; withdraw that too, with the recovery sheet of its publisher, or ask the trustees to block it
+warning-predecessor_returns = without this entry, references lead to { $where } again, and its adopters are not told; withdraw it too, with the recovery sheet of the old county
+
+## The last head
+
+retire-go-on = This is the county's last publication. Afterwards this machine has no signing key, and the node no longer starts. Sign it? [y/N]
+retire-done = The last head is signed, and its key is destroyed. Other counties learn of it once a member imports it.
+retire-next = Next: { $command } · give that file and the sheet to the successor
+warning-retire_no_successor = the entry county names no successor, so no other county can continue these entries

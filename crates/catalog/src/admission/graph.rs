@@ -1,0 +1,139 @@
+//! The least fixed point of the membership rule, by breadth-first search from the starting points.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_identity::{Class, PublisherId};
+
+use super::members::{Admission, Membership, Reason, Row};
+use super::profile::Profile;
+use super::rule::{Lack, MEMBERS_MAX, Tally};
+
+/// Publishers and the vouches that count, with publishers as indices.
+pub(super) struct Graph {
+    /// Sorted by id.
+    pub(super) nodes: Vec<Node>,
+    pub(super) quorum: usize,
+}
+
+pub(super) struct Node {
+    pub(super) id: PublisherId,
+    /// `None` if the inception is not held; the node then has no edges.
+    pub(super) profile: Option<Profile>,
+    /// The status of a publisher that is a starting point or blocked.
+    pub(super) decided: Option<Reason>,
+    pub(super) vouches_for: Vec<usize>,
+}
+
+/// The state of one node during a search.
+#[derive(Clone, Default)]
+struct Support {
+    tally: Tally,
+    /// One for each AGS, in the order in which they became members.
+    vouchers: Vec<usize>,
+    /// For a member, the number of vouchers that it had when it was admitted.
+    admitted_with: Option<usize>,
+}
+
+impl Node {
+    fn class(&self) -> Class {
+        self.profile.map_or(Class::County, |it| it.class())
+    }
+
+    fn is_starting_point(&self) -> bool {
+        (self.decided.as_ref()).is_some_and(|reason| Membership::from(reason).is_member())
+    }
+}
+
+impl Graph {
+    pub(super) fn admit(&self) -> Admission {
+        let (mut members, supports) = self.search(None, None);
+        // The sort is stable, so every county that stays was admitted by counties that stay.
+        members.sort_by_key(|index| {
+            let node = &self.nodes[*index];
+            (!node.is_starting_point(), node.class() != Class::County)
+        });
+        let mut is_member = vec![false; self.nodes.len()];
+        for index in members.into_iter().take(MEMBERS_MAX) {
+            is_member[index] = true;
+        }
+        let row = |(index, (node, support)): (usize, (&Node, Support))| Row {
+            id: node.id,
+            ags: node.profile.and_then(|profile| profile.ags()),
+            reason: match &node.decided {
+                Some(blocked @ Reason::Blocked { .. }) => blocked.clone(),
+                decided if is_member[index] => decided.clone().unwrap_or(Reason::Vouched),
+                _ if support.admitted_with.is_some() => Reason::Pending {
+                    lacks: vec![Lack::Capacity],
+                },
+                _ => Reason::Pending {
+                    lacks: support.tally.lacks(node.class(), self.quorum).collect(),
+                },
+            },
+            vouchers: (support.vouchers.iter())
+                .filter(|voucher| is_member[**voucher])
+                .map(|voucher| self.nodes[*voucher].id)
+                .collect(),
+        };
+        let rows = self.nodes.iter().zip(supports).enumerate().map(row);
+        Admission::from_rows(rows.collect())
+    }
+
+    /// A member that the publisher cannot do without is part of every derivation of its membership,
+    /// so only the members of one derivation are tried.
+    pub(super) fn sole_supports(&self, publisher: &PublisherId) -> Vec<PublisherId> {
+        let Ok(target) = self.nodes.binary_search_by_key(publisher, |node| node.id) else {
+            return Vec::new();
+        };
+        let (_, supports) = self.search(None, Some(target));
+        let (mut derivation, mut open) = (BTreeSet::new(), vec![target]);
+        while let Some(index) = open.pop() {
+            let support = &supports[index];
+            let vouchers = &support.vouchers[..support.admitted_with.unwrap_or(0)];
+            open.extend(vouchers.iter().filter(|it| derivation.insert(**it)));
+        }
+        let is_needed = |lost: &usize| {
+            let (_, supports) = self.search(Some(*lost), Some(target));
+            supports[target].admitted_with.is_none()
+        };
+        (derivation.into_iter().filter(is_needed))
+            .map(|index| self.nodes[index].id)
+            .collect()
+    }
+
+    /// Returns the members in the order of their admission, and the support of every node. The
+    /// vouches of `ignored` do not count. With a `target`, the search skips all other publishers that
+    /// cannot vouch, and stops once the target is a member.
+    fn search(&self, ignored: Option<usize>, target: Option<usize>) -> (Vec<usize>, Vec<Support>) {
+        let mut supports = vec![Support::default(); self.nodes.len()];
+        let mut members: Vec<usize> = (0..self.nodes.len())
+            .filter(|index| self.nodes[*index].is_starting_point())
+            .collect();
+        for index in &members {
+            supports[*index].admitted_with = Some(0);
+        }
+        let mut visited = 0;
+        while let Some(&author) = members.get(visited)
+            && target.is_none_or(|target| supports[target].admitted_with.is_none())
+        {
+            visited += 1;
+            let county = self.nodes[author].profile.and_then(|it| it.county());
+            let Some(county) = county.filter(|_| Some(author) != ignored) else {
+                continue;
+            };
+            for &index in &self.nodes[author].vouches_for {
+                let (node, support) = (&self.nodes[index], &mut supports[index]);
+                let matters = target.is_none_or(|it| it == index) || node.class() == Class::County;
+                if !matters || !support.tally.add(county) {
+                    continue;
+                }
+                support.vouchers.push(author);
+                let is_open = node.decided.is_none() && support.admitted_with.is_none();
+                if is_open && support.tally.lacks(node.class(), self.quorum).count() == 0 {
+                    support.admitted_with = Some(support.vouchers.len());
+                    members.push(index);
+                }
+            }
+        }
+        (members, supports)
+    }
+}

@@ -1,0 +1,318 @@
+//! One signed version of the charter.
+
+use std::collections::BTreeSet;
+use std::ops::Deref;
+use std::sync::Arc;
+
+use kreisnetz_canonical::decode_extensible;
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::cose::{self, CoseError, Payload as _, Unsupported};
+use kreisnetz_identity::{
+    CheckDigits, Digest, Identity, IdentityError, NetworkId, PublicKey, PublisherId, SecretKey,
+    check_digits,
+};
+use serde::{Deserialize, Serialize};
+use serde_bytes::ByteBuf;
+
+use super::terms::{ADDRESSES_MAX, TRUSTEES_MAX, Terms, Trustee};
+
+/// Maximum size of a signed version. It fits one frame.
+pub const CHARTER_BYTES_MAX: usize = 240 * 1024;
+/// Maximum size of a new version before it is signed, which leaves room for all signatures.
+const UNSIGNED_BYTES_MAX: usize = 160 * 1024;
+const PREDECESSORS_MAX: usize = 3;
+const NAME_BYTES_MAX: usize = 100;
+const ADDRESS_BYTES_MAX: usize = 512;
+const VERSION: u64 = 1;
+
+/// Error creating or parsing a charter.
+#[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
+pub enum CharterError {
+    /// Not a `COSE_Sign` with a charter as its payload, or not a list of them.
+    #[error("not a charter: {0}")]
+    Cose(#[from] CoseError),
+    /// A later version of the format, which is not the sender's fault.
+    #[error("a charter of format {0}, which needs a newer kreisnetz")]
+    UnknownVersion(u64),
+    /// The named field is invalid.
+    #[error("the field `{0}` of the charter is outside its bounds")]
+    Bounds(&'static str),
+    /// An embedded inception is invalid.
+    #[error("a trustee's identity is invalid: {0}")]
+    Trustee(#[from] IdentityError),
+    /// Charters of different networks cannot be combined.
+    #[error("the charters belong to different networks")]
+    Network,
+    /// The version or the chain exceeds its size limit.
+    #[error("the charter is too large")]
+    TooLarge,
+    /// Nodes have deleted a blocked entry, so its catalog could not be verified again.
+    #[error("a blocked entry cannot be unblocked")]
+    UnblocksEntry,
+    /// The keys are not enough root keys of a trustee of a predecessor.
+    #[error("the keys are not those of a trustee whose signature counts")]
+    NotATrustee,
+}
+
+impl CharterError {
+    /// Whether the charter, or an inception in it, has a later format.
+    #[must_use]
+    pub const fn needs_newer_version(&self) -> bool {
+        matches!(
+            self,
+            Self::UnknownVersion(_) | Self::Trustee(IdentityError::UnknownVersion(_))
+        )
+    }
+}
+
+#[derive(Deserialize, Serialize)]
+struct Payload {
+    v: u64,
+    name: String,
+    number: u64,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    blocked: Vec<PublisherId>,
+    network: NetworkId,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    trustees: Vec<TrusteeField>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    predecessors: Vec<Digest>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    blocked_entries: Vec<EntryField>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    former_trustees: Vec<PublisherId>,
+}
+
+#[derive(Deserialize, Serialize)]
+struct TrusteeField {
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    addresses: Vec<String>,
+    inception: ByteBuf,
+}
+
+#[derive(Deserialize, Serialize)]
+struct EntryField {
+    slug: Slug,
+    publisher: PublisherId,
+}
+
+impl cose::Payload for Payload {
+    const DOMAIN: &'static str = "kreisnetz/charter/1";
+    const BYTES_MAX: usize = CHARTER_BYTES_MAX;
+}
+
+impl Payload {
+    fn check(&self) -> Result<(), CharterError> {
+        let name = (1..=NAME_BYTES_MAX).contains(&self.name.len())
+            && !self.name.contains(char::is_control);
+        let predecessors = self.predecessors.len() <= PREDECESSORS_MAX
+            && self.predecessors.is_sorted_by(|a, b| a < b);
+        let number = self.number > 0 && (self.number == 1) == self.predecessors.is_empty();
+        let addresses = self.trustees.iter().all(|TrusteeField { addresses, .. }| {
+            addresses.len() <= ADDRESSES_MAX
+                && addresses.iter().all(|it| it.len() <= ADDRESS_BYTES_MAX)
+        });
+        let rules = [
+            ("name", name),
+            ("predecessors", predecessors),
+            ("number", number),
+            ("trustees", self.trustees.len() <= TRUSTEES_MAX),
+            ("addresses", addresses),
+        ];
+        match rules.iter().find(|(_, is_valid)| !is_valid) {
+            Some((field, _)) => Err(CharterError::Bounds(field)),
+            None => Ok(()),
+        }
+    }
+}
+
+/// One version of the charter, with any number of signatures. Clones share it.
+///
+/// The signatures mean something only relative to a predecessor: see [`Self::is_approved_by`].
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Charter(Arc<Parsed>);
+
+#[derive(Debug, Eq, PartialEq)]
+struct Parsed {
+    bytes: Vec<u8>,
+    digest: Digest,
+    network: NetworkId,
+    number: u64,
+    predecessors: Vec<Digest>,
+    terms: Terms,
+}
+
+impl Deref for Charter {
+    type Target = Terms;
+
+    fn deref(&self) -> &Terms {
+        &self.0.terms
+    }
+}
+
+impl Charter {
+    /// Creates an unsigned version that follows `predecessors`.
+    pub(super) fn new(
+        network: NetworkId,
+        predecessors: &[&Self],
+        mut terms: Terms,
+    ) -> Result<Self, CharterError> {
+        let highest = predecessors.iter().map(|it| it.number()).max();
+        let digests: BTreeSet<Digest> = predecessors.iter().map(|it| it.digest()).collect();
+        terms.trustees.sort_by_key(Trustee::publisher);
+        let payload = Payload {
+            v: VERSION,
+            name: terms.name,
+            number: (highest.unwrap_or(0).checked_add(1)).ok_or(CharterError::Bounds("number"))?,
+            blocked: terms.blocked.into_iter().collect(),
+            network,
+            trustees: (terms.trustees.into_iter())
+                .map(|trustee| TrusteeField {
+                    inception: ByteBuf::from(trustee.identity.bytes()),
+                    addresses: trustee.addresses,
+                })
+                .collect(),
+            predecessors: digests.into_iter().collect(),
+            blocked_entries: (terms.blocked_entries.into_iter())
+                .map(|(publisher, slug)| EntryField { slug, publisher })
+                .collect(),
+            former_trustees: terms.former_trustees.into_iter().collect(),
+        };
+        let bytes = cose::sign(&payload, &[]);
+        if bytes.len() > UNSIGNED_BYTES_MAX {
+            return Err(CharterError::TooLarge);
+        }
+        Self::parse(&bytes)
+    }
+
+    /// Parses a version and verifies the embedded inceptions. Unknown fields are ignored.
+    ///
+    /// # Errors
+    ///
+    /// [`CharterError`].
+    pub fn parse(bytes: &[u8]) -> Result<Self, CharterError> {
+        #[derive(Deserialize)]
+        struct Version {
+            v: u64,
+        }
+        // Unknown signatures are skipped, so only the version can make a charter unreadable.
+        if let Err(Unsupported::Version(v)) = cose::check_version(bytes, VERSION) {
+            return Err(CharterError::UnknownVersion(v));
+        }
+        // A charter can be larger than the statements that `check_version` looks at.
+        let signed = cose::sign_payload(bytes, CHARTER_BYTES_MAX)?;
+        let Version { v } =
+            decode_extensible(&signed, CHARTER_BYTES_MAX).map_err(CoseError::Payload)?;
+        if v != VERSION {
+            return Err(CharterError::UnknownVersion(v));
+        }
+        let payload: Payload =
+            decode_extensible(&signed, CHARTER_BYTES_MAX).map_err(CoseError::Payload)?;
+        payload.check()?;
+        let trustee = |field: TrusteeField| {
+            Ok(Trustee {
+                identity: Arc::new(Identity::verify(&field.inception, payload.network)?),
+                addresses: field.addresses,
+            })
+        };
+        let trustees: Vec<Trustee> =
+            (payload.trustees.into_iter().map(trustee)).collect::<Result<_, CharterError>>()?;
+        if !trustees.is_sorted_by(|a, b| a.publisher() < b.publisher()) {
+            return Err(CharterError::Bounds("trustees"));
+        }
+        Ok(Self(Arc::new(Parsed {
+            bytes: bytes.to_vec(),
+            digest: Digest::of(&signed),
+            network: payload.network,
+            number: payload.number,
+            predecessors: payload.predecessors,
+            terms: Terms {
+                name: payload.name,
+                trustees,
+                former_trustees: payload.former_trustees.into_iter().collect(),
+                blocked: payload.blocked.into_iter().collect(),
+                blocked_entries: (payload.blocked_entries.into_iter())
+                    .map(|entry| (entry.publisher, entry.slug))
+                    .collect(),
+            },
+        })))
+    }
+
+    /// Returns the `COSE_Sign`.
+    #[must_use]
+    pub fn bytes(&self) -> &[u8] {
+        &self.0.bytes
+    }
+
+    /// Returns the digest of the payload, which identifies the version whoever has signed it.
+    #[must_use]
+    pub fn digest(&self) -> Digest {
+        self.0.digest
+    }
+
+    /// Returns the digits that people compare before they take a charter by hand.
+    #[must_use]
+    pub fn check_digits(&self) -> CheckDigits {
+        check_digits(self.0.digest.as_bytes())
+    }
+
+    /// Returns the id of the network.
+    #[must_use]
+    pub fn network(&self) -> NetworkId {
+        self.0.network
+    }
+
+    /// Returns 1 for a first version, and otherwise one more than the highest predecessor's.
+    #[must_use]
+    pub fn number(&self) -> u64 {
+        self.0.number
+    }
+
+    /// Returns the digests of the predecessors, sorted.
+    #[must_use]
+    pub fn predecessors(&self) -> &[Digest] {
+        &self.0.predecessors
+    }
+
+    /// Returns the content, which is also reached by dereferencing.
+    #[must_use]
+    pub fn terms(&self) -> &Terms {
+        &self.0.terms
+    }
+
+    /// Returns the trustees of a predecessor that have signed this version with enough root keys.
+    #[must_use]
+    pub fn signers(&self, predecessor: &Self) -> Vec<PublisherId> {
+        let valid = cose::valid_signers(self.bytes(), Payload::DOMAIN, &predecessor.root_keys());
+        let has_signed = |trustee: &&Trustee| {
+            let keys = trustee.identity.root_keys().iter();
+            keys.filter(|key| valid.contains(key)).count() >= trustee.identity.threshold()
+        };
+        (predecessor.trustees.iter().filter(has_signed))
+            .map(Trustee::publisher)
+            .collect()
+    }
+
+    /// Whether this version names a predecessor, and more than half of its trustees have signed.
+    #[must_use]
+    pub fn is_approved_by(&self, predecessor: &Self) -> bool {
+        self.predecessors().contains(&predecessor.digest())
+            && self.network() == predecessor.network()
+            && self.number() > predecessor.number()
+            && self.signers(predecessor).len() >= predecessor.majority()
+    }
+
+    pub(super) fn majority(&self) -> usize {
+        self.trustees.len() / 2 + 1
+    }
+
+    fn root_keys(&self) -> BTreeSet<PublicKey> {
+        (self.trustees.iter())
+            .flat_map(|trustee| trustee.identity.root_keys().iter().copied())
+            .collect()
+    }
+
+    pub(super) fn signed_with(&self, keys: &[&SecretKey]) -> Result<Self, CharterError> {
+        Self::parse(&cose::cosign(self.bytes(), Payload::DOMAIN, keys)?)
+    }
+}

@@ -1,0 +1,333 @@
+//! Founding, and changes of the charter. The first three tests run the recipes of the manuals.
+
+use std::fs;
+use std::os::unix::fs::symlink;
+
+use serde_json::{Value, json};
+
+use crate::recipes::Recipe;
+use crate::town::{Node, Ran, Town, wait_for};
+
+/// Runs a command in the town's folder, as a person who answers yes.
+fn call(node: &Node, line: &str) -> Ran {
+    let words: Vec<&str> = line.split(' ').chain(["--yes"]).collect();
+    let mut command = node.command(&words);
+    command.current_dir(node.home.parent().unwrap());
+    command.output().unwrap().into()
+}
+
+fn data(node: &Node, line: &str) -> Value {
+    call(node, &format!("{line} --json")).ok().json()["data"].take()
+}
+
+#[track_caller]
+fn refused(node: &Node, line: &str, reason: &str) {
+    let ran = call(node, line);
+    assert!(ran.code != 0 && ran.err.contains(reason), "{ran:?}");
+}
+
+fn sign(node: &Node, file: &str) {
+    call(
+        node,
+        &format!("charter sign {file} --sheet {}", node.sheet()),
+    )
+    .ok();
+}
+
+fn version(node: &Node) -> Value {
+    node.status()["network"]["charter"]["version"].take()
+}
+
+fn start(nodes: &mut [Node]) {
+    nodes.iter_mut().for_each(Node::start);
+    nodes.iter().for_each(Node::wait_ready);
+}
+
+/// Supplies what people do between the commands: sheets, addresses and passing files on.
+fn follow(recipe: &Recipe, nodes: &[Node]) {
+    let node_of = |slug: &str| nodes.iter().find(|node| node.slug == slug).unwrap();
+    recipe.run(|county, mut words| {
+        let node = node_of(county);
+        for word in &mut words {
+            if let Some(slug) = word.strip_suffix("=ADDRESS") {
+                *word = format!("{slug}={}", address(node_of(slug)));
+            }
+        }
+        let is_init = words[0] == "init";
+        if is_init {
+            let contact = format!("it@{county}.example");
+            words.extend(["--county", county, "--contact", &contact].map(str::to_owned));
+        }
+        if is_init || words[1] == "sign" {
+            words.extend(["--sheet".to_owned(), node.sheet()]);
+        }
+        call(node, &words.join(" ")).ok();
+        if is_init {
+            node.listen();
+            symlink(&node.home, node.home.with_file_name(county)).unwrap();
+        }
+    });
+}
+
+fn address(node: &Node) -> String {
+    let draft = fs::read_to_string(node.home.join("drafts/node.toml")).unwrap();
+    let peer = draft.split('"').find(|it| it.starts_with("12D3")).unwrap();
+    format!("/ip4/127.0.0.1/tcp/{}/p2p/{peer}", node.port)
+}
+
+#[test]
+fn three_counties_found_a_network() {
+    let mut town = Town::unfounded(4);
+    follow(&Recipe::of("docs/founding.md", "Founding"), &town.nodes);
+    start(&mut town.nodes[1..3]);
+    let [uelzen, luechow, coesfeld, loerrach] = &town.nodes[..] else {
+        unreachable!()
+    };
+    luechow.publish_service("raeume", "Räume");
+    coesfeld.wait_title("luechow-dannenberg/raeume", "Räume");
+
+    call(uelzen, "charter show -o joining.cbor").ok();
+    let made = loerrach.init("08336", &town.folder().join("joining.cbor"));
+    let digits = &data(coesfeld, "charter")["check_digits"];
+    assert_eq!(made.ok().json()["data"]["network"]["check_digits"], *digits);
+}
+
+#[test]
+fn trustees_block_a_hijacked_founder() {
+    let mut town = Town::founded(4);
+    // Lörrach has no connection, and follows by bundle.
+    for (key, value) in [
+        ("network.inbound", "false"),
+        ("network.private_ranges", "[]"),
+    ] {
+        town.nodes[3].run(&["config", "set", key, value]).ok();
+    }
+    start(&mut town.nodes);
+    let [uelzen, thief, coesfeld, loerrach] = &town.nodes[..] else {
+        unreachable!()
+    };
+    thief.publish_service("betrug", "Betrug");
+    coesfeld.publish_service("lotse", "Lotse");
+    uelzen.wait_title("coesfeld/lotse", "Lotse");
+    for node in [uelzen, coesfeld] {
+        node.wait_title("luechow-dannenberg/betrug", "Betrug");
+    }
+    let is_member_node = || {
+        let peers = data(coesfeld, "peers");
+        let mut peers = peers["items"].as_array().unwrap().iter();
+        peers.any(|peer| peer["publisher"]["slug"] == "luechow-dannenberg")
+    };
+    assert!(is_member_node());
+
+    follow(
+        &Recipe::of("docs/operating.md", "Blocking a hijacked county"),
+        &town.nodes,
+    );
+    wait_for("the charter to spread", || version(coesfeld) == 2);
+    assert_eq!(coesfeld.title("luechow-dannenberg/betrug"), None);
+    assert!(!is_member_node());
+
+    call(uelzen, "export bundle -o all.bundle").ok();
+    call(loerrach, "import all.bundle --check").ok();
+    assert_eq!(version(loerrach), 1);
+    call(loerrach, "import all.bundle").ok();
+    assert_eq!(version(loerrach), 2);
+
+    call(
+        uelzen,
+        "charter propose --block coesfeld/lotse -o entry.cbor",
+    )
+    .ok();
+    sign(uelzen, "entry.cbor");
+    sign(loerrach, "entry.cbor");
+    call(uelzen, "charter take entry.cbor").ok();
+    let is_told = || coesfeld.failing().contains(&"entry_blocked".to_owned());
+    wait_for("the publisher to be told", is_told);
+    coesfeld.withdraw("lotse", "legal");
+    assert!(!is_told());
+
+    town.nodes[2].kill();
+    assert_eq!(
+        version(&town.nodes[2]),
+        3,
+        "a charter from peers is durable"
+    );
+}
+
+#[test]
+fn two_networks_merge() {
+    let mut town = Town::unfounded(6);
+    let founding = || Recipe::of("docs/founding.md", "Founding");
+    follow(&founding(), &town.nodes);
+    fs::remove_file(town.folder().join("charter.cbor")).unwrap();
+    let south = founding()
+        .replace("uelzen", "loerrach")
+        .replace("luechow-dannenberg", "bernkastel-wittlich")
+        .replace("coesfeld", "potsdam-mittelmark");
+    follow(&south, &town.nodes);
+    for place in [0, 2, 3] {
+        start(&mut town.nodes[place..=place]);
+    }
+    let [uelzen, _, coesfeld, loerrach, ..] = &town.nodes[..] else {
+        unreachable!()
+    };
+    coesfeld.publish_service("lotse", "Lotse");
+    loerrach.publish_service("raeume", "Räume");
+
+    call(uelzen, "charter propose --merge charter.cbor -o half.cbor").ok();
+    sign(uelzen, "half.cbor");
+    sign(coesfeld, "half.cbor");
+    refused(uelzen, "charter take half.cbor", "signatures_missing");
+
+    follow(
+        &Recipe::of("docs/operating.md", "Merging two networks"),
+        &town.nodes,
+    );
+    coesfeld.wait_title("loerrach/raeume", "Räume");
+    loerrach.wait_title("coesfeld/lotse", "Lotse");
+    assert_eq!(
+        data(loerrach, "charter")["trustees"]
+            .as_array()
+            .unwrap()
+            .len(),
+        6
+    );
+}
+
+#[test]
+fn invalid_proposals_are_refused() {
+    let town = Town::founded(3);
+    let uelzen = &town.nodes[0];
+    for (flags, reason) in [
+        ("--name testnet", "changes nothing"),
+        ("--block coesfeld", "needs 3 counties"),
+        ("--unblock coesfeld", "does not block"),
+        ("--block coesfeld/vertippt", "not_found"),
+        ("--address coesfeld=example.org", "not the address"),
+        ("--merge charter.cbor", "nothing to merge"),
+    ] {
+        refused(
+            uelzen,
+            &format!("charter propose -o new.cbor {flags}"),
+            reason,
+        );
+    }
+    call(uelzen, "charter propose -o new.cbor --name heide --dry-run").ok();
+    assert!(!town.folder().join("new.cbor").exists());
+}
+
+#[test]
+fn file_that_hides_a_predecessor_is_not_signed() {
+    let town = Town::founded(3);
+    let (uelzen, held) = (
+        &town.nodes[0],
+        crate::paper::charter_of(&town.nodes[0].home),
+    );
+    let proposal = held.propose(held.terms().clone(), None).unwrap();
+    // A CBOR map with the key "current" alone.
+    let length = u16::try_from(proposal.bytes().len()).unwrap().to_be_bytes();
+    let stripped = [b"\xa1\x67current\x59", &length[..], proposal.bytes()].concat();
+    fs::write(town.folder().join("new.cbor"), stripped).unwrap();
+    let line = format!("charter sign new.cbor --sheet {}", uelzen.sheet());
+    refused(uelzen, &line, "lacks a version");
+}
+
+#[test]
+fn taking_needs_a_majority_or_consent() {
+    let town = Town::founded(4);
+    let [uelzen, luechow, coesfeld, loerrach] = &town.nodes[..] else {
+        unreachable!()
+    };
+    let proposed = data(
+        uelzen,
+        "charter propose -o new.cbor --drop luechow-dannenberg",
+    );
+    let changes = proposed["predecessors"][0]["changes"]
+        .as_array()
+        .unwrap()
+        .iter();
+    let kinds: Vec<&Value> = changes.map(|change| &change["kind"]).collect();
+    assert_eq!(json!(kinds), json!(["trustee_removed", "start_dropped"]));
+    assert_eq!(
+        proposed["effect"]["lapsing"][0]["slug"],
+        "luechow-dannenberg"
+    );
+
+    let joining = "init --home new --county celle --contact it@celle.example --network new.cbor";
+    refused(uelzen, joining, "lacks signatures");
+
+    sign(uelzen, "new.cbor");
+    sign(uelzen, "new.cbor");
+    let without_node = format!(
+        "charter sign new.cbor --home none --sheet {}",
+        coesfeld.sheet()
+    );
+    call(coesfeld, &without_node).ok();
+    assert!(!town.folder().join("none").exists());
+    refused(uelzen, "charter take new.cbor", "it has 2 and needs 3");
+    let file = town.folder().join("new.cbor").display().to_string();
+    let unasked = loerrach.run(&["charter", "take", &file, "--without-majority", "--json"]);
+    assert_eq!(unasked.json()["error"]["slug"], "missing_input");
+    call(coesfeld, "charter take new.cbor --without-majority").ok();
+    assert_eq!(version(coesfeld), 2);
+
+    sign(loerrach, "new.cbor");
+    uelzen.run(&["charter", "take", &file, "--dry-run"]).ok();
+    assert_eq!(version(uelzen), 1);
+    uelzen.run(&["charter", "take", &file]).ok();
+    call(uelzen, "charter take charter.cbor").ok();
+    assert_eq!(version(uelzen), 2, "an earlier version changes nothing");
+
+    call(uelzen, "charter propose -o next.cbor --name heide").ok();
+    let former = format!("charter sign next.cbor --sheet {}", luechow.sheet());
+    refused(uelzen, &former, "not a trustee's");
+}
+
+#[test]
+fn rival_is_reported_until_a_version_names_both() {
+    let mut town = Town::founded(3);
+    let [uelzen, luechow, coesfeld] = &town.nodes[..] else {
+        unreachable!()
+    };
+    for (node, file) in [(uelzen, "a.cbor"), (luechow, "b.cbor")] {
+        call(node, &format!("charter propose -o {file} --name {file}")).ok();
+        sign(node, file);
+        sign(coesfeld, file);
+        call(node, &format!("charter take {file}")).ok();
+    }
+    let late = format!("charter sign b.cbor --sheet {}", uelzen.sheet());
+    refused(uelzen, &late, "would split the network");
+
+    start(&mut town.nodes[..2]);
+    let [uelzen, luechow, _] = &town.nodes[..] else {
+        unreachable!()
+    };
+    let has_rival = |node: &Node| node.failing().contains(&"charter_rival".to_owned());
+    wait_for("the rival", || has_rival(uelzen));
+    call(uelzen, "charter propose -o both.cbor").ok();
+    sign(uelzen, "both.cbor");
+    sign(luechow, "both.cbor");
+    call(uelzen, "charter take both.cbor").ok();
+    wait_for("version 3", || version(luechow) == 3);
+    assert!(!has_rival(uelzen) && !has_rival(luechow));
+}
+
+#[test]
+fn stale_peer_id_of_a_recovered_trustee_is_a_guest() {
+    let mut town = Town::founded(2);
+    let stolen = address(&town.nodes[1]);
+    let stolen = stolen.rsplit('/').next().unwrap();
+    let mut thief = town.clone_of(1);
+    town.nodes[1].recover(&["--offline"]).ok();
+    town.nodes[0].start();
+    thief.start();
+    let owner = |node: &Node| {
+        let peers = data(node, "peers");
+        let mut peers = peers["items"].as_array().unwrap().iter();
+        peers.find(|peer| peer["peer_id"] == stolen).unwrap()["publisher"].clone()
+    };
+    town.nodes[0].wait_peers(1);
+    wait_for("the charter's word", || !owner(&town.nodes[0]).is_null());
+    town.nodes[1].start();
+    wait_for("the new epoch", || owner(&town.nodes[0]).is_null());
+}

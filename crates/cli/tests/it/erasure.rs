@@ -1,0 +1,473 @@
+//! A name that was published by mistake leaves every answer at once, and every disk later.
+
+mod traces;
+
+use std::fs;
+use std::time::{Duration, Instant};
+
+use kreisnetz_entries::manifest::Manifest;
+use traces::{contains, on_disk, served};
+
+use crate::assets::write_asset;
+use crate::foreign::curl;
+use crate::portals::get;
+use crate::town::{Node, Town, free_port, service, wait_for, wait_until};
+
+/// An asset with a name in its title, its text, and the name and content of its file.
+struct Marked {
+    reference: &'static str,
+    name: &'static str,
+    manifest: Manifest,
+    digest: String,
+}
+
+const EVALUATION: &str = r#"kind = "evaluation"
+title = "Zwischenbericht zum Portal"
+summary = "Wie ein Landkreis ein Portal für Wissen und Fähigkeiten einführt."
+topics = ["community"]
+state = "interim"
+type = "formative"
+about = ["uelzen/kuubu"]
+period = { from = 2025-01-01, until = 2025-12-31 }
+commissioned_by = { name = "Förderbehörde" }
+lessons = ["Ein Verein als Gastgeber zählt mehr als Werbung."]
+limitations = "Ein Kreis, kein Vergleichskreis."
+"#;
+
+/// Lets the nodes be stewards of each other, with a page. Returns the ports of the pages.
+fn start(town: &mut Town) -> Vec<u16> {
+    let mut ports = Vec::new();
+    for node in &mut town.nodes {
+        let port = free_port();
+        let listen = format!("127.0.0.1:{port}");
+        node.run(&["config", "set", "web.listen", &listen]).ok();
+        node.run(&["config", "set", "web.enabled", "true"]).ok();
+        let failpoint = node.home.join("failpoint");
+        node.start_with(&[("KREISNETZ_TEST_KILL", failpoint.to_str().unwrap())]);
+        ports.push(port);
+    }
+    town.nodes.iter().for_each(Node::wait_ready);
+    for node in &town.nodes {
+        node.publish();
+    }
+    ports
+}
+
+impl Marked {
+    /// Publishes it twice, so that the first version is held only as an adopted or replaced one.
+    fn publish(
+        town: &Town,
+        [publisher, adopter]: [usize; 2],
+        reference: &'static str,
+        name: &'static str,
+    ) -> Self {
+        let (publisher, adopter) = (&town.nodes[publisher], &town.nodes[adopter]);
+        let folder = publisher.home.join("drafts/kuubu/daten");
+        fs::create_dir_all(&folder).unwrap();
+        for version in ["2.0.0", "2.1.0"] {
+            let content = format!("{name} hat Version {version} geprüft.");
+            fs::write(folder.join(format!("{name}.txt")), content).unwrap();
+            let draft = crate::assets::DRAFT
+                .replace("title = \"kuubu", &format!("title = \"Portal {name}"))
+                .replace("Wer etwas kann", &format!("{name} etwa"))
+                .replace("2.1.0", version);
+            publisher.draft("kuubu", &draft);
+            publisher.publish();
+            for node in &town.nodes {
+                wait_for(&format!("the file of {version} at {}", node.slug), || {
+                    let files = fs::read_dir(node.home.join("blobs/files")).unwrap();
+                    let content = format!("{name} hat Version {version}");
+                    files.flatten().any(|file| {
+                        fs::read(file.path()).is_ok_and(|bytes| contains(&bytes, &content))
+                    })
+                });
+            }
+            if version == "2.0.0" {
+                adopter.run(&["adopt", reference, "--yes"]).ok();
+            }
+        }
+        let manifest = curl(publisher, &format!("/v1/entries/{reference}/manifest"));
+        let adoption = adopter
+            .run(&["adopt", reference, "--dry-run", "--json"])
+            .ok()
+            .json();
+        Self {
+            reference,
+            name,
+            manifest: Manifest::decode(&manifest).unwrap(),
+            digest: adoption["data"]["digest"].as_str().unwrap().to_owned(),
+        }
+    }
+
+    /// Returns the commands whose output or written file has the name.
+    fn in_commands(&self, node: &Node) -> Vec<String> {
+        let (name, reference) = (self.name, self.reference);
+        let county = reference.split('/').next().unwrap();
+        let out = node.home.with_extension("out");
+        let misspelt = format!("{}x", &name[..name.len() - 1]);
+        let commands = format!(
+            "search --all --json
+             search {misspelt} --json
+             show {reference} --all --files --versions --json
+             show {reference} --diff --json
+             show luechow-dannenberg/nachnutzung-kuubu --json
+             show luechow-dannenberg/bericht --json
+             adoptions --json
+             adopters {reference} --json
+             inbox --json
+             draft list --json
+             publisher show {county} --json
+             compare {reference} luechow-dannenberg/bericht
+             paper {reference}
+             proof {reference} -o OUT/proof
+             export csv
+             export dcat --all --profile full
+             export publiccode {reference}
+             export bundle -o OUT/bundle
+             backup create OUT"
+        );
+        let mut found = Vec::new();
+        for command in commands.lines().map(str::trim) {
+            fs::create_dir_all(&out).unwrap();
+            let line = command.replace("OUT", out.to_str().unwrap());
+            let ran = node.run(&line.split(' ').collect::<Vec<_>>());
+            assert!(
+                !ran.out.contains("store_damaged") && ran.code != 1,
+                "{command}: {ran:?}"
+            );
+            let written = fs::read_dir(&out).unwrap().flatten();
+            let mut texts = written.map(|file| fs::read(file.path()).unwrap());
+            if contains((ran.out + &ran.err).as_bytes(), name)
+                || texts.any(|text| contains(&text, name))
+            {
+                found.push(command.to_owned());
+            }
+            fs::remove_dir_all(&out).unwrap();
+        }
+        found
+    }
+
+    /// Returns the pages and paths of the control API whose response has the name.
+    fn in_responses(&self, node: &Node, port: u16) -> Vec<String> {
+        let (name, reference, digest) = (self.name, self.reference, &self.digest);
+        let county = reference.split('/').next().unwrap();
+        let pages = format!(
+            "/ /entries /entries.csv /entries?kind=adoption /entries/{reference} /entries/{reference}.proof \
+             /entries/{reference}/files /entries/luechow-dannenberg/nachnutzung-kuubu \
+             /entries/luechow-dannenberg/bericht /publishers/{county} /publishers/luechow-dannenberg \
+             /new /new.atom /map?ref={reference} /paper?ref={reference} /dcat/entry/kuubu.ttl"
+        );
+        let file = format!("/entries/{reference}/files/daten/{name}.txt");
+        let mut found = Vec::new();
+        for page in pages.split(' ').chain([file.as_str()]) {
+            let (status, _, body) = get(port, page, &[]);
+            assert!((200..500).contains(&status), "{page}: {status} {body}");
+            // An error page may repeat its address.
+            if contains(body.as_bytes(), name) && (page != file || status == 200) {
+                found.push(page.to_owned());
+            }
+        }
+        for path in [
+            "/v1/events?after=0".to_owned(),
+            format!("/v1/bytes/{digest}"),
+            format!("/v1/entries/{reference}/manifest"),
+            format!("/v1/entries/{reference}/manifest?entry={digest}"),
+        ] {
+            if contains(&curl(node, &path), name) {
+                found.push(path);
+            }
+        }
+        found
+    }
+
+    #[track_caller]
+    fn assert_hidden(&self, node: &Node, port: u16) {
+        let found = [self.in_commands(node), self.in_responses(node, port)].concat();
+        assert_eq!(found, [""; 0], "at {}", node.slug);
+        assert_eq!(served(node, &self.manifest), 0, "at {}", node.slug);
+        assert_eq!(node.finds(self.name), [""; 0], "at {}", node.slug);
+    }
+
+    #[track_caller]
+    fn wait_deleted(&self, node: &Node) {
+        wait_until(
+            &format!("a clean disk at {}", node.slug),
+            || {
+                let found = on_disk(node, self.name);
+                (std::cmp::Reverse(found.len()), found)
+            },
+            |(_, found)| found.is_empty(),
+        );
+    }
+}
+
+fn wait_failure(node: &Node, reference: &str, slug: &str) {
+    wait_for(&format!("{reference} as {slug} at {}", node.slug), || {
+        node.run(&["show", reference, "--json"]).json()["error"]["slug"] == slug
+    });
+}
+
+fn wait_retired(node: &Node) {
+    wait_for("the start of the grace period", || {
+        let mut records = fs::read_dir(node.home.join("blobs/kept"))
+            .unwrap()
+            .flatten();
+        records.all(|record| fs::read(record.path()).is_ok_and(|bytes| contains(&bytes, "retired")))
+    });
+}
+
+#[test]
+fn withdrawn_name_is_hidden_at_once_and_deleted_after_30_days() {
+    let mut town = Town::founded(3);
+    let ports = start(&mut town);
+    let marked = Marked::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
+    let [publisher, adopter, steward] = &town.nodes[..] else {
+        panic!("three nodes")
+    };
+    adopter.draft("bericht", EVALUATION);
+    adopter.publish();
+    steward.wait_title(
+        "luechow-dannenberg/nachnutzung-kuubu",
+        "Portal Quirlbeck in Lüchow-Dannenberg",
+    );
+    let before = [
+        marked.in_commands(adopter),
+        marked.in_responses(adopter, ports[1]),
+    ]
+    .concat();
+    assert!(
+        before.len() >= 25,
+        "the probes must see the name: {before:?}"
+    );
+    assert_eq!(steward.finds(marked.name), [marked.reference]);
+    let traces = on_disk(steward, marked.name);
+    for place in ["store.redb", "index"] {
+        assert!(traces.contains(&steward.home.join(place)), "{traces:?}");
+    }
+    // The steward's index lags from here on.
+    let failpoint = steward.home.join("failpoint");
+    fs::write(&failpoint, "index-commit wait").unwrap();
+    assert_eq!(served(publisher, &marked.manifest), 2);
+
+    let withdrawn = publisher
+        .run(&["withdraw", "kuubu", "--reason", "personal-data", "--yes"])
+        .ok();
+    for limit in ["backups", "proof files", "saved", "slug", ".withdrawn"] {
+        assert!(withdrawn.err.contains(limit), "{limit}: {withdrawn:?}");
+    }
+    for (node, port) in town.nodes.iter().zip(&ports) {
+        wait_failure(node, marked.reference, "withdrawn");
+        marked.assert_hidden(node, *port);
+    }
+    let title = steward.title("luechow-dannenberg/nachnutzung-kuubu");
+    assert_eq!(title.unwrap(), "uelzen/kuubu in Lüchow-Dannenberg");
+    assert!(adopter.run(&["inbox"]).ok().out.contains("uelzen/kuubu"));
+    adopter.publish();
+
+    // Using the slug again brings nothing back.
+    publisher.draft("kuubu", &service("Portal"));
+    publisher.run(&["publish", "kuubu", "--yes"]).ok();
+    for (node, port) in town.nodes.iter().zip(&ports) {
+        node.wait_title(marked.reference, "Portal");
+        assert_eq!(marked.in_responses(node, *port), [""; 0]);
+        assert_eq!(served(node, &marked.manifest), 0);
+    }
+    fs::remove_file(failpoint).unwrap();
+
+    town.join("08336", "loerrach");
+    town.nodes[3].wait_title(marked.reference, "Portal");
+    marked.wait_deleted(&town.nodes[3]);
+    town.nodes.pop();
+
+    for node in &mut town.nodes {
+        wait_retired(node);
+        node.stop();
+        let files = node.home.join("blobs/files");
+        let kept = on_disk(node, marked.name).into_iter();
+        assert_eq!(
+            kept.filter(|path| path.starts_with(&files)).count(),
+            2,
+            "kept for recover"
+        );
+    }
+    assert_eq!(marked.in_commands(&town.nodes[1]), [""; 0], "stopped");
+
+    town.pass_days(31);
+    town.nodes.iter_mut().for_each(Node::start);
+    for node in &town.nodes {
+        marked.wait_deleted(node);
+    }
+}
+
+#[test]
+fn blocked_name_leaves_the_disk_within_a_minute() {
+    let mut town = Town::founded(3);
+    let ports = start(&mut town);
+    let by_charter = Marked::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
+    let locally = Marked::publish(&town, [2, 0], "coesfeld/kuubu", "Zwirnhagen");
+    let within_a_minute = |marked: &Marked, node: &Node, since: Instant| {
+        marked.wait_deleted(node);
+        eprintln!(
+            "{} left {} after {:?}",
+            marked.reference,
+            node.slug,
+            since.elapsed()
+        );
+        assert!(since.elapsed() < Duration::from_secs(60));
+    };
+
+    let since = Instant::now();
+    town.nodes[0]
+        .run(&["trust", "coesfeld", "--block", "--yes"])
+        .ok();
+    within_a_minute(&locally, &town.nodes[0], since);
+    locally.assert_hidden(&town.nodes[0], ports[0]);
+    let inbox = town.nodes[0].run(&["inbox"]).ok().out;
+    assert!(inbox.contains("blocked\tcoesfeld/kuubu"), "{inbox}");
+    let end = [
+        "adopt",
+        locally.reference,
+        "--stage",
+        "ended",
+        "--ended-reason",
+        "legal",
+        "--yes",
+    ];
+    town.nodes[0].run(&end).ok();
+
+    let file = town.folder().join("proposal.cbor");
+    let file = file.to_str().unwrap();
+    town.nodes[1]
+        .run(&[
+            "charter",
+            "propose",
+            "-o",
+            file,
+            "--block",
+            by_charter.reference,
+        ])
+        .ok();
+    for node in &town.nodes[1..] {
+        node.run(&["charter", "sign", file, "--sheet", &node.sheet(), "--yes"])
+            .ok();
+    }
+    town.nodes[1].stop();
+    town.nodes[1].run(&["charter", "take", file, "--yes"]).ok();
+    assert_eq!(by_charter.in_commands(&town.nodes[1]), [""; 0], "stopped");
+    let since = Instant::now();
+    town.nodes[1].start();
+    for node in &town.nodes {
+        within_a_minute(&by_charter, node, since);
+    }
+    for (node, port) in town.nodes.iter().zip(&ports).take(2) {
+        wait_failure(node, by_charter.reference, "blocked");
+        by_charter.assert_hidden(node, *port);
+    }
+    let (status, _, page) = get(ports[2], "/entries/uelzen/kuubu", &[]);
+    assert!(status == 410 && page.contains("uelzen/kuubu"), "{page}");
+    let create = [
+        "backup",
+        "create",
+        town.folder().to_str().unwrap(),
+        "--json",
+    ];
+    let backup = town.nodes[0].run(&create).ok().json();
+    town.nodes[0]
+        .run(&["backup", "verify", backup["data"]["file"].as_str().unwrap()])
+        .ok();
+    // The catalog still verifies and changes.
+    town.nodes[0].publish_service("rufbus", "Rufbus");
+    town.nodes[1].wait_title("uelzen/rufbus", "Rufbus");
+}
+
+#[test]
+fn erasure_reaches_the_earlier_identity() {
+    let mut town = Town::of(3);
+    let join = |town: &mut Town| {
+        town.join("03351", "celle");
+        let trust = town.nodes[3].run(&["trust", "self", "--json"]).json();
+        trust["data"]["publisher"]["id"]
+            .as_str()
+            .unwrap()
+            .to_owned()
+    };
+    let vouch = |town: &Town, id: &str| {
+        for node in &town.nodes[..3] {
+            wait_for("a vouch", || node.run(&["vouch", id, "--yes"]).code == 0);
+        }
+    };
+    let old_id = join(&mut town);
+    vouch(&town, &old_id);
+    let marked = Marked::publish(&town, [3, 1], "celle/kuubu", "Quirlbeck");
+    let mut old = town.nodes.remove(3);
+    old.stop();
+    fs::remove_dir_all(&old.home).unwrap();
+    fs::remove_file(old.sheet()).unwrap();
+
+    let new_id = join(&mut town);
+    let (adopter, new) = (&town.nodes[1], &town.nodes[3]);
+    let old_entry = format!("{old_id}/kuubu@2.1.0");
+    wait_for("the old catalog", || new.title(&old_entry).is_some());
+    new.run(&["publish", "--from", "celle", "--yes"]).ok();
+    vouch(&town, &new_id);
+    for node in &town.nodes {
+        wait_for("the change of identity", || {
+            let shown = node
+                .run(&["show", &format!("{old_id}/kuubu"), "--json"])
+                .json();
+            shown["data"]["publisher"]["id"] == new_id.as_str()
+        });
+    }
+    assert!(adopter.title(&old_entry).is_some());
+
+    new.withdraw("kuubu", "personal-data");
+    for node in &town.nodes {
+        wait_failure(node, marked.reference, "withdrawn");
+        wait_for("the old entry to be hidden", || {
+            node.title(&old_entry).is_none()
+        });
+    }
+    assert_eq!(marked.in_commands(adopter), [""; 0]);
+    let saved = town.folder().join("saved");
+    let adopted = adopter.run(&[
+        "adopt",
+        marked.reference,
+        "--to",
+        saved.to_str().unwrap(),
+        "--yes",
+    ]);
+    assert!(!saved.exists(), "{adopted:?}");
+
+    for node in &mut town.nodes {
+        wait_retired(node);
+        node.stop();
+    }
+    town.pass_days(31);
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(|node| marked.wait_deleted(node));
+}
+
+#[test]
+fn recovery_brings_erased_files_back() {
+    let mut town = Town::of(2);
+    write_asset(&town.nodes[0], 4, 100);
+    town.nodes.iter().for_each(|node| drop(node.publish()));
+    let files =
+        |node: &Node| fs::read_dir(node.home.join("blobs/files")).map_or(0, Iterator::count);
+    wait_for("the steward's copy", || files(&town.nodes[1]) == 4);
+    town.nodes[0].withdraw("kuubu", "legal");
+    wait_retired(&town.nodes[1]);
+
+    let bundle = town.folder().join("before.bundle");
+    let bundle = bundle.to_str().unwrap();
+    let export = ["export", "bundle", "--publisher", "uelzen", "-o", bundle];
+    town.nodes[1]
+        .run(&[&export[..], &["--before-erasure", "2020-01-01"]].concat())
+        .ok();
+    let owner = &mut town.nodes[0];
+    owner.stop();
+    fs::remove_dir_all(owner.home.join("blobs")).unwrap();
+    owner.recover(&["--from", bundle]).ok();
+    owner.start();
+    wait_for("the files at their publisher", || files(owner) == 4);
+}

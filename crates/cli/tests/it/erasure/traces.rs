@@ -1,0 +1,153 @@
+//! Looks for a word in the files of a home, and asks a node for files as a peer would.
+
+use std::fs;
+use std::future::poll_fn;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use kreisnetz_blobs::Blob;
+use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_net::frames;
+use kreisnetz_protocol::{TransferAnswer, TransferRequest};
+use libp2p::core::muxing::StreamMuxerExt;
+use libp2p::core::upgrade::{OutboundConnectionUpgrade, Version};
+use libp2p::identity::Keypair;
+use libp2p::{tcp, tls, yamux};
+use multistream_select::dialer_select_proto;
+use tantivy::{Document, TantivyDocument};
+
+use crate::town::Node;
+
+/// Ignores case.
+pub(super) fn contains(bytes: &[u8], word: &str) -> bool {
+    let pattern = regex::bytes::Regex::new(&format!("(?i-u){word}")).unwrap();
+    pattern.is_match(bytes)
+}
+
+/// Returns the paths below a home that have the word in their name or content.
+pub(super) fn on_disk(node: &Node, word: &str) -> Vec<PathBuf> {
+    let mut found = Vec::new();
+    walk(&node.home, word, &mut found);
+    let index = node.home.join("index");
+    // A running node may replace files while they are read.
+    if in_index(&index, word).unwrap_or(true) {
+        found.push(index);
+    }
+    found
+}
+
+fn walk(folder: &Path, word: &str, found: &mut Vec<PathBuf>) {
+    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+        let path = entry.path();
+        if path.is_dir() {
+            walk(&path, word, found);
+        }
+        let content = path.is_file().then(|| fs::read(&path).ok()).flatten();
+        if contains(entry.file_name().as_encoded_bytes(), word)
+            || content.is_some_and(|content| contains(&content, word))
+        {
+            found.push(path);
+        }
+    }
+}
+
+/// The index is compressed, so this reads all terms and stored texts, also of deleted documents. A
+/// file of a former segment counts as a trace.
+fn in_index(folder: &Path, word: &str) -> tantivy::Result<bool> {
+    let index = tantivy::Index::open_in_dir(folder)?;
+    let (schema, segments) = (index.schema(), index.searchable_segments()?);
+    for segment in &segments {
+        let reader = tantivy::SegmentReader::open(segment)?;
+        for (field, _) in schema.fields().filter(|(_, field)| field.is_indexed()) {
+            let inverted = reader.inverted_index(field)?;
+            let mut terms = inverted.terms().stream()?;
+            while terms.advance() {
+                if contains(terms.key(), word) {
+                    return Ok(true);
+                }
+            }
+        }
+        let store = reader.get_store_reader(1)?;
+        for document in 0..reader.max_doc() {
+            let stored: TantivyDocument = store.get(document)?;
+            if contains(stored.to_json(&schema).as_bytes(), word) {
+                return Ok(true);
+            }
+        }
+    }
+    let ids: Vec<String> = segments
+        .iter()
+        .map(|segment| segment.id().uuid_string())
+        .collect();
+    Ok(fs::read_dir(folder)?.flatten().any(|file| {
+        let name = file.file_name().to_string_lossy().into_owned();
+        name.ends_with(".store") && !ids.iter().any(|id| name.starts_with(id))
+    }))
+}
+
+/// Returns how many of two requests a node answers: for a manifest, and for its first file.
+pub(super) fn served(node: &Node, manifest: &Manifest) -> usize {
+    let file = &manifest.files()[0];
+    let requests = [
+        TransferRequest::Manifest {
+            digest: manifest.digest(),
+        },
+        TransferRequest::Groups {
+            root: *file.blake3(),
+            size: file.size(),
+            groups: Blob::from(file).groups(),
+        },
+    ];
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build();
+    runtime.unwrap().block_on(async {
+        let socket = tokio::net::TcpStream::connect(("127.0.0.1", node.port)).await;
+        let socket = tcp::tokio::TcpStream(socket.unwrap());
+        let (name, socket) = dialer_select_proto(socket, ["/tls/1.0.0"], Version::V1)
+            .await
+            .unwrap();
+        let security = tls::Config::new(&Keypair::generate_ed25519()).unwrap();
+        let (_, socket) = security.upgrade_outbound(socket, name).await.unwrap();
+        let (name, socket) = dialer_select_proto(socket, ["/yamux/1.0.0"], Version::V1)
+            .await
+            .unwrap();
+        let mut muxer = yamux::Config::default()
+            .upgrade_outbound(socket, name)
+            .await
+            .unwrap();
+        let mut streams = Vec::new();
+        for _ in &requests {
+            streams.push(
+                poll_fn(|context| muxer.poll_outbound_unpin(context))
+                    .await
+                    .unwrap(),
+            );
+        }
+        tokio::spawn(async move {
+            while poll_fn(|context| muxer.poll_inbound_unpin(context))
+                .await
+                .is_ok()
+            {}
+        });
+        let deadline = tokio::time::Instant::now() + Duration::from_secs(60);
+        let mut count = 0;
+        for (stream, request) in streams.into_iter().zip(requests) {
+            let selected = dialer_select_proto(stream, ["/kreisnetz/files/1"], Version::V1).await;
+            let (_, mut stream) = selected.unwrap();
+            frames::write(&mut stream, &request.encode(), 1024, deadline)
+                .await
+                .unwrap();
+            let answer = frames::read(&mut stream, 1024, deadline)
+                .await
+                .unwrap()
+                .unwrap();
+            match TransferAnswer::decode(&answer).unwrap() {
+                TransferAnswer::Follows(_) => count += 1,
+                TransferAnswer::Absent => {}
+                other => panic!("{other:?}"),
+            }
+        }
+        count
+    })
+}

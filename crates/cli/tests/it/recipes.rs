@@ -1,0 +1,40 @@
+//! Runs the recipes of the manuals, so that they stay true.
+
+use std::path::Path;
+
+/// The commands in one section of a manual. Each is written `county$ kreisnetz ARGS`.
+pub(crate) struct Recipe(String);
+
+impl Recipe {
+    /// `manual` is relative to the repository. The section ends at the next heading.
+    pub(crate) fn of(manual: &str, heading: &str) -> Self {
+        let path = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("../..")
+            .join(manual);
+        let text = std::fs::read_to_string(path).unwrap();
+        let section = text.split_once(&format!("# {heading}\n"));
+        let (_, rest) = section.unwrap_or_else(|| panic!("{manual} lacks {heading:?}"));
+        Self(rest.split("\n#").next().unwrap().replace("\\\n", " "))
+    }
+
+    pub(crate) fn replace(self, placeholder: &str, value: &str) -> Self {
+        assert!(
+            self.0.contains(placeholder),
+            "no {placeholder} in the recipe"
+        );
+        Self(self.0.replace(placeholder, value))
+    }
+
+    /// Calls `run` with the county and the arguments of each command, in order.
+    pub(crate) fn run(&self, mut run: impl FnMut(&str, Vec<String>)) {
+        let lines = self.0.lines().map(str::trim);
+        let commands: Vec<_> = lines
+            .filter_map(|line| line.split_once("$ kreisnetz "))
+            .collect();
+        assert!(!commands.is_empty(), "the recipe has no commands");
+        for (county, line) in commands {
+            let words = line.split_whitespace().take_while(|word| *word != "#");
+            run(county, words.map(str::to_owned).collect());
+        }
+    }
+}

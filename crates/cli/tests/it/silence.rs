@@ -1,0 +1,193 @@
+//! Entries and files outlive their publisher.
+
+use std::fs;
+use std::path::Path;
+
+use serde_json::Value;
+
+use crate::assets::{adopt, wait_known};
+use crate::portals::get;
+use crate::town::{COUNTIES, Node, Town, copy, free_port, wait_for};
+
+const KUUBU: &str = "uelzen/kuubu";
+
+/// Copies a county's demo drafts to a node, except those that refer to other counties.
+fn take_demo_content(node: &Node, county: &str) {
+    let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/content");
+    for file in fs::read_dir(content.join(county)).unwrap() {
+        let path = file.unwrap().path();
+        let slug = path.file_stem().unwrap().to_str().unwrap();
+        if path.is_dir() {
+            copy(&path, &node.home.join("drafts").join(slug));
+            continue;
+        }
+        let text = fs::read_to_string(&path).unwrap();
+        let is_foreign = |line: &str| {
+            let names = |(_, other): &(&str, &str)| line.contains(&format!("\"{other}/"));
+            COUNTIES.iter().any(names)
+        };
+        if slug != "county" && (county == node.slug || !text.lines().any(is_foreign)) {
+            node.draft(slug, &text);
+        }
+    }
+}
+
+fn set(node: &Node, key: &str, value: &str) {
+    node.run(&["config", "set", key, value]).ok();
+}
+
+fn copies(node: &Node) -> Value {
+    node.run(&["show", KUUBU, "--json"]).json()["data"]["copies"]["confirmed"].take()
+}
+
+fn wait_copies(node: &Node, count: u64) {
+    wait_for(&format!("{count} copies at {}", node.slug), || {
+        copies(node) == count
+    });
+}
+
+#[track_caller]
+fn assert_found_as_silent(node: &Node) {
+    let found = node.run(&["search", "ehrenamt", "--json"]).ok().json();
+    let hits = found["data"]["items"].as_array().unwrap();
+    assert!(hits.len() > 6, "there is no competition: {found}");
+    let hit = hits[..3].iter().find(|hit| hit["ref"] == KUUBU);
+    let hit = hit.unwrap_or_else(|| panic!("{:?}", node.finds("ehrenamt")));
+    assert!(hit["silent_since"].is_string(), "{hit}");
+    assert!(node.run(&["show", KUUBU]).ok().out.contains("silent since"));
+}
+
+#[track_caller]
+fn assert_listed_as_silent(port: u16) {
+    let (_, _, page) = get(port, "/entries?q=ehrenamt", &["-H", "Accept-Language: de"]);
+    let (_, hits) = page.split_once("class=\"list hits\"").unwrap();
+    let mut first = hits.split("<li").skip(1).take(3);
+    let is_it = |hit: &str| hit.contains("/uelzen/kuubu\"") && hit.contains("verstummt seit");
+    assert!(first.any(is_it), "{hits}");
+}
+
+#[test]
+fn entries_and_files_outlive_publisher_and_stewards() {
+    let mut town = Town::founded(4);
+    let (steward, survivor, adopter, port) = (1, 2, 3, free_port());
+    set(&town.nodes[survivor], "assets.steward", "false");
+    set(&town.nodes[survivor], "web.enabled", "true");
+    set(
+        &town.nodes[survivor],
+        "web.listen",
+        &format!("127.0.0.1:{port}"),
+    );
+    set(&town.nodes[adopter], "assets.steward", "false");
+    set(&town.nodes[adopter], "network.inbound", "false");
+    take_demo_content(&town.nodes[0], "uelzen");
+    for (_, county) in &COUNTIES[1..] {
+        take_demo_content(&town.nodes[survivor], county);
+    }
+    town.nodes.iter_mut().for_each(Node::start);
+    for node in &town.nodes {
+        node.wait_ready();
+        node.publish();
+    }
+    wait_known(&[&town.nodes[adopter]]);
+    adopt(
+        &town.nodes[adopter],
+        &["--stage", "operation", "--operating-model", "self-hosted"],
+    )
+    .ok();
+    wait_copies(&town.nodes[survivor], 3);
+    for node in &mut town.nodes {
+        node.stop();
+    }
+    assert_eq!(copies(&town.nodes[survivor]), 3, "confirmations are stored");
+
+    // The steward claims to have the files, but sends wrong bytes.
+    town.pass_days(2);
+    town.nodes[steward].start_with(&[("KREISNETZ_TEST_FILES", "corrupt")]);
+    for place in [adopter, survivor] {
+        town.nodes[place].start();
+    }
+    town.nodes[survivor].wait_ready();
+    wait_copies(&town.nodes[survivor], 1);
+    for node in &mut town.nodes[1..] {
+        node.stop();
+    }
+
+    // From here on the publisher and its steward are off. At first, the only copy is behind a
+    // firewall; after 400 days that one is gone too.
+    set(&town.nodes[survivor], "assets.steward", "true");
+    for (days, (ags, slug)) in [30, 368, 3_250].into_iter().zip(&COUNTIES[4..]) {
+        town.pass_days(days);
+        if days == 3_250 {
+            // No address in the charter answers any more.
+            town.nodes[survivor].port = free_port();
+            town.nodes[survivor].listen();
+        }
+        town.nodes[survivor].start();
+        town.nodes[survivor].wait_ready();
+        if days == 30 {
+            town.nodes[adopter].start();
+            wait_for("the new steward to hold the files", || {
+                let shown = town.nodes[survivor].run(&["show", KUUBU, "--json"]).json();
+                let files = &shown["data"]["files"];
+                files["bytes"].is_u64() && files["held_bytes"] == files["bytes"]
+            });
+            town.nodes[adopter].stop();
+        }
+        let entry = town.nodes[survivor]
+            .run(&["show", "coesfeld/node", "--json"])
+            .ok()
+            .out;
+        let peer = entry
+            .split('"')
+            .find(|word| word.starts_with("12D3"))
+            .unwrap();
+        let at = town.nodes[survivor].port;
+        let known = format!("[\"/ip4/127.0.0.1/udp/{at}/quic-v1/p2p/{peer}\"]");
+        town.join_after(ags, slug, |node| set(node, "network.bootstrap", &known));
+        let mut newcomer = town.nodes.pop().unwrap();
+        wait_for("all catalogs at the new node", || {
+            let shown = newcomer.run(&["show", KUUBU, "--json"]).json();
+            let counts = &shown["data"]["adopters"];
+            (counts["confirmed"] == 1 || counts["unconfirmed"] == 1)
+                && newcomer.finds("ehrenamt").len() > 6
+        });
+        assert_found_as_silent(&newcomer);
+        assert_found_as_silent(&town.nodes[survivor]);
+        assert_listed_as_silent(port);
+        let adopted = adopt(&newcomer, &[]).ok().json()["data"].take();
+        assert_eq!(adopted["holders"][0]["slug"], "coesfeld", "{adopted}");
+        assert!(adopted["fetched_bytes"].as_u64() > Some(0), "{adopted}");
+        assert!(
+            !town.nodes[survivor]
+                .failing()
+                .contains(&"part_failed".to_owned())
+        );
+        newcomer.stop();
+        town.nodes[survivor].stop();
+    }
+}
+
+#[test]
+#[ignore = "waits two minutes for stewards to be passed over"]
+fn substitutes_replace_unreachable_stewards() {
+    // Four of the seven candidates publish an address and never answer.
+    let mut town = Town::founded(8);
+    for (_, county) in COUNTIES {
+        take_demo_content(&town.nodes[0], county);
+    }
+    town.nodes[..4].iter_mut().for_each(Node::start);
+    town.nodes[..4].iter().for_each(Node::wait_ready);
+    let published = town.nodes[0].publish();
+    let changes = published["data"]["changes"].as_array().unwrap().iter();
+    let assets: Vec<_> = changes
+        .filter(|change| change["files_held_by"].is_u64())
+        .collect();
+    assert!(assets.len() > 10, "{published}");
+    for asset in assets {
+        let reference = asset["ref"].as_str().unwrap();
+        wait_for(&format!("four copies of {reference}"), || {
+            let shown = town.nodes[0].run(&["show", reference, "--json"]).json();
+            shown["data"]["copies"]["confirmed"] == 4
+        });
+    }
+}

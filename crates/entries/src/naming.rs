@@ -1,0 +1,128 @@
+//! Names and slugs of publishers.
+//!
+//! A county's name follows from its AGS. Municipalities and partners choose their names, so theirs
+//! appear in quotes after the class, and their slugs begin with the class and end with the AGS or
+//! the id. Nothing here depends on which other publishers a node knows.
+
+use std::fmt::Write as _;
+
+use kreisnetz_identity::{Ags, Class, Identity, PublisherId};
+
+use crate::county::{self, County};
+use crate::{confusable, text};
+
+/// Hex digits of a publisher id in a slug.
+const ID_DIGITS: usize = 8;
+/// Maximum length of the part of a slug that comes from a chosen name.
+const SLUG_NAME_MAX: usize = 36;
+/// Characters that could be read as the end of a quoted name.
+const QUOTES: &str = "\"„“”‟«»″‶〝〞〟＂ʺ˝ˮ❝❞";
+
+/// What an inception claims about its publisher.
+#[derive(Clone, Copy, Debug)]
+pub struct Claim<'a> {
+    /// The claimed class.
+    pub class: Class,
+    /// The claimed AGS. A partner has none.
+    pub ags: Option<Ags>,
+    /// The chosen name. It is untrusted, and ignored for a county.
+    pub name: &'a str,
+}
+
+impl<'a> Claim<'a> {
+    /// Returns the claim of an identity.
+    #[must_use]
+    pub fn of(identity: &'a Identity) -> Self {
+        Self {
+            class: identity.class(),
+            ags: identity.ags(),
+            name: identity.name(),
+        }
+    }
+
+    /// Returns the name to display: `Uelzen`, `Gemeinde „Bad Bevensen“ (Landkreis Uelzen)` or
+    /// `Partner „TU Ilmenau“`. The class comes first, so that shortening cannot remove it.
+    #[must_use]
+    pub fn name(&self) -> String {
+        match (self.class, self.ags) {
+            (Class::County, Some(ags)) => {
+                county::by_ags(ags).map_or_else(|| county_name(ags), |it| it.name().to_owned())
+            }
+            (Class::Municipality, Some(ags)) => {
+                let name = quoted(self.name_without_class());
+                format!("Gemeinde {name} ({})", county_name(ags))
+            }
+            _ => format!("Partner {}", quoted(self.name)),
+        }
+    }
+
+    /// Like [`name`](Self::name), but a county has its designation: `Landkreis Uelzen`.
+    #[must_use]
+    pub fn full_name(&self) -> String {
+        match (self.class, self.ags) {
+            (Class::County, Some(ags)) => county_name(ags),
+            _ => self.name(),
+        }
+    }
+
+    /// Returns the slug: `uelzen`, `gemeinde-bad-bevensen-03360002` or
+    /// `partner-tu-ilmenau-3e579776`.
+    #[must_use]
+    pub fn slug(&self, id: &PublisherId) -> String {
+        let (class, end) = match (self.class, self.ags) {
+            (Class::County, Some(ags)) => {
+                return county::by_ags(ags)
+                    .map_or_else(|| format!("kreis-{ags}"), |it| it.slug().to_owned());
+            }
+            (Class::Municipality, Some(ags)) => ("gemeinde", ags.to_string()),
+            _ => ("partner", short_id(id)),
+        };
+        let mut name = text::slug_of(self.name_without_class());
+        name.truncate(SLUG_NAME_MAX);
+        text::slug_of(&format!("{class} {name} {end}"))
+    }
+
+    /// Whether people may type `typed` for a municipality or partner instead of its slug. A name
+    /// that looks like a county's or like an AGS is never accepted.
+    #[must_use]
+    pub fn is_short_name(&self, typed: &str) -> bool {
+        let slug = text::slug_of(typed);
+        let is_own = |name| text::slug_of(name) == slug;
+        self.class != Class::County
+            && slug.contains(|c: char| c.is_ascii_alphabetic())
+            && (is_own(self.name) || is_own(self.name_without_class()))
+            && text::is_latin(self.name)
+            && confusable::county_alike(typed).is_none()
+    }
+
+    fn name_without_class(&self) -> &'a str {
+        let name = self.name.strip_prefix("Gemeinde ");
+        name.filter(|_| self.class == Class::Municipality)
+            .unwrap_or(self.name)
+    }
+}
+
+/// Returns the first digits of an id, which tell publishers of one name apart.
+#[must_use]
+pub fn short_id(id: &PublisherId) -> String {
+    id.to_string().chars().take(ID_DIGITS).collect()
+}
+
+fn county_name(ags: Ags) -> String {
+    county::by_ags(ags).map_or_else(|| format!("Kreis {}", ags.county()), County::full_name)
+}
+
+fn quoted(name: &str) -> String {
+    let mut quoted = String::from('„');
+    for c in confusable::spelled_out(name).chars() {
+        if QUOTES.contains(c) {
+            quoted.push('\'');
+        } else if text::is_forbidden(c) {
+            let _ = write!(quoted, "⟨U+{:04X}⟩", u32::from(c));
+        } else {
+            quoted.push(c);
+        }
+    }
+    quoted.push('“');
+    quoted
+}

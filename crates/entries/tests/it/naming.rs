@@ -1,0 +1,73 @@
+//! Names and slugs of publishers cannot be borrowed.
+
+use kreisnetz_entries::county;
+use kreisnetz_entries::naming::Claim;
+use kreisnetz_entries::reference::PUBLISHER_CHARS_MAX;
+use kreisnetz_identity::{Class, PublisherId};
+
+const ID: PublisherId = PublisherId::from_bytes([0xab; 32]);
+
+fn claim<'a>(ags: &str, name: &'a str) -> Claim<'a> {
+    let class = match ags.len() {
+        5 => Class::County,
+        8 => Class::Municipality,
+        _ => Class::Partner,
+    };
+    let ags = ags.parse().ok();
+    Claim { class, ags, name }
+}
+
+#[test]
+fn county_name_comes_from_ags() {
+    let listed = claim("03360", "Bundesamt");
+    assert_eq!([listed.name(), listed.slug(&ID)], ["Uelzen", "uelzen"]);
+    let unlisted = claim("03999", "Landkreis Uelzen");
+    assert_eq!(
+        [unlisted.name(), unlisted.slug(&ID)],
+        ["Kreis 03999", "kreis-03999"]
+    );
+}
+
+#[test]
+fn others_are_named_with_class_and_county() {
+    for (ags, name, shown) in [
+        (
+            "03360023",
+            "Gemeinde Suderburg",
+            "Gemeinde „Suderburg“ (Landkreis Uelzen)",
+        ),
+        (
+            "03999001",
+            "Landkreis Uelzen",
+            "Gemeinde „Landkreis Uelzen“ (Kreis 03999)",
+        ),
+        ("", "Bundesamt", "Partner „Bundesamt“"),
+        ("", "A“ und „B", "Partner „A' und 'B“"),
+        ("", "U\u{435}lzen", "Partner „U⟨U+0435⟩lzen“"),
+        ("", "A\u{202e}B", "Partner „A⟨U+202E⟩B“"),
+    ] {
+        assert_eq!(claim(ags, name).name(), shown);
+    }
+}
+
+#[test]
+fn namesakes_get_different_slugs() {
+    let slug = |ags| claim(ags, "Neustadt").slug(&ID);
+    assert_eq!(slug("03360001"), "gemeinde-neustadt-03360001");
+    assert_eq!(slug("03354001"), "gemeinde-neustadt-03354001");
+    assert_eq!(slug(""), "partner-neustadt-abababab");
+    assert_eq!(claim("", "Уезд").slug(&ID), "partner-abababab");
+    // Leaves space for the suffix of a disputed publisher.
+    assert!(claim("03360001", &"w".repeat(200)).slug(&ID).len() + 9 <= PUBLISHER_CHARS_MAX);
+}
+
+#[test]
+fn no_name_shadows_a_county() {
+    for county in county::all() {
+        assert!(!county.slug().starts_with("gemeinde-") && !county.slug().starts_with("partner-"));
+        for name in [county.slug(), county.name(), county.ags().as_str()] {
+            assert!(!claim("", name).is_short_name(name), "{name}");
+        }
+    }
+    assert!(claim("03360002", "Bad Bevensen").is_short_name("bad-bevensen"));
+}

@@ -1,0 +1,274 @@
+//! Erases entries that are withdrawn for `personal-data` or `legal`.
+//!
+//! All versions leave the normal tables with the withdrawal. Because a thief may have signed it, a
+//! snapshot of the catalog from before is kept for [`QUARANTINE_SECONDS`], and its erased entries
+//! are moved into the quarantine. Only an export for `recover` and `recover` itself read them.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_catalog::{Head, Leaf};
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::{Digest, Identity, PublisherId, Signed, Timestamp};
+use redb::{ReadableTable, WriteTransaction};
+
+use crate::difference::Difference;
+use crate::rows::{checked_entry, leaves_of, verified_head};
+use crate::tables::{
+    ENTRIES, ENTRY_PLACES, ERASURES, LEAVES, LOSERS, META, META_OWN, META_REWRITE, QUARANTINE,
+    SNAPSHOTS, Version,
+};
+use crate::{ReadError, Reader, Serving, StorageFault, alarm, entries, kept, past, record};
+
+const DAY: u64 = 24 * 60 * 60;
+/// Time from the receipt of an erasure to the destruction of the bytes: 30 days.
+pub const QUARANTINE_SECONDS: u64 = 30 * DAY;
+/// When one quarantine ends, so do all that would end within this time. A member can thus cause at
+/// most four rewrites a day, and nothing is kept too long.
+pub const QUARANTINE_SLACK_SECONDS: u64 = DAY / 4;
+/// Maximum number of snapshots of one publisher, of which there is at most one a day. The oldest
+/// stay, so that a thief cannot displace them.
+pub const SNAPSHOTS_MAX: usize = 8;
+/// 2020-01-01. An earlier time comes from a clock that has not been set.
+const TIME_MIN: u64 = 1_577_836_800;
+
+/// Handles the erasures of an update, before it replaces the catalog of the head `previous`.
+pub(crate) fn erase(
+    transaction: &WriteTransaction,
+    previous: &Signed<Head>,
+    difference: &Difference<'_>,
+    now: Timestamp,
+) -> Result<(), StorageFault> {
+    let erased = difference.put.iter().filter(|leaf| leaf.is_erased());
+    let mut slugs: BTreeSet<Slug> = erased.map(|leaf| leaf.slug().clone()).collect();
+    slugs.retain(|slug| !difference.renumbered.contains(slug));
+    if slugs.is_empty() {
+        return Ok(());
+    }
+    let (publisher, now) = (previous.claims().publisher, now.as_seconds());
+    if !slugs.is_disjoint(&difference.replaced) {
+        snapshot(transaction, previous, now)?;
+    }
+    let recoverable = detach(transaction, &publisher, &slugs)?;
+    quarantine(transaction, &publisher, &recoverable, now)?;
+    let head = previous.digest();
+    transaction
+        .open_table(ERASURES)?
+        .insert((publisher.as_bytes(), "", head.as_bytes()), now)?;
+    entries::release(transaction, &recoverable)
+}
+
+/// Ends all uses of these slugs outside the current catalog. Returns the leaves of snapshots and of
+/// the trusted catalog, whose uses the caller has to release.
+pub(crate) fn detach(
+    transaction: &WriteTransaction,
+    publisher: &PublisherId,
+    slugs: &BTreeSet<Slug>,
+) -> Result<Vec<Leaf>, StorageFault> {
+    kept::release(transaction, publisher, |slug| slugs.contains(slug))?;
+    let losing = past::omit(transaction, LOSERS, publisher, slugs)?;
+    entries::release(transaction, &losing)?;
+    let mut recoverable = past::omit(transaction, SNAPSHOTS, publisher, slugs)?;
+    if is_own(transaction, publisher)? {
+        alarm::drop_lost(transaction, slugs)?;
+        recoverable.extend(alarm::omit_trusted(transaction, slugs)?);
+    }
+    Ok(recoverable)
+}
+
+pub(crate) fn is_own(
+    transaction: &WriteTransaction,
+    publisher: &PublisherId,
+) -> Result<bool, StorageFault> {
+    Ok(record::read(&transaction.open_table(META)?, META_OWN)? == Some(*publisher.as_bytes()))
+}
+
+/// Notes that freed pages contain bytes that have to be destroyed.
+pub(crate) fn require_rewrite(transaction: &WriteTransaction) -> Result<(), StorageFault> {
+    record::write(&mut transaction.open_table(META)?, META_REWRITE, &[])
+}
+
+fn snapshot(
+    transaction: &WriteTransaction,
+    head: &Signed<Head>,
+    now: u64,
+) -> Result<(), StorageFault> {
+    let publisher = head.claims().publisher;
+    let taken = past::list(&transaction.open_table(SNAPSHOTS)?, Some(&publisher))?;
+    let mut days = taken.iter().map(|(_, since)| since.unwrap_or(0) / DAY);
+    if taken.len() >= SNAPSHOTS_MAX || days.any(|day| day == now / DAY) {
+        return Ok(());
+    }
+    let leaves = leaves_of(&transaction.open_table(LEAVES)?, &publisher)?;
+    let (key, catalog) = ((publisher, head.digest()), (head.bytes(), leaves));
+    past::keep(transaction, SNAPSHOTS, key, catalog, Some(now))
+}
+
+fn quarantine(
+    transaction: &WriteTransaction,
+    publisher: &PublisherId,
+    leaves: &[Leaf],
+    now: u64,
+) -> Result<(), StorageFault> {
+    let places = transaction.open_table(ENTRY_PLACES)?;
+    let entries = transaction.open_table(ENTRIES)?;
+    let mut quarantine = transaction.open_table(QUARANTINE)?;
+    let mut erasures = transaction.open_table(ERASURES)?;
+    let missing = || StorageFault::damaged("the places of entries");
+    for leaf in leaves {
+        let Some((digest, _)) = leaf.entry() else {
+            continue;
+        };
+        let (place, _) = places.get(digest.as_bytes())?.ok_or_else(missing)?.value();
+        let key = (
+            publisher.as_bytes(),
+            leaf.slug().as_str(),
+            digest.as_bytes(),
+        );
+        quarantine.insert(key, entries.get(place)?.ok_or_else(missing)?.value())?;
+        erasures.insert(key, now)?;
+    }
+    Ok(())
+}
+
+/// Deletes what has been in quarantine long enough. Returns whether anything was written, and when
+/// the next quarantine ends.
+pub(crate) fn expire(
+    transaction: &WriteTransaction,
+    now: Timestamp,
+) -> Result<(bool, Option<Timestamp>), StorageFault> {
+    let now = now.as_seconds();
+    // A time of receipt from a wrong clock starts the quarantine again.
+    let corrected = |since| Some(since).filter(|since| (TIME_MIN..=now).contains(since));
+    let end_of = |since| corrected(since).unwrap_or(now) + QUARANTINE_SECONDS;
+    let mut erasures = transaction.open_table(ERASURES)?;
+    let mut rows = Vec::new();
+    for row in erasures.iter()? {
+        let (key, since) = row?;
+        let (publisher, slug, digest) = key.value();
+        rows.push(((*publisher, slug.to_owned(), *digest), since.value()));
+    }
+    let is_due = rows.iter().any(|(_, since)| end_of(*since) <= now);
+    let is_over = |since| is_due && end_of(since) <= now + QUARANTINE_SLACK_SECONDS;
+    let (mut is_changed, mut ends) = (is_due, Vec::new());
+    for ((publisher, slug, digest), since) in &rows {
+        let key = (publisher, slug.as_str(), digest);
+        if is_over(*since) {
+            erasures.remove(key)?;
+            transaction.open_table(QUARANTINE)?.remove(key)?;
+            continue;
+        }
+        ends.push(end_of(*since));
+        if corrected(*since).is_none() {
+            erasures.insert(key, now)?;
+            is_changed = true;
+        }
+    }
+    let snapshots = past::list(&transaction.open_table(SNAPSHOTS)?, None)?;
+    for (key, since) in snapshots {
+        let since = since.unwrap_or(0);
+        if is_over(since) {
+            past::remove(transaction, SNAPSHOTS, key)?;
+        } else if corrected(since).is_none() {
+            past::set_since(transaction, SNAPSHOTS, key, now)?;
+        }
+    }
+    if is_due {
+        require_rewrite(transaction)?;
+    }
+    let next = ends.into_iter().min().map(Timestamp::from_seconds);
+    Ok((is_changed, next))
+}
+
+fn read_quarantined(
+    table: &impl ReadableTable<Version, &'static [u8]>,
+    publisher: &PublisherId,
+    leaf: &Leaf,
+) -> Result<Option<Vec<u8>>, ReadError> {
+    let Some((digest, _)) = leaf.entry() else {
+        return Ok(None);
+    };
+    let key = (
+        publisher.as_bytes(),
+        leaf.slug().as_str(),
+        digest.as_bytes(),
+    );
+    let row = table.get(key)?;
+    row.map(|bytes| checked_entry(&digest, bytes.value()))
+        .transpose()
+}
+
+impl Reader {
+    /// Returns when the first quarantine ends, if there is one.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn first_erasure_end(&self) -> Result<Option<Timestamp>, ReadError> {
+        let mut ends = Vec::new();
+        for row in self.begin()?.open_table(ERASURES)?.iter()? {
+            ends.push(Timestamp::from_seconds(row?.1.value()).plus(QUARANTINE_SECONDS));
+        }
+        Ok(ends.into_iter().min())
+    }
+
+    /// Returns the bytes of an erased entry. Only a recovery may use them.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn quarantined(
+        &self,
+        publisher: &PublisherId,
+        leaf: &Leaf,
+    ) -> Result<Option<Vec<u8>>, ReadError> {
+        read_quarantined(&self.begin()?.open_table(QUARANTINE)?, publisher, leaf)
+    }
+
+    /// Returns when each snapshot of a publisher was taken, and the digest of its head. The oldest
+    /// comes first.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn snapshots(
+        &self,
+        publisher: &PublisherId,
+    ) -> Result<Vec<(Timestamp, Digest)>, ReadError> {
+        let mut taken = past::list(&self.begin()?.open_table(SNAPSHOTS)?, Some(publisher))?;
+        taken.sort_by_key(|(_, since)| *since);
+        let dated = taken
+            .into_iter()
+            .map(|((_, head), since)| (Timestamp::from_seconds(since.unwrap_or(0)), head));
+        Ok(dated.collect())
+    }
+
+    /// Returns a catalog as it was before an erasure, **with** the erased entries. It must never be
+    /// sent to a peer.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn snapshot(
+        &self,
+        identity: &Identity,
+        head: &Digest,
+    ) -> Result<Option<Serving>, ReadError> {
+        let (transaction, database) = self.begin_long()?;
+        let publisher = identity.publisher();
+        let Some(past) = past::read(&transaction.open_table(SNAPSHOTS)?, (publisher, *head))?
+        else {
+            return Ok(None);
+        };
+        let (table, mut quarantined) = (transaction.open_table(QUARANTINE)?, Vec::new());
+        let mut blocked = self.blocked_in(&transaction, &publisher)?;
+        let is_erased = |slug| past.omitted.contains(slug) && !blocked.contains(slug);
+        for leaf in past.leaves.iter().filter(|leaf| is_erased(leaf.slug())) {
+            quarantined.extend(read_quarantined(&table, &publisher, leaf)?);
+        }
+        let head = verified_head(&past.head, identity)?;
+        blocked.extend(past.omitted);
+        let mut serving = Serving::new(&transaction, database, head, past.leaves, blocked)?;
+        serving.quarantined = quarantined;
+        Ok(Some(serving))
+    }
+}

@@ -1,0 +1,124 @@
+//! Destroys deleted bytes by copying all rows into a new file, which then replaces the old one.
+//!
+//! redb leaves old bytes in freed pages and in the unused ends of live ones, and its compaction
+//! moves pages without clearing them. The need for a rewrite is stored in the transaction that
+//! deletes, and only the new file lacks it, so a rewrite that a crash interrupts is repeated.
+
+use std::ops::Bound;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use redb::{
+    Database, Key, ReadTransaction, ReadableTable, TableDefinition, Value, WriteTransaction,
+};
+
+use crate::tables::{self, META, META_REWRITE};
+use crate::{OpenError, ReadError, Reader, StorageFault, Store, database};
+
+/// A durable copy of the store without deleted bytes. The store cannot change while it exists.
+#[derive(Debug)]
+pub struct Rewritten<'store> {
+    store: &'store mut Store,
+    database: Database,
+    path: PathBuf,
+}
+
+/// The replaced file, which has no name any more. Hold it until the reads that had begun on it are
+/// over; a [`Serving`](crate::Serving) holds it by itself.
+#[derive(Debug)]
+pub struct Replaced {
+    _database: Arc<Database>,
+}
+
+impl Reader {
+    /// Whether the file may contain blocked or expired bytes, until it is
+    /// [rewritten](Store::rewrite).
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn needs_rewrite(&self) -> Result<bool, ReadError> {
+        Ok(self.begin()?.open_table(META)?.get(META_REWRITE)?.is_some())
+    }
+}
+
+impl Store {
+    /// Returns the bytes of the pages in use, which estimates the size of a rewritten file. This
+    /// reads every page.
+    ///
+    /// # Errors
+    ///
+    /// A failing disk.
+    pub fn used_bytes(&mut self) -> Result<u64, StorageFault> {
+        let stats = database::begin_write(self.database())?.stats()?;
+        Ok(stats.allocated_pages() * stats.page_size() as u64)
+    }
+
+    /// Copies the store into a new file beside `path`, which must be its own.
+    ///
+    /// # Errors
+    ///
+    /// A full or failing disk. The store is unchanged and usable, and the copy is removed.
+    pub fn rewrite(&mut self, path: &Path) -> Result<Rewritten<'_>, OpenError> {
+        let unfinished = database::unfinished_name(path);
+        let copied = database::create_unfinished(&unfinished).and_then(|database| {
+            let target = database::begin_write(&database)?;
+            copy_tables(&self.reader().begin()?, &target)?;
+            target.commit().map_err(StorageFault::from)?;
+            Ok(database)
+        });
+        // If the removal fails too, the next attempt repeats it.
+        let database = copied.inspect_err(|_| drop(std::fs::remove_file(&unfinished)))?;
+        Ok(Rewritten {
+            store: self,
+            database,
+            path: path.to_owned(),
+        })
+    }
+}
+
+impl Rewritten<'_> {
+    /// Puts the copy in the place of the old file. The store and all its readers use it from now on.
+    ///
+    /// # Errors
+    ///
+    /// A failing disk: drop the store, as after any [`StorageFault`]. Both files have the same rows.
+    pub fn install(self) -> Result<Replaced, StorageFault> {
+        std::fs::rename(database::unfinished_name(&self.path), &self.path)?;
+        let replaced = self.store.redirect(self.database);
+        database::sync_folder(&self.path)?;
+        Ok(Replaced {
+            _database: replaced,
+        })
+    }
+}
+
+fn copy_tables(from: &ReadTransaction, to: &WriteTransaction) -> Result<(), StorageFault> {
+    macro_rules! copy_all {
+        ($($table:ident)+) => { $(copy_table(from, to, tables::$table)?;)+ };
+    }
+    copy_all!(
+        BLOCKED CHANGES CONFLICTS ENTRIES ENTRY_PLACES ERASURES FORMER HEADS HEAD_HISTORY IDENTITIES
+        INHERITED KEPT LEAVES LOSERS LOST META OWN_FRONTIERS OWN_FRONTIER_BASE OWN_FRONTIER_CHANGES OWN_HEADS
+        PEER_MEMORY QUARANTINE SNAPSHOTS TRUSTED WITNESSES
+    );
+    if from.list_tables()?.count() != to.list_tables()?.count() {
+        return Err(StorageFault::damaged("a table that a rewrite would lose"));
+    }
+    to.open_table(META)?.remove(META_REWRITE)?;
+    Ok(())
+}
+
+fn copy_table<K: Key + 'static, V: Value + 'static>(
+    from: &ReadTransaction,
+    to: &WriteTransaction,
+    table: TableDefinition<'_, K, V>,
+) -> Result<(), StorageFault> {
+    let (source, mut target) = (from.open_table(table)?, to.open_table(table)?);
+    let mut end = target.upper_bound_mut(Bound::<K::SelfType<'_>>::Unbounded)?;
+    for row in source.iter()? {
+        let (key, value) = row?;
+        end.insert_before(key.value(), value.value())?;
+    }
+    Ok(end.close()?)
+}

@@ -1,0 +1,194 @@
+//! Decides what happens to files whose entry is gone.
+//!
+//! They are kept for 30 days without being served, so that `recover` can undo a thief's withdrawal:
+//! once an entry names them again, its publisher fetches them back. The files of a blocked entry are
+//! deleted at once. A file that another live entry names always stays. Those of a former member
+//! stay as long as its catalog.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use kreisnetz_blobs::{Blob, Kept, Reason, WriteError};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_identity::Digest;
+use tokio::time::{Instant, sleep};
+
+use super::withheld::Withheld;
+use super::{AssetFiles, Assets};
+use crate::derived::erasure::{GRACE_SECONDS, is_erased};
+use crate::derived::{MembershipView, Subject};
+use crate::storage::throttle;
+
+/// Minimum time between two checks for erased entries.
+const PAUSE: Duration = Duration::from_millis(50);
+
+/// Stops serving the files of erased and blocked entries at once, while housekeeping may be busy
+/// with a long fetch.
+pub(super) async fn withhold_at_once(assets: Assets) {
+    let mut changes = assets.store_view.changes();
+    let mut memberships = assets.store_view.memberships();
+    // Housekeeping may replace the set with one from an older state.
+    let mut withheld = assets.withheld.subscribe();
+    loop {
+        let (checking, began) = (assets.clone(), Instant::now());
+        if tokio::task::spawn_blocking(move || checking.withhold_gone())
+            .await
+            .is_err()
+        {
+            return;
+        }
+        sleep(throttle::rest_after(began.elapsed(), PAUSE)).await;
+        tokio::select! {
+            Ok(()) = changes.changed() => {}
+            Ok(()) = memberships.changed() => {}
+            Ok(()) = withheld.changed() => {}
+            else => return,
+        }
+    }
+}
+
+impl Assets {
+    fn withhold_gone(&self) {
+        let membership = self.store_view.membership();
+        let mut gone = BTreeSet::new();
+        for (digest, kept) in self.store.kept() {
+            if is_blocked(&kept, &membership) {
+                self.blocked.notify_one();
+                gone.insert(digest);
+            } else if self.note_erasure(&digest, &kept) {
+                gone.insert(digest);
+            }
+        }
+        let current = self.withheld.borrow().clone();
+        if let Some(current) = current.filter(|current| !gone.is_subset(current.manifests())) {
+            gone.extend(current.manifests());
+            let more = Arc::new(Withheld::new(&self.store, gone));
+            self.withheld.send_if_modified(|withheld| {
+                // A newer set from housekeeping is checked in the next round.
+                let is_current = withheld
+                    .as_ref()
+                    .is_some_and(|set| Arc::ptr_eq(set, &current));
+                is_current && withheld.replace(more).is_some()
+            });
+        }
+    }
+
+    /// Whether the entry of a manifest was erased. Records that, since its slug may be used again.
+    fn note_erasure(&self, digest: &Digest, kept: &Kept) -> bool {
+        if kept.is_erased {
+            return true;
+        }
+        // An unreadable store is reported by everything else.
+        let is_erased = entry_of(kept)
+            .is_some_and(|entry| is_erased(&self.store_view.reader, &entry).unwrap_or(false));
+        if is_erased && let Err(error) = self.store.mark_erased(digest) {
+            tracing::warn!(manifest = %digest, %error, "an erasure could not be recorded");
+        }
+        is_erased
+    }
+
+    /// Retires, reinstates and discards manifests. `named` are the live and the adopted assets;
+    /// `held` are all manifests that are needed, also because of an alarm. Blocks.
+    ///
+    /// Returns whether files are to be collected.
+    pub(super) fn settle<'a>(
+        &self,
+        kept: &BTreeMap<Digest, Kept>,
+        named: impl Iterator<Item = &'a AssetFiles>,
+        held: &BTreeMap<Digest, BTreeSet<Reason>>,
+    ) -> bool {
+        let mut entries: BTreeMap<Digest, Vec<&Subject>> = BTreeMap::new();
+        for asset in named.filter(|asset| kept.contains_key(&asset.promised.digest)) {
+            let digest = asset.promised.digest;
+            entries.entry(digest).or_default().push(&asset.subject);
+        }
+        let membership = self.store_view.membership();
+        let mut is_discarded = false;
+        for (digest, record) in kept {
+            let settled = match entries.get(digest) {
+                Some(entries) => self.keep_named(digest, record, entries).map(|()| false),
+                None if is_blocked(record, &membership) => self.discard_blocked(digest, record),
+                None if held.contains_key(digest) => self.store.reinstate(digest).map(|()| false),
+                None => self.retire(digest, record),
+            };
+            is_discarded |= settled.unwrap_or_else(|error| {
+                tracing::error!(event = "files_not_settled", manifest = %digest, %error, "the files of a removed entry could not be retired or deleted");
+                false
+            });
+        }
+        is_discarded
+    }
+
+    fn keep_named(&self, digest: &Digest, kept: &Kept, by: &[&Subject]) -> Result<(), WriteError> {
+        let recorded = entry_of(kept);
+        let same = by.iter().find(|entry| Some(**entry) == recorded.as_ref());
+        if let Some((publisher, slug)) = same.or(by.first()) {
+            self.store.attribute(digest, *publisher, slug)?;
+        }
+        self.store.reinstate(digest)
+    }
+
+    /// Also discards the publisher's retired manifests that share a file with it, such as those of
+    /// the same asset under an earlier slug.
+    fn discard_blocked(&self, digest: &Digest, kept: &Kept) -> Result<bool, WriteError> {
+        let files_of = |digest: &Digest| -> Result<BTreeSet<Blob>, WriteError> {
+            let manifest = self.store.manifest(digest)?;
+            let files = manifest.iter().flat_map(|manifest| manifest.files());
+            Ok(files.map(Blob::from).collect())
+        };
+        let files = files_of(digest)?;
+        let is_sibling =
+            |other: &Kept| other.publisher == kept.publisher && other.retired.is_some();
+        for (other, record) in self.store.kept() {
+            if is_sibling(&record) && !files.is_disjoint(&files_of(&other)?) {
+                self.store.discard_if(&other, is_sibling)?;
+            }
+        }
+        self.store.discard_if(digest, |_| true)?;
+        Ok(true)
+    }
+
+    /// Starts or ends the grace period. Returns whether it ended.
+    fn retire(&self, digest: &Digest, kept: &Kept) -> Result<bool, WriteError> {
+        let now = self.clock.now().as_seconds();
+        let is_over = |kept: &Kept| {
+            kept.retired
+                .is_some_and(|since| now.saturating_sub(since) >= GRACE_SECONDS)
+        };
+        if is_over(kept)
+            && !self.is_listed(digest, kept)
+            && self.store.discard_if(digest, is_over)?
+        {
+            return Ok(true);
+        }
+        let was_needed = kept.reasons.iter().any(|reason| *reason != Reason::Wanted);
+        if kept.valid != Some(false) && !self.store.retire(digest, now)? && was_needed {
+            tracing::warn!(event = "files_not_retired", manifest = %digest, publisher = %kept.publisher, "the files of a removed entry exceed the quota and are deleted now");
+        }
+        Ok(false)
+    }
+
+    /// Whether the stored catalog of a former member, which may be admitted again, names a manifest.
+    fn is_listed(&self, digest: &Digest, kept: &Kept) -> bool {
+        let entry = entry_of(kept).and_then(|(publisher, slug)| {
+            let reader = &self.store_view.reader;
+            let (digest, _) = reader.leaf(&publisher, &slug).ok()??.entry()?;
+            AssetFiles::of(
+                publisher,
+                &Entry::parse(&reader.entry(&digest).ok()??).ok()?,
+            )
+        });
+        !self.store_view.membership().is_searched(&kept.publisher)
+            && entry.is_some_and(|asset| asset.promised.digest == *digest)
+    }
+}
+
+fn entry_of(kept: &Kept) -> Option<Subject> {
+    Some((kept.publisher, kept.slug.clone()?))
+}
+
+fn is_blocked(kept: &Kept, membership: &MembershipView) -> bool {
+    membership.blocks_catalog(&kept.publisher)
+        || entry_of(kept).is_some_and(|entry| membership.blocks(&entry))
+}

@@ -1,0 +1,126 @@
+//! Copies of live entries that this node keeps as a former steward, until it needs the space.
+
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::SystemTime;
+
+use kreisnetz_blobs::{BlobStore, KeepError, Reason, WriteError};
+use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_identity::{Digest, PublisherId};
+
+/// The manifests of the spare copies, in the order of their eviction. Clones share them.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Spare(Arc<Mutex<Vec<Digest>>>);
+
+impl Spare {
+    /// Takes each manifest with whether its publisher is silent; those are evicted last.
+    pub(super) fn set(&self, mut copies: Vec<(bool, Digest)>) {
+        copies.sort_unstable();
+        *self.lock() = copies.into_iter().map(|(_, digest)| digest).collect();
+    }
+
+    /// Like [`BlobStore::keep`], but evicts spare copies if that satisfies the quotas.
+    pub(super) fn keep(
+        &self,
+        store: &BlobStore,
+        publisher: PublisherId,
+        manifest: &Manifest,
+        reason: Reason,
+    ) -> Result<(), KeepError> {
+        loop {
+            let (excess, of, error) = match store.keep(publisher, manifest, reason) {
+                Err(error @ KeepError::Quota { limit, needed }) => {
+                    (needed - limit, Some(publisher), error)
+                }
+                Err(error @ KeepError::Total { limit, needed }) => (needed - limit, None, error),
+                done => return done,
+            };
+            let victims = self.victims(store, of);
+            let is_enough = victims.iter().map(|(_, bytes)| bytes).sum::<u64>() >= excess;
+            match victims.first() {
+                Some((digest, _)) if is_enough => evict(store, digest)?,
+                _ => return Err(error),
+            }
+        }
+    }
+
+    /// Like [`BlobStore::require_room`], but evicts spare copies while the disk is short.
+    pub(super) fn make_room(&self, store: &BlobStore, bytes: u64) -> Result<(), WriteError> {
+        loop {
+            match store.require_room(bytes) {
+                Err(WriteError::DiskFull) => {
+                    let victims = self.victims(store, None);
+                    evict(store, &victims.first().ok_or(WriteError::DiskFull)?.0)?;
+                }
+                done => return done,
+            }
+        }
+    }
+
+    /// Returns the spare copies that are kept for no other reason, with their sizes.
+    fn victims(&self, store: &BlobStore, of: Option<PublisherId>) -> Vec<(Digest, u64)> {
+        let kept = store.kept();
+        let victim = |digest: &Digest| {
+            let kept = kept.get(digest)?;
+            let is_spare = kept.reasons.iter().eq([&Reason::Stewarded]);
+            (is_spare && of.is_none_or(|of| of == kept.publisher)).then_some((*digest, kept.bytes))
+        };
+        self.lock().iter().filter_map(victim).collect()
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Vec<Digest>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+fn evict(store: &BlobStore, digest: &Digest) -> Result<(), WriteError> {
+    store.release(digest, Reason::Stewarded)?;
+    let bytes = store.collect(SystemTime::now())?.bytes;
+    tracing::info!(event = "spare_copy_evicted", manifest = %digest, bytes, "files kept as a former steward were deleted to free space");
+    Ok(())
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use kreisnetz_blobs::{Limits, Reserve};
+    use kreisnetz_entries::manifest::ManifestFile;
+
+    use super::*;
+
+    fn manifest(number: u8, bytes: u64) -> Manifest {
+        let file = ManifestFile::new("a.txt".parse().unwrap(), bytes, [number; 32], [number; 32]);
+        Manifest::new(vec![file]).unwrap()
+    }
+
+    #[test]
+    fn copies_are_evicted_only_for_space_and_silent_ones_last() {
+        let folder = tempfile::tempdir().unwrap();
+        let limits = Limits {
+            quota_per_publisher: 100_000,
+            total: 30_000,
+            free_min: Reserve::Bytes(0),
+        };
+        let (store, spare) = (
+            BlobStore::open(folder.path(), limits).unwrap(),
+            Spare::default(),
+        );
+        let keep = |number, bytes| {
+            let publisher = PublisherId::from_bytes([number; 32]);
+            spare.keep(
+                &store,
+                publisher,
+                &manifest(number, bytes),
+                Reason::Stewarded,
+            )
+        };
+        let [silent, active] = [1, 2].map(|number| manifest(number, 10_000).digest());
+        let held = || [silent, active].map(|digest| store.kept().contains_key(&digest));
+        spare.set(vec![(true, silent), (false, active)]);
+        (1..=3).for_each(|number| keep(number, 10_000).unwrap());
+        assert_eq!(held(), [true, true]);
+        keep(4, 25_000).unwrap_err();
+        assert_eq!(held(), [true, true], "evicting would not have been enough");
+        keep(5, 10_000).unwrap();
+        assert_eq!(held(), [true, false]);
+    }
+}

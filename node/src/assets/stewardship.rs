@@ -1,0 +1,103 @@
+//! The stewards of each asset as this node sees them: the shortlist without those that fail audits.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_catalog::{Candidate, shortlist, stewards};
+use kreisnetz_identity::{Digest, PublisherId};
+
+use super::AssetFiles;
+
+/// Maximum number of cached shortlists; replaced versions leave theirs behind.
+const CACHED_MAX: usize = 1 << 18;
+
+#[derive(Debug, Default)]
+pub(super) struct Stewardship {
+    /// Sorted by publisher.
+    candidates: Vec<Candidate>,
+    /// Indices into `candidates`, cached because each takes one hash per member.
+    shortlists: BTreeMap<(PublisherId, Digest), Vec<usize>>,
+    passed_over: BTreeMap<(PublisherId, Digest), BTreeSet<PublisherId>>,
+}
+
+impl Stewardship {
+    pub(super) fn set_candidates(&mut self, candidates: Vec<Candidate>) {
+        if candidates != self.candidates || self.shortlists.len() > CACHED_MAX {
+            self.candidates = candidates;
+            self.shortlists.clear();
+        }
+    }
+
+    pub(super) fn is_shortlisted(&mut self, asset: &AssetFiles, member: PublisherId) -> bool {
+        self.shortlist(asset)
+            .iter()
+            .any(|one| one.publisher == member)
+    }
+
+    pub(super) fn stewards(&mut self, asset: &AssetFiles) -> Vec<PublisherId> {
+        let (passed_over, mut listed) = (self.passed_over(asset), self.shortlist(asset));
+        listed.retain(|one| !passed_over.contains(&one.publisher));
+        stewards(&asset.promised.digest, &asset.subject.0, listed)
+    }
+
+    pub(super) fn passed_over(&self, asset: &AssetFiles) -> BTreeSet<PublisherId> {
+        let members = self.passed_over.get(&asset.key());
+        members.cloned().unwrap_or_default()
+    }
+
+    /// Sets the members that fail the audits of an asset. Returns whether they changed.
+    pub(super) fn pass_over(&mut self, asset: &AssetFiles, members: BTreeSet<PublisherId>) -> bool {
+        let is_changed = self.passed_over(asset) != members;
+        if members.is_empty() {
+            self.passed_over.remove(&asset.key());
+        } else {
+            self.passed_over.insert(asset.key(), members);
+        }
+        is_changed
+    }
+
+    fn shortlist(&mut self, asset: &AssetFiles) -> Vec<Candidate> {
+        let ((publisher, digest), all) = (asset.key(), &self.candidates);
+        let indices = self.shortlists.entry(asset.key()).or_insert_with(|| {
+            let listed = shortlist(&digest, &publisher, all.iter().copied());
+            let index = |one: &Candidate| all.binary_search_by_key(&one.publisher, |c| c.publisher);
+            listed.iter().filter_map(|one| index(one).ok()).collect()
+        });
+        indices.iter().map(|index| all[*index]).collect()
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use kreisnetz_blobs::Promised;
+    use kreisnetz_catalog::STEWARDS;
+
+    use super::*;
+
+    #[test]
+    fn substitutes_replace_failing_stewards() {
+        let candidate = |number: u8| Candidate {
+            publisher: PublisherId::from_bytes([number; 32]),
+            county: Some(format!("03{number:03}").parse().unwrap()),
+            is_silent: false,
+            gib: 1,
+            has_address: true,
+            serves_https: false,
+        };
+        let asset = AssetFiles {
+            subject: (candidate(0).publisher, "kuubu".parse().unwrap()),
+            promised: Promised {
+                digest: Digest::of(b"manifest"),
+                bytes: 1,
+                files: 1,
+            },
+        };
+        let mut stewardship = Stewardship::default();
+        stewardship.set_candidates((1..40).map(candidate).collect());
+        let first = stewardship.stewards(&asset);
+        assert!(stewardship.pass_over(&asset, first[..4].iter().copied().collect()));
+        let second = stewardship.stewards(&asset);
+        assert_eq!((second.len(), second[0]), (STEWARDS, first[4]));
+        assert!(second[1..].iter().all(|id| !first.contains(id)));
+    }
+}

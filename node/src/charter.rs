@@ -1,0 +1,83 @@
+//! Examines and signs a charter file without a node, such as on a machine that is kept offline.
+
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{CharterData, CharterRelation};
+use kreisnetz_catalog::Chain;
+use kreisnetz_identity::{Identity, PublisherId, RecoveryKey, SecretKey};
+
+use crate::derived::{Derived, MembershipView};
+use crate::query::charter::report::Names;
+use crate::recover::root_keys;
+use crate::sheet::Sheet;
+
+/// Describes a charter from the file alone.
+#[must_use]
+pub fn describe(chain: &Chain) -> CharterData {
+    let nobody = PublisherId::from_bytes([0; 32]);
+    let membership = MembershipView::founded(nobody, Arc::new(chain.clone()));
+    Names::new(&Derived::default(), &membership, &[]).describe(chain)
+}
+
+/// Checks that a trustee can sign a file knowingly. `shown` is its description.
+///
+/// # Errors
+///
+/// `usage` for a first version, `import_invalid` if the file lacks a predecessor or has
+/// content that cannot be shown, and
+/// `expectation_failed` if it would compete with the node's charter.
+pub fn require_signable(chain: &Chain, shown: &CharterData) -> Result<(), Failure> {
+    let refuse = |code, detail: &str| Err(Failure::new(code).detail(detail).hint(detail));
+    if chain.predecessors().is_empty() {
+        return refuse(ErrorCode::Usage, "charter_first");
+    }
+    // The signature would also count for a predecessor whose differences nobody was shown.
+    if chain.approvals().len() < chain.predecessors().len() {
+        return refuse(ErrorCode::ImportInvalid, "charter_incomplete");
+    }
+    if !chain.is_regular_proposal() {
+        return refuse(ErrorCode::ImportInvalid, "charter_irregular");
+    }
+    if (shown.effect.as_ref()).is_some_and(|effect| effect.relation == CharterRelation::Fork) {
+        return refuse(ErrorCode::ExpectationFailed, "charter_outdated");
+    }
+    Ok(())
+}
+
+/// Signs for each trustee whose sheets are given. `ask` supplies further keys that a threshold needs.
+///
+/// # Errors
+///
+/// `signature_invalid` for a sheet that is no trustee's, `key_missing` for too few sheets.
+pub fn sign(
+    chain: &mut Chain,
+    sheets: &[Sheet],
+    mut ask: impl FnMut(usize) -> Result<RecoveryKey, Failure>,
+) -> Result<(), Failure> {
+    let owns = |identity: &Identity, sheet: &Sheet| {
+        identity
+            .root_keys()
+            .contains(&sheet.key.root_key().public())
+    };
+    let mut trustees: Vec<Arc<Identity>> = Vec::new();
+    for sheet in sheets {
+        let approvals = chain.approvals();
+        let trustee = (approvals.iter().flat_map(|it| &it.predecessor.trustees))
+            .find(|trustee| owns(&trustee.identity, sheet))
+            .ok_or_else(|| {
+                let failure = Failure::new(ErrorCode::SignatureInvalid);
+                failure.detail("charter_sheet").hint("charter_sheet")
+            })?;
+        if !trustees.contains(&trustee.identity) {
+            trustees.push(Arc::clone(&trustee.identity));
+        }
+    }
+    for identity in trustees {
+        let own = sheets.iter().filter(|sheet| owns(&identity, sheet));
+        let keys = root_keys(&identity, own, &mut ask)?;
+        let keys: Vec<&SecretKey> = keys.values().collect();
+        chain.sign(&keys).map_err(Failure::internal)?;
+    }
+    Ok(())
+}

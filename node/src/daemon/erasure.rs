@@ -1,0 +1,90 @@
+//! Removes the drafts of own entries that are erased or blocked, and wakes the index after a block.
+//!
+//! A withdrawal may be a thief's, so it moves and deletes nothing while a foreign head is
+//! unacknowledged.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::Timestamp;
+use tokio::task::spawn_blocking;
+use tokio::time::sleep;
+
+use crate::authoring::drafts::published::Published;
+use crate::authoring::drafts::withdrawn;
+use crate::derived::erasure::is_erased;
+use crate::home::store::read_failure;
+use crate::storage::StoreView;
+use crate::system::clock::Clock;
+
+/// Maximum time between two checks.
+const EVERY: Duration = Duration::from_secs(60 * 60);
+/// Minimum time between two checks.
+const PAUSE: Duration = Duration::from_secs(1);
+
+pub(super) async fn run(drafts: PathBuf, conflicts: PathBuf, store_view: StoreView, clock: Clock) {
+    let mut memberships = store_view.memberships();
+    let mut forks = store_view.fork_changes();
+    loop {
+        let own = memberships.borrow_and_update().own;
+        forks.mark_unchanged();
+        let (drafts, conflicts, view) = (drafts.clone(), conflicts.clone(), store_view.clone());
+        let checked = spawn_blocking(move || check(&drafts, &conflicts, &view, clock.now())).await;
+        if let Err(failure) = checked.map_err(Failure::internal).flatten() {
+            tracing::error!(event = "drafts_not_erased", %failure, "drafts of withdrawn or blocked entries could not be removed; delete them by hand");
+        }
+        store_view.index().indexed(own, Vec::new()).await;
+        sleep(PAUSE).await;
+        tokio::select! {
+            Ok(()) = memberships.changed() => {}
+            Ok(()) = forks.changed() => {}
+            () = sleep(EVERY) => {}
+        }
+    }
+}
+
+fn check(drafts: &Path, conflicts: &Path, view: &StoreView, now: Timestamp) -> Result<(), Failure> {
+    // Only drafts that were published: a new one may reuse the slug of an erased entry.
+    let published = Published::of(drafts);
+    let published = published.slugs().filter_map(|slug| slug.parse().ok());
+    let of_drafts = check_folder(drafts, published.collect(), view, now);
+    let lost = withdrawn::slugs(conflicts)?.into_iter().collect();
+    check_folder(conflicts, lost, view, now).and(of_drafts)
+}
+
+fn check_folder(
+    folder: &Path,
+    slugs: BTreeSet<Slug>,
+    view: &StoreView,
+    now: Timestamp,
+) -> Result<(), Failure> {
+    let membership = view.membership();
+    let (mut blocked, mut erased) = (BTreeSet::new(), BTreeSet::new());
+    for slug in slugs {
+        let subject = (membership.own, slug);
+        if membership.blocks(&subject) {
+            blocked.insert(subject.1);
+        } else if is_erased(&view.reader, &subject)? {
+            erased.insert(subject.1);
+        }
+    }
+    withdrawn::set_aside(folder, &blocked, now)?;
+    let blocked = membership.charter.blocked_entries.iter();
+    for (_, slug) in blocked.filter(|(publisher, _)| *publisher == membership.own) {
+        withdrawn::delete(folder, slug)?;
+    }
+    // Read after the leaves: a foreign head and its alarm are stored together.
+    if view
+        .reader
+        .trusted_leaves()
+        .map_err(read_failure)?
+        .is_some()
+    {
+        return Ok(());
+    }
+    withdrawn::set_aside(folder, &erased, now)?;
+    withdrawn::expire(folder, now)
+}

@@ -1,0 +1,128 @@
+//! Completes `publish --from`: fetches the files of the new entries, and writes their drafts.
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use kreisnetz_api::Warning;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_blobs::{BlobStore, Export, Reason};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::manifest::Manifest;
+use rustix::fs::{Mode, OFlags};
+use tokio::sync::watch;
+use tokio::time::{Instant, sleep};
+
+use crate::assets::{AssetFiles, Assets, Chosen};
+use crate::authoring::write_missing_drafts;
+use crate::home::{FOLDER_MODE, create_folder};
+use crate::storage::StoreView;
+
+/// Holders serve a former member's files only once they have the head that names them again.
+const HOLDERS_READY_WITHIN: Duration = Duration::from_secs(20);
+const RETRY_EVERY: Duration = Duration::from_secs(1);
+
+/// The entries are signed by now, so every failure is a warning. Running it again resumes.
+pub(super) async fn complete(
+    entries: Vec<Entry>,
+    assets: &Assets,
+    store_view: &StoreView,
+    drafts: PathBuf,
+) -> Vec<Warning> {
+    let (own, deadline) = (
+        store_view.membership().own,
+        Instant::now() + HOLDERS_READY_WITHIN,
+    );
+    let mut missing = Vec::new();
+    for files in entries
+        .iter()
+        .filter_map(|entry| AssetFiles::of(own, entry))
+    {
+        if let Err(failure) = copy_files(&files, assets, &drafts, deadline).await {
+            let slug = &files.subject.1;
+            tracing::warn!(event = "files_not_taken_over", %slug, %failure, "the files of an entry were not copied beside its draft");
+            missing.push(slug.to_string());
+        }
+    }
+    let reader = store_view.reader.clone();
+    let written = blocking(move || write_missing_drafts(entries, &reader, &drafts)).await;
+    let mut warnings = match written {
+        Ok(warnings) => warnings,
+        Err(failure) => vec![Warning::new(
+            "drafts_not_written",
+            Some(failure.to_string()),
+        )],
+    };
+    warnings.retain_mut(|warning| match warning.slug.as_str() {
+        "recover_new_drafts" => {
+            *warning = Warning::new("drafts_taken_over", warning.place.take());
+            true
+        }
+        slug => slug != "recover_draft_files",
+    });
+    if !missing.is_empty() {
+        warnings.push(Warning::new(
+            "files_not_taken_over",
+            Some(missing.join(", ")),
+        ));
+    }
+    warnings
+}
+
+/// Fetches the files of an asset and copies them to `drafts/SLUG`, unless that folder exists.
+async fn copy_files(
+    files: &AssetFiles,
+    assets: &Assets,
+    drafts: &Path,
+    deadline: Instant,
+) -> Result<(), Failure> {
+    let progress = watch::Sender::default();
+    let manifest = loop {
+        match assets
+            .fetch(files, &Chosen::All, Reason::Own, &progress)
+            .await
+        {
+            Err(failure) if failure.slug() == ErrorCode::NoHolder && Instant::now() < deadline => {
+                sleep(RETRY_EVERY).await;
+            }
+            fetched => break fetched?.manifest,
+        }
+    };
+    let (store, drafts) = (assets.store().clone(), drafts.to_owned());
+    let slug = files.subject.1.clone();
+    blocking(move || {
+        let folder = drafts.join(slug.as_str());
+        if folder.symlink_metadata().is_ok() {
+            return Ok(());
+        }
+        create_folder(&drafts, FOLDER_MODE)?;
+        // `publish` would take a partial folder for a new set of files.
+        let partial = drafts.join(format!(".{slug}.partial"));
+        export(&store, &manifest, &partial).map_err(Failure::internal)?;
+        std::fs::rename(&partial, &folder).map_err(Failure::internal)
+    })
+    .await
+}
+
+fn export(
+    store: &BlobStore,
+    manifest: &Manifest,
+    to: &Path,
+) -> Result<(), Box<dyn std::error::Error>> {
+    store.require_room(manifest.bytes())?;
+    let export = Export::into_folder(to, manifest)?;
+    for file in export.missing()? {
+        export.write(file, store.read(file)?)?;
+    }
+    // `finish` would add a list of checksums, which is no file of the entry.
+    let flags = OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC;
+    let folder = rustix::fs::open(to, flags, Mode::empty())?;
+    Ok(rustix::fs::syncfs(folder)?)
+}
+
+async fn blocking<T: Send + 'static>(
+    work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
+) -> Result<T, Failure> {
+    tokio::task::spawn_blocking(work)
+        .await
+        .map_err(Failure::internal)?
+}

@@ -1,0 +1,85 @@
+//! Runs admission on the derived state, to find disputes and to preview who would lapse.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_api::Publisher;
+use kreisnetz_catalog::admission::{Policy, Profile, Register};
+use kreisnetz_catalog::{Admission, Terms};
+use kreisnetz_entries::Vouch;
+use kreisnetz_identity::PublisherId;
+
+use super::{Derived, MembershipView};
+
+impl MembershipView {
+    /// Returns the register for `derived`, which may be newer than the last run of admission.
+    #[must_use]
+    pub fn current_register(&self, derived: &Derived) -> Register {
+        derived.register(&self.charter, self.register.policy().clone())
+    }
+
+    /// Returns the publishers that `change` would remove from the members, ordered by slug.
+    pub fn lapsing(&self, derived: &Derived, change: impl FnOnce(&mut Register)) -> Vec<Publisher> {
+        self.publishers(derived, lapsed(self.current_register(derived), change))
+    }
+
+    /// Returns the publishers that would lapse if these were the own vouches: here, or on nodes
+    /// without this node's local policy.
+    pub fn lapsing_with_vouches(&self, derived: &Derived, vouches: &[Vouch]) -> Vec<Publisher> {
+        let under = |policy| {
+            lapsed(derived.register(&self.charter, policy), |register| {
+                register.set_vouches(self.own, vouches.iter().copied());
+            })
+        };
+        let policies = [Policy::default(), self.register.policy().clone()];
+        let ids: BTreeSet<_> = policies.into_iter().flat_map(under).collect();
+        self.publishers(derived, ids)
+    }
+
+    /// Returns those of `ids` whose identities are held, ordered by slug.
+    pub fn publishers(
+        &self,
+        derived: &Derived,
+        ids: impl IntoIterator<Item = PublisherId>,
+    ) -> Vec<Publisher> {
+        let known = ids.into_iter().filter_map(|id| derived.publisher(&id));
+        let mut publishers: Vec<_> = known.map(|known| self.publisher(known)).collect();
+        publishers.sort_by(|a, b| a.slug.cmp(&b.slug));
+        publishers
+    }
+}
+
+fn lapsed(mut register: Register, change: impl FnOnce(&mut Register)) -> Vec<PublisherId> {
+    let before = register.admit();
+    change(&mut register);
+    before.lapsed_in(&register.admit())
+}
+
+impl Derived {
+    /// Collects the input of admission.
+    #[must_use]
+    pub fn register(&self, charter: &Terms, policy: Policy) -> Register {
+        let mut register = Register::new(charter);
+        register.set_policy(policy);
+        for (id, known) in &self.publishers {
+            register.set_identity(*id, Profile::of(&known.identity));
+            register.set_vouches(*id, self.vouches.of(id).map(|(_, vouch)| *vouch));
+        }
+        register
+    }
+
+    /// Whether [`mark_disputes`](Self::mark_disputes) would change anything.
+    pub(crate) fn has_outdated_disputes(&self, admission: &Admission) -> bool {
+        (self.publishers.iter()).any(|(id, known)| known.is_disputed != is_disputed(admission, id))
+    }
+
+    /// Marks the members that share their AGS with another member.
+    pub(crate) fn mark_disputes(&mut self, admission: &Admission) {
+        for (id, known) in &mut self.publishers {
+            known.is_disputed = is_disputed(admission, id);
+        }
+    }
+}
+
+fn is_disputed(admission: &Admission, id: &PublisherId) -> bool {
+    admission.membership(id).is_member() && !admission.disputes(id).is_empty()
+}

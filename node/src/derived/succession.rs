@@ -1,0 +1,176 @@
+//! Resolves references across mergers, splits and new identities.
+//!
+//! A reference follows two kinds of step until neither applies:
+//!
+//! 1. If its publisher is not a member, to the same slug at the only member with its AGS.
+//! 2. If its publisher names a successor that names it as predecessor, to the successor's entry
+//!    that names it in `continues`.
+//!
+//! Only statements of members count, because a node that joins later holds no others.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::{CountyView, EntryRef};
+use kreisnetz_identity::{Ags, PublisherId};
+
+use super::{KnownPublisher, MembershipView, Subject};
+
+/// Predecessors and successors, as one `county` entry states them.
+#[derive(Clone, Debug, Default, Eq, PartialEq)]
+pub(super) struct Lineage {
+    predecessors: BTreeSet<Ags>,
+    successors: Vec<Ags>,
+}
+
+impl Lineage {
+    pub(super) fn of(county: &CountyView<'_>) -> Self {
+        Self {
+            predecessors: county.predecessors().collect(),
+            successors: county.successors().collect(),
+        }
+    }
+}
+
+/// All statements about succession, whether or not the other side agrees.
+#[derive(Clone, Debug, Default)]
+pub struct Succession {
+    lineages: BTreeMap<PublisherId, Lineage>,
+    /// The `continues` of each entry that has one.
+    continues: BTreeMap<Subject, EntryRef>,
+    /// The keys of `continues`, by the slug that they name.
+    by_named_slug: BTreeMap<Slug, BTreeSet<Subject>>,
+    /// Nothing is redirected before the first admission.
+    membership: Option<Arc<MembershipView>>,
+}
+
+impl Succession {
+    pub(super) fn set_membership(&mut self, membership: &MembershipView) {
+        self.membership = Some(Arc::new(membership.clone()));
+    }
+
+    /// Returns whether the lineage changed.
+    pub(super) fn set_lineage(&mut self, publisher: PublisherId, lineage: Lineage) -> bool {
+        let before = if lineage == Lineage::default() {
+            self.lineages.remove(&publisher)
+        } else {
+            self.lineages.insert(publisher, lineage)
+        };
+        before.as_ref() != self.lineages.get(&publisher)
+    }
+
+    pub(super) fn set_continues(&mut self, entry: &Subject, named: Option<EntryRef>) {
+        if let Some(before) = self.continues.remove(entry)
+            && let Some(entries) = self.by_named_slug.get_mut(before.slug())
+        {
+            entries.remove(entry);
+            if entries.is_empty() {
+                self.by_named_slug.remove(before.slug());
+            }
+        }
+        if let Some(named) = named {
+            let entries = self.by_named_slug.entry(named.slug().clone());
+            entries.or_default().insert(entry.clone());
+            self.continues.insert(entry.clone(), named);
+        }
+    }
+
+    pub(crate) fn predecessors(&self, publisher: &PublisherId) -> impl Iterator<Item = Ags> {
+        let lineage = self.lineages.get(publisher).into_iter();
+        lineage.flat_map(|lineage| lineage.predecessors.iter().copied())
+    }
+
+    pub(crate) fn successors(&self, publisher: &PublisherId) -> &[Ags] {
+        let lineage = self.lineages.get(publisher);
+        lineage.map_or(&[], |lineage| &lineage.successors)
+    }
+
+    /// The publishers that name a predecessor or a successor.
+    pub(crate) fn publishers(&self) -> impl Iterator<Item = &PublisherId> {
+        self.lineages.keys()
+    }
+
+    /// The entry that `entry` claims to continue.
+    pub(crate) fn continued_by(&self, entry: &Subject) -> Option<&EntryRef> {
+        self.continues.get(entry)
+    }
+
+    pub(super) fn claims(&self) -> impl Iterator<Item = &EntryRef> {
+        self.continues.values()
+    }
+}
+
+/// Applies the two steps to the statements held.
+#[derive(Clone, Copy)]
+pub(super) struct Resolver<'a> {
+    pub(super) succession: &'a Succession,
+    pub(super) publishers: &'a BTreeMap<PublisherId, KnownPublisher>,
+}
+
+impl<'a> Resolver<'a> {
+    /// Follows a reference that claims `ags` for its publisher. A cycle ends where it is entered.
+    pub(super) fn resolve(
+        self,
+        publisher: PublisherId,
+        ags: Option<Ags>,
+        slug: &'a Slug,
+    ) -> (PublisherId, &'a Slug) {
+        let mut at = (self.current_identity(publisher, ags), slug);
+        let mut visited = Vec::new();
+        while let Some(next) = self.continuation(at).filter(|_| !visited.contains(&at)) {
+            visited.push(at);
+            at = next;
+        }
+        at
+    }
+
+    /// Step 1. An inception that is held overrules the claimed AGS, so partners are not redirected.
+    pub(super) fn current_identity(self, publisher: PublisherId, ags: Option<Ags>) -> PublisherId {
+        let membership = self.succession.membership.as_ref();
+        if membership.is_none_or(|membership| membership.is_searched(&publisher)) {
+            return publisher;
+        }
+        let known = self.publishers.get(&publisher);
+        known
+            .map_or(ags, |known| known.identity.ags())
+            .and_then(|ags| self.only_member(ags))
+            .unwrap_or(publisher)
+    }
+
+    /// The members that `publisher` names as successors and that agree, in its order.
+    pub(super) fn successors(self, publisher: PublisherId) -> impl Iterator<Item = PublisherId> {
+        let named = self.succession.successors(&publisher).iter();
+        named.filter_map(move |ags| {
+            let membership = self.succession.membership.as_ref()?;
+            let own = self.publishers.get(&publisher)?.identity.ags()?;
+            let successor = self.only_member(*ags)?;
+            let lineage = self.succession.lineages.get(&successor)?;
+            (membership.is_searched(&publisher)
+                && successor != publisher
+                && lineage.predecessors.contains(&own))
+            .then_some(successor)
+        })
+    }
+
+    /// Step 2. Of several entries, that of the first successor and then the first slug wins.
+    fn continuation(self, at: (PublisherId, &Slug)) -> Option<(PublisherId, &'a Slug)> {
+        self.successors(at.0).find_map(|successor| {
+            let entries = self.succession.by_named_slug.get(at.1)?.iter();
+            let mut entries = entries.filter(|(publisher, _)| *publisher == successor);
+            let (_, slug) = entries.find(|entry| {
+                self.succession.continued_by(entry).is_some_and(|named| {
+                    self.current_identity(named.publisher(), named.ags()) == at.0
+                })
+            })?;
+            Some((successor, slug))
+        })
+    }
+
+    fn only_member(self, ags: Ags) -> Option<PublisherId> {
+        match self.succession.membership.as_ref()?.admission.with_ags(ags) {
+            [only] => Some(*only),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,135 @@
+//! `charter.cbor`: a chain of charter versions. The home, joining counties and proposals use the
+//! same format.
+
+use std::io::ErrorKind;
+use std::path::Path;
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain};
+use kreisnetz_identity::{Digest, NetworkId};
+
+use crate::home::{Home, PLAIN_MODE, io_failure, read_file, replace};
+
+/// Name of the file in a home, a backup and the machine's settings folder.
+pub const NAME: &str = "charter.cbor";
+
+/// Reads a file that a person named.
+///
+/// # Errors
+///
+/// `not_found`, `permission_denied`; `import_invalid` for another kind of file.
+pub fn read(path: &Path) -> Result<Chain, Failure> {
+    let bytes =
+        read_file(path, CHAIN_BYTES_MAX as u64).map_err(|error| io_failure(path, &error))?;
+    parse(&path.display().to_string(), &bytes)
+}
+
+/// Parses the contents of a file. `file` is for errors.
+///
+/// # Errors
+///
+/// `import_invalid`.
+pub fn parse(file: &str, bytes: &[u8]) -> Result<Chain, Failure> {
+    Chain::parse(bytes).map_err(|error| {
+        Failure::new(ErrorCode::ImportInvalid)
+            .detail("charter")
+            .hint("charter")
+            .with("file", file)
+            .with("why", error)
+    })
+}
+
+/// Reads the charter in force in a home.
+///
+/// # Errors
+///
+/// `permission_denied`; `config_invalid` if it is missing or damaged.
+pub fn of_home(home: &Home) -> Result<Arc<Chain>, Failure> {
+    let path = home.charter();
+    let invalid = |why: &dyn std::fmt::Display| {
+        Failure::new(ErrorCode::ConfigInvalid)
+            .detail("charter")
+            .hint("charter")
+            .with("path", path.display())
+            .with("why", why)
+    };
+    let bytes = read_file(&path, CHAIN_BYTES_MAX as u64).map_err(|error| match error.kind() {
+        ErrorKind::PermissionDenied => io_failure(&path, &error),
+        _ => invalid(&error),
+    })?;
+    let chain = Chain::parse(&bytes).map_err(|error| invalid(&error))?;
+    Ok(Arc::new(chain))
+}
+
+/// Whether the charter names anybody. `init` without `--network` writes one that does not.
+#[must_use]
+pub fn is_founded(chain: &Chain) -> bool {
+    !chain.trustees.is_empty()
+}
+
+/// Fails with `network_mismatch` unless the charter is one of this network.
+pub(crate) fn require_network(chain: &Chain, network: NetworkId) -> Result<(), Failure> {
+    if chain.network() == network {
+        return Ok(());
+    }
+    Err(Failure::new(ErrorCode::NetworkMismatch)
+        .with("expected", network)
+        .with("found", chain.network())
+        .with("name", &chain.name))
+}
+
+/// A change of the charter in force.
+#[derive(Clone, Debug)]
+pub(crate) enum Update {
+    /// Moves forward by the majority rule. The versions may come from anybody.
+    Extend(Arc<Chain>),
+    /// Installs a charter that a person chose in place of the version with the digest `held`.
+    Replace { held: Digest, chain: Arc<Chain> },
+}
+
+impl Update {
+    /// Writes the change to `path` durably. Returns the new chain, or `None` if nothing changed.
+    ///
+    /// # Errors
+    ///
+    /// `expectation_failed` if another version is in force than the one to replace; those of the
+    /// disk.
+    pub(crate) fn store(self, current: &Chain, path: &Path) -> Result<Option<Arc<Chain>>, Failure> {
+        let next = match self {
+            Self::Extend(other) => {
+                let mut next = current.clone();
+                if !next.extend(other.versions().chain(other.rival()).cloned()) {
+                    return Ok(None);
+                }
+                Arc::new(next)
+            }
+            Self::Replace { held, chain } if held == current.digest() => chain,
+            Self::Replace { .. } => return Err(changed_meanwhile()),
+        };
+        replace(path, PLAIN_MODE, &next.encode())?;
+        Ok(Some(next))
+    }
+}
+
+pub(crate) fn changed_meanwhile() -> Failure {
+    Failure::new(ErrorCode::ExpectationFailed)
+        .detail("charter_changed")
+        .hint("shown")
+}
+
+/// Founds a test network. The first founder is its trustee, the others are starting points.
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+pub(crate) fn founded_by(founders: &[Arc<kreisnetz_identity::Identity>]) -> Arc<Chain> {
+    let mut terms = kreisnetz_catalog::Terms {
+        name: "testnet".to_owned(),
+        former_trustees: founders[1..].iter().map(|it| it.publisher()).collect(),
+        ..Default::default()
+    };
+    terms.add_trustee(kreisnetz_catalog::Trustee {
+        identity: Arc::clone(&founders[0]),
+        addresses: Vec::new(),
+    });
+    Arc::new(Chain::found(founders[0].network(), terms).unwrap())
+}

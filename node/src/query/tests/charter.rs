@@ -1,0 +1,18 @@
+//! The advice about trustees.
+
+use super::world::{COESFELD, LUECHOW, UELZEN, World};
+
+#[test]
+fn advises_trustees_from_five_counties_of_three_laender() {
+    let needs_trustees = |others: &[&'static str]| {
+        let counties = [&[UELZEN, LUECHOW, COESFELD], others].concat();
+        let mut world = World::new(UELZEN, &counties);
+        for county in counties {
+            world.publish(county, Vec::new());
+        }
+        world.catalogs(0).charter_status().needs_trustees
+    };
+    assert!(!needs_trustees(&["08336"]));
+    assert!(!needs_trustees(&["03351", "05554"]));
+    assert!(needs_trustees(&["03351", "08336"]));
+}

@@ -1,0 +1,320 @@
+//! References across mergers, splits and new identities.
+
+use kreisnetz_api::{
+    AdoptionsRequest, InboxKind, InboxRequest, PendingStanding, ShowData, ShowRequest,
+};
+use kreisnetz_catalog::Change;
+use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_entries::tree::Tree;
+use kreisnetz_identity::{Digest, PublisherId};
+
+use super::entries::{adoption, asset, county, evaluation, kuubu, with_envelope, with_field};
+use super::world::{COESFELD, LUECHOW, UELZEN, UELZEN_AGAIN, World, references, search};
+
+const CELLE: &str = "03351";
+
+fn lineage(ags: &str, predecessors: &[&str], successors: &[&str]) -> Change {
+    let lists = [("predecessors", predecessors), ("successors", successors)];
+    let lists = lists.into_iter().filter(|(_, keys)| !keys.is_empty());
+    lists.fold(
+        county(ags, 90_000, "very-rural-weak"),
+        |entry, (field, keys)| {
+            with_field(
+                entry,
+                field,
+                Tree::List(keys.iter().map(|key| Tree::from(*key)).collect()),
+            )
+        },
+    )
+}
+
+fn continuing(change: Change, old: &EntryRef) -> Change {
+    with_envelope(change, "continues", old.to_tree())
+}
+
+/// The node of Coesfeld, which runs and has evaluated Uelzen's kuubu.
+fn adopted(members: &[&'static str]) -> (World, EntryRef) {
+    let mut world = World::new(COESFELD, &[members, &[COESFELD, LUECHOW, CELLE]].concat());
+    world.publish(UELZEN, vec![kuubu("2.1.0")]);
+    let old = world.pin(UELZEN, "kuubu");
+    let own = vec![
+        adoption("nutzung", &old, "operation"),
+        evaluation("bericht", &[&old], "interim"),
+    ];
+    world.publish(COESFELD, own);
+    (world, old)
+}
+
+fn merged() -> (World, EntryRef) {
+    let (mut world, old) = adopted(&[UELZEN]);
+    world.publish(UELZEN, vec![lineage(UELZEN, &[], &[LUECHOW])]);
+    let portal = continuing(
+        asset("portal", "kuubu: Portal für ehrenamtliche Hilfe", "2.1.0"),
+        &old,
+    );
+    world.publish(LUECHOW, vec![lineage(LUECHOW, &[UELZEN], &[]), portal]);
+    (world, old)
+}
+
+fn target(world: &World, reference: &EntryRef) -> PublisherId {
+    world.catalogs(9).derived.resolve(reference).0
+}
+
+fn show(world: &World, reference: &str) -> ShowData {
+    let request = ShowRequest {
+        reference: reference.to_owned(),
+        ..ShowRequest::default()
+    };
+    world.catalogs(9).show(&request).unwrap().data
+}
+
+fn inbox(world: &World) -> Vec<InboxKind> {
+    let inbox = world.catalogs(9).inbox(&InboxRequest::default()).unwrap();
+    inbox.data.items.iter().map(|item| item.what).collect()
+}
+
+#[test]
+fn adoptions_and_evaluations_follow_a_merger() {
+    let (world, _) = merged();
+    let shown = show(&world, "uelzen/kuubu");
+    assert_eq!(shown.entry.reference, "luechow-dannenberg/portal");
+    assert_eq!(
+        (shown.entry.adopters.confirmed, shown.entry.evaluations),
+        (1, 1)
+    );
+    assert!(shown.costs.year.is_some(), "the adopter's costs");
+    assert_eq!(
+        show(&world, "uelzen/kuubu@2.1.0").entry.reference,
+        "uelzen/kuubu"
+    );
+
+    let catalogs = world.catalogs(9);
+    assert_eq!(
+        references(&search(&catalogs, "kuubu")),
+        ["luechow-dannenberg/portal", "coesfeld/bericht"]
+    );
+    assert_eq!(inbox(&world), [InboxKind::Continued]);
+    let adoptions = catalogs
+        .adoptions(&AdoptionsRequest::default())
+        .unwrap()
+        .data
+        .items;
+    assert_eq!(
+        (adoptions[0].reference.as_str(), adoptions[0].newer),
+        ("luechow-dannenberg/portal", false)
+    );
+}
+
+#[test]
+fn adopters_hear_of_the_successors_versions_and_the_predecessors_recall() {
+    let (mut world, old) = merged();
+    world.publish(
+        LUECHOW,
+        vec![continuing(asset("portal", "Portal", "3.0.0"), &old)],
+    );
+    world.withdraw(UELZEN, "kuubu", "recall");
+    assert_eq!(
+        inbox(&world),
+        [
+            InboxKind::Recall,
+            InboxKind::Continued,
+            InboxKind::NewVersion
+        ]
+    );
+}
+
+#[test]
+fn both_counties_must_agree() {
+    for (successors, predecessors) in [
+        (&[][..], &[UELZEN][..]),
+        (&[LUECHOW], &[]),
+        (&[CELLE], &[UELZEN]),
+    ] {
+        let (mut world, old) = adopted(&[UELZEN]);
+        world.publish(UELZEN, vec![lineage(UELZEN, &[], successors)]);
+        world.publish(
+            LUECHOW,
+            vec![
+                lineage(LUECHOW, predecessors, &[]),
+                continuing(kuubu("2.1.0"), &old),
+            ],
+        );
+        assert_eq!(target(&world, &old), world.id(UELZEN));
+        assert!(references(&search(&world.catalogs(9), "kuubu")).contains(&"uelzen/kuubu"));
+        assert_eq!(
+            show(&world, "luechow-dannenberg/kuubu")
+                .entry
+                .adopters
+                .confirmed,
+            0
+        );
+    }
+}
+
+#[test]
+fn a_former_member_has_no_successor() {
+    let (mut world, old) = adopted(&[]);
+    world.publish(UELZEN, vec![lineage(UELZEN, &[], &[LUECHOW])]);
+    world.publish(
+        LUECHOW,
+        vec![
+            lineage(LUECHOW, &[UELZEN], &[]),
+            continuing(kuubu("2.1.0"), &old),
+        ],
+    );
+    assert_eq!(target(&world, &old), world.id(UELZEN));
+    assert_eq!(inbox(&world), [InboxKind::Unavailable]);
+}
+
+#[test]
+fn chains_are_followed_and_cycles_end() {
+    let (mut world, old) = merged();
+    let middle = world.pin(LUECHOW, "portal");
+    world.publish(LUECHOW, vec![lineage(LUECHOW, &[UELZEN], &[CELLE])]);
+    world.publish(
+        CELLE,
+        vec![
+            lineage(CELLE, &[LUECHOW], &[UELZEN]),
+            continuing(kuubu("2.1.0"), &middle),
+        ],
+    );
+    assert_eq!(target(&world, &old), world.id(CELLE));
+    assert_eq!(
+        references(&search(&world.catalogs(9), "kuubu")),
+        ["celle/kuubu", "coesfeld/bericht"]
+    );
+
+    let last = world.pin(CELLE, "kuubu");
+    world.publish(
+        UELZEN,
+        vec![
+            lineage(UELZEN, &[CELLE], &[LUECHOW]),
+            continuing(kuubu("2.1.0"), &last),
+        ],
+    );
+    for reference in [old, middle, last] {
+        assert_eq!(target(&world, &reference), reference.publisher());
+    }
+}
+
+#[test]
+fn the_first_named_successor_wins() {
+    let (mut world, old) = merged();
+    world.publish(
+        CELLE,
+        vec![
+            lineage(CELLE, &[UELZEN], &[]),
+            continuing(kuubu("2.1.0"), &old),
+        ],
+    );
+    for successors in [[CELLE, LUECHOW], [LUECHOW, CELLE]] {
+        world.publish(UELZEN, vec![lineage(UELZEN, &[], &successors)]);
+        assert_eq!(target(&world, &old), world.id(successors[0]));
+    }
+}
+
+#[test]
+fn a_merger_adds_no_adopter_and_no_independence() {
+    let (mut world, old) = merged();
+    world.publish(UELZEN, vec![evaluation("eigenlob", &[&old], "interim")]);
+    let shown = show(&world, "uelzen/kuubu");
+    let own = shown
+        .judgements_list
+        .iter()
+        .find(|note| note.reference == "uelzen/eigenlob");
+    assert_eq!(own.unwrap().independent, Some(false));
+
+    world.publish(CELLE, vec![asset("rufbus", "Rufbus", "1")]);
+    let used = adoption("rufbus", &world.pin(CELLE, "rufbus"), "operation");
+    world.publish(UELZEN, vec![used.clone()]);
+    world.publish(
+        LUECHOW,
+        vec![continuing(used, &world.pin(UELZEN, "rufbus"))],
+    );
+    assert_eq!(show(&world, "celle/rufbus").entry.adopters.confirmed, 1);
+}
+
+#[test]
+fn references_follow_a_new_identity() {
+    let (mut world, _) = adopted(&[UELZEN_AGAIN]);
+    world.publish(UELZEN_AGAIN, vec![asset("rufbus", "Rufbus", "1")]);
+    assert_eq!(inbox(&world), [InboxKind::Unavailable]);
+    world.withdraw(UELZEN_AGAIN, "rufbus", "mistake");
+    world.publish(UELZEN_AGAIN, vec![kuubu("2.1.0")]);
+    let shown = show(&world, &format!("{}/kuubu", world.id(UELZEN)));
+    assert_eq!(shown.entry.publisher.id, world.id(UELZEN_AGAIN).to_string());
+    assert_eq!(
+        (shown.entry.adopters.confirmed, shown.entry.evaluations),
+        (1, 1)
+    );
+    assert_eq!(
+        references(&search(&world.catalogs(9), "kuubu")),
+        ["uelzen/kuubu", "coesfeld/bericht"]
+    );
+    assert_eq!(inbox(&world), [InboxKind::NewIdentity]);
+}
+
+#[test]
+fn the_claimed_ags_counts_only_for_an_unknown_publisher() {
+    let (mut world, old) = adopted(&[UELZEN_AGAIN]);
+    for ags in [UELZEN_AGAIN, CELLE] {
+        world.publish(ags, vec![kuubu("2.1.0")]);
+    }
+    let forged = old.clone().with_ags(CELLE.parse().ok());
+    assert_eq!(target(&world, &forged), world.id(UELZEN_AGAIN));
+
+    let unknown = PublisherId::from_bytes([9; 32]);
+    let partner = EntryRef::new(unknown, old.slug().clone(), 1, Digest::default());
+    assert_eq!(target(&world, &partner), unknown);
+    assert_eq!(
+        target(&world, &partner.with_ags(UELZEN.parse().ok())),
+        world.id(UELZEN_AGAIN)
+    );
+}
+
+#[test]
+fn a_disputed_ags_redirects_nothing() {
+    let (mut world, old) = adopted(&[UELZEN, UELZEN_AGAIN]);
+    world.publish(UELZEN_AGAIN, vec![kuubu("2.1.0")]);
+    assert_eq!(target(&world, &old), world.id(UELZEN));
+    let unknown = PublisherId::from_bytes([9; 32]);
+    let third = EntryRef::new(unknown, old.slug().clone(), 1, Digest::default());
+    assert_eq!(target(&world, &third.with_ags(old.ags())), unknown);
+
+    world.publish(
+        CELLE,
+        vec![
+            lineage(CELLE, &[], &[UELZEN]),
+            asset("rufbus", "Rufbus", "1"),
+        ],
+    );
+    let rufbus = world.pin(CELLE, "rufbus");
+    let copy = continuing(asset("rufbus", "Rufbus", "1"), &rufbus);
+    world.publish(UELZEN_AGAIN, vec![lineage(UELZEN, &[CELLE], &[]), copy]);
+    assert_eq!(target(&world, &rufbus), world.id(CELLE));
+}
+
+#[test]
+fn nobody_is_advised_to_vouch_for_a_replaced_identity() {
+    let members = [UELZEN_AGAIN, COESFELD];
+    // The last is the new identity before its admission.
+    for (own, members, standing) in [
+        (COESFELD, &members[..], PendingStanding::Replaced),
+        (UELZEN_AGAIN, &members[..], PendingStanding::Replaced),
+        (UELZEN_AGAIN, &members[1..], PendingStanding::Lapsed),
+    ] {
+        let mut world = World::new(own, members);
+        for ags in [UELZEN, UELZEN_AGAIN, COESFELD] {
+            world.publish(ags, Vec::new());
+        }
+        let catalogs = world.catalogs(1);
+        let items = catalogs.pending().data.items;
+        let old = items
+            .iter()
+            .find(|it| it.id == world.id(UELZEN).to_string())
+            .unwrap();
+        assert_eq!((old.standing, &old.next), (standing, &None));
+        let pending = catalogs.members(catalogs.own().unwrap()).pending;
+        assert_eq!(pending == 0, standing == PendingStanding::Replaced);
+    }
+}

@@ -1,0 +1,179 @@
+//! What adopters learn when an entry loses its support, and the reminder of old entries.
+
+use kreisnetz_api::health::Checks;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{AdoptionsRequest, EventsRequest, InboxItem, InboxKind, InboxRequest};
+use kreisnetz_catalog::Change;
+use kreisnetz_entries::tree::Tree;
+
+use super::entries::{adoption, county, kuubu, with_envelope, with_field};
+use super::pages::page;
+use super::world::{COESFELD, DAY, LUECHOW, START, UELZEN, World};
+
+const MAILBOX: &str = "digital@kreis.example";
+
+/// The node of `own`. Coesfeld and Lüchow-Dannenberg are rolling out this entry of Uelzen.
+fn adopted(own: &'static str, entry: Change) -> World {
+    let mut world = World::new(own, &[UELZEN, COESFELD, LUECHOW]);
+    world.publish(UELZEN, vec![entry]);
+    let about = world.pin(UELZEN, "kuubu");
+    for ags in [COESFELD, LUECHOW] {
+        world.publish(ags, vec![adoption("nutzung", &about, "rollout")]);
+    }
+    world.publish(LUECHOW, vec![county(LUECHOW, 48_000, "very-rural-weak")]);
+    world
+}
+
+/// Day 200 is 8 June 2027.
+fn maintained_for_200_days() -> Change {
+    let fields = [("type", "community"), ("until", "2027-06-08")];
+    let fields = fields.map(|(key, value)| (key, Tree::from(value)));
+    with_field(
+        kuubu("1.4.0"),
+        "maintenance",
+        Tree::Map(fields.into_iter().collect()),
+    )
+}
+
+fn signs_of_life(world: &mut World, counties: &[&str], day: u64) {
+    for ags in counties {
+        world.publish_at(ags, Vec::new(), START.plus(day * DAY));
+    }
+}
+
+fn inbox(world: &World, day: u64) -> Vec<InboxItem> {
+    let catalogs = world.catalogs(day);
+    catalogs.inbox(&InboxRequest::default()).unwrap().data.items
+}
+
+fn failing(world: &World, day: u64) -> Vec<String> {
+    let (catalogs, mut checks) = (world.catalogs(day), Checks::new(Language::English));
+    catalogs.check_upkeep(&mut checks, catalogs.own().unwrap());
+    checks
+        .finish(false)
+        .into_iter()
+        .map(|check| check.id)
+        .collect()
+}
+
+/// Asserts that inbox, adoptions, watch, status, news page and feed all give this one message.
+#[track_caller]
+fn assert_everywhere(world: &World, day: u64, what: InboxKind, words: &str) {
+    let items = inbox(world, day);
+    assert_eq!(
+        items.iter().map(|item| item.what).collect::<Vec<_>>(),
+        [what]
+    );
+    assert_eq!(items[0].other_users, [MAILBOX.into()]);
+    let catalogs = world.catalogs(day);
+    let adoptions = catalogs
+        .adoptions(&AdoptionsRequest::default())
+        .unwrap()
+        .data
+        .items;
+    assert_eq!(
+        (adoptions[0].notices[0].what, adoptions[0].newer),
+        (what, false)
+    );
+    let events = catalogs.events(&EventsRequest::default()).unwrap().data;
+    assert_eq!(events.notices[0].notice.as_ref().unwrap().id, items[0].id);
+    assert_eq!(failing(world, day), ["support_ending"]);
+    for path in ["/new", "/new.atom"] {
+        let page = page(world, day, path);
+        assert!(page.contains(words) && page.contains(MAILBOX), "{page}");
+    }
+}
+
+fn is_called_proven(world: &World, day: u64) -> bool {
+    let start = page(world, day, "/");
+    let (_, lists) = start
+        .split_once("Proven in counties like ours")
+        .unwrap_or_default();
+    lists.contains("/uelzen/kuubu")
+}
+
+#[test]
+fn discontinued_is_no_new_version() {
+    let mut world = adopted(COESFELD, kuubu("1.4.0"));
+    world.publish(
+        UELZEN,
+        vec![with_envelope(kuubu("1.4.0"), "state", "discontinued")],
+    );
+    assert_everywhere(&world, 3, InboxKind::Discontinued, "has discontinued");
+}
+
+#[test]
+fn a_change_under_the_same_version_is_a_revision() {
+    let mut world = adopted(COESFELD, kuubu("1.4.0"));
+    world.publish(
+        UELZEN,
+        vec![with_envelope(kuubu("1.4.0"), "state", "piloted")],
+    );
+    let items = inbox(&world, 3);
+    assert_eq!(
+        (items[0].what, &items[0].version_after),
+        (InboxKind::Revised, &None)
+    );
+}
+
+#[test]
+fn the_end_of_maintenance_is_announced_twice() {
+    let mut world = adopted(COESFELD, maintained_for_200_days());
+    assert!(inbox(&world, 19).is_empty());
+    assert_everywhere(&world, 20, InboxKind::MaintenanceEnding, "ends on");
+    world.read(&world.catalogs(20).read_ids("all").unwrap());
+    signs_of_life(&mut world, &[UELZEN], 199);
+    assert!(inbox(&world, 200).is_empty() && failing(&world, 200).is_empty());
+    assert_everywhere(&world, 201, InboxKind::MaintenanceEnded, "ended on");
+}
+
+#[test]
+fn silence_is_announced_unless_this_node_is_out_of_touch() {
+    let mut world = adopted(COESFELD, kuubu("1.4.0"));
+    assert!(inbox(&world, 31).is_empty());
+    signs_of_life(&mut world, &[LUECHOW], 28);
+    assert!(inbox(&world, 30).is_empty());
+    assert_everywhere(&world, 31, InboxKind::PublisherSilent, "has been silent");
+    signs_of_life(&mut world, &[UELZEN], 32);
+    assert!(inbox(&world, 32).is_empty());
+}
+
+#[test]
+fn an_unsupported_entry_is_not_proven() {
+    let mut world = adopted(COESFELD, maintained_for_200_days());
+    let about = world.pin(UELZEN, "kuubu");
+    world.publish(LUECHOW, vec![adoption("nutzung", &about, "operation")]);
+    assert!(is_called_proven(&world, 200));
+    assert!(!is_called_proven(&world, 201));
+    world.publish(
+        UELZEN,
+        vec![with_envelope(kuubu("1.4.0"), "state", "discontinued")],
+    );
+    assert!(!is_called_proven(&world, 3));
+}
+
+#[test]
+fn a_confirmation_ends_the_reminder_for_a_year() {
+    let mut world = adopted(UELZEN, kuubu("1.4.0"));
+    assert!(failing(&world, 365).is_empty());
+    assert_eq!(failing(&world, 366), ["entries_old"]);
+    let profile = county(UELZEN, 92_000, "very-rural-weak");
+    let profile = with_field(profile, "confirmed_on", Tree::from("2027-11-21"));
+    let profile = with_envelope(profile, "modified", "2027-11-21");
+    world.publish_at(UELZEN, vec![profile], START.plus(366 * DAY));
+    assert!(failing(&world, 366).is_empty() && failing(&world, 732).is_empty());
+    assert_eq!(failing(&world, 733), ["entries_old"]);
+}
+
+#[test]
+fn an_adopters_confirmation_is_no_news() {
+    let mut world = adopted(UELZEN, kuubu("1.4.0"));
+    let operation = adoption("nutzung", &world.pin(UELZEN, "kuubu"), "operation");
+    world.publish(COESFELD, vec![operation.clone()]);
+    world.read(&world.catalogs(3).read_ids("all").unwrap());
+    let confirmed = with_field(operation, "confirmed_on", Tree::from("2027-11-21"));
+    let confirmed = with_envelope(confirmed, "modified", "2027-11-21");
+    world.publish_at(COESFELD, vec![confirmed], START.plus(366 * DAY));
+    assert!(inbox(&world, 366).is_empty());
+    assert!(!page(&world, 366, "/new").contains("reports the stage"));
+}

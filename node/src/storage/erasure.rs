@@ -1,0 +1,361 @@
+//! Deletes what is blocked, erased or of a former member, and destroys its bytes on the disk
+//! (docs/data-protection.md).
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::{Duration, Instant};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::Ranked;
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::{Digest, PublisherId, Timestamp};
+use kreisnetz_store::{Reader, Replaced};
+
+use super::Storage;
+use super::pinned_entries::kept;
+use super::throttle::rest_after;
+use crate::derived::{Derived, KnownPublisher, MembershipView};
+use crate::home::store::{fault_failure, open_failure, read_failure};
+use crate::home::store_copy::{discard_all, require_free};
+use crate::home::{Home, Space};
+
+const DAY: u64 = 24 * 60 * 60;
+/// Days for which the catalog of a former member is kept. Counting whole days limits the rewrites
+/// that lapses cause to one a day.
+const FORMER_DAYS: u64 = 366;
+/// Minimum time between two rewrites.
+const REWRITE_REST: Duration = Duration::from_secs(if cfg!(test) { 0 } else { 10 });
+/// Time for which reads that began on a replaced file can finish.
+const REPLACED_OPEN: Duration = Duration::from_secs(60);
+
+/// What the storage thread remembers between two sweeps.
+#[derive(Debug)]
+pub(crate) struct Erasure {
+    home: Home,
+    /// The charter whose blocked entries are deleted.
+    charter: Option<Digest>,
+    /// For each replaced identity, the state in which it last inherited blocks.
+    inherited: BTreeMap<PublisherId, Inheritance>,
+    /// Times at which no quarantine ends. Empty after a change of the store.
+    quiet: Range<Timestamp>,
+    /// The store's sequence at the last sweep.
+    sequence: u64,
+    former: BTreeMap<PublisherId, Timestamp>,
+    /// Deleted catalogs that the network has not been told of.
+    deleted: Vec<PublisherId>,
+    rewrite_after: Instant,
+    replaced: Vec<(Instant, Replaced)>,
+    pub(super) is_overdue: Arc<AtomicBool>,
+}
+
+/// Everything that decides which blocks a replaced identity inherits.
+#[derive(Debug, Eq, PartialEq)]
+struct Inheritance {
+    member: PublisherId,
+    charter: Digest,
+    /// The heads of the replaced identity and of the member.
+    heads: [Option<Digest>; 2],
+}
+
+impl Erasure {
+    pub(super) fn new(home: &Home, reader: &Reader) -> Result<Self, Failure> {
+        let zero = Timestamp::from_seconds(0);
+        Ok(Self {
+            home: home.clone(),
+            charter: None,
+            inherited: BTreeMap::new(),
+            quiet: zero..zero,
+            sequence: 0,
+            former: reader.former_members().map_err(read_failure)?,
+            deleted: Vec::new(),
+            rewrite_after: Instant::now(),
+            replaced: Vec::new(),
+            is_overdue: Arc::default(),
+        })
+    }
+}
+
+impl Storage {
+    /// Does everything that is due. Former members are deleted only if membership `is_settled`.
+    /// Returns the catalogs deleted since the last call. An error ends the thread.
+    pub(super) fn sweep(&mut self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
+        let replaced = &mut self.erasure.replaced;
+        replaced.retain(|(at, _)| at.elapsed() < REPLACED_OPEN);
+        if self.apply_blocks()? {
+            self.readmit()?;
+        }
+        let is_inherited = self.inherit_blocks()?;
+        let is_expired = self.expire_erasures()?;
+        if self.room.has_some() {
+            self.refetch_readmitted(is_settled)?;
+            self.expire_former_members(is_settled)?;
+        }
+        let is_destroyed = self.rewrite()?;
+        let is_done = is_inherited && is_expired && is_destroyed && !self.has_blocked();
+        self.erasure.is_overdue.store(!is_done, Ordering::Relaxed);
+        Ok(std::mem::take(&mut self.erasure.deleted))
+    }
+
+    /// Deletes blocked entries and catalogs. Returns whether it did, so that admission has to run
+    /// again. On a full disk it does nothing, and the next sweep tries again.
+    pub(super) fn apply_blocks(&mut self) -> Result<bool, Failure> {
+        if !self.has_blocked() || !self.room.claim() {
+            return Ok(false);
+        }
+        let charter = Arc::clone(&self.membership.borrow().charter);
+        let entries = self.store.block_entries(&charter.blocked_entries);
+        let entries = entries.map_err(|fault| fault_failure(&fault))?;
+        self.erasure.charter = Some(charter.digest());
+        for (publisher, slug) in &entries {
+            tracing::info!(event = "entry_blocked", %publisher, %slug, "the charter blocks an entry; its bytes are deleted");
+        }
+        if !entries.is_empty() {
+            self.follow_deletion(&entries, None)?;
+        }
+        let catalogs = self.blocked_catalogs();
+        for publisher in &catalogs {
+            self.delete_catalog(publisher, "blocked")?;
+        }
+        Ok(!entries.is_empty() || !catalogs.is_empty())
+    }
+
+    /// Applies the erasures and blocked entries of each member to the identities that it has
+    /// replaced. Returns `false` if the disk is too full for that.
+    pub(super) fn inherit_blocks(&mut self) -> Result<bool, Failure> {
+        let (derived, membership) = (
+            self.derived.borrow().clone(),
+            self.membership.borrow().clone(),
+        );
+        for (former, _) in catalogs(&derived) {
+            let Some(member) = membership.replacement(former) else {
+                continue;
+            };
+            let state = Inheritance {
+                member,
+                charter: membership.charter.digest(),
+                heads: [former, &member].map(|id| self.head_digest(id)),
+            };
+            if self.erasure.inherited.get(former) == Some(&state) {
+                continue;
+            }
+            let mut blocked = self.unblocked_slugs(former)?;
+            let leaves = self.store.reader().leaves(&member).map_err(read_failure)?;
+            let erased = leaves.iter().filter(|leaf| leaf.is_erased());
+            let erased = &erased.map(|leaf| leaf.slug().clone()).collect() & &blocked;
+            blocked.retain(|slug| membership.charter.blocks_entry(&member, slug));
+            for (slugs, erased) in [(blocked, None), (erased, Some(self.clock.now()))] {
+                if slugs.is_empty() {
+                    continue;
+                }
+                if !self.room.claim() {
+                    return Ok(false);
+                }
+                let deleted = self.store.inherit_blocks(former, &slugs, erased);
+                deleted.map_err(|fault| fault_failure(&fault))?;
+                tracing::info!(event = "blocks_inherited", publisher = %former, %member, entries = slugs.len(), "erased or blocked entries were also deleted from an earlier identity");
+                self.erasure.quiet.end = self.erasure.quiet.start;
+                let subjects = Vec::from_iter(slugs.into_iter().map(|slug| (*former, slug)));
+                self.follow_deletion(&subjects, None)?;
+            }
+            self.erasure.inherited.insert(*former, state);
+        }
+        Ok(true)
+    }
+
+    /// Returns the slugs of a publisher that may have bytes here, pinned versions included.
+    fn unblocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
+        let reader = self.store.reader();
+        let pinned = kept(&self.derived.borrow(), self.signer.publisher()).into_iter();
+        let pinned = pinned.filter_map(|(id, slug, _)| (id == *publisher).then_some(slug));
+        let leaves = reader.leaves(publisher).map_err(read_failure)?;
+        let listed = leaves.iter().map(|leaf| leaf.slug().clone());
+        let slugs: BTreeSet<Slug> = listed.chain(pinned).collect();
+        Ok(&slugs - &reader.blocked_slugs(publisher).map_err(read_failure)?)
+    }
+
+    fn head_digest(&self, publisher: &PublisherId) -> Option<Digest> {
+        Some(self.derived.borrow().head(publisher)?.rank().digest)
+    }
+
+    /// Ends the inherited blocks of an identity that is a member again, by deleting its catalog so
+    /// that it is pulled completely. This waits for a new head, which shows that it has a node.
+    fn refetch_readmitted(&mut self, is_settled: bool) -> Result<(), Failure> {
+        if !is_settled {
+            return Ok(());
+        }
+        let heads = self.store.reader().heads_with_inherited_blocks();
+        for (publisher, then) in heads.map_err(read_failure)? {
+            let has_signed = self.head_digest(&publisher).is_some_and(|now| now != then);
+            if has_signed && self.membership.borrow().is_searched(&publisher) {
+                self.delete_catalog(&publisher, "a member again, and entries are missing")?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether no catalog of this publisher may be stored.
+    pub(super) fn refuses(&self, publisher: &PublisherId) -> bool {
+        *publisher != self.signer.publisher() && self.membership.borrow().is_blocked(publisher)
+    }
+
+    fn has_blocked(&self) -> bool {
+        let charter = Arc::clone(&self.membership.borrow().charter);
+        let is_applied = self.erasure.charter == Some(charter.digest());
+        !(is_applied || charter.blocked_entries.is_empty()) || !self.blocked_catalogs().is_empty()
+    }
+
+    fn blocked_catalogs(&self) -> Vec<PublisherId> {
+        let derived = self.derived.borrow().clone();
+        let held = catalogs(&derived).map(|(id, _)| *id);
+        held.filter(|id| self.refuses(id)).collect()
+    }
+
+    fn delete_catalog(&mut self, publisher: &PublisherId, reason: &str) -> Result<(), Failure> {
+        let slugs = self.store.delete_catalog(publisher);
+        let slugs = slugs.map_err(|fault| fault_failure(&fault))?;
+        tracing::info!(event = "catalog_deleted", %publisher, reason, "a catalog was deleted");
+        let slugs = slugs.into_iter().flatten();
+        let subjects = Vec::from_iter(slugs.map(|slug| (*publisher, slug)));
+        self.erasure.former.remove(publisher);
+        self.erasure.inherited.remove(publisher);
+        self.erasure.deleted.push(*publisher);
+        self.follow_deletion(&subjects, Some(publisher))
+    }
+
+    /// Returns `false` if a quarantine may have ended and the disk is too full to find out.
+    fn expire_erasures(&mut self) -> Result<bool, Failure> {
+        let now = self.clock.now();
+        let sequence = self.store.reader().sequence().map_err(read_failure)?;
+        let is_changed = sequence != self.erasure.sequence;
+        if !is_changed && self.erasure.quiet.contains(&now) {
+            return Ok(true);
+        }
+        if !self.room.has_some() {
+            let first = self.store.reader().first_erasure_end();
+            return Ok(first.map_err(read_failure)?.is_none_or(|end| now < end));
+        }
+        if is_changed {
+            // A recovery may have brought back an adopted version that a thief had erased.
+            self.keep_named_only()?;
+        }
+        let next = self.store.expire_erasures(now);
+        let next = next.map_err(|fault| fault_failure(&fault))?;
+        self.erasure.quiet = now..next.unwrap_or(Timestamp::from_seconds(u64::MAX));
+        self.erasure.sequence = sequence;
+        Ok(true)
+    }
+
+    fn expire_former_members(&mut self, is_settled: bool) -> Result<(), Failure> {
+        let (derived, membership) = (
+            self.derived.borrow().clone(),
+            self.membership.borrow().clone(),
+        );
+        let (earliest, latest) = time_bounds(&derived, &membership, self.clock.now());
+        let former: BTreeMap<PublisherId, Timestamp> = catalogs(&derived)
+            .filter(|(id, _)| !membership.is_searched(id))
+            .map(|(id, _)| {
+                let since = self.erasure.former.get(id);
+                (*id, since.map_or(latest, |since| latest.min(*since)))
+            })
+            .collect();
+        if former != self.erasure.former {
+            let stored = self.store.set_former_members(&former);
+            stored.map_err(|fault| fault_failure(&fault))?;
+            self.erasure.former.clone_from(&former);
+        }
+        if !is_settled || former.is_empty() {
+            return Ok(());
+        }
+        let is_short = self.room.space() != Space::Plenty;
+        let day = |time: Timestamp| time.as_seconds() / DAY;
+        for (publisher, since) in former {
+            if day(earliest) >= day(since) + FORMER_DAYS {
+                self.delete_catalog(&publisher, "no member for a year")?;
+            } else if is_short && self.room.claim() {
+                self.delete_catalog(&publisher, "no member, and space is short")?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Replaces the store's file if it contains deleted bytes. Returns `false` if that is needed and
+    /// has failed.
+    fn rewrite(&mut self) -> Result<bool, Failure> {
+        if !self.store.reader().needs_rewrite().map_err(read_failure)? {
+            return Ok(true);
+        }
+        let (start, path) = (Instant::now(), self.erasure.home.store());
+        let was_overdue = self.erasure.is_overdue.load(Ordering::Relaxed);
+        if start < self.erasure.rewrite_after {
+            return Ok(!was_overdue);
+        }
+        let copied = self.prepare_rewrite().and_then(|()| {
+            let copied = self.store.rewrite(&path);
+            copied.map_err(|error| open_failure(&path, &error))
+        });
+        let is_done = match copied {
+            Ok(copy) => {
+                let replaced = self.files.replace(|| copy.install());
+                let replaced = replaced.map_err(|fault| fault_failure(&fault))?;
+                self.erasure.replaced.push((Instant::now(), replaced));
+                let millis = start.elapsed().as_millis();
+                tracing::info!(
+                    event = "store_rewritten",
+                    millis,
+                    "deleted entries are gone from the store's file"
+                );
+                true
+            }
+            Err(failure) => {
+                if !was_overdue {
+                    tracing::error!(event = "erasure_overdue", %failure, "deleted entries are still in the store's file; the node keeps trying");
+                }
+                false
+            }
+        };
+        self.erasure.rewrite_after = Instant::now() + rest_after(start.elapsed(), REWRITE_REST);
+        Ok(is_done)
+    }
+
+    fn prepare_rewrite(&mut self) -> Result<(), Failure> {
+        // The file in its place is not this store, and must not be overwritten.
+        if let Some(lost) = self.files.lost().first() {
+            let failure = Failure::new(ErrorCode::StoreDamaged).detail("lost");
+            return Err(failure.with("path", lost.display()));
+        }
+        discard_all(&self.erasure.home)?;
+        let bytes = self.store.used_bytes();
+        let bytes = bytes.map_err(|fault| fault_failure(&fault))?;
+        require_free(&self.erasure.home, bytes)
+    }
+}
+
+fn catalogs(derived: &Derived) -> impl Iterator<Item = (&PublisherId, &KnownPublisher)> {
+    let publishers = derived.publishers.iter();
+    publishers.filter(|(_, known)| known.head.is_some())
+}
+
+/// Returns the earliest and the latest that the time can be, even if this machine's clock is wrong.
+/// The first needs a head of another member to confirm it; the second uses their second newest head,
+/// which one member cannot postdate.
+fn time_bounds(
+    derived: &Derived,
+    membership: &MembershipView,
+    now: Timestamp,
+) -> (Timestamp, Timestamp) {
+    let others = || {
+        let others = catalogs(derived).filter(|(id, _)| **id != membership.own);
+        let members = others.filter(|(id, _)| membership.is_searched(id));
+        members.map(|(_, known)| known)
+    };
+    let confirmed = others().filter_map(KnownPublisher::last_signed).max();
+    let mut issued = Vec::from_iter(others().filter_map(|known| Some(known.head.as_ref()?.issued)));
+    issued.sort_unstable();
+    let second = issued.get(issued.len().saturating_sub(2));
+    (
+        confirmed.map_or(Timestamp::from_seconds(0), |confirmed| confirmed.min(now)),
+        second.map_or(now, |second| now.max(*second)),
+    )
+}

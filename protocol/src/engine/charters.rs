@@ -1,0 +1,210 @@
+//! Exchanges versions of the charter with peers whose greeting names another one.
+
+use std::collections::{BTreeSet, VecDeque};
+use std::sync::Arc;
+
+use kreisnetz_catalog::{Chain, Charter, CharterError};
+use kreisnetz_identity::Digest;
+
+use super::{Engine, decode};
+use crate::limits::{
+    CHARTER_DIGESTS_MAX, CHARTER_GUEST_PAUSE_MS, CHARTER_MEMBER_PAUSE_MS, CHARTERS_PER_FRAME,
+    FRAME_BYTES_MAX, IDLE_MS_MAX,
+};
+use crate::{Hello, Output, Reason, Request, RequestId, Response};
+
+/// Index of the queue for members' nodes. Guests have their own, so that they cannot delay members.
+const MEMBERS: usize = 0;
+const GUESTS: usize = 1;
+
+/// The own charter, and the peers to ask for newer versions.
+#[derive(Debug)]
+pub(super) struct Charters<P> {
+    chain: Option<Arc<Chain>>,
+    /// Connected peers that have not been greeted since the charter changed.
+    pub(super) to_greet: BTreeSet<P>,
+    queues: [Queue<P>; 2],
+}
+
+/// Peers that are asked one at a time, since verifying an answer is expensive.
+#[derive(Debug)]
+struct Queue<P> {
+    waiting: VecDeque<P>,
+    /// The request in flight, with its peer and deadline.
+    active: Option<(RequestId, P, u64)>,
+    paused_until: u64,
+}
+
+impl<P: Ord> Charters<P> {
+    pub(super) fn new() -> Self {
+        let queue = || Queue {
+            waiting: VecDeque::new(),
+            active: None,
+            paused_until: 0,
+        };
+        Self {
+            chain: None,
+            to_greet: BTreeSet::new(),
+            queues: [queue(), queue()],
+        }
+    }
+
+    pub(super) fn chain(&self) -> Option<&Chain> {
+        self.chain.as_deref()
+    }
+
+    /// Returns the value for the greeting: the first 8 bytes of the current version's digest.
+    pub(super) fn prefix(&self) -> Option<u64> {
+        let digest = self.chain.as_ref()?.digest();
+        Some(u64::from_be_bytes(*digest.as_bytes().first_chunk()?))
+    }
+
+    /// Returns the versions that a peer lacks, as many as fit one frame.
+    pub(super) fn response(&self, held: &[Digest]) -> Response {
+        // Each version needs up to five bytes of framing, and so does the list.
+        let mut size = 5;
+        let versions: Vec<Vec<u8>> = (self.chain.iter())
+            .flat_map(|chain| chain.missing(held))
+            .take(CHARTERS_PER_FRAME)
+            .take_while(|version| {
+                size += version.bytes().len() + 5;
+                size <= FRAME_BYTES_MAX
+            })
+            .map(|version| version.bytes().to_vec())
+            .collect();
+        if versions.is_empty() {
+            Response::Absent
+        } else {
+            Response::Charters(versions)
+        }
+    }
+
+    /// Ends a request, and returns its peer and the index of its queue.
+    pub(super) fn end(&mut self, request: RequestId) -> Option<(P, usize)> {
+        (self.queues.iter_mut().enumerate()).find_map(|(index, queue)| {
+            let (_, peer, _) = queue.active.take_if(|(id, ..)| *id == request)?;
+            Some((peer, index))
+        })
+    }
+
+    pub(super) fn forget(&mut self, peer: &P) {
+        self.to_greet.remove(peer);
+        for queue in &mut self.queues {
+            queue.waiting.retain(|waiting| waiting != peer);
+            queue.active.take_if(|(_, asked, _)| asked == peer);
+        }
+    }
+
+    pub(super) fn overdue(&self, now: u64) -> Vec<RequestId> {
+        let active = self.queues.iter().filter_map(|queue| queue.active.as_ref());
+        (active.filter(|(.., due)| *due <= now).map(|(id, ..)| *id)).collect()
+    }
+
+    pub(super) fn deadline(&self) -> u64 {
+        let deadline = |queue: &Queue<P>| match &queue.active {
+            Some((.., due)) => *due,
+            None if queue.waiting.is_empty() => u64::MAX,
+            None => queue.paused_until,
+        };
+        deadline(&self.queues[MEMBERS]).min(deadline(&self.queues[GUESTS]))
+    }
+}
+
+impl<P: Clone + Ord> Engine<P> {
+    pub(super) fn charter_changed(&mut self, chain: Arc<Chain>) {
+        let previous = self.charters.prefix();
+        self.charters.chain = Some(chain);
+        if self.charters.prefix() != previous {
+            self.charters.to_greet = self.sessions.peers().cloned().collect();
+            self.greet_all();
+        }
+    }
+
+    /// Queues a request if the peer has another charter. Its greeting does not tell which is newer.
+    pub(super) fn compare_charter(&mut self, peer: &P, hello: &Hello) {
+        let charters = hello.charter.zip(self.charters.prefix());
+        let index = if self.is_members_node(peer) {
+            MEMBERS
+        } else {
+            GUESTS
+        };
+        let waiting = &mut self.charters.queues[index].waiting;
+        if charters.is_some_and(|(theirs, ours)| theirs != ours)
+            && self.sessions.is_connected(peer)
+            && !waiting.contains(peer)
+        {
+            waiting.push_back(peer.clone());
+        }
+    }
+
+    pub(super) fn start_charter_requests(&mut self) {
+        for index in [MEMBERS, GUESTS] {
+            let queue = &mut self.charters.queues[index];
+            if queue.active.is_none()
+                && queue.paused_until <= self.now.millis
+                && let Some(chain) = &self.charters.chain
+                && let Some(peer) = queue.waiting.pop_front()
+            {
+                let held = (chain.rival().map(Charter::digest).into_iter()).chain(chain.digests());
+                let request = Request::Charter(held.take(CHARTER_DIGESTS_MAX).collect());
+                let id = self.send(&peer, &request);
+                self.charters.queues[index].active =
+                    Some((id, peer, self.now.millis + IDLE_MS_MAX));
+            }
+        }
+    }
+
+    pub(super) fn charters_received(&mut self, peer: &P, queue: usize, frame: &[u8]) {
+        let is_useful = match decode(frame) {
+            Ok(Response::Absent | Response::Busy(_)) => return,
+            Ok(Response::Charters(versions)) => self.extend_charter(peer, versions),
+            other => {
+                self.refused(peer, None, other.err().unwrap_or(Reason::BrokenPromise));
+                false
+            }
+        };
+        if !is_useful {
+            let pause = [CHARTER_MEMBER_PAUSE_MS, CHARTER_GUEST_PAUSE_MS][queue];
+            self.charters.queues[queue].paused_until = self.now.millis + pause;
+        }
+    }
+
+    /// Returns `false` if versions were verified in vain.
+    ///
+    /// The engine keeps its chain until the new one is durable. A version that lacks signatures is no
+    /// offence, because the peer may have taken it by hand.
+    fn extend_charter(&mut self, peer: &P, mut versions: Vec<Vec<u8>>) -> bool {
+        let Some(mut chain) = self.charters.chain().cloned() else {
+            return false;
+        };
+        // Another peer may have sent the same versions since the request.
+        versions.retain(|bytes| !chain.versions().any(|held| held.bytes() == bytes));
+        let mut parsed = Vec::new();
+        for bytes in &versions {
+            match Charter::parse(bytes) {
+                Ok(version) => parsed.push(version),
+                Err(error) => {
+                    if error.needs_newer_version() {
+                        self.charter_unreadable(peer);
+                    }
+                    self.refused(peer, None, refusal(&error));
+                    break;
+                }
+            }
+        }
+        let is_changed = chain.extend(parsed);
+        if is_changed {
+            let chain = Arc::new(chain);
+            self.out(Output::StoreCharter { chain });
+        }
+        is_changed || versions.is_empty()
+    }
+}
+
+const fn refusal(error: &CharterError) -> Reason {
+    if error.needs_newer_version() {
+        Reason::UnknownVersion
+    } else {
+        Reason::Malformed
+    }
+}

@@ -1,0 +1,132 @@
+//! Remembers statements of later versions, so that they are not pulled again and again, and counts
+//! what is left out because of them.
+//!
+//! Such a statement cannot be verified. It is therefore remembered by its digest, which blocks no
+//! readable head, and counted only if the node of a member offers it. Nothing is stored: the first
+//! comparison after a restart finds it again.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use kreisnetz_catalog::Rank;
+use kreisnetz_identity::{Digest, PublisherId};
+
+use super::Engine;
+use crate::limits::PUBLISHERS_MAX;
+use crate::reconcile::ReconcileStep;
+
+#[derive(Debug, Default)]
+pub(super) struct Unreadable {
+    heads: Recent<Digest>,
+    inceptions: Recent<PublisherId>,
+    /// Members whose newest head is unreadable, with the head that was held at that time.
+    catalogs: BTreeMap<PublisherId, Option<Rank>>,
+    has_charter: bool,
+}
+
+/// A set of at most [`PUBLISHERS_MAX`] items that drops the oldest.
+#[derive(Debug)]
+struct Recent<T> {
+    items: BTreeSet<T>,
+    order: VecDeque<T>,
+}
+
+impl<T> Default for Recent<T> {
+    fn default() -> Self {
+        Self {
+            items: BTreeSet::new(),
+            order: VecDeque::new(),
+        }
+    }
+}
+
+impl<T: Copy + Ord> Recent<T> {
+    fn insert(&mut self, item: T) {
+        if self.items.insert(item) {
+            self.order.push_back(item);
+        }
+        if self.order.len() > PUBLISHERS_MAX
+            && let Some(oldest) = self.order.pop_front()
+        {
+            self.items.remove(&oldest);
+        }
+    }
+}
+
+impl<P: Clone + Ord> Engine<P> {
+    /// Returns the number of catalogs and charters that are left out because they need a newer version.
+    #[must_use]
+    pub fn left_out(&self) -> usize {
+        let (catalogs, identities) = (&self.unreadable.catalogs, &self.unreadable.inceptions.items);
+        let catalogs = catalogs.iter().filter(|(publisher, held)| {
+            self.is_member(publisher) && self.held(publisher) == **held
+        });
+        let identities = identities.iter().filter(|id| self.is_of_interest(id));
+        catalogs.count() + identities.count() + usize::from(self.unreadable.has_charter)
+    }
+
+    /// Whether an inception is neither held nor known to be unreadable.
+    pub(super) fn lacks_identity(&self, publisher: &PublisherId) -> bool {
+        self.identity(publisher).is_none() && !self.unreadable.inceptions.items.contains(publisher)
+    }
+
+    /// Whether the head that a peer offers, or its publisher's inception, is known to be unreadable.
+    pub(super) fn skips_unreadable(
+        &mut self,
+        publisher: PublisherId,
+        head: Rank,
+        peer: &P,
+    ) -> bool {
+        if self.unreadable.inceptions.items.contains(&publisher) {
+            return true;
+        }
+        let is_unreadable = self.unreadable.heads.items.contains(&head.digest);
+        if is_unreadable {
+            self.count_unreadable(publisher, peer);
+        }
+        is_unreadable
+    }
+
+    /// Handles an unreadable head in the response to a pull. The pull is given up only if that was
+    /// the wanted head. Otherwise a guest could cancel the pull of a readable one.
+    pub(super) fn unreadable_received(&mut self, publisher: PublisherId, peer: &P, head: &[u8]) {
+        let digest = Digest::of(head);
+        self.unreadable.heads.insert(digest);
+        self.count_unreadable(publisher, peer);
+        let is_wanted = (self.fetches.target(&publisher)).is_some_and(|rank| rank.digest == digest);
+        if is_wanted
+            && self.awaited(&publisher).is_none()
+            && self.fetches.storing_from(&publisher).is_none()
+        {
+            self.unwant(&publisher);
+        }
+    }
+
+    /// The id is the digest of the inception, so the sender need not be trusted.
+    pub(super) fn unreadable_inception(&mut self, publisher: PublisherId) {
+        self.unreadable.inceptions.insert(publisher);
+        self.unknown_identities.known(&publisher);
+        self.unwant(&publisher);
+    }
+
+    /// Unreadable gossip names no publisher. A comparison shows whether anything is missing.
+    pub(super) fn unreadable_gossip(&mut self, peer: &P) {
+        if self.is_members_node(peer) && self.sessions.may_ask_in_return(peer, self.now.millis) {
+            self.reconciles.plan(peer, ReconcileStep::List);
+        }
+    }
+
+    pub(super) fn charter_unreadable(&mut self, peer: &P) {
+        self.unreadable.has_charter |= self.is_members_node(peer);
+    }
+
+    fn count_unreadable(&mut self, publisher: PublisherId, peer: &P) {
+        if self.is_member(&publisher) && self.is_members_node(peer) {
+            let held = self.held(&publisher);
+            self.unreadable.catalogs.insert(publisher, held);
+        }
+    }
+
+    fn is_of_interest(&self, publisher: &PublisherId) -> bool {
+        self.is_member(publisher) || self.newcomers.is_spoken_for(publisher)
+    }
+}

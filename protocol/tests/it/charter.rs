@@ -1,0 +1,182 @@
+//! Engines pass versions of the charter to each other.
+
+use std::sync::Arc;
+
+use kreisnetz_catalog::{Chain, Terms, Trustee};
+use kreisnetz_protocol::limits::{CHARTER_GUEST_PAUSE_MS, CHARTERS_PER_FRAME};
+use kreisnetz_protocol::{Engine, Hello, Input, Output, Request, RequestId, Response, StreamToken};
+
+use crate::behaviour::{connect, engine_of, outputs, outputs_at};
+use crate::county::{County, identity, key, network};
+
+fn founded() -> Chain {
+    let trustee = |number| Trustee {
+        identity: identity(number, network()),
+        addresses: Vec::new(),
+    };
+    let terms = Terms {
+        name: "harness".into(),
+        trustees: (0..3).map(trustee).collect(),
+        ..Terms::default()
+    };
+    Chain::found(network(), terms).unwrap()
+}
+
+fn amended(chain: &Chain, name: &str, signers: usize) -> Chain {
+    let mut terms = chain.terms().clone();
+    terms.name = name.into();
+    let mut next = chain.propose(terms, None).unwrap();
+    for signer in 0..signers {
+        next.sign(&[&key(signer, 0)]).unwrap();
+    }
+    next
+}
+
+/// Connects two engines, lets the first dial, and delivers requests until none is left. Returns the
+/// chains that both hold, and the number of offences.
+fn meet(chains: [Chain; 2]) -> ([Chain; 2], usize) {
+    let mut chains = chains.map(Arc::new);
+    let mut engines = [0, 1].map(|number| engine_of(&County::new(number)));
+    let mut inputs = std::collections::VecDeque::new();
+    for side in [0, 1] {
+        let (chain, peer, outbound) = (Arc::clone(&chains[side]), 1 - side, side == 0);
+        inputs.push_front((side, Input::CharterChanged { chain }));
+        outputs(
+            &mut engines[side],
+            Input::Connected {
+                peer,
+                outbound: false,
+            },
+        );
+        inputs.extend(outbound.then_some((side, Input::Unannounced)));
+    }
+    let (mut open, mut offences) = (Vec::new(), 0);
+    while let Some((side, input)) = inputs.pop_front() {
+        for output in outputs(&mut engines[side], input) {
+            match output {
+                Output::Request { request, bytes, .. } => {
+                    let stream = StreamToken(open.len() as u64);
+                    open.push(request);
+                    let (peer, request) = (side, bytes);
+                    inputs.push_back((
+                        1 - side,
+                        Input::Requested {
+                            peer,
+                            stream,
+                            request,
+                        },
+                    ));
+                }
+                Output::Respond { stream, frames } => {
+                    let request = open[usize::try_from(stream.0).unwrap()];
+                    let received = |frame| (1 - side, Input::Received { request, frame });
+                    inputs.extend(frames.into_iter().map(received));
+                }
+                Output::StoreCharter { chain } => {
+                    chains[side] = Arc::clone(&chain);
+                    inputs.push_back((side, Input::CharterChanged { chain }));
+                }
+                Output::Offence { .. } => offences += 1,
+                _ => {}
+            }
+        }
+    }
+    (chains.map(Arc::unwrap_or_clone), offences)
+}
+
+#[test]
+fn newer_versions_spread_in_both_directions() {
+    let old = founded();
+    let amend = |chain, number| amended(&chain, &format!("v{number}"), 2);
+    let new = (0..=CHARTERS_PER_FRAME).fold(old.clone(), amend);
+    for chains in [[old.clone(), new.clone()], [new.clone(), old]] {
+        assert_eq!(meet(chains), ([new.clone(), new.clone()], 0));
+    }
+}
+
+#[test]
+fn unapproved_version_is_ignored_without_offence() {
+    let chains = [founded(), amended(&founded(), "by hand", 1)];
+    assert_eq!(meet(chains.clone()), (chains, 0));
+}
+
+#[test]
+fn both_sides_of_a_fork_report_the_other() {
+    let [a, b] = ["a", "b"].map(|name| amended(&founded(), name, 2));
+    let ([first, second], _) = meet([a.clone(), b.clone()]);
+    assert_eq!(
+        (first.current(), first.rival()),
+        (a.current(), Some(b.current()))
+    );
+    assert_eq!(
+        (second.current(), second.rival()),
+        (b.current(), Some(a.current()))
+    );
+}
+
+fn greet(engine: &mut Engine<usize>, peer: usize) -> Vec<Output<usize>> {
+    connect(engine, peer);
+    let hello = Hello {
+        network: Hello::network_prefix(&network()),
+        fingerprint: kreisnetz_catalog::fingerprint(&[]),
+        count: 0,
+        charter: Some(1),
+    };
+    let (stream, request) = (StreamToken(0), Request::Hello(hello).encode());
+    outputs(
+        engine,
+        Input::Requested {
+            peer,
+            stream,
+            request,
+        },
+    )
+}
+
+fn charter_request(outputs: &[Output<usize>]) -> Option<RequestId> {
+    outputs.iter().find_map(|output| match output {
+        Output::Request { request, bytes, .. } => {
+            matches!(Request::decode(bytes), Ok(Request::Charter(_))).then_some(*request)
+        }
+        _ => None,
+    })
+}
+
+#[test]
+fn useless_versions_pause_requests_to_guests() {
+    let mut engine = engine_of(&County::new(0));
+    let chain = Arc::new(founded());
+    outputs(&mut engine, Input::CharterChanged { chain });
+    let request = charter_request(&greet(&mut engine, 7)).unwrap();
+    let frame = Response::Charters(vec![amended(&founded(), "x", 1).bytes().to_vec()]).encode();
+    outputs(&mut engine, Input::Received { request, frame });
+    assert_eq!(charter_request(&greet(&mut engine, 8)), None);
+    let later = outputs_at(&mut engine, CHARTER_GUEST_PAUSE_MS, Input::DeadlineReached);
+    assert!(charter_request(&later).is_some());
+}
+
+#[test]
+fn later_version_from_a_member_needs_an_upgrade() {
+    let mut engine = engine_of(&County::new(0));
+    let chain = Arc::new(founded());
+    outputs(&mut engine, Input::CharterChanged { chain });
+    let owners = [(1, County::new(1).publisher())].into_iter().collect();
+    outputs(&mut engine, Input::OwnersChanged { owners });
+    let mut version = founded().bytes().to_vec();
+    let at = version
+        .windows(3)
+        .position(|it| it == b"\x61v\x01")
+        .unwrap();
+    version[at + 2] = 2;
+    for (peer, left_out) in [(7, 0), (1, 1)] {
+        let request = charter_request(&greet(&mut engine, peer)).unwrap();
+        let frame = Response::Charters(vec![version.clone()]).encode();
+        let outputs = outputs(&mut engine, Input::Received { request, frame });
+        assert!(
+            !outputs
+                .iter()
+                .any(|it| matches!(it, Output::Offence { .. }))
+        );
+        assert_eq!(engine.left_out(), left_out);
+    }
+}

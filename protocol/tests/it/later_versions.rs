@@ -1,0 +1,183 @@
+//! Statements of later versions cost nothing, are pulled once, and count only if a member offers them.
+
+use kreisnetz_catalog::{FrontierItem, Since};
+use kreisnetz_identity::{Digest, PublisherId, SecretKey, cose};
+use kreisnetz_protocol::{
+    Answer, BatchPart, DeltaFrames, Engine, Input, Output, Reason, Request, Response, SmallDelta,
+    Verdict,
+};
+use serde::{Deserialize, Serialize};
+use serde_bytes::{ByteBuf, Bytes};
+
+use crate::behaviour::{
+    COESFELD, LOERRACH, UELZEN, connect, engine_of, gossip, outputs, outputs_at, requests, store,
+};
+use crate::county::{County, put};
+use crate::forks::{answer, catalog_frames, offence};
+
+const GUEST: usize = 9;
+
+#[derive(Deserialize, Serialize)]
+struct Later {
+    v: u64,
+    new: ByteBuf,
+}
+
+impl cose::Payload for Later {
+    const DOMAIN: &'static str = "kreisnetz/later";
+    const BYTES_MAX: usize = cose::STATEMENT_BYTES_MAX;
+}
+
+fn later(bytes: usize) -> Vec<u8> {
+    let new = ByteBuf::from(vec![0; bytes]);
+    cose::sign1(&Later { v: 2, new }, &SecretKey::from_seed(&[1; 32]))
+}
+
+fn coesfeld() -> PublisherId {
+    County::new(COESFELD).publisher()
+}
+
+/// Uelzen's engine, connected to a guest and to Lörrach's node.
+fn uelzen() -> Engine<usize> {
+    let mut engine = engine_of(&County::new(UELZEN));
+    let owners = [(LOERRACH, County::new(LOERRACH).publisher())];
+    let owners = owners.into_iter().collect();
+    outputs(&mut engine, Input::OwnersChanged { owners });
+    connect(&mut engine, GUEST);
+    connect(&mut engine, LOERRACH);
+    engine
+}
+
+/// Compares with a peer that lists these first heads.
+fn offer(
+    engine: &mut Engine<usize>,
+    peer: usize,
+    heads: &[(PublisherId, &[u8])],
+) -> Vec<Output<usize>> {
+    let item = |(publisher, head): &(PublisherId, &[u8])| FrontierItem {
+        publisher: *publisher,
+        rank: (1, 1, Digest::of(head)).into(),
+        conflict: None,
+    };
+    let mut items = Vec::from_iter(heads.iter().map(item));
+    items.sort_unstable();
+    let asked = outputs(engine, Input::ReconcileNow { peer });
+    answer(engine, &asked, Answer::frontier(&items))
+}
+
+fn head_frame(head: &[u8]) -> Vec<Vec<u8>> {
+    DeltaFrames::opening(head, Since::Nothing, &[])
+}
+
+fn is_stored(all: &[Output<usize>]) -> bool {
+    all.iter()
+        .any(|output| matches!(output, Output::Store { .. }))
+}
+
+#[test]
+fn later_gossip_is_free_up_to_64_kib() {
+    let message = |kind: u64| kreisnetz_canonical::encode(&(kind, Bytes::new(&[0; 60_000]), 0));
+    for bytes in [later(65_000), message(99), message(19)] {
+        let (verdict, all) = gossip(&mut uelzen(), GUEST, &bytes);
+        assert_eq!(
+            (verdict, all.len()),
+            (Verdict::Ignore(Reason::UnknownVersion), 1)
+        );
+    }
+    let (verdict, _) = gossip(&mut uelzen(), GUEST, &later(66_000));
+    assert_eq!(verdict, Verdict::Reject(Reason::TooLarge));
+}
+
+#[test]
+fn later_gossip_of_a_member_starts_a_comparison() {
+    let (_, all) = gossip(&mut uelzen(), LOERRACH, &later(1));
+    assert_eq!(requests(&all), [(LOERRACH, Request::Frontier)]);
+}
+
+#[test]
+fn unknown_frames_are_skipped() {
+    let (mut engine, mut county) = (uelzen(), County::new(COESFELD));
+    let head = county.publish(vec![put("kuubu", "kuubu")], 0);
+    let (_, asked) = gossip(&mut engine, GUEST, head.bytes());
+    let unknown = kreisnetz_canonical::encode(&(99, "new"));
+    let frames = catalog_frames(&county).into_iter();
+    let frames = frames.flat_map(|frame| [unknown.clone(), frame]).collect();
+    assert!(is_stored(&answer(&mut engine, &asked, frames)));
+}
+
+#[test]
+fn unreadable_head_is_pulled_once_and_counted_for_members_only() {
+    let (mut engine, head) = (uelzen(), later(65_000));
+    let offered = [(coesfeld(), &head[..])];
+    let asked = offer(&mut engine, GUEST, &offered);
+    let all = answer(&mut engine, &asked, head_frame(&head));
+    assert_eq!((offence(&all), engine.lag()), (None, 0));
+    assert_eq!(requests(&offer(&mut engine, GUEST, &offered)), []);
+    assert_eq!(engine.left_out(), 0);
+
+    assert_eq!(requests(&offer(&mut engine, LOERRACH, &offered)), []);
+    assert_eq!(engine.left_out(), 1);
+    store(&mut engine, &County::new(COESFELD).head_at(2));
+    assert_eq!(engine.left_out(), 0);
+}
+
+#[test]
+fn guest_cannot_cancel_a_pull_with_an_unreadable_head() {
+    let mut engine = uelzen();
+    let head = County::new(COESFELD).head_at(1);
+    let (_, asked) = gossip(&mut engine, GUEST, head.bytes());
+    answer(&mut engine, &asked, head_frame(&later(1)));
+    let retried = requests(&outputs_at(&mut engine, 1_000, Input::DeadlineReached));
+    let is_pull = |(peer, request): &(usize, Request)| {
+        *peer == LOERRACH && matches!(request, Request::Delta { .. })
+    };
+    assert!(retried.iter().any(is_pull), "{retried:?}");
+}
+
+#[test]
+fn unreadable_head_does_not_spoil_a_batch() {
+    let (mut engine, mut loerrach) = (uelzen(), County::new(LOERRACH));
+    let readable = loerrach.publish(vec![put("kuubu", "kuubu")], 0);
+    let unreadable = later(1);
+    let offered = [
+        (coesfeld(), &unreadable[..]),
+        (loerrach.publisher(), readable.bytes()),
+    ];
+    let asked = offer(&mut engine, LOERRACH, &offered);
+    let [(_, Request::Batch(wanted))] = &requests(&asked)[..] else {
+        panic!("{asked:?}")
+    };
+    let part = |(publisher, _): &(PublisherId, _)| {
+        let row = kreisnetz_canonical::encode(&(Bytes::new(&unreadable), 0, [0; 0], [0; 0]));
+        let delta = if *publisher == coesfeld() {
+            kreisnetz_canonical::decode(&row, row.len()).ok()
+        } else {
+            SmallDelta::for_gossip(loerrach.newest.as_ref().unwrap(), 0)
+        };
+        BatchPart {
+            inception: None,
+            delta,
+        }
+    };
+    let frame = Response::Batch(wanted.iter().map(part).collect()).encode();
+    let all = answer(&mut engine, &asked, vec![frame]);
+    assert!(is_stored(&all));
+    assert_eq!((offence(&all), requests(&all)), (None, vec![]));
+    assert_eq!(engine.left_out(), 1);
+}
+
+#[test]
+fn unreadable_inception_counts_while_a_member_vouches_for_it() {
+    let (mut engine, inception) = (uelzen(), later(65_000));
+    let wanted = || Input::IdentitiesWanted {
+        publishers: vec![Digest::of(&inception).into()],
+    };
+    let asked = outputs(&mut engine, wanted());
+    let all = answer(&mut engine, &asked, Answer::identity(&inception));
+    assert_eq!((offence(&all), engine.left_out()), (None, 1));
+    assert_eq!(requests(&all), []);
+    assert_eq!(requests(&outputs(&mut engine, wanted())), []);
+    let publishers = Vec::new();
+    outputs(&mut engine, Input::IdentitiesWanted { publishers });
+    assert_eq!(engine.left_out(), 0);
+}

@@ -1,0 +1,74 @@
+//! Catalogs of publishers whose membership changes.
+
+use std::sync::Arc;
+
+use kreisnetz_catalog::admission::{Policy, Register};
+use kreisnetz_protocol::{Engine, Input, Output, Reason, Request, StoreOutcome, Verdict};
+
+use crate::behaviour::{
+    COESFELD, UELZEN, admission, connect, engine_of, gossip, outputs, requests,
+};
+use crate::county::County;
+
+/// Returns an engine that holds the first head of Coesfeld, which is no longer a member.
+fn after_lapse(coesfeld: &County) -> Engine<usize> {
+    let mut engine = engine_of(&County::new(UELZEN));
+    let (head, admission) = (coesfeld.head_at(1), Arc::new(admission([UELZEN])));
+    outputs(&mut engine, Input::Imported { head });
+    outputs(&mut engine, Input::AdmissionChanged { admission });
+    connect(&mut engine, COESFELD);
+    engine
+}
+
+#[test]
+fn newer_head_is_pulled_but_not_relayed() {
+    let coesfeld = County::new(COESFELD);
+    let (mut engine, head) = (after_lapse(&coesfeld), coesfeld.head_at(2));
+    let (verdict, pulled) = gossip(&mut engine, COESFELD, head.bytes());
+    assert_eq!(verdict, Verdict::Ignore(Reason::Unadmitted));
+    assert_eq!(requests(&pulled).len(), 1);
+    let (publisher, outcome) = (coesfeld.publisher(), StoreOutcome::Stored(head));
+    let stored = outputs(&mut engine, Input::Stored { publisher, outcome });
+    assert!(
+        !stored
+            .iter()
+            .any(|it| matches!(it, Output::Announce { .. }))
+    );
+    assert!(engine.frontier().is_empty());
+}
+
+#[test]
+fn blocked_or_deleted_catalog_is_not_pulled() {
+    let coesfeld = County::new(COESFELD);
+    let publisher = coesfeld.publisher();
+    let mut register = Register::default();
+    register.set_policy(Policy::default().blocking([publisher]));
+    let admission = Arc::new(register.admit());
+    for input in [
+        Input::AdmissionChanged { admission },
+        Input::CatalogDeleted { publisher },
+    ] {
+        let mut engine = after_lapse(&coesfeld);
+        outputs(&mut engine, input);
+        let (_, pulled) = gossip(&mut engine, COESFELD, coesfeld.head_at(2).bytes());
+        assert!(requests(&pulled).is_empty());
+    }
+}
+
+#[test]
+fn neighbours_are_greeted_once_a_newcomers_catalog_is_stored() {
+    let (mut engine, coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
+    let members = |count| Input::AdmissionChanged {
+        admission: Arc::new(admission(0..count)),
+    };
+    outputs(&mut engine, members(1));
+    gossip(&mut engine, COESFELD, coesfeld.head_at(1).bytes());
+    outputs(&mut engine, members(2));
+    connect(&mut engine, 7);
+    let (publisher, outcome) = (
+        coesfeld.publisher(),
+        StoreOutcome::Stored(coesfeld.head_at(1)),
+    );
+    let stored = outputs(&mut engine, Input::Stored { publisher, outcome });
+    assert!(matches!(requests(&stored)[..], [(7, Request::Hello(_))]));
+}

@@ -1,0 +1,308 @@
+//! A member that runs a later version, and a guest that pretends to. Nobody is blamed, the member's
+//! entries are found, and `upgrade_needed` appears only once something of a member is left out.
+
+use std::io;
+use std::sync::Arc;
+
+use ciborium::Value;
+
+use super::downloads::PATIENCE;
+use super::foreign::catalog::{Catalog, Entry};
+use super::foreign::files::{Asset, node_entry};
+use super::foreign::gossip::{Gossip, Topic};
+use super::foreign::sync::{self, Answers};
+use super::foreign::{Connection, Id, Publisher, Target, Visitor, cbor};
+use super::stage::{Count, Stage};
+use super::victims::{Victims, network_id};
+use crate::failure::Failure;
+use crate::figure::Figure;
+use crate::node::Node;
+
+const UNKNOWN_TYPE: u64 = 99;
+/// Part of every title.
+const WORD: &str = "Zeitmaschine";
+const READABLE: [&str; 3] = ["plan", "tabelle", "vorlage"];
+
+pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+    let member = Publisher::extended(network_id(), "future");
+    let others = ["version 2", "ML-DSA"].map(|name| Publisher::new(network_id(), name));
+    let mut victims = Victims::found(
+        stage,
+        &[&others[..], std::slice::from_ref(&member)].concat(),
+    )?;
+    victims.run()?;
+    let network = &victims.network;
+    let nodes = Vec::from_iter(network.testnet.nodes.iter().map(|node| network.node(node)));
+    let target = victims.target(0);
+    let members = member_count(&nodes[0])?;
+    let unreadable = [
+        others[0].head_of_version_2(),
+        others[1].head_of_another_algorithm(),
+    ];
+    let unreadable = Vec::from_iter(others.into_iter().zip(unreadable));
+
+    let guest = Peer::new(Visitor::hostile(1), unreadable.clone());
+    let (guest_connection, _gossip) = stage.wait(guest.visit(&target))?;
+    guest.pulls.wait_for(2, PATIENCE);
+
+    let assets = READABLE.map(|slug| {
+        let mut asset = Asset::new(slug);
+        (asset.is_extended, asset.licence) = (true, "EUPL-9.0");
+        asset
+    });
+    let own_node = Visitor::hostile(0);
+    let mut entries = vec![edited(node_entry(&member, &own_node), [])];
+    entries.extend(readable_entries(&assets));
+    let mut peer = Peer::new(own_node.clone(), Vec::new());
+    let first = peer.publish(&target, &member, None, &entries, &assets);
+    let connection = stage.wait(peer.visit(&target))?;
+    let mut warned_early = 0;
+    for node in &nodes {
+        wait_for_hits(node)?;
+        warned_early += u64::from(upgrade_needed(&node.json(&["status"], PATIENCE)?).is_some());
+    }
+    // The other stewards get the files from the first one.
+    for asset in &assets {
+        let reference = format!("{}/{}", hex::encode(member.id), asset.slug);
+        nodes[0].ask_until(&["show", &reference], PATIENCE, |_| {
+            expect(asset.requests() > 0, "no steward has fetched the file")
+        })?;
+    }
+    let mut points = offence_points(&nodes)?;
+    drop(connection);
+
+    entries.extend([
+        edited(Asset::new("zusatz").entry(), [("crit", texts("later"))]),
+        edited(Asset::new("zweite-fassung").entry(), [("v", 2.into())]),
+    ]);
+    let mut peer = Peer::new(own_node, unreadable);
+    peer.publish(&target, &member, Some(first), &entries, &assets);
+    let _connection = stage.wait(peer.visit(&target))?;
+    // Only the first node is offered the unreadable heads.
+    for (node, catalogs) in nodes.iter().zip([2, 0, 0]) {
+        let counts = format!("entries left out: 2, catalogs or charters left out: {catalogs}");
+        node.ask_until(&["status", "--lang", "en"], PATIENCE, |status| {
+            let message = upgrade_needed(status).unwrap_or_default();
+            expect(
+                message.ends_with(&counts),
+                &format!("upgrade_needed: {message}"),
+            )
+        })?;
+        wait_for_hits(node)?;
+    }
+    points += offence_points(&nodes)?;
+    let lapsed = members.saturating_sub(member_count(&nodes[0])?);
+    // Shows that the points of these peers are visible at all.
+    stage.wait(guest_connection.ask(b"malformed"))?;
+    let control = offence_points(&nodes)?;
+    Ok(vec![
+        Figure::at_most("offence points", points, 0),
+        Figure::done("points for a malformed request", control),
+        Figure::done("members", members),
+        Figure::at_most("members lost", lapsed, 0),
+        Figure::at_most("warnings while nothing was left out", warned_early, 0),
+        Figure::done("unreadable heads pulled", guest.pulls.get()),
+        Figure::at_most("pulled in all", guest.pulls.get() + peer.pulls.get(), 2),
+    ])
+}
+
+/// An unknown kind, unknown terms, and invalid optional fields.
+fn readable_entries([plan, table, template]: &[Asset; 3]) -> [Entry; 3] {
+    let kind = "time-table";
+    let link = cbor::map([("rel", "portal".into()), ("url", "javascript:x".into())]);
+    let summary = cbor::map([("tlh", "poH jan".into())]);
+    [
+        Entry {
+            kind,
+            ..edited(plan.entry(), [("kind", kind.into())])
+        },
+        edited(
+            table.entry(),
+            [
+                ("topics", texts("time-travel")),
+                ("state", "archived".into()),
+                ("summary", summary),
+                ("crit", texts("title")),
+            ],
+        ),
+        edited(
+            template.entry(),
+            [("links", vec![link].into()), ("keywords", 7.into())],
+        ),
+    ]
+}
+
+/// Adds unknown fields to an entry and its body, and sets others.
+fn edited<const N: usize>(entry: Entry, fields: [(&str, Value); N]) -> Entry {
+    let mut root = cbor::decode(&entry.bytes);
+    for (key, value) in root.as_map_mut().into_iter().flatten() {
+        match key.as_text() {
+            Some("body") => *value = cbor::extend(value.clone()),
+            Some("title") if entry.kind != "node" => *value = cbor::map([("de", WORD.into())]),
+            _ => {}
+        }
+    }
+    let set = |root, (key, value)| cbor::with(root, key, value);
+    let bytes = cbor::encode(&fields.into_iter().fold(cbor::extend(root), set));
+    Entry { bytes, ..entry }
+}
+
+fn texts(only: &str) -> Value {
+    vec![Value::from(only)].into()
+}
+
+/// A peer that extends every message.
+struct Peer {
+    visitor: Visitor,
+    /// Publishers with heads that cannot be read.
+    unreadable: Vec<(Publisher, Vec<u8>)>,
+    /// Requests for these heads.
+    pulls: Count,
+    /// A readable head, and the answers about its catalog.
+    own: Option<(Vec<u8>, Answers)>,
+}
+
+impl Peer {
+    fn new(visitor: Visitor, unreadable: Vec<(Publisher, Vec<u8>)>) -> Self {
+        Self {
+            visitor,
+            unreadable,
+            pulls: Count::default(),
+            own: None,
+        }
+    }
+
+    /// Signs the first or second head of `member`, and returns its digest.
+    fn publish(
+        &mut self,
+        target: &Target,
+        member: &Publisher,
+        prev: Option<Id>,
+        entries: &[Entry],
+        assets: &[Asset],
+    ) -> Id {
+        let (count, entries, assets) = (entries.len() as u64, entries.to_vec(), assets.to_vec());
+        let entry = move |number| entries[number as usize].clone();
+        let catalog = Catalog::with_leaves(count, entry, cbor::extend);
+        let head = member.extended_head(1 + u64::from(prev.is_some()), prev, catalog.summary);
+        let catalog = catalog.served_under(head.clone(), target, member);
+        let answers: Answers = Arc::new(move |kind, body| {
+            match assets.iter().find_map(|asset| asset.respond(kind, body)) {
+                Some(mut frames) => {
+                    frames[0] = cbor::encode(&cbor::extend(cbor::decode(&frames[0])));
+                    Box::new(frames.into_iter())
+                }
+                None => extended(catalog(kind, body)),
+            }
+        });
+        let digest = cbor::sha256(&head);
+        self.own = Some((head, answers));
+        digest
+    }
+
+    fn answers(&self, target: &Target) -> Answers {
+        let (unreadable, pulls) = (self.unreadable.clone(), self.pulls.clone());
+        let (own, nothing) = (self.own.clone(), sync::holds_nothing(target));
+        Arc::new(move |kind, body| {
+            let id = body.as_array().map_or(Some(body), |body| body.first());
+            let id = id.and_then(Value::as_bytes);
+            let asked =
+                (unreadable.iter()).find(|(publisher, _)| id.is_some_and(|id| *id == publisher.id));
+            extended(match (kind, asked, &own) {
+                (sync::FRONTIER, ..) => {
+                    let item = |(publisher, head): &(Publisher, Vec<u8>)| {
+                        (publisher.id, 1, cbor::sha256(head), None)
+                    };
+                    let mut items = Vec::from_iter(unreadable.iter().map(item));
+                    items.sort_unstable();
+                    sync::frontier(items)
+                }
+                (sync::IDENTITY, Some((publisher, _)), _) => sync::identity(&publisher.inception),
+                (sync::DELTA, Some((_, head)), _) => {
+                    pulls.add(1);
+                    let head = vec![cbor::bytes(head), 0.into()].into();
+                    Box::new([sync::message(sync::DELTA, head), sync::end()].into_iter())
+                }
+                (.., Some((_, answers))) => return answers(kind, body),
+                _ => nothing(kind, body),
+            })
+        })
+    }
+
+    /// Connects, announces all heads, sends messages of an unknown type, and starts a comparison.
+    async fn visit(&self, target: &Target) -> io::Result<(Connection, Gossip)> {
+        let connection = Connection::open(target, &self.visitor, self.answers(target)).await?;
+        let mut gossip = Gossip::join(&connection, &target.network).await?;
+        let unknown = |bytes| sync::message(UNKNOWN_TYPE, cbor::bytes(vec![1; bytes]));
+        let own = self.own.iter().map(|(head, _)| head.clone());
+        let unreadable = self.unreadable.iter().map(|(_, head)| head.clone());
+        for message in unreadable.chain([unknown(60_000)]).chain(own) {
+            gossip.publish(Topic::Heads, &[message]).await?;
+        }
+        connection.ask(&unknown(3_309)).await?;
+        let greeting = extend_frame(&sync::greeting(&target.network));
+        match connection.ask(&greeting).await? {
+            (sync::HELLO, _) => Ok((connection, gossip)),
+            _ => Err(io::Error::other("the extended greeting was not understood")),
+        }
+    }
+}
+
+/// Extends each frame, and puts one of an unknown type before it.
+fn extended(frames: sync::Frames) -> sync::Frames {
+    let unknown = sync::message(UNKNOWN_TYPE, "later".into());
+    Box::new(frames.flat_map(move |frame| [unknown.clone(), extend_frame(&frame)]))
+}
+
+/// Appends an element to a message, and to the rows in it.
+fn extend_frame(frame: &[u8]) -> Vec<u8> {
+    let mut parts = cbor::decode(frame).into_array().unwrap_or_default();
+    if let [kind, Value::Array(body)] = &mut parts[..] {
+        match kind.as_integer().and_then(|kind| u64::try_from(kind).ok()) {
+            // The fourth element of a greeting names the charter.
+            Some(sync::HELLO) => body.extend([0.into(), "later".into()]),
+            Some(sync::DELTA | sync::END | sync::ABSENT) => body.push("later".into()),
+            Some(sync::FRONTIER) => *body = body.drain(..).map(cbor::extend).collect(),
+            _ => {}
+        }
+    }
+    cbor::encode(&cbor::extend(parts.into()))
+}
+
+fn expect(holds: bool, complaint: &str) -> Result<(), String> {
+    holds.then_some(()).ok_or_else(|| complaint.to_owned())
+}
+
+fn wait_for_hits(node: &Node) -> Result<(), Failure> {
+    Ok(node.ask_until(&["search", WORD], PATIENCE, |found| {
+        let hits = found["items"].as_array().into_iter().flatten();
+        let mut slugs =
+            Vec::from_iter(hits.filter_map(|hit| hit["ref"].as_str()?.rsplit('/').next()));
+        slugs.sort_unstable();
+        expect(slugs == READABLE, &format!("found {slugs:?}"))
+    })?)
+}
+
+/// Returns the message of the check if it fails.
+fn upgrade_needed(status: &serde_json::Value) -> Option<&str> {
+    let mut checks = status["checks"].as_array()?.iter();
+    let check = checks.find(|check| check["id"] == "upgrade_needed" && check["level"] != "ok")?;
+    check["message"].as_str()
+}
+
+fn member_count(node: &Node) -> Result<u64, Failure> {
+    let status = node.json(&["status"], PATIENCE)?;
+    Ok(status["members"]["admitted"].as_u64().unwrap_or_default())
+}
+
+fn offence_points(nodes: &[Node]) -> Result<u64, Failure> {
+    let mut points = 0;
+    for node in nodes {
+        let peers = node.json(&["peers"], PATIENCE)?;
+        let peers = peers["items"].as_array().into_iter().flatten();
+        points += peers
+            .filter_map(|peer| peer["offence_points"].as_u64())
+            .sum::<u64>();
+    }
+    Ok(points)
+}

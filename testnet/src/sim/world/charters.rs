@@ -1,0 +1,62 @@
+//! Stores new versions of the charter, and deletes what they block.
+
+use std::sync::Arc;
+
+use kreisnetz_catalog::Chain;
+use kreisnetz_protocol::Input;
+
+use super::World;
+use crate::sim::cast::NodeId;
+use crate::sim::event::Event;
+
+impl World {
+    /// Hands versions from a peer to the store.
+    pub(super) fn store_charter(&mut self, node: NodeId, chain: Arc<Chain>) {
+        #[cfg(test)]
+        if self.fault == Some(super::Fault::TakesNoCharter) {
+            return;
+        }
+        let (at, run) = (self.when_durable(node), self.node(node).run);
+        self.plan(at, Event::Charter { node, run, chain });
+    }
+
+    /// Extends the stored chain by the majority rule, and applies the version then in force.
+    pub(super) fn take_charter(&mut self, node: NodeId, offered: &Chain) {
+        let Some(mut chain) = self.node(node).store.charter.as_deref().cloned() else {
+            return;
+        };
+        if !chain.extend(offered.versions().chain(offered.rival()).cloned()) {
+            return;
+        }
+        let (chain, cast) = (Arc::new(chain), Arc::clone(&self.cast));
+        let state = self.node_mut(node);
+        state.store.charter = Some(Arc::clone(&chain));
+        if let Some(trust) = &mut state.trust {
+            trust.set_charter(chain.current());
+        }
+        let with_blocked_entry = chain.blocked_entries.iter().map(|(id, _)| id);
+        for publisher in with_blocked_entry.filter_map(|id| cast.number(id)) {
+            state.store.delete_blocked_entries(publisher);
+        }
+        self.admit(node);
+        self.announce_charter(node);
+        for blocked in chain.blocked.iter().filter_map(|id| cast.number(id)) {
+            self.delete_catalog(node, blocked);
+        }
+    }
+
+    pub(super) fn announce_charter(&mut self, node: NodeId) {
+        if let Some(chain) = self.node(node).store.charter.clone() {
+            self.tell(node, Input::CharterChanged { chain });
+        }
+    }
+
+    /// Deletes the catalog of a blocked or former member, unless it is the own one.
+    pub(super) fn delete_catalog(&mut self, node: NodeId, publisher: NodeId) {
+        if publisher != node && self.node_mut(node).store.delete(publisher) {
+            self.set_vouches(node, publisher, &[]);
+            let publisher = self.cast.publisher(publisher);
+            self.tell(node, Input::CatalogDeleted { publisher });
+        }
+    }
+}

@@ -1,0 +1,510 @@
+//! Years of a network's life; `testnet/scenarios/decade.toml` describes what is compressed.
+//!
+//! After every step all running nodes must converge. No honest county may lapse, except between a
+//! theft and the reaction to it.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use kreisnetz_catalog::admission::{Profile, VOUCHES_ADVISED};
+use kreisnetz_catalog::{Chain, Change, Membership, Terms};
+use kreisnetz_entries::Vouch;
+
+use super::people::{People, withdraw_vouches};
+use super::{PARTS, World};
+use crate::sim::cast::{Cast, NodeId};
+use crate::sim::invariants::{Invariant, Violation};
+use crate::sim::scenario::DecadePlan;
+use crate::sim::store::Holding;
+use crate::sim::{entries, vouches};
+
+const YEAR_SECONDS: u64 = 365 * 86_400;
+const TRUSTEES: usize = 5;
+/// In one of so many periods a trustee resigns, and in one an entry is blocked.
+const RARELY: u64 = 5;
+/// Title of the entries of thieves, who serve no file.
+const FORGED: &str = "forged";
+
+struct Decade<'a> {
+    people: People<'a>,
+    cast: Arc<Cast>,
+    plan: DecadePlan,
+    /// Nodes that are off, with the period in which they are restored.
+    broken: Vec<(u64, NodeId)>,
+    /// Identities that were given up after the loss of their sheet.
+    replaced: Vec<NodeId>,
+    /// Identities that the trustees have been asked to block.
+    to_block: BTreeSet<NodeId>,
+    /// Counties that have merged into another in this period.
+    merged: Vec<NodeId>,
+}
+
+pub(super) fn run(
+    world: &mut World,
+    plan: DecadePlan,
+    mut progress: impl FnMut(),
+) -> Result<(), Violation> {
+    let mut decade = Decade {
+        cast: Arc::clone(&world.cast),
+        people: People::new(world)?,
+        plan,
+        broken: Vec::new(),
+        replaced: Vec::new(),
+        to_block: BTreeSet::new(),
+        merged: Vec::new(),
+    };
+    decade.store_first_files()?;
+    let periods = plan.years * plan.periods_per_year;
+    for period in 0..periods {
+        decade.period(period)?;
+        (period * PARTS / periods..(period + 1) * PARTS / periods).for_each(|_| progress());
+    }
+    decade.last_day()
+}
+
+impl Decade<'_> {
+    fn store_first_files(&mut self) -> Result<(), Violation> {
+        for node in self.cast.initial() {
+            let own = self.people.catalog(node, node)?;
+            let files = &mut self.people.world.node_mut(node).store.files;
+            files.extend(own.assets().map(|asset| (asset.file, Holding::Own)));
+        }
+        let observer = self.people.observer()?;
+        (self.people.world).keep_files(observer, self.plan.files_per_gib);
+        Ok(())
+    }
+
+    fn period(&mut self, period: u64) -> Result<(), Violation> {
+        self.stop_nodes(period);
+        let skipped = (YEAR_SECONDS / self.plan.periods_per_year).cast_signed();
+        for node in &mut self.people.world.nodes {
+            node.skew += skipped;
+        }
+        self.restore(period)?;
+        self.sign_heads()?;
+        self.change_trustees()?;
+        self.block_entry()?;
+        for old in self.draw_incidents(self.plan.lost_sheets, &self.people.running()) {
+            self.replace_identity(old)?;
+        }
+        let mut with_key = Vec::from_iter(self.people.counties.iter().copied());
+        with_key.retain(|it| self.people.world.node(*it).signer.is_some() && !self.is_broken(*it));
+        for victim in self.draw_incidents(self.plan.thefts, &with_key) {
+            self.rob(victim)?;
+        }
+        self.block_publishers()?;
+        self.merge()?;
+        self.people.expect_members()?;
+        self.clean_up()
+    }
+
+    /// Draws the share of `nodes` that a yearly rate gives for one period, rounded at random.
+    fn draw(&mut self, rate: u64, nodes: &[NodeId]) -> Vec<NodeId> {
+        let (dice, scale) = (&mut self.people.dice, 1_000 * self.plan.periods_per_year);
+        let count = (nodes.len() as u64 * rate + dice.below(scale)) / scale;
+        dice.draw(nodes, count as usize)
+    }
+
+    fn draw_incidents(&mut self, rate: u64, nodes: &[NodeId]) -> Vec<NodeId> {
+        let mut drawn = self.draw(rate, nodes);
+        drawn.truncate(self.plan.incidents_max);
+        drawn
+    }
+
+    fn is_broken(&self, node: NodeId) -> bool {
+        self.broken.iter().any(|(_, broken)| *broken == node)
+    }
+
+    fn stop_nodes(&mut self, period: u64) {
+        for node in self.draw(self.plan.silent, &self.people.running()) {
+            self.people.switch_off(node);
+            self.people.world.count("counties that fell silent", 1);
+        }
+        let mut with_snapshot = self.people.running();
+        with_snapshot.retain(|it| !self.people.world.node(*it).images.is_empty());
+        let wanted = self
+            .draw_incidents(self.plan.restores, &self.people.running())
+            .len();
+        for node in self.people.dice.draw(&with_snapshot, wanted) {
+            self.people.switch_off(node);
+            self.broken.push((period + 1, node));
+        }
+        // More snapshots are taken than restored, so that some grow old.
+        for node in self.draw(3 * self.plan.restores, &self.people.running()) {
+            let node = self.people.world.node_mut(node);
+            node.images = vec![node.store.clone()];
+        }
+    }
+
+    /// Starts broken nodes from their snapshots. Each publishes before it has met a peer.
+    fn restore(&mut self, period: u64) -> Result<(), Violation> {
+        let due = self.broken.extract_if(.., |(due, _)| *due <= period);
+        for (_, node) in due.collect::<Vec<_>>() {
+            self.people.world.node_mut(node).is_set_back = true;
+            self.people.world.restore(node);
+            let (own, change) = (self.people.catalog(node, node)?, self.new_file(node));
+            let forked = self.people.sign(node, Some(&own), Vec::from_iter(change))?;
+            self.people.world.keep_signed(node, forked);
+            self.people.switch_on(node);
+        }
+        self.people.converge()
+    }
+
+    /// Stores a new file on a node, and returns the entry for it: a new version, or a second asset.
+    fn new_file(&mut self, node: NodeId) -> Option<Change> {
+        let dice = &mut self.people.dice;
+        let (slug, title) = (entries::slug(dice.below(2))?, dice.number().to_string());
+        let files = &mut self.people.world.node_mut(node).store.files;
+        files.insert(entries::file(&title), Holding::Own);
+        Some(entries::put(slug, &title))
+    }
+
+    /// Every running node signs a head. Some counties publish, or follow the advice of `status`.
+    fn sign_heads(&mut self) -> Result<(), Violation> {
+        let running = self.people.running();
+        for node in &running {
+            self.people.world.submit(*node, []);
+        }
+        for node in self.draw(self.plan.publications, &running) {
+            let change = self.new_file(node);
+            self.people.world.submit(node, change);
+        }
+        for node in self.draw(self.plan.follow_advice, &running) {
+            let (admission, own) = (self.people.world.admission(node), self.cast.publisher(node));
+            let register = self.people.world.register(node);
+            if admission.membership(&own) == Membership::Admitted
+                && admission.vouchers(&own).len() < VOUCHES_ADVISED
+                && let Some(author) = self.people.find_voucher(&register, &admission, node)
+            {
+                self.people.world.vouch(author, node);
+                self.people.world.count("vouches on advice", 1);
+            }
+        }
+        #[cfg(test)]
+        if self.people.world.fault == Some(super::Fault::IgnoresSilentVouchers) {
+            for silent in self.cast.initial().filter(|it| !running.contains(it)) {
+                (running.iter()).for_each(|node| self.people.world.set_vouches(*node, silent, &[]));
+            }
+        }
+        self.people.expect_members()
+    }
+
+    /// Replaces trustees that are silent, have lost their sheet or resign, if possible by counties of
+    /// further Länder.
+    fn change_trustees(&mut self) -> Result<(), Violation> {
+        let (cast, observer) = (Arc::clone(&self.cast), self.people.observer()?);
+        let chain = self.people.charter(observer)?;
+        let (mut terms, mut trustees) = (Terms::clone(&chain), trustees(&cast, &chain));
+        let resigning = self.people.dice.pick(&trustees).copied();
+        let resigning = resigning.filter(|_| self.people.dice.below(RARELY) == 0);
+        let leaves = |trustee: &mut NodeId| {
+            self.people.world.is_silent(observer, *trustee)
+                || self.replaced.contains(trustee)
+                || resigning == Some(*trustee)
+        };
+        for trustee in trustees.extract_if(.., leaves) {
+            terms.remove_trustee(&cast.publisher(trustee));
+        }
+        let mut others = self.people.running();
+        others.retain(|it| !trustees.contains(it));
+        let mut others = self.people.dice.draw(&others, others.len());
+        while trustees.len() < TRUSTEES && !others.is_empty() {
+            let is_new = |it: &NodeId| trustees.iter().all(|had| cast.land(*had) != cast.land(*it));
+            let next = others.swap_remove(others.iter().position(is_new).unwrap_or(0));
+            terms.add_trustee(cast.part(next).trustee());
+            trustees.push(next);
+        }
+        if terms != **chain.current() {
+            self.people.amend(terms)?;
+        }
+        Ok(())
+    }
+
+    /// Now and then the trustees block an entry of a county that no longer answers.
+    fn block_entry(&mut self) -> Result<(), Violation> {
+        let mut gone = Vec::from_iter(self.people.counties.iter().copied());
+        gone.retain(|it| !self.people.world.node(*it).is_up() && !self.is_broken(*it));
+        let publisher = self.people.dice.pick(&gone).copied();
+        let Some(publisher) = publisher.filter(|_| self.people.dice.below(RARELY) == 0) else {
+            return Ok(());
+        };
+        let observer = self.people.observer()?;
+        let Some(asset) = self.people.catalog(observer, publisher)?.assets().next() else {
+            return Ok(());
+        };
+        let mut terms = self.people.terms()?;
+        (terms.blocked_entries).insert((self.cast.publisher(publisher), asset.slug));
+        self.people.amend(terms).map(drop)
+    }
+
+    /// A county that has lost its sheet creates a new identity, which takes over the old entries,
+    /// vouches and files. Its running vouchers move their vouches, and it asks others for the rest.
+    fn replace_identity(&mut self, old: NodeId) -> Result<(), Violation> {
+        let cast = Arc::clone(&self.cast);
+        let new = NodeId::of(old.index() + self.people.world.scenario.publishers);
+        if new.index() >= cast.real() {
+            return Ok(());
+        }
+        let (catalog, chain) = (self.people.catalog(old, old)?, self.people.charter(old)?);
+        let copies = [entries::KIND, vouches::KIND].into_iter().flat_map(|kind| {
+            catalog.live(kind).map(move |(slug, entry)| Change::Put {
+                slug: slug.clone(),
+                kind: kind.into(),
+                entry: entry.to_vec(),
+            })
+        });
+        self.people.switch_off(old);
+        self.people.counties.remove(&old);
+        self.replaced.push(old);
+        self.people.init(new, chain, copies.collect())?;
+        let world = &mut *self.people.world;
+        world.node_mut(new).store.files = world.node(old).store.files.clone();
+        self.join(new)?;
+        for voucher in self.people.running() {
+            self.move_vouch(voucher, old, new)?;
+        }
+        let register = self.people.world.register(new);
+        (self.people).secure(register, &[new], "vouches for new identities")?;
+        self.people.counties.insert(new);
+        self.people.world.count("new identities", 1);
+        self.people.expect_members()
+    }
+
+    /// Replaces a county's vouch for `old`, if it has one, unless others would still lapse by that.
+    fn move_vouch(&mut self, voucher: NodeId, old: NodeId, new: NodeId) -> Result<(), Violation> {
+        let (before, after) = (vouches::of(&self.cast, old), vouches::of(&self.cast, new));
+        let own = self.people.catalog(voucher, voucher)?;
+        if !own.vouches().contains(&before) {
+            return Ok(());
+        }
+        let moved = |vouch: &Vouch| if *vouch == before { after } else { *vouch };
+        let mut register = self.people.world.register(voucher);
+        register.set_identity(
+            after.publisher(),
+            Profile::of(&self.cast.part(new).identity),
+        );
+        register.set_vouches(own.head.publisher, own.vouches().iter().map(moved));
+        if self.people.prevent_lapses(voucher, register)? {
+            self.people.world.vouch(voucher, new);
+            self.people.expect_members()?;
+        }
+        Ok(())
+    }
+
+    /// Starts a new node. It dials the trustees of its charter, or else one address given by hand.
+    fn join(&mut self, node: NodeId) -> Result<(), Violation> {
+        let mut known = self.running_trustees(&*self.people.charter(node)?);
+        if known.is_empty() {
+            known.push(self.people.observer()?);
+        }
+        let anchors = known.into_iter().map(|peer| (peer, 0));
+        self.people.world.node_mut(node).anchors = anchors.collect();
+        self.people.switch_on(node);
+        self.people.converge()
+    }
+
+    fn running_trustees(&self, chain: &Chain) -> Vec<NodeId> {
+        let mut trustees = trustees(&self.cast, chain);
+        trustees.retain(|it| self.people.world.node(*it).is_up());
+        trustees
+    }
+
+    /// A thief publishes an entry and withdraws all vouches. A running county sees the alarm and
+    /// recovers; a silent one is blocked.
+    fn rob(&mut self, victim: NodeId) -> Result<(), Violation> {
+        let mut others = self.people.running();
+        others.retain(|it| *it != victim);
+        let via = self.people.dice.pick(&others).copied();
+        let via = via.ok_or_else(|| self.people.impossible(victim, "no other node is left"))?;
+        let genuine = self.people.forge(victim, via, |genuine| {
+            let entry = entries::slug(u64::MAX).map(|slug| entries::put(slug, FORGED));
+            withdraw_vouches(genuine).into_iter().chain(entry).collect()
+        })?;
+        self.people.converge()?;
+        let lapsed = self.people.lapsed()?;
+        let world = &mut *self.people.world;
+        let silent = lapsed.iter().filter(|it| !world.node(**it).is_up()).count();
+        world.count("counties that a thief made lapse for a while", lapsed.len());
+        world.count(
+            "counties that a thief made lapse while they were silent",
+            silent,
+        );
+        if world.node(victim).is_up() {
+            world.count("thefts ended by recovery", 1);
+            self.people.recover(victim, &genuine)?;
+            return self.people.expect_members();
+        }
+        world.count("thefts from silent counties", 1);
+        self.people.counties.remove(&victim);
+        self.to_block.insert(victim);
+        self.block_publishers()?;
+        self.people.readmit()
+    }
+
+    /// Blocks robbed silent counties, and old identities that keep their AGS disputed.
+    fn block_publishers(&mut self) -> Result<(), Violation> {
+        let observer = self.people.observer()?;
+        let admission = self.people.world.admission(observer);
+        let is_disputed =
+            |old: &&NodeId| !admission.disputes(&self.cast.publisher(**old)).is_empty();
+        self.to_block
+            .extend(self.replaced.iter().filter(is_disputed));
+        if self.to_block.is_empty() {
+            return Ok(());
+        }
+        let mut terms = self.people.terms()?;
+        for publisher in &self.to_block {
+            terms.block(self.cast.publisher(*publisher));
+        }
+        if self.people.amend(terms)? {
+            self.to_block.clear();
+        }
+        Ok(())
+    }
+
+    /// Successors publish the files of the counties that they absorb. Those sign a last head under a
+    /// new key, and keep their vouches.
+    fn merge(&mut self) -> Result<(), Violation> {
+        let mut running = self.people.running();
+        self.merged = self.draw_incidents(self.plan.mergers, &running);
+        running.retain(|it| !self.merged.contains(it));
+        for old in self.merged.clone() {
+            let own = self.people.catalog(old, old)?;
+            self.people.recover(old, &own)?;
+            let continued = own.assets().filter_map(|asset| {
+                let slug = format!("{}-{}", asset.slug, old.0).parse().ok()?;
+                Some(entries::put(slug, &asset.title))
+            });
+            if let Some(successor) = self.people.dice.pick(&running) {
+                self.people.world.submit(*successor, continued);
+                self.people.world.count("mergers", 1);
+            }
+        }
+        Ok(())
+    }
+
+    /// Moves files, deletes the catalogs of those that have been no members for a year, and stops the
+    /// counties that have merged.
+    fn clean_up(&mut self) -> Result<(), Violation> {
+        let observer = self.people.observer()?;
+        let (now, running) = (self.people.wall(observer), self.people.running());
+        let world = &mut *self.people.world;
+        let admission = world.admission(observer);
+        let mut others = Vec::from_iter(self.cast.all());
+        others.retain(|it| !world.is_member(&admission, *it));
+        for node in running {
+            let store = &mut world.node_mut(node).store;
+            let before = std::mem::take(&mut store.former);
+            let former = others.iter().filter(|it| store.catalog(**it).is_some());
+            let former: Vec<_> = former
+                .map(|it| (*it, *before.get(it).unwrap_or(&now)))
+                .collect();
+            store.former.extend(former.iter().copied());
+            for (publisher, since) in former {
+                if now.since(since) >= YEAR_SECONDS {
+                    world.delete_catalog(node, publisher);
+                }
+            }
+        }
+        #[cfg(test)]
+        if world.fault == Some(super::Fault::ReplacesNoSteward) {
+            self.plan.files_per_gib = 0;
+        }
+        world.keep_files(observer, self.plan.files_per_gib);
+        for node in std::mem::take(&mut self.merged) {
+            self.people.switch_off(node);
+            self.people.world.node_mut(node).signer = None;
+        }
+        Ok(())
+    }
+
+    /// A county joins, with the first charter if one of its trustees still answers.
+    fn last_day(&mut self) -> Result<(), Violation> {
+        self.restore(u64::MAX)?;
+        let late = NodeId::of(self.people.world.scenario.publishers - 1);
+        let current = self.people.charter(self.people.observer()?)?;
+        let first = self.cast.charter.clone();
+        let first = first.filter(|first| !self.running_trustees(first).is_empty());
+        let has_first = usize::from(first.is_some());
+        self.people
+            .init(late, first.unwrap_or(current), Vec::new())?;
+        self.join(late)?;
+        let register = self.people.world.register(late);
+        (self.people).secure(register, &[late], "vouches for new identities")?;
+        self.people.counties.insert(late);
+        self.people.expect_members()?;
+        self.check_members(late)?;
+        self.check_files(late)?;
+        let (chain, running) = (self.people.charter(late)?, self.people.running().len());
+        let world = &mut *self.people.world;
+        world.count("last county joined with the first charter", has_first);
+        world.count(
+            "at the end: members",
+            world.admission(late).members().count(),
+        );
+        world.count("at the end: running nodes", running);
+        world.count("at the end: charter versions", chain.versions().count());
+        world.count("at the end: blocked publishers", chain.blocked.len());
+        world.count("at the end: blocked entries", chain.blocked_entries.len());
+        Ok(())
+    }
+
+    /// Checks each node's own register, bypassing the shared cache, and that blocks were applied.
+    fn check_members(&self, late: NodeId) -> Result<(), Violation> {
+        let (world, chain) = (&*self.people.world, self.people.charter(late)?);
+        for county in &self.people.counties {
+            self.people.catalog(late, *county)?;
+        }
+        let admission = world.admission(late);
+        for node in self.people.running() {
+            let catalog = |id| world.node(node).store.catalog(self.cast.number(id)?);
+            let holds_blocked = chain.blocked.iter().any(|id| catalog(id).is_some())
+                || chain.blocked_entries.iter().any(|(id, slug)| {
+                    catalog(id).is_some_and(|held| held.assets().any(|it| it.slug == *slug))
+                });
+            if holds_blocked {
+                return Err(world.failure(Invariant::Agreement, node, "it holds what is blocked"));
+            }
+            if !world
+                .register(node)
+                .admit()
+                .members()
+                .eq(admission.members())
+            {
+                return Err(world.failure(Invariant::Agreement, node, "its members differ"));
+            }
+        }
+        if world.unpublished > 0 {
+            return Err(self.people.impossible(late, "a publication failed"));
+        }
+        Ok(())
+    }
+
+    fn check_files(&mut self, late: NodeId) -> Result<(), Violation> {
+        let world = &mut *self.people.world;
+        let mut files = world.live_files(late);
+        files.retain(|(_, file)| *file != entries::file(FORGED));
+        let mut scarce = 0;
+        for (publisher, file) in &files {
+            let copies = world.holders(late, file).count();
+            if copies == 0 {
+                let what = format!(
+                    "no running node has a file of {}",
+                    self.cast.name(*publisher)
+                );
+                return Err(world.failure(Invariant::Files, late, &what));
+            }
+            scarce += usize::from(copies < 3);
+        }
+        world.count("at the end: files", files.len());
+        world.count("at the end: files with fewer than three copies", scarce);
+        Ok(())
+    }
+}
+
+fn trustees(cast: &Cast, chain: &Chain) -> Vec<NodeId> {
+    let trustees = chain.trustees.iter();
+    trustees
+        .filter_map(|it| cast.number(&it.publisher()))
+        .collect()
+}

@@ -1,0 +1,162 @@
+//! Models the files of assets as sets of digests, which stewards copy from running holders.
+//!
+//! It runs when all nodes agree on members and catalogs, so one node's view stands for all.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_catalog::{Candidate, STEWARD_WEIGHT_MAX, shortlist, stewards};
+use kreisnetz_identity::{Class, Digest};
+
+use super::World;
+use crate::sim::cast::NodeId;
+use crate::sim::clock::moment;
+use crate::sim::store::Holding;
+
+/// A publisher without a head for longer than this is silent.
+const SILENT_AFTER_SECONDS: u64 = 30 * 86_400;
+
+/// The files of live entries, each with whether all its publishers are silent.
+type Live = BTreeMap<Digest, bool>;
+
+impl World {
+    pub(super) fn is_silent(&self, observer: NodeId, publisher: NodeId) -> bool {
+        let observer = self.node(observer);
+        let now = moment(self.now, observer.skew).wall;
+        let held = observer.store.catalog(publisher);
+        held.is_none_or(|held| now.since(held.head.issued) > SILENT_AFTER_SECONDS)
+    }
+
+    fn pledged_gib(&self, node: NodeId) -> u64 {
+        if self.cast.is_false(node) {
+            STEWARD_WEIGHT_MAX
+        } else {
+            1 + u64::from(node.0 % 4)
+        }
+    }
+
+    pub(super) fn candidates(&self, observer: NodeId) -> Vec<Candidate> {
+        let candidate = |member: NodeId| {
+            let identity = &self.cast.part(member).identity;
+            Candidate {
+                publisher: identity.publisher(),
+                county: identity.ags().filter(|_| identity.class() == Class::County),
+                is_silent: self.is_silent(observer, member),
+                gib: self.pledged_gib(member),
+                has_address: true,
+                serves_https: false,
+            }
+        };
+        let members = self.members(&self.admission(observer));
+        members.into_iter().map(candidate).collect()
+    }
+
+    /// Returns the publisher and the file of each live entry.
+    pub(super) fn live_files(&self, observer: NodeId) -> Vec<(NodeId, Digest)> {
+        let mut files = Vec::new();
+        for member in self.members(&self.admission(observer)) {
+            if let Some(held) = self.node(observer).store.catalog(member) {
+                files.extend(held.assets().map(|asset| (member, asset.file)));
+            }
+        }
+        files
+    }
+
+    /// Returns the other running members that hold a file and that a node can connect to. A real
+    /// fetch also ends by asking every county that is not silent.
+    pub(super) fn holders(&self, node: NodeId, file: &Digest) -> impl Iterator<Item = NodeId> {
+        let admission = self.admission(node);
+        self.cast.all().filter(move |holder| {
+            *holder != node
+                && self.node(*holder).store.files.contains_key(file)
+                && self.may_connect(node, *holder)
+                && self.is_member(&admission, *holder)
+        })
+    }
+
+    /// Deletes the files that no live entry names, and lets publishers and stewards fetch theirs.
+    pub(super) fn keep_files(&mut self, observer: NodeId, files_per_gib: u64) {
+        let (assets, candidates) = (self.live_files(observer), self.candidates(observer));
+        let mut live = Live::new();
+        for (publisher, file) in &assets {
+            *live.entry(*file).or_insert(true) &= self.is_silent(observer, *publisher);
+        }
+        for node in self.nodes.iter_mut().filter(|node| node.is_up()) {
+            node.store.files.retain(|file, _| live.contains_key(file));
+        }
+        let mut wanted = BTreeMap::new();
+        for (publisher, file) in assets {
+            if self.fetch(publisher, file, Holding::Own) {
+                wanted.insert((publisher, file), Holding::Own);
+            }
+            let id = self.cast.publisher(publisher);
+            let mut listed = shortlist(&file, &id, candidates.iter().copied());
+            // A steward that does not come to hold the file is replaced from the shortlist.
+            loop {
+                let mut failed = BTreeSet::new();
+                for steward in stewards(&file, &id, listed.iter().copied()) {
+                    let node = self.cast.number(&steward).filter(|node| {
+                        self.has_space(*node, &file, &live, files_per_gib)
+                            && self.fetch(*node, file, Holding::Stewarded)
+                    });
+                    match node {
+                        Some(node) => _ = wanted.entry((node, file)).or_insert(Holding::Stewarded),
+                        None => _ = failed.insert(steward),
+                    }
+                }
+                if failed.is_empty() {
+                    break;
+                }
+                listed.retain(|candidate| !failed.contains(&candidate.publisher));
+            }
+        }
+        for (id, node) in self.cast.all().zip(&mut self.nodes) {
+            if node.is_up() {
+                for (file, holding) in &mut node.store.files {
+                    *holding = *wanted.get(&(id, *file)).unwrap_or(&Holding::Spare);
+                }
+            }
+        }
+    }
+
+    /// Whether a node can hold a file, if need be after deleting a spare copy. Those of silent
+    /// publishers go last.
+    fn has_space(&mut self, node: NodeId, file: &Digest, live: &Live, files_per_gib: u64) -> bool {
+        let capacity = self.pledged_gib(node) * files_per_gib;
+        if !self.node(node).is_up() {
+            return false;
+        }
+        let files = &mut self.node_mut(node).store.files;
+        let used = files.values().filter(|it| **it != Holding::Own).count();
+        if files.contains_key(file) || (used as u64) < capacity {
+            return true;
+        }
+        let spare = files.iter().filter(|(_, it)| **it == Holding::Spare);
+        let Some(spare) = spare.map(|(file, _)| *file).min_by_key(|it| live.get(it)) else {
+            self.count("files refused by a full steward", 1);
+            return false;
+        };
+        files.remove(&spare);
+        self.count("spare copies deleted for space", 1);
+        true
+    }
+
+    /// Returns whether a node is running and holds the file afterwards.
+    fn fetch(&mut self, node: NodeId, file: Digest, holding: Holding) -> bool {
+        let state = self.node(node);
+        let is_held = state.is_up()
+            && (state.store.files.contains_key(&file)
+                || self.holders(node, &file).next().is_some());
+        if is_held {
+            let held = self
+                .node_mut(node)
+                .store
+                .files
+                .entry(file)
+                .or_insert(holding);
+            if *held == Holding::Spare {
+                *held = holding;
+            }
+        }
+        is_held
+    }
+}
