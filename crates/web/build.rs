@@ -9,13 +9,13 @@ use std::{env, fs};
 use serde_json::{Value, from_value};
 
 const SOURCE: &str = "data/counties.topojson";
-/// Width and height of a map at most, in pixels.
+/// Maximum width and height of a map, in pixels.
 const FRAME: Point = [500.0, 680.0];
-/// The cosine of 51° north: how much shorter a degree of longitude is there than one of latitude.
+/// cos(51°): the length of a degree of longitude relative to a degree of latitude at 51° north.
 const ASPECT: f64 = 0.629;
 
 type Point = [f64; 2];
-/// Numbers of arcs; `!n` is arc `n` backwards.
+/// Arc indices; `!n` is arc `n` reversed.
 type Ring = Vec<i32>;
 
 fn main() -> Result<(), Box<dyn Error>> {
@@ -50,7 +50,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     )?)
 }
 
-/// Returns the Rust expression for the map of the counties whose keys begin with `land`.
+/// Returns a Rust expression for the map of the counties whose AGS starts with `land`.
 fn map(land: &str, counties: &BTreeMap<String, Vec<Ring>>, arcs: &[Vec<Point>]) -> String {
     let counties: Vec<_> = counties
         .iter()
@@ -106,7 +106,7 @@ fn index(arc: i32) -> usize {
     arc.max(!arc) as usize
 }
 
-/// Returns the upper left corner of points, and their extent.
+/// Returns the top-left corner and size of the bounding box.
 fn bounds<'a>(points: impl Iterator<Item = &'a Point> + Clone) -> (Point, Point) {
     let along = |axis: usize| points.clone().map(move |point| point[axis]);
     let least = [0, 1].map(|axis| along(axis).fold(f64::MAX, f64::min));
@@ -116,7 +116,8 @@ fn bounds<'a>(points: impl Iterator<Item = &'a Point> + Clone) -> (Point, Point)
     )
 }
 
-/// Douglas and Peucker (1973). The ends stay, so that neighbours still meet.
+/// Douglas-Peucker (1973) simplification. Endpoints are kept so that neighbouring shapes still
+/// meet.
 fn simplified(points: &[Point], tolerance: f64) -> Vec<Point> {
     let [first, .., last] = *points else {
         return points.to_vec();
@@ -131,7 +132,7 @@ fn simplified(points: &[Point], tolerance: f64) -> Vec<Point> {
         }
     };
     let farthest = (1..points.len() - 1).max_by(|a, b| distance(a).total_cmp(&distance(b)));
-    // A closed arc is a small city or an island, which is not to vanish.
+    // Closed arcs are small cities or islands, which must not disappear.
     let tolerance = if first == last {
         tolerance / 2.0
     } else {

@@ -1,9 +1,8 @@
-//! Files of assets: stores them by content, serves them to peers, and fetches them from the nodes
-//! that hold them.
+//! Content-addressed storage, serving and fetching of asset files.
 //!
-//! The catalogs say who holds an asset: its publisher, its stewards and its adopters.
-//! [`kreisnetz_protocol::Download`] plans what to ask of whom. This module runs the streams and
-//! verifies every group of bytes with `kreisnetz-blobs` before it writes them.
+//! The catalogs determine the holders of an asset: its publisher, its stewards and its adopters.
+//! [`kreisnetz_protocol::Download`] schedules the requests. This module runs the streams and
+//! verifies each chunk group with `kreisnetz-blobs` before writing it.
 
 mod answer;
 mod copies;
@@ -43,7 +42,7 @@ use crate::network::address_book::AddressBook;
 use crate::storage::{StorageHandle, StoreView};
 use crate::system::clock::Clock;
 
-/// An asset with the list of files that its entry promises.
+/// An asset and the manifest summary from its entry.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct AssetFiles {
     pub(crate) subject: Subject,
@@ -51,12 +50,12 @@ pub(crate) struct AssetFiles {
 }
 
 impl AssetFiles {
-    /// Returns the publisher and the manifest, from which the stewards follow.
+    /// Returns the publisher and manifest digest, which determine the stewards.
     const fn key(&self) -> (PublisherId, Digest) {
         (self.subject.0, self.promised.digest)
     }
 
-    /// Reads what an entry of a publisher says; `None` if it has no files.
+    /// Returns `None` if the entry has no files.
     pub(crate) fn of(publisher: PublisherId, entry: &Entry) -> Option<Self> {
         let summary = entry.manifest()?;
         let promised = Promised {
@@ -74,15 +73,15 @@ impl AssetFiles {
 /// An asset with the reference of its entry.
 #[derive(Clone, Debug)]
 pub struct NamedAsset {
-    /// Reference of the entry, `county/slug`.
+    /// Entry reference, as `county/slug`.
     pub(crate) reference: String,
-    /// Version of the entry, as its publisher calls it.
+    /// Version label chosen by the publisher.
     pub(crate) version: Option<String>,
-    /// Its files; nothing for an entry without.
+    /// `None` if the entry has no files.
     pub(crate) files: Option<AssetFiles>,
-    /// Its bytes' digest, where another one than the present was asked for.
+    /// Entry digest, if a revision other than the current one was requested.
     pub(crate) entry: Option<Digest>,
-    /// Epoch of the catalog in which it was looked up.
+    /// Epoch of the catalog used for the lookup.
     pub(crate) epoch: u64,
 }
 
@@ -105,7 +104,7 @@ impl NamedAsset {
     }
 }
 
-/// Fetches the files of assets, and knows which files are stored.
+/// Fetches asset files and tracks which are stored locally.
 #[derive(Clone, Debug)]
 pub(crate) struct Assets {
     store: Arc<BlobStore>,
@@ -120,11 +119,11 @@ pub(crate) struct Assets {
     spare: spare::Spare,
     withheld: withheld::Shared,
     sightings: sightings::Sightings,
-    /// Notified when a fetch finds a false checksum, so that its files are deleted.
+    /// Notified when a fetch finds a checksum mismatch, to trigger deletion of the files.
     rejected: Arc<Notify>,
     /// Notified when files of a blocked entry are on disk.
     blocked: Arc<Notify>,
-    /// When the node started.
+    /// Start time of the node.
     started: Instant,
 }
 
@@ -166,7 +165,8 @@ impl Assets {
     }
 }
 
-/// Fetches what this node should hold and audits the copies of others, until `stop` is cancelled.
+/// Fetches the files that this node should hold and audits other nodes' copies, until `stop` is
+/// cancelled.
 pub(crate) async fn work(assets: Assets, is_steward: bool, stop: CancellationToken) {
     tokio::select! {
         () = copies::audit(assets.clone()) => {}
@@ -175,7 +175,7 @@ pub(crate) async fn work(assets: Assets, is_steward: bool, stop: CancellationTok
     }
 }
 
-/// Opens the store of a home.
+/// Opens the blob store in `home`.
 pub(crate) fn open_store(home: &Home, settings: &Settings) -> Result<Arc<BlobStore>, Failure> {
     let free_min = match settings.free_min {
         Share::Percent(share) => Reserve::Percent(share),

@@ -1,9 +1,9 @@
 //! Writes the county's own catalog: publishes drafts, withdraws entries, and declares adoptions and
 //! vouches.
 //!
-//! Every command first makes a plan from the stored catalog and then signs only what the plan
-//! changes. Entries without a draft stay as they are, so publishing never withdraws anything. Files
-//! of assets are copied into the store and are durable before the entry that lists them is signed.
+//! Every command first computes a plan from the stored catalog, then signs only the planned
+//! changes. Entries without a draft are left untouched, so publishing never withdraws anything.
+//! Asset files are copied into the store and synced before the entry that lists them is signed.
 
 mod acknowledge;
 mod adopt;
@@ -51,7 +51,7 @@ use crate::derived::{Derived, MembershipView, RECALL, Suggester};
 use crate::storage::{PublishOrder, Signed, StorageHandle, StoreView};
 use crate::system::clock::{Clock, moment_of};
 
-/// Times that a plan is made again because the catalog moved on under it.
+/// Maximum number of planning attempts if the catalog changes concurrently.
 const PLANS_MAX: usize = 4;
 
 /// Writes the county's own catalog.
@@ -60,23 +60,23 @@ pub struct Authoring<N> {
     sources: PlanSources,
     storage: StorageHandle,
     network: N,
-    /// Where the files of own assets go; without, they are only listed.
+    /// Destination for the files of our assets. If `None`, files are listed but not stored.
     files: Option<OwnFiles>,
 }
 
-/// Everything that a plan is made from. It can neither sign nor reach the network.
+/// Read-only inputs for planning, with no access to the signing key or the network.
 #[derive(Clone, Debug)]
 pub(crate) struct PlanSources {
-    /// The folder of drafts.
+    /// Path of the drafts folder.
     pub(crate) drafts: PathBuf,
     pub(crate) store_view: StoreView,
     pub(crate) clock: Clock,
-    /// This node as its entry is to name it; none where that is for the draft to say.
+    /// Current values for the `node` entry. If `None`, the draft supplies them.
     node: Option<watch::Receiver<ThisNode>>,
 }
 
 impl<N: Announce> Authoring<N> {
-    /// Puts the parts together; `drafts` is the folder in which drafts and their files lie.
+    /// `drafts` is the folder that contains the drafts and their files.
     pub fn new(
         drafts: PathBuf,
         store_view: StoreView,
@@ -97,7 +97,7 @@ impl<N: Announce> Authoring<N> {
         }
     }
 
-    /// Takes over the files of assets when they are published.
+    /// Copies asset files into `files` when they are published.
     #[must_use]
     pub(crate) fn with_files(self, files: OwnFiles) -> Self {
         Self {
@@ -106,19 +106,19 @@ impl<N: Announce> Authoring<N> {
         }
     }
 
-    /// Has the entry `node` name this node as it is now, whatever its draft says; without, the
-    /// draft says it.
+    /// Fills in the `node` entry from `node`, overriding its draft. If `None`, the draft is used as
+    /// is.
     #[must_use]
     pub(crate) fn with_node(mut self, node: Option<watch::Receiver<ThisNode>>) -> Self {
         self.sources.node = node;
         self
     }
 
-    /// Signs a new head over the unchanged catalog of the head `based_on`.
+    /// Signs a new head for the catalog at `based_on`, without changing any entries.
     ///
     /// # Errors
     ///
-    /// Those of [`StorageHandle::publish`].
+    /// See [`StorageHandle::publish`].
     pub async fn renew(&self, based_on: Rank) -> Result<Signed, Failure> {
         self.sign(PublishOrder {
             changes: Vec::new(),
@@ -127,13 +127,13 @@ impl<N: Announce> Authoring<N> {
         .await
     }
 
-    /// Returns how many other nodes were seen to hold the newest own head; asks nobody.
+    /// Returns the number of other nodes known to have our latest head. Sends no requests.
     #[must_use]
     pub fn holders(&self) -> usize {
         self.network.holders()
     }
 
-    /// Signs, tells the network, and then waits until a search finds the changes.
+    /// Signs and announces a new head, then waits until the changes are indexed.
     async fn sign(&self, order: PublishOrder) -> Result<Signed, Failure> {
         let is_recall = order
             .changes
@@ -160,7 +160,7 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// A snapshot of the stored catalogs on which one plan is made.
+/// Snapshot of the stored catalogs, used to compute one plan.
 #[derive(Clone, Debug)]
 pub(crate) struct View {
     pub(crate) derived: Arc<Derived>,
@@ -189,7 +189,7 @@ impl PlanSources {
 }
 
 impl View {
-    /// Returns what suggests entries for a reference that names none.
+    /// Returns a helper that suggests similar entries for an unresolved reference.
     fn suggester<'a>(&'a self, reader: &'a Reader) -> Suggester<'a> {
         Suggester {
             reader,
@@ -206,7 +206,7 @@ impl View {
         self.derived.head(&self.own()).map(Ranked::rank)
     }
 
-    /// Whether the own head is `age_seconds` old, or dated that far in the future.
+    /// Whether our head's timestamp is at least `age_seconds` in the past or in the future.
     fn is_renewal_due(&self, now: Timestamp, age_seconds: u64) -> bool {
         self.derived
             .head(&self.own())
@@ -221,7 +221,8 @@ impl View {
         Ok(self.membership.publisher(known))
     }
 
-    /// Fails unless the own head is the expected one. An empty catalog has number 0 in any epoch.
+    /// Fails unless our head matches `expected`. An empty catalog has sequence number 0 in any
+    /// epoch.
     fn expect(&self, expected: Option<Expected>) -> Result<(), Failure> {
         let Some(expected) = expected else {
             return Ok(());
@@ -243,7 +244,7 @@ impl View {
     }
 }
 
-/// Runs work that reads files and the store on a thread for such work.
+/// Runs `work` on the blocking thread pool.
 async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {

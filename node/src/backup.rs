@@ -1,11 +1,11 @@
-//! Backups of a home: one tar file with everything that no other county has.
+//! Backup and restore of a home, as a single tar file.
 //!
-//! A backup contains the own catalog as it was signed, the identity, the settings, the network
-//! file, the policy and the drafts. It never contains a key: after a restore, `recover` creates
-//! new ones. Catalogs of other counties come back from the network.
+//! A backup contains the data that no other county has: the node's signed catalog, identity,
+//! settings, charter, policy and drafts. It never contains keys, so `recover` must create new ones
+//! after a restore. Other counties' catalogs are fetched from the network again.
 //!
-//! `SHA256SUMS` is the last member, so `sha256sum -c` checks an unpacked backup and a truncated
-//! file is recognised. The county's signing key signs that list.
+//! `SHA256SUMS` is stored after the data files. It detects truncation and lets `sha256sum -c` check
+//! an unpacked backup. It is signed with the county's signing key.
 
 mod archive;
 mod clear_home;
@@ -32,42 +32,34 @@ use crate::config::Loaded;
 /// A request to create, verify or restore a backup.
 #[derive(Debug)]
 pub enum BackupRequest {
-    /// Create a backup.
     Create {
-        /// Slug of the county whose backup it is.
+        /// Slug of the county being backed up.
         slug: String,
-        /// The bundle of its own catalog.
+        /// The county's own catalog, as a bundle.
         catalog: File,
-        /// The file to write.
+        /// Output path.
         target: PathBuf,
-        /// Current time.
         now: Moment,
     },
     /// Verify a backup, and rehearse restoring it.
-    Verify {
-        /// Path of the file.
-        file: PathBuf,
-    },
-    /// Restore a backup.
+    Verify { file: PathBuf },
     Restore {
-        /// Path of the file.
         file: PathBuf,
-        /// Whether what is in the home may be moved aside.
+        /// Whether to move existing contents of the home aside instead of failing.
         replace: bool,
-        /// Whether it may be one that the county's key did not sign.
+        /// Whether to accept a backup without a valid signature.
         unsigned: bool,
-        /// Whether it is only looked through.
+        /// Run the checks without writing anything.
         dry_run: bool,
-        /// Current time.
         now: Moment,
     },
 }
 
-/// Performs a request on a home.
+/// Executes a backup request.
 ///
 /// # Errors
 ///
-/// Those of the parts; see [`BackupRequest`].
+/// Depends on the operation; see [`BackupRequest`].
 pub fn perform(loaded: &Loaded, request: BackupRequest) -> Result<BackupData, Failure> {
     match request {
         BackupRequest::Create {
@@ -104,31 +96,30 @@ pub fn perform(loaded: &Loaded, request: BackupRequest) -> Result<BackupData, Fa
     }
 }
 
-/// The member that says what the backup is of.
+/// Archive member with the backup's metadata.
 const ABOUT: &str = "backup.json";
-/// The member that holds the own catalog, as a bundle.
+/// Archive member with the county's own catalog, as a bundle.
 const CATALOG: &str = "catalog.bundle";
-/// SHA-256 and path of each member before it.
+/// Archive member listing the SHA-256 and path of all preceding members.
 const SUMS: &str = "SHA256SUMS";
-/// The signature over the sums, which only they do not list.
+/// Archive member with the signature over `SHA256SUMS`. It is not itself listed there.
 const SIGNATURE: &str = "SHA256SUMS.sig";
 /// Schema of [`About`].
 const SCHEMA: &str = "kreisnetz.backup-file/1";
-/// Bytes of a member that is read into memory at most.
+/// Maximum size of a member that is read into memory.
 const SMALL_BYTES_MAX: u64 = 4 * 1024 * 1024;
-/// Members of one backup at most.
+/// Maximum number of members in a backup.
 const MEMBERS_MAX: usize = 100_000;
-/// Bytes of the list of sums at most.
+/// Maximum size of `SHA256SUMS`.
 const SUMS_BYTES_MAX: u64 = 16 * 1024 * 1024;
 
-/// What a backup says of itself; whose it is, and of which network, its catalog proves.
+/// Backup metadata. The publisher and network are taken from the signed catalog instead.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 struct About {
     schema: String,
-    /// Slug of the county whose backup it is.
+    /// Slug of the county that was backed up.
     slug: String,
-    /// When it was written.
     created: Moment,
-    /// The program that wrote it.
+    /// Version of the program that wrote the backup.
     version: String,
 }

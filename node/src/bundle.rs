@@ -1,5 +1,4 @@
-//! Exports catalogs from the store as one file, and imports such files with the same checks as for
-//! a peer's answer.
+//! Export and import of catalog bundles. Imported catalogs are verified like those from peers.
 //!
 //! `kreisnetz-bundle` defines the format and its checks. Export and import block, so each runs on
 //! its own thread and exchanges bytes with the rest of the node through [`chunks`].

@@ -1,4 +1,4 @@
-//! Examines and signs a charter file without a node, such as on a machine that is kept offline.
+//! Inspects and signs charter files without a running node, for example on an offline machine.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use crate::query::charter::report::Names;
 use crate::recover::root_keys;
 use crate::sheet::Sheet;
 
-/// Describes a charter from the file alone.
+/// Describes a charter using only the data in `chain`.
 #[must_use]
 pub fn describe(chain: &Chain) -> CharterData {
     let nobody = PublisherId::from_bytes([0; 32]);
@@ -20,19 +20,19 @@ pub fn describe(chain: &Chain) -> CharterData {
     Names::new(&Derived::default(), &membership, &[]).describe(chain)
 }
 
-/// Checks that a trustee can sign a file knowingly. `shown` is its description.
+/// Checks that a trustee can review everything a signature would approve. `shown` is the
+/// description of `chain`.
 ///
 /// # Errors
 ///
-/// `usage` for a first version, `import_invalid` if the file lacks a predecessor or has
-/// content that cannot be shown, and
-/// `expectation_failed` if it would compete with the node's charter.
+/// `usage` for the first version of a charter; `import_invalid` if a predecessor is missing or some
+/// content cannot be displayed; `expectation_failed` if the file forks the node's charter.
 pub fn require_signable(chain: &Chain, shown: &CharterData) -> Result<(), Failure> {
     let refuse = |code, detail: &str| Err(Failure::new(code).detail(detail).hint(detail));
     if chain.predecessors().is_empty() {
         return refuse(ErrorCode::Usage, "charter_first");
     }
-    // The signature would also count for a predecessor whose differences nobody was shown.
+    // The signature would also apply to a missing predecessor, whose diff the trustee has not seen.
     if chain.approvals().len() < chain.predecessors().len() {
         return refuse(ErrorCode::ImportInvalid, "charter_incomplete");
     }
@@ -45,11 +45,13 @@ pub fn require_signable(chain: &Chain, shown: &CharterData) -> Result<(), Failur
     Ok(())
 }
 
-/// Signs for each trustee whose sheets are given. `ask` supplies further keys that a threshold needs.
+/// Signs on behalf of each trustee with a sheet in `sheets`. `ask` is called for any additional
+/// keys needed to reach a threshold.
 ///
 /// # Errors
 ///
-/// `signature_invalid` for a sheet that is no trustee's, `key_missing` for too few sheets.
+/// `signature_invalid` if a sheet does not belong to a trustee, `key_missing` if there are too few
+/// sheets.
 pub fn sign(
     chain: &mut Chain,
     sheets: &[Sheet],

@@ -1,7 +1,7 @@
-//! The settings: defaults, files and environment variables, in this order. Later layers win.
+//! Layered settings: defaults, then files, then environment variables. Later layers win.
 //!
-//! All errors in all layers are found in one run, each with its file and line. Settings never
-//! contain secrets, only names of files with secrets.
+//! Errors in all layers are reported together, each with its file and line. Settings refer to
+//! secrets by file name and never contain them.
 
 mod check;
 mod describe;
@@ -29,5 +29,5 @@ pub use settings::{
 };
 pub use units::{Rate, Share, Size, Span, UnitError};
 
-/// Bytes of a file of settings at most.
+/// Maximum size of a config file.
 pub(crate) const CONFIG_BYTES_MAX: u64 = 1024 * 1024;

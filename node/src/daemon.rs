@@ -1,9 +1,9 @@
-//! The running node: starts its parts in order, connects them, and stops them again.
+//! Startup, wiring and shutdown of the running node.
 //!
-//! The storage starts first, then the network, so that a port in use ends the start before anything
-//! is served, and the control API last. Shutdown runs in reverse: no new requests, the network
-//! disconnects, and the storage thread finishes its queue. If a part fails, it is started again or
-//! the process ends; see `parts`.
+//! Storage starts first. The network follows, so that a busy port aborts startup before anything is
+//! served, and the control API comes last. Shutdown is in reverse order: stop accepting requests,
+//! disconnect, drain the storage queue. A task that fails is either restarted or terminates the
+//! process; see `parts`.
 
 mod admission;
 mod announcer;
@@ -86,23 +86,25 @@ use reach::Reach;
 use readers::{after_readers, patiently};
 use signals::Signals;
 
-/// Bytes of the file with the token of a monitoring at most.
+/// Maximum size of the metrics token file.
 const TOKEN_BYTES_MAX: u64 = 4 * 1024;
-/// Threads for asynchronous tasks. Storing, searching and hashing have threads of their own; a second
-/// one here mostly wakes the first, which cost 400 starting nodes a third more processor time.
+/// Number of async worker threads.
+///
+/// Storage, search and hashing have their own threads. A second worker mostly just wakes the first,
+/// which increased CPU time by a third when starting 400 nodes.
 pub const WORKER_THREADS: usize = 1;
-/// Jobs waiting for the storage thread at most: the identities and catalogs of two full batches.
+/// Capacity of the storage job queue: the identities and catalogs of two full batches.
 pub const STORE_JOBS_MAX: usize = 4 * kreisnetz_protocol::limits::BATCH_CATALOGS_MAX;
-/// How long a thread may go on at the end that reads or writes for somebody who is gone.
+/// How long shutdown waits for blocking threads whose results are no longer awaited.
 const THREADS_END_MAX: Duration = Duration::from_secs(5);
 
-/// Runs the node of a home until it is told to stop.
+/// Runs the node until shutdown is requested.
 ///
 /// # Errors
 ///
-/// What keeps it from starting (`permission_denied` for anybody but the owner of the home,
-/// `home_in_use`, `address_in_use`, `network_mismatch`, those of keys, store and configuration), or
-/// what failed while it ran: `disk_full`, `store_damaged`, `internal`.
+/// At startup: `permission_denied` if the user does not own the home, `home_in_use`,
+/// `address_in_use`, `network_mismatch`, or a key, store or configuration error. While running:
+/// `disk_full`, `store_damaged` or `internal`.
 pub fn run(loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure> {
     let home = Home::new(loaded.home()).with_credential(loaded.variables());
     home.require_owner()?;
@@ -118,7 +120,8 @@ pub fn run(loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure> {
     let notifier = Notifier::new(loaded.variables());
     let starting = notifier.starting();
     let _lock = patiently(|| HomeLock::acquire(&home))?;
-    // A store that is opened writes, and what comes first on a full disk is the node.
+    // Opening the store writes to disk. If the disk is full, release the reserve so that the node
+    // can start.
     Room::of(&home).claim();
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(WORKER_THREADS)
@@ -130,7 +133,7 @@ pub fn run(loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure> {
     ended
 }
 
-/// The storage thread and what talks to it.
+/// The storage thread and its handles.
 struct Stored {
     handle: StorageHandle,
     store_view: StoreView,
@@ -146,8 +149,8 @@ async fn serve(
     starting: Starting,
 ) -> Result<(), Failure> {
     let (stop, reload) = (CancellationToken::new(), Arc::new(Notify::new()));
-    // Neither is among the parts: a second signal is obeyed while these end, and the first one
-    // while they begin.
+    // These two tasks are not supervised by `Parts`: signals must also be handled during startup
+    // and shutdown.
     drop(tokio::spawn(
         Signals::catch()?.obey(stop.clone(), Arc::clone(&reload)),
     ));
@@ -405,8 +408,8 @@ async fn serve(
     finish(&parts, stored).await
 }
 
-/// Returns where this node is reached, and whom to tell when that changes; nothing where its entry
-/// is as a person drafts it.
+/// Returns the address settings and a channel for address changes, or `None` if the `node` entry is
+/// maintained by hand.
 fn reach_kept(
     config: &Config,
     home: &Home,
@@ -421,7 +424,7 @@ fn reach_kept(
     Ok(Some((reach, known)))
 }
 
-/// Opens the port of the portal, where one is wanted.
+/// Binds the portal's listener, if enabled.
 async fn listen(web: &Web) -> Result<Option<TcpListener>, Failure> {
     if !web.enabled {
         return Ok(None);
@@ -440,7 +443,7 @@ async fn listen(web: &Web) -> Result<Option<TcpListener>, Failure> {
     Ok(Some(listener))
 }
 
-/// Opens the listener for a monitoring, where one is wanted, and reads the token that it asks for.
+/// Binds the metrics listener and reads its token, if enabled.
 async fn listen_for_figures(
     config: &Config,
     home: &Home,
@@ -456,11 +459,11 @@ async fn listen_for_figures(
     )))
 }
 
-/// Reads the token that a monitoring has to give, where the settings name one.
+/// Reads the token that metrics clients must present, if one is configured.
 ///
 /// # Errors
 ///
-/// `config_invalid` for an empty file, and what keeps it from being read.
+/// Returns `config_invalid` if the file is empty, or an I/O failure if it cannot be read.
 pub fn metrics_token(config: &Config, home: &Home) -> Result<Option<String>, Failure> {
     let file = &config.metrics.token_file;
     if file.as_os_str().is_empty() {
@@ -495,8 +498,7 @@ async fn bound(key: &str, address: &str) -> Result<TcpListener, Failure> {
         })
 }
 
-/// Waits until the node is told to stop, or cannot go on, and for the end of its parts; then for
-/// that of the storage thread.
+/// Waits for shutdown, then for all tasks, then for the storage thread.
 async fn finish(parts: &Parts, stored: Stored) -> Result<(), Failure> {
     let ended = parts.ended().await;
     let Stored {
@@ -506,7 +508,7 @@ async fn finish(parts: &Parts, stored: Stored) -> Result<(), Failure> {
     } = stored;
     drop((handle, store_view));
     match tokio::task::spawn_blocking(move || thread.join()).await {
-        // The disk is the reason for whatever else failed.
+        // A storage error takes precedence, since it is the cause of any other failure.
         Ok(Ok(result)) => result?,
         _ => return Err(Failure::internal("the storage thread failed")),
     }
@@ -583,7 +585,7 @@ fn driver_settings(
     })
 }
 
-/// Returns the listener for the county's web server, where the settings name one.
+/// Returns the settings of the listener behind the county's reverse proxy, if configured.
 fn https_settings(config: &Config) -> Result<Option<HttpsSettings>, Failure> {
     let listen = &config.network.https_listen;
     if listen.is_empty() {
@@ -602,7 +604,7 @@ fn https_settings(config: &Config) -> Result<Option<HttpsSettings>, Failure> {
     }))
 }
 
-/// Returns where peers may be reached, by who says so: local files, and the `node` entries held.
+/// Returns peer addresses by source: the settings, stored `node` entries and the charter.
 fn contacts(
     config: &Config,
     charter: &Chain,

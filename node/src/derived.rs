@@ -1,8 +1,8 @@
-//! Everything that is computed from the stored catalogs and kept in memory.
+//! In-memory state computed from the stored catalogs.
 //!
-//! [`Derived`] is one immutable value that the storage thread replaces after every change. It is
-//! rebuilt from the store at each start and never written to disk. [`MembershipView`] says which
-//! publishers belong to the network.
+//! [`Derived`] is an immutable snapshot that the storage thread replaces after every change. It is
+//! rebuilt from the store at startup and never persisted. [`MembershipView`] determines which
+//! publishers are members.
 
 mod admission;
 mod adoptions;

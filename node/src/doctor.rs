@@ -1,8 +1,8 @@
-//! `doctor`: tries every way out of the county's network, and says what is closed in sentences that
-//! an administrator can pass on to the data centre.
+//! Connectivity diagnostics for the `doctor` command.
 //!
-//! `trials` talks to the network, `verdicts` turns what it met into checks,
-//! and `report` writes them down for somebody elsewhere.
+//! Tests each outbound transport and explains failures in terms that an administrator can forward
+//! to the data centre. `trials` runs the probes, `verdicts` turns their results into checks, and
+//! `report` formats the checks for forwarding.
 
 mod report;
 mod trials;
@@ -26,19 +26,18 @@ use libp2p::{Multiaddr, PeerId};
 use crate::config::Loaded;
 use crate::home::{Home, charter_file, peer_id, read_key};
 
-/// The port of web servers.
 const PORT_HTTPS: u16 = 443;
 
-/// An address at which a node should answer.
+/// An address to probe.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Target {
     address: Multiaddr,
-    /// Which node, where that is known.
+    /// Expected peer id, if known.
     peer: Option<PeerId>,
 }
 
 impl Target {
-    /// Reads a multiaddress, with or without the id of a peer behind.
+    /// Parses a multiaddress with an optional trailing peer id.
     fn parse(text: &str) -> Option<Self> {
         let mut address: Multiaddr = text.parse().ok()?;
         let peer = match address.iter().last()? {
@@ -51,12 +50,12 @@ impl Target {
         Some(Self { address, peer })
     }
 
-    /// Reads what a person names: a charter file, a multiaddress, an IP with a port, which is tried
-    /// over TCP and UDP, or the name of a web server.
+    /// Parses a user-supplied target: a charter file, a multiaddress, an IP address and port
+    /// (probed over TCP and UDP), or the host name of a web server.
     ///
     /// # Errors
     ///
-    /// `usage` for anything else, and what keeps a file from being read.
+    /// `usage` for any other input, or an error reading the charter file.
     pub fn named(text: &str) -> Result<Vec<Self>, Failure> {
         if Path::new(text).is_file() {
             let charter = charter_file::read(Path::new(text))?;
@@ -93,12 +92,12 @@ impl Target {
             })
     }
 
-    /// Returns the addresses that the settings and the charter of a home name, but for its
-    /// own; none where there is no charter yet.
+    /// Returns the addresses from the bootstrap setting and the charter (if any), excluding this
+    /// node's own.
     ///
     /// # Errors
     ///
-    /// What keeps the charter from being read.
+    /// Fails if the charter cannot be read.
     pub fn known(loaded: &Loaded) -> Result<Vec<Self>, Failure> {
         let home = Home::new(loaded.home());
         let mut addresses = loaded.config.network.bootstrap.clone();
@@ -115,7 +114,8 @@ impl Target {
     }
 }
 
-/// Reads addresses that end in the id of a peer; what is none ends the start of the node.
+/// Parses addresses that end in a peer id. Invalid ones are skipped here; they are fatal at node
+/// startup.
 fn of_contacts<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Vec<Target> {
     let contacts = addresses
         .into_iter()
@@ -131,12 +131,11 @@ fn of_contacts<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Vec<Targe
         .collect()
 }
 
-/// Tries all ways to some addresses, for at most 50 s, and says what is open and what is not.
+/// Probes all targets and returns the resulting checks. Takes up to 50 s.
 ///
 /// # Errors
 ///
-/// `config_invalid` for a proxy or a range that is none; what keeps the proxy's password from being
-/// read.
+/// `config_invalid` for an invalid proxy or range, or an error reading the proxy password.
 pub async fn examine(
     targets: &[Target],
     loaded: &Loaded,
@@ -144,7 +143,7 @@ pub async fn examine(
     language: Language,
 ) -> Result<Vec<Check>, Failure> {
     let ranges = loaded.config.network.private_ranges.iter();
-    // Checked when the settings were read.
+    // Already validated when the settings were loaded.
     let ranges: Vec<IpNet> = ranges.filter_map(|range| range.parse().ok()).collect();
     let rules = DialRules::new(&ranges, &[]).with_proxy(loaded.proxy()?);
     let mut distinct: Vec<&Target> = Vec::new();
@@ -169,7 +168,7 @@ pub async fn examine(
     Ok(verdicts::of(&findings, is_pre, now, language))
 }
 
-/// Says where other nodes reach this one, as they told it.
+/// Builds the inbound reachability check from the reports of other nodes.
 #[must_use]
 pub fn reached(data: &ReachData, loaded: &Loaded, language: Language) -> Check {
     let is_wanted = !loaded.config.network.external.is_empty();
@@ -182,7 +181,7 @@ mod tests {
     use super::Target;
 
     #[test]
-    fn a_person_names_an_address_as_people_write_it() {
+    fn parses_common_address_forms() {
         let named = |text: &str| -> Vec<String> {
             let targets = Target::named(text).unwrap();
             targets

@@ -1,7 +1,6 @@
-//! The home folder of a node: the path of every file in it, their permissions, and safe ways to
-//! read and write them.
+//! The node's home folder: file layout, permissions, and helpers for safe reads and writes.
 //!
-//! This module does not interpret the store or drafts; their own modules do.
+//! The contents of the store and drafts are handled by their own modules.
 
 mod atomic_file;
 pub mod charter_file;
@@ -40,26 +39,26 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 
-/// Mode of folders that hold keys or data.
+/// Mode of directories containing keys or data.
 pub const FOLDER_MODE: u32 = 0o700;
 /// Mode of files that others must not read.
 pub const SECRET_MODE: u32 = 0o600;
-/// Mode of files that say nothing secret.
+/// Mode of files without secrets.
 pub const PLAIN_MODE: u32 = 0o644;
 
-/// Name of the folder, among drafts and conflicts, for those of erased entries.
+/// Subdirectory of the drafts and conflicts directories for files of erased entries.
 pub(crate) const WITHDRAWN_FOLDER: &str = ".withdrawn";
 
-/// The folder in which a node keeps everything.
+/// The directory containing all of a node's state.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Home {
     root: PathBuf,
-    /// The signing key, where systemd provides it.
+    /// Path of the signing key, if systemd provides it as a credential.
     credential: Option<PathBuf>,
 }
 
 impl Home {
-    /// Names a home; nothing is made or looked at.
+    /// Creates a handle without accessing the file system.
     #[must_use]
     pub fn new(root: impl Into<PathBuf>) -> Self {
         Self {
@@ -68,19 +67,18 @@ impl Home {
         }
     }
 
-    /// Returns the folder itself.
     #[must_use]
     pub fn root(&self) -> &Path {
         &self.root
     }
 
-    /// Returns a path of the settings: a relative one lies in the home.
+    /// Resolves a configured path. Relative paths are relative to the home.
     #[must_use]
     pub fn resolve(&self, path: impl AsRef<Path>) -> PathBuf {
         self.root.join(path)
     }
 
-    /// Returns a path as people know it: relative where it lies in the home.
+    /// Formats a path for display, relative to the home if it is inside it.
     #[must_use]
     pub fn display_path(&self, path: &Path) -> String {
         path.strip_prefix(&self.root)
@@ -89,91 +87,90 @@ impl Home {
             .to_string()
     }
 
-    /// Returns the settings' file.
+    /// Path of the config file.
     #[must_use]
     pub fn config(&self) -> PathBuf {
         self.root.join("config.toml")
     }
 
-    /// Returns the list of counties that takes the place of the program's own; mostly there is
-    /// none.
+    /// Path of an optional county list that overrides the built-in one.
     #[must_use]
     pub fn counties(&self) -> PathBuf {
         self.root.join("counties.csv")
     }
 
-    /// Returns the file of the charter in force.
+    /// Path of the current charter.
     #[must_use]
     pub fn charter(&self) -> PathBuf {
         self.root.join(charter_file::NAME)
     }
 
-    /// Returns the folder of the node's own keys.
+    /// Directory containing the node's keys.
     #[must_use]
     pub fn keys(&self) -> PathBuf {
         self.root.join("keys")
     }
 
-    /// Returns the file of the key that signs heads.
+    /// Path of the key that signs heads.
     #[must_use]
     pub fn signing_key(&self) -> PathBuf {
         self.keys().join("signing.key")
     }
 
-    /// Returns the file of the signed delegation to the signing key.
+    /// Path of the delegation that authorises the signing key.
     #[must_use]
     pub fn delegation(&self) -> PathBuf {
         self.keys().join("delegation.cbor")
     }
 
-    /// Returns the file of the key that authenticates connections.
+    /// Path of the key that authenticates connections.
     #[must_use]
     pub fn transport_key(&self) -> PathBuf {
         self.keys().join("transport.key")
     }
 
-    /// Returns the folder of drafts, unless a setting names another.
+    /// Default drafts directory.
     #[must_use]
     pub fn drafts(&self) -> PathBuf {
         self.root.join("drafts")
     }
 
-    /// Returns the folder of entries that lost a merge.
+    /// Directory for entries that lost a merge.
     pub(crate) fn conflicts(&self) -> PathBuf {
         self.root.join("conflicts")
     }
 
-    /// Returns the store's file.
+    /// Path of the database.
     #[must_use]
     pub fn store(&self) -> PathBuf {
         self.root.join("store.redb")
     }
 
-    /// Returns the file of the signed inception, which is public.
+    /// Path of the signed inception, which is public.
     #[must_use]
     pub fn identity(&self) -> PathBuf {
         self.root.join("identity.cbor")
     }
 
-    /// Returns the folder of assets' files.
+    /// Directory containing asset files.
     #[must_use]
     pub fn blobs(&self) -> PathBuf {
         self.root.join("blobs")
     }
 
-    /// Returns the folder of the search index.
+    /// Directory of the search index.
     #[must_use]
     pub fn index(&self) -> PathBuf {
         self.root.join("index")
     }
 
-    /// Returns the file that takes room on the disk, to be given up when it is needed.
+    /// Path of the file that reserves disk space for when the disk is full.
     #[must_use]
     pub fn reserve(&self) -> PathBuf {
         self.root.join("reserve")
     }
 
-    /// Returns the folder of sockets and locks.
+    /// Directory for sockets and locks.
     #[must_use]
     pub fn run(&self) -> PathBuf {
         self.root.join("run")
@@ -185,11 +182,11 @@ impl Home {
         (self.signing_key().exists() || self.store().exists()) && !self.unfinished().exists()
     }
 
-    /// Fails unless the home holds an identity.
+    /// Checks that the home has an identity.
     ///
     /// # Errors
     ///
-    /// `not_initialised`; as [`io_failure`] if the home cannot be inspected.
+    /// `not_initialised`, or an [`io_failure`] error if the home cannot be inspected.
     pub fn require_initialised(&self) -> Result<(), Failure> {
         match std::fs::metadata(self.signing_key()) {
             Err(error)
@@ -202,12 +199,12 @@ impl Home {
         }
     }
 
-    /// Returns the list of files of an `init` that has not come to its end.
+    /// Path of the journal that lists the files of an incomplete `init`.
     pub(crate) fn unfinished(&self) -> PathBuf {
         self.run().join("init.unfinished")
     }
 
-    /// Returns the file with the last lines of the log.
+    /// Path of the file with the most recent log lines.
     pub(crate) fn recent_log(&self) -> PathBuf {
         self.run().join("log")
     }

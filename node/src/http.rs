@@ -1,7 +1,6 @@
-//! The HTTP servers of the node: the control API, the metrics, and the portal for staff and harvesters.
+//! The node's HTTP servers: the control API, metrics, and the portal for staff and harvesters.
 //!
-//! `serve` limits the connections of each listener, and how long a client may take to send a
-//! request or to read the answer.
+//! `serve` enforces each listener's connection limit and the read and write timeouts.
 
 pub mod control;
 pub mod metrics;
@@ -27,16 +26,16 @@ use tokio::sync::Semaphore;
 use tokio_io_timeout::TimeoutStream;
 use tokio_util::sync::CancellationToken;
 
-/// Time within which the head of a request has to come, from the first connection or from the last
-/// answer on.
+/// Timeout for receiving the request headers, counted from the connect or the previous response.
 const HEAD_WITHIN: Duration = Duration::from_secs(10);
 /// Maximum size of the request line and headers. Kerberos tickets can take 48 KB.
 const HEAD_BYTES_MAX: usize = 64 * 1024;
-/// Time for which nobody may take anything of an answer.
+/// Write timeout for clients that stop reading a response.
 const TAKEN_WITHIN: Duration = Duration::from_secs(30);
 
-/// Serves until told to stop; answers under way are finished. With so many connections open,
-/// further ones wait for a place.
+/// Serves until `stop` is cancelled, then completes in-flight responses.
+///
+/// Once `connections` connections are open, new ones wait for a free slot.
 pub(crate) async fn serve(
     mut listener: impl Listener,
     router: Router,
@@ -74,8 +73,7 @@ pub(crate) async fn serve(
     open.shutdown().await;
 }
 
-/// Keeps the place of a request until the last byte of its answer is on its way, or nobody takes
-/// any more.
+/// Keeps the permit `place` alive until the response body is fully sent or dropped.
 pub(crate) fn holding(mut answer: Response, place: impl Send + 'static) -> Response {
     if let (Some(length), false) = (
         answer.body().size_hint().exact(),

@@ -1,7 +1,7 @@
-//! The search index. It follows the store on a thread of its own.
+//! The search index, kept in sync with the store by a dedicated thread.
 //!
-//! The storage thread tells the `backlog` what has changed, the `indexer` thread updates the
-//! index, and queries read it through an [`IndexView`]. The index can be deleted at any time; it is
+//! The storage thread records changes in the `backlog`, the `indexer` thread applies them, and
+//! queries read the result through an [`IndexView`]. The index can be deleted at any time and is
 //! then rebuilt from the store.
 
 pub(crate) mod backlog;

@@ -40,15 +40,15 @@ use plan::Plan;
 /// The result of `init`.
 #[derive(Debug)]
 pub struct Initialised {
-    /// The answer; it holds no secret.
+    /// The command's output. Contains no secrets.
     pub data: InitData,
-    /// Whether an identity was there already and nothing was changed.
+    /// Whether the identity already existed, so nothing was changed.
     pub unchanged: bool,
 }
 
-/// The person who receives the recovery sheets if no file is named for them.
+/// Presents recovery sheets to the user when no output file is given.
 pub trait Custodian {
-    /// Shows a sheet, and returns once the person has copied it.
+    /// Displays a sheet and blocks until the user has copied it.
     ///
     /// # Errors
     ///
@@ -68,13 +68,14 @@ impl Custodian for Unattended {
     }
 }
 
-/// Creates an identity in a home, unless it already has the same one.
+/// Creates an identity in a home. Does nothing if the home already has the requested identity.
 ///
 /// # Errors
 ///
-/// `not_found` or `ambiguous` for the county, `usage` for other invalid input, `network_mismatch`,
-/// `already_initialised` if another identity is there, `exists` for a file in the way,
-/// `home_in_use`, `permission_denied`, `disk_full`, and those of the [`Custodian`].
+/// `not_found` or `ambiguous` for the county; `usage` for other invalid input; `network_mismatch`;
+/// `already_initialised` if the home has a different identity; `exists` if a file would be
+/// overwritten; `home_in_use`; `permission_denied`; `disk_full`; or an error from the
+/// [`Custodian`].
 pub fn init(
     request: &InitRequest,
     clock: Clock,
@@ -83,11 +84,11 @@ pub fn init(
     init_with(request, clock, Entropy::of_environment, custodian)
 }
 
-/// As [`init`], with keys from a source that is chosen for the county's AGS.
+/// Like [`init`], but with a custom entropy source. `source` is called with the county's AGS.
 ///
 /// # Errors
 ///
-/// As [`init`].
+/// Same as [`init`].
 pub fn init_with(
     request: &InitRequest,
     clock: Clock,
@@ -214,7 +215,7 @@ fn write_plain_files(
     write_new(&home.identity(), PLAIN_MODE, identity.bytes())
 }
 
-/// Returns the files that `init` writes into the home besides the store, with their roles.
+/// Lists the files that `init` writes to the home, except the store, with their roles.
 fn files(plan: &Plan, home: &Home) -> Vec<(PathBuf, &'static str)> {
     let mut files = vec![
         (home.config(), "config"),
@@ -229,7 +230,8 @@ fn files(plan: &Plan, home: &Home) -> Vec<(PathBuf, &'static str)> {
     files
 }
 
-/// Returns a path for each sheet. Several sheets are numbered before the extension.
+/// Returns the output path of each sheet. Multiple sheets get a numeric suffix before the
+/// extension.
 fn sheet_files(request: &InitRequest) -> Vec<PathBuf> {
     let numbered = |path: &Path, number: usize| {
         let mut name = path.file_stem().unwrap_or_default().to_owned();
@@ -244,7 +246,8 @@ fn sheet_files(request: &InitRequest) -> Vec<PathBuf> {
     }
 }
 
-/// A sheet in the home would be lost or stolen together with the signing key.
+/// Rejects a sheet path inside the home, where it could be lost or stolen along with the signing
+/// key.
 fn require_outside(home: &Home, sheet: &Path) -> Result<(), Failure> {
     if resolved(sheet)?.starts_with(resolved(home.root())?) {
         return Err(Failure::new(ErrorCode::Usage)
@@ -255,7 +258,7 @@ fn require_outside(home: &Home, sheet: &Path) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Resolves the links in the part of a path that exists.
+/// Canonicalises the longest existing prefix of `path`.
 fn resolved(path: &Path) -> Result<PathBuf, Failure> {
     let path = std::path::absolute(path).map_err(|error| io_failure(path, &error))?;
     let resolved = path.ancestors().find_map(|ancestor| {
@@ -265,7 +268,7 @@ fn resolved(path: &Path) -> Result<PathBuf, Failure> {
     Ok(resolved.unwrap_or(path))
 }
 
-/// Accepts an initialised home if it has the requested identity. Another one is never replaced.
+/// Handles an already initialised home, failing if its identity differs from the request.
 fn found(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Initialised, Failure> {
     let identity = store::own_identity(home)?;
     let differs = |what: &str| {

@@ -1,30 +1,26 @@
-//! The running kreisnetz node, and everything that works on a node's home folder while the node is
-//! stopped.
+//! The kreisnetz daemon, and the offline operations on a node's home folder.
 //!
-//! A county runs one node. It exchanges signed catalogs with the nodes of other counties, verifies
-//! and stores them, and answers questions about them. The command line (`crates/cli`) is a separate
-//! crate that talks to the node through the control API; nothing here depends on it.
+//! Each county runs one node. It exchanges signed catalogs with other counties' nodes, verifies and
+//! stores them, and serves queries. The command line (`crates/cli`) is a separate crate that uses
+//! the control API; this crate does not depend on it.
 //!
-//! Where to begin:
+//! [`daemon`] starts, connects and stops the parts of the running node, and is the best place to
+//! start reading. [`storage`] runs the only thread that writes to the store. [`derived`] keeps
+//! adoptions, vouches and judgements in memory, and [`index`] maintains the search index.
 //!
-//! - [`daemon`] starts and stops the parts of the running node and shows how they are connected.
-//! - [`storage`] is the only place that writes the store. One thread owns it.
-//! - [`derived`] and [`index`] follow what is stored: adoptions, vouches and judgements in memory,
-//!   and the search index.
-//! - [`query`] answers questions, from a running node or from the store of a stopped one. [`http`]
-//!   serves the answers.
-//! - [`authoring`] turns drafts, adoptions and vouches into signed entries of the county's own
-//!   catalog.
-//! - [`home`] and [`config`] know the files of a home and its settings. [`init`], [`recover`],
-//!   [`backup`] and [`migrate`] work on a home without a running node, [`doctor`] also without a
-//!   home. [`sheet`] writes and parses recovery sheets, and [`charter`] signs with them.
+//! [`query`] evaluates queries against a running node or the store of a stopped one, and [`http`]
+//! serves the results. [`authoring`] turns drafts, adoptions and vouches into signed entries in the
+//! county's own catalog.
 //!
-//! The verified data types and the protocol live in their own crates below this one:
-//! `kreisnetz-identity`, `kreisnetz-catalog`, `kreisnetz-entries`, `kreisnetz-store`,
-//! `kreisnetz-protocol` and `kreisnetz-net`. Requests, answers, errors and all sentences for people
-//! come from `kreisnetz-api`.
+//! [`home`] and [`config`] manage the home folder and its settings. [`init`], [`recover`],
+//! [`backup`] and [`migrate`] work on a home without a running node; [`doctor`] does not even need
+//! a home. [`sheet`] writes and parses recovery sheets, and [`charter`] signs with them.
+//!
+//! The verified data types and the protocol are in lower-level crates: `kreisnetz-identity`,
+//! `kreisnetz-catalog`, `kreisnetz-entries`, `kreisnetz-store`, `kreisnetz-protocol` and
+//! `kreisnetz-net`. Requests, responses, errors and all user-facing text are in `kreisnetz-api`.
 
-// Tests read what they have written.
+// Tests may read back the files they wrote.
 #![cfg_attr(test, allow(clippy::disallowed_methods))]
 
 mod assets;

@@ -13,7 +13,7 @@ use crate::home::store_copy::StoreCopy;
 use crate::home::{Home, HomeLock, io_failure, sync_folder_of};
 use crate::index;
 
-/// Brings the store to the layout of this version, as a start of the node does.
+/// Migrates the store to the current layout, as node startup would.
 ///
 /// # Errors
 ///
@@ -38,12 +38,13 @@ pub fn apply(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
     })
 }
 
-/// Puts the copy from before the last migration in the place of the store, also of a damaged one.
-/// Without a copy the store stays as it is. An interrupted call can be repeated.
+/// Replaces the store, even a damaged one, with its pre-migration copy.
+///
+/// Does nothing if there is no copy. Safe to retry after an interruption.
 ///
 /// # Errors
 ///
-/// `not_initialised`, `home_in_use`; `store_damaged` for a damaged copy.
+/// `not_initialised`, `home_in_use`, or `store_damaged` if the copy is damaged.
 pub fn undo(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
     home.require_initialised()?;
     let _lock = HomeLock::acquire(home)?;
@@ -55,7 +56,7 @@ pub fn undo(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
     };
     let format_after = layout(if has_copy { copy.path() } else { &store })?;
     if !dry_run {
-        // With equal layouts the migration never happened, and the store may have moved on since.
+        // Equal layouts mean that the migration never ran, so the store may be newer than the copy.
         if format_before != Some(format_after) {
             Failpoint::Migration.during(|| put_back(home, copy.path()))?;
         }
@@ -69,7 +70,7 @@ pub fn undo(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
 }
 
 fn put_back(home: &Home, copy: &Path) -> Result<(), Failure> {
-    // The index has seen changes whose numbers the copy will give to others.
+    // The index contains change numbers that the restored store will reuse.
     index::folder::clear(&home.index()).map_err(|error| io_failure(&home.index(), &error))?;
     fs::rename(copy, home.store()).map_err(|error| io_failure(copy, &error))?;
     sync_folder_of(&home.store())

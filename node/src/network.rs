@@ -1,7 +1,6 @@
-//! The network that a node belongs to: the local policy on its members, and where their nodes are
-//! reached.
+//! The local membership policy and the addresses of members' nodes.
 //!
-//! The connections themselves are in the crate `kreisnetz-net`.
+//! Connections are handled by the `kreisnetz-net` crate.
 
 pub(crate) mod address_book;
 pub mod policy;

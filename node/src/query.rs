@@ -1,9 +1,9 @@
-//! Answers questions about the stored catalogs.
+//! Read-only queries over the stored catalogs.
 //!
-//! Each question implements [`Question`] beside the function that answers it. It reads from a
-//! [`QueryView`], a snapshot of the store, the index and everything derived from them. The running
-//! node makes such a view for each question; for a stopped node the command line opens one with
-//! [`open_stopped`]. Nothing here writes, signs or asks a peer.
+//! Each request type implements [`Question`] next to its handler. Handlers read from a
+//! [`QueryView`], a snapshot of the store, the index and the derived state. A running node creates
+//! one view per query. For a stopped node, the CLI opens one with [`open_stopped`]. Queries never
+//! write, sign or contact a peer.
 
 mod admission;
 mod adopters;
@@ -88,12 +88,12 @@ use crate::index::IndexView;
 use crate::storage::StoreView;
 use crate::system::clock::{day_of, moment_of};
 
-/// A snapshot of everything that questions are answered from.
+/// A snapshot of the state that queries read.
 #[derive(Clone, Debug)]
 pub struct QueryView {
     reader: Reader,
     index: IndexView,
-    /// The folder with the files of assets.
+    /// Directory containing the asset files.
     blobs: Arc<Path>,
     derived: Arc<Derived>,
     membership: Arc<MembershipView>,
@@ -103,10 +103,10 @@ pub struct QueryView {
     source: Source,
 }
 
-/// The settings that answers depend on.
+/// Settings that affect query results.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct QuerySettings {
-    /// Items in an answer where nothing is asked for, 1 to 1000.
+    /// Default number of items per response, 1 to 1000.
     pub limit: u64,
 }
 
@@ -125,7 +125,7 @@ impl From<&crate::config::Search> for QuerySettings {
 }
 
 impl QueryView {
-    /// Takes the view of a running node.
+    /// Takes a snapshot of a running node.
     #[must_use]
     pub fn of_node(store_view: &StoreView, settings: QuerySettings, now: Timestamp) -> Self {
         Self {
@@ -141,7 +141,7 @@ impl QueryView {
         }
     }
 
-    /// Returns all publishers that are known, those of the network first, each group by slug.
+    /// Returns all known publishers, members first, then sorted by slug.
     #[must_use]
     pub fn publishers(&self) -> Vec<Publisher> {
         let mut publishers: Vec<_> = self
@@ -155,13 +155,13 @@ impl QueryView {
         publishers
     }
 
-    /// Returns when the data were true.
+    /// Returns the time at which the data was current.
     #[must_use]
     pub const fn as_of(&self) -> Moment {
         self.as_of
     }
 
-    /// Returns the day of asking, in UTC.
+    /// Returns the date of the query, in UTC.
     fn today(&self) -> Date {
         day_of(self.now)
     }
@@ -171,7 +171,7 @@ impl QueryView {
     }
 }
 
-/// Returns what speaks for an entry beside its publisher's word.
+/// Returns the evidence for an entry, beyond its publisher's own claims.
 fn evidence_of(catalogs: &QueryView, subject: &Subject) -> Vec<&'static str> {
     let confirmed = catalogs.adoption_counts(subject).confirmed;
     evidence(&catalogs.derived, &catalogs.membership, subject, confirmed)

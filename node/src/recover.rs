@@ -1,8 +1,9 @@
-//! `recover`: publishes the county's catalog under a new epoch, with new signing and transport keys.
+//! `recover`: publishes the county's catalog under a new epoch, with new signing and transport
+//! keys.
 //!
-//! [`perform`] has the steps. `local` reads the home and the file of `--from`, `remote` asks other
-//! nodes, `selection` decides what is published, and `install` writes it. Nothing is written before
-//! the operator has confirmed the preview. An interrupted recovery can be run again.
+//! [`perform`] drives the process. `local` reads the home and the `--from` file, `remote` queries
+//! peers, `selection` decides what to publish, and `install` writes the result. Nothing is written
+//! until the operator confirms the preview. An interrupted recovery can be rerun.
 
 mod install;
 mod local;
@@ -36,50 +37,51 @@ use local::{Held, SourceFile};
 use remote::{Fetched, Peers};
 use selection::Selection;
 
-/// The request of `recover`.
+/// Parameters of `recover`.
 #[derive(Debug, Default)]
 pub struct RecoverRequest {
-    /// The sheets from files. The operator is asked for missing keys.
+    /// Recovery sheets read from files. The operator is prompted for any missing keys.
     pub sheets: Vec<Sheet>,
-    /// A backup or bundle whose catalog is published.
+    /// Backup or bundle to restore the catalog from.
     pub from: Option<PathBuf>,
-    /// A charter file, in place of the one in the home or on the sheet.
+    /// Charter file that overrides the one in the home or on the sheet.
     pub network: Option<PathBuf>,
-    /// Slugs to leave out. A trailing `*` matches any ending.
+    /// Slugs to omit. A trailing `*` matches any suffix.
     pub drop: Vec<String>,
-    /// Slugs to take from the newest catalog, in the same notation.
+    /// Slugs to take from the newest catalog, with the same syntax as `drop`.
     pub keep: Vec<String>,
-    /// Whether no other node is asked.
+    /// Do not contact any peers.
     pub offline: bool,
-    /// Whether this is the county's last head: its key is never written, and the old one is deleted.
+    /// Sign the county's final head. The new signing key is never saved and the old one is deleted.
     pub retire: bool,
-    /// Whether only the preview is returned.
+    /// Only return the preview.
     pub dry_run: bool,
     /// Language of the titles in the preview.
     pub language: Language,
 }
 
-/// The person who runs the recovery.
+/// Interaction with the user who runs the recovery.
 pub trait Operator {
-    /// Asks for a recovery key. `number` counts the sheets from 1.
+    /// Prompts for a recovery key. `number` is the 1-based index of the sheet.
     ///
     /// # Errors
     ///
-    /// `missing_input` if nobody can be asked.
+    /// `missing_input` if the session is not interactive.
     fn key(&mut self, number: usize) -> Result<RecoveryKey, Failure>;
 
-    /// Shows what will be published, and asks for consent.
+    /// Shows what will be published and asks for confirmation.
     ///
     /// # Errors
     ///
-    /// `declined`, or `missing_input` if nobody can be asked.
+    /// `declined`, or `missing_input` if the session is not interactive.
     fn confirm(&mut self, preview: &Answer<RecoverData>) -> Result<(), Failure>;
 }
 
 /// A catalog with the bytes of its entries.
 #[derive(Debug)]
 struct Catalog {
-    /// For the trusted catalog of an alarm, this is the held head, which has other leaves.
+    /// If this is the trusted catalog during an alarm, `head` is the stored head and does not match
+    /// `leaves`.
     head: Verified<Head>,
     leaves: Vec<Leaf>,
     entries: BTreeMap<Digest, Vec<u8>>,
@@ -95,13 +97,14 @@ impl From<VerifiedUpdate> for Catalog {
     }
 }
 
-/// Recovers the identity of the sheets in the home of `loaded`, whose node must be stopped.
+/// Recovers the identity on the sheets into the home of `loaded`. The node must be stopped.
 ///
 /// # Errors
 ///
-/// `home_in_use`; `signature_invalid` for a sheet of another identity; `key_missing` for too few
-/// sheets; `timeout` or `not_found` if the newest catalog cannot be determined;
-/// `import_invalid` if it lacks entries; those of the [`Operator`]. Nothing has changed after any of these.
+/// `home_in_use`; `signature_invalid` if a sheet belongs to another identity; `key_missing` if
+/// there are too few sheets; `timeout` or `not_found` if the newest catalog cannot be determined;
+/// `import_invalid` if it lacks entries; and any error from the [`Operator`]. Nothing is modified
+/// in these cases.
 pub fn perform(
     loaded: &Loaded,
     mut request: RecoverRequest,
@@ -117,7 +120,7 @@ pub fn perform(
     let held = Held::read(&home, loaded)?;
     let file = request.from.as_deref().map(SourceFile::open).transpose()?;
     if request.sheets.is_empty() {
-        // A typed key brings no charter, so report a missing one first.
+        // A manually entered key comes without a charter, so check for one before prompting.
         local::charter(loaded, &request, file.as_ref(), None)?;
         request.sheets.push(operator.key(1)?.into());
     }
@@ -227,7 +230,7 @@ pub fn perform(
     Ok(answer)
 }
 
-/// Returns the identity that the sheets, the home or the backup name.
+/// Returns the identity from the sheets, the home or the backup, in that order.
 fn known_identity(
     home: &Home,
     sheets: &[Sheet],
@@ -253,7 +256,8 @@ fn known_identity(
     Ok(of_sheet.or(held.identity.as_ref()).or(of_backup).cloned())
 }
 
-/// Looks for the identity of a key that was typed in, in the bundle or else in the network.
+/// Looks up the identity for a manually entered key, in the bundle if one is given, otherwise in
+/// the network.
 fn find_identity(
     sheet: &Sheet,
     file: Option<&SourceFile>,
@@ -272,7 +276,7 @@ fn find_identity(
     })
 }
 
-/// Checks the keys of the sheets, and asks for more until the threshold is reached.
+/// Verifies the keys on the sheets and prompts for more until the threshold is reached.
 pub(crate) fn root_keys<'a>(
     identity: &Identity,
     sheets: impl IntoIterator<Item = &'a Sheet>,
@@ -323,7 +327,8 @@ fn choose<'a>(
             .as_ref()
             .is_none_or(|ours| theirs.head.rank() > ours.head.rank())
     });
-    // Only the root keys can start an epoch, so a higher one is not the work of a thief.
+    // Only the root keys can start an epoch, so a higher epoch cannot come from a stolen signing
+    // key.
     let has_moved = newer.is_some_and(|newer| {
         held.catalog
             .as_ref()
@@ -340,7 +345,8 @@ fn choose<'a>(
         ));
     }
     match (&held.catalog, newer) {
-        // A newer head under this machine's own key was signed elsewhere, as in an alarm.
+        // The newer head was signed with this machine's key, but on another machine. Distrust it,
+        // as we would during an alarm.
         (Some(ours), Some(_)) if held.has_key && !has_moved => {
             Ok((CatalogSource::Home, Some(ours)))
         }

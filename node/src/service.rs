@@ -1,8 +1,8 @@
-//! The interface of a node: [`Reading`] for questions, [`Service`] for everything that a running
-//! node serves.
+//! The node's interface: [`Reading`] for queries and [`Service`] for operations that need a running
+//! node.
 //!
-//! The running node, the client of the control API and the reader of a stopped node's store all
-//! implement [`Reading`], so the command line does not need to know which one answers.
+//! [`Reading`] is implemented by the running node, the control API client and the reader of a
+//! stopped node's store, so the command line works the same with all three.
 
 mod stopped_node;
 mod superseded;
@@ -30,94 +30,94 @@ use crate::query::{
     Answered, Page, PageRequest, PublisherItem, Question, Rdf, SignedBytes, SoftwareItem,
 };
 
-/// Answers questions. Nothing is changed.
+/// Read-only queries.
 pub trait Reading: Send + Sync {
-    /// Answers a question.
+    /// Runs a query.
     fn ask<Q: Question>(&self, question: Q) -> impl Future<Output = Answered<Q::Data>> + Send;
-    /// Returns the proof file of a reference, `[county/]slug`.
+    /// Returns the proof file for a reference of the form `[county/]slug`.
     fn proof(&self, reference: String) -> impl Future<Output = Result<Vec<u8>, Failure>> + Send;
     /// Returns catalogs as RDF.
     fn catalogue(
         &self,
         request: CatalogueRequest,
     ) -> impl Future<Output = Result<Rdf, Failure>> + Send;
-    /// Returns an asset as publiccode.yml: as it came, where that is held and still holds; else
-    /// written from its entry.
+    /// Returns an asset's publiccode.yml: the original if it is stored and still current, or else
+    /// one generated from the entry.
     fn publiccode(
         &self,
         request: PubliccodeRequest,
     ) -> impl Future<Output = Result<Vec<u8>, Failure>> + Send;
-    /// Begins to write catalogs as one file.
+    /// Starts exporting catalogs as a bundle.
     fn export(
         &self,
         request: ExportRequest,
     ) -> impl Future<Output = Result<Export, Failure>> + Send;
 }
 
-/// Everything else that a running node serves: publication, local policy, files and raw bytes.
+/// Operations of a running node: publication, local policy, files and raw bytes.
 pub trait Service: Reading + 'static {
-    /// Returns signed or hashed bytes of a publisher, named as people name it.
+    /// Returns a publisher's raw signed or hashed bytes. `county` is a user-supplied name.
     fn signed_bytes(
         &self,
         county: String,
         which: SignedBytes,
     ) -> impl Future<Output = Result<Vec<u8>, Failure>> + Send;
-    /// Returns the bytes of an entry as they were hashed, by their digest.
+    /// Returns the raw bytes of the entry with the given digest.
     fn entry_bytes(&self, digest: Digest) -> impl Future<Output = Result<Vec<u8>, Failure>> + Send;
-    /// Returns a page of the software that is searched here.
+    /// Returns a page of the software entries visible on this node.
     fn software(
         &self,
         page: PageRequest,
     ) -> impl Future<Output = Result<Page<SoftwareItem>, Failure>> + Send;
-    /// Returns one piece of it by its id.
+    /// Looks up a software entry by id.
     fn one_software(
         &self,
         id: String,
     ) -> impl Future<Output = Result<Option<SoftwareItem>, Failure>> + Send;
-    /// Returns a page of those who publish software.
+    /// Returns a page of software publishers.
     fn software_publishers(
         &self,
         page: PageRequest,
     ) -> impl Future<Output = Result<Page<PublisherItem>, Failure>> + Send;
-    /// Returns one of them by its id or its official key.
+    /// Looks up a software publisher by id or AGS.
     fn software_publisher(
         &self,
         id: String,
     ) -> impl Future<Output = Result<Option<PublisherItem>, Failure>> + Send;
-    /// Returns a page for the staff.
+    /// Renders a page for staff.
     fn page(
         &self,
         request: kreisnetz_web::Request,
     ) -> impl Future<Output = Result<kreisnetz_web::Response, Failure>> + Send;
-    /// Returns the page that lists an entry's files, or says why they cannot be had.
+    /// Renders an entry's file list, or the error in `list`.
     fn files_page(
         &self,
         request: kreisnetz_web::Request,
         list: Result<FetchData, Failure>,
     ) -> impl Future<Output = Result<kreisnetz_web::Response, Failure>> + Send;
 
-    /// Returns a form for the staff, or stores what they propose with it.
+    /// Renders the proposal form or stores a submitted proposal.
     fn contribute(
         &self,
         request: kreisnetz_web::Request,
         visit: Result<kreisnetz_web::Visit, kreisnetz_web::Refusal>,
     ) -> impl Future<Output = Result<kreisnetz_web::Outcome, Failure>> + Send;
-    /// Plans or publishes drafts.
+    /// Publishes drafts, or plans the publication.
     fn publish(
         &self,
         request: PublishRequest,
     ) -> impl Future<Output = Answered<PublishData>> + Send;
-    /// Plans or makes a withdrawal.
+    /// Performs or plans a withdrawal.
     fn withdraw(
         &self,
         request: WithdrawRequest,
     ) -> impl Future<Output = Answered<PublishData>> + Send;
-    /// Ends the alarm about own heads that this machine did not sign.
+    /// Clears the alarm about heads signed with our key on another machine.
     fn acknowledge(
         &self,
         request: AcknowledgeRequest,
     ) -> impl Future<Output = Answered<AcknowledgeData>> + Send;
-    /// Examines, proposes or takes a charter.
+    /// Inspects, proposes or installs a charter.
     fn charter(
         &self,
         operation: CharterOperation,
@@ -126,45 +126,45 @@ pub trait Service: Reading + 'static {
     fn adopt(&self, request: AdoptRequest) -> impl Future<Output = Answered<AdoptData>> + Send;
     /// Plans or gives a vouch.
     fn vouch(&self, request: VouchRequest) -> impl Future<Output = Answered<VouchData>> + Send;
-    /// Writes what the local policy says of a publisher, and goes by it.
+    /// Records and applies a local policy decision about a publisher.
     fn set_trust(&self, request: TrustRequest) -> impl Future<Output = Answered<TrustData>> + Send;
-    /// Plans or makes a fetch of an asset's files; `progress` says how far it has come.
+    /// Performs or plans a fetch of an asset's files, reporting to `progress`.
     fn fetch(
         &self,
         request: FetchRequest,
         progress: watch::Sender<FetchProgress>,
     ) -> impl Future<Output = Answered<FetchData>> + Send;
-    /// Returns the list of files of an asset that is kept here; `entry` is as in [`FetchRequest`].
+    /// Returns the manifest of a locally stored asset. See [`FetchRequest`] for `entry`.
     fn manifest(
         &self,
         reference: String,
         entry: Option<String>,
     ) -> impl Future<Output = Result<Vec<u8>, Failure>> + Send;
-    /// Opens one file of an asset that is here whole, and says its size.
+    /// Opens a fully downloaded asset file and returns it with its size.
     fn file(
         &self,
         reference: String,
         entry: Option<String>,
         path: String,
     ) -> impl Future<Output = Result<(File, u64), Failure>> + Send;
-    /// Notes that a message was read, and answers with those that are left.
+    /// Marks a message as read and returns the remaining ones.
     fn read_message(
         &self,
         request: ReadRequest,
     ) -> impl Future<Output = Answered<InboxData>> + Send;
-    /// Tells what changed, and waits for it where the request says so.
+    /// Returns recent changes, long-polling if requested.
     fn events(&self, request: EventsRequest) -> impl Future<Output = Answered<EventsData>> + Send;
-    /// Dials an address, and answers with the peers as they are then.
+    /// Dials an address and returns the updated peer list.
     fn dial(&self, request: DialRequest) -> impl Future<Output = Answered<PeersData>> + Send;
-    /// Has other nodes dial this one, and says where they reached it.
+    /// Asks other nodes to dial back and returns the addresses they reached.
     fn reach(&self) -> impl Future<Output = Answered<ReachData>> + Send;
-    /// Verifies the catalogs of a bundle and stores what is newer; the bundle is read on a thread
-    /// that may block.
+    /// Verifies a bundle's catalogs and stores the newer ones. The bundle is read on a blocking
+    /// thread.
     fn import(
         &self,
         request: ImportRequest,
         bundle: ChunkReader,
     ) -> impl Future<Output = Answered<ImportData>> + Send;
-    /// Begins an orderly stop.
+    /// Starts a graceful shutdown.
     fn stop(&self) -> impl Future<Output = Result<(), Failure>> + Send;
 }

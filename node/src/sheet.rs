@@ -1,9 +1,9 @@
-//! The recovery sheet: a recovery key, instructions, and the public data that `recover` needs on an
-//! empty machine.
+//! The recovery sheet: a recovery key, instructions, and the public data that `recover` needs on a
+//! fresh machine.
 //!
-//! The parser does not depend on the language. The key is the line below the group numbers, and the
-//! inception and the charter are delimited as in RFC 7468. The HTML form has the same lines in
-//! `<pre>` elements.
+//! Parsing is language-independent. The key is the line below the group numbers, and the inception
+//! and charter are delimited as in RFC 7468. The HTML version has the same lines in `<pre>`
+//! elements.
 
 use std::path::Path;
 
@@ -29,12 +29,11 @@ const STYLE: &str = "@page{size:A4;margin:1.2cm}body{font:9.5pt/1.25 sans-serif;
     pre.key{font-size:15pt;font-weight:bold;border:2px solid;padding:.3cm;margin:.3cm 0}\
     @media print{pre.charter{display:none}}";
 
-/// A sheet that `init` writes or shows.
+/// A sheet for `init` to write or display.
 #[derive(Clone, Copy, Debug)]
 pub struct NewSheet<'a> {
-    /// The secret.
     pub key: &'a RecoveryKey,
-    /// Number of this sheet, from 1.
+    /// Number of this sheet, 1-based.
     pub(crate) number: usize,
     pub(crate) identity: &'a Identity,
     pub(crate) charter: &'a Chain,
@@ -43,7 +42,7 @@ pub struct NewSheet<'a> {
 }
 
 impl NewSheet<'_> {
-    /// Returns the part that is copied by hand. It fits on a screen of 24 lines.
+    /// Renders the part to be copied by hand. It fits on a 24-line terminal.
     #[must_use]
     pub fn for_screen(&self) -> Zeroizing<String> {
         let parts = [self.say("sheet-title"), self.facts()];
@@ -94,7 +93,7 @@ impl NewSheet<'_> {
             escape(&facts).replace('\n', "<br>\n")
         );
         let notes = escape(&notes).replace("\n\n", "</p>\n<p>");
-        // The charter may fill pages, and any member has it: it is not printed.
+        // Hide the charter when printing: it can span pages and is available from any member.
         let after = format!(
             "\n</pre>\n<p>{notes}</p>\n<pre>\n{identity}</pre>\n\
              <pre class=\"charter\">\n{charter}</pre>\n</html>\n"
@@ -148,11 +147,11 @@ impl From<RecoveryKey> for Sheet {
 }
 
 impl Sheet {
-    /// Parses either form of a sheet, or a text whose only line is the key. `file` is for errors.
+    /// Parses a text or HTML sheet, or a bare key. `file` is only used in error messages.
     ///
     /// # Errors
     ///
-    /// `import_invalid`, with the number of a mistyped group.
+    /// `import_invalid`. For a mistyped key, it includes the group number.
     pub fn parse(file: &str, text: &str) -> Result<Self, Failure> {
         let invalid = |detail: &str| {
             let failure = Failure::new(ErrorCode::ImportInvalid).with("file", file);
@@ -189,7 +188,7 @@ impl Sheet {
     }
 }
 
-/// Converts a typing error into an API error.
+/// Converts a recovery key parse error into an API error.
 #[must_use]
 pub fn mistyped(error: RecoveryKeyError) -> Failure {
     let failure = Failure::new(ErrorCode::ImportInvalid).hint("mistyped");
@@ -274,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn names_the_mistyped_group_without_quoting_the_key() {
+    fn reports_typo_without_leaking_key() {
         with_sheet(Language::English, |sheet| {
             let key = sheet.key.to_text();
             let mut typo = key.to_string();

@@ -1,10 +1,10 @@
-//! The storage thread: it alone writes the store, and it owns the signing key.
+//! The storage thread, which is the only writer of the store and owns the signing key.
 //!
-//! To store or sign something, send a command through a [`StorageHandle`]. To read, take a
-//! [`StoreView`] and read on any other thread. The search index has its own thread and follows
-//! behind. The storage knows nothing about peers; it gets verified data without its sender.
+//! Writes and signing requests go through a [`StorageHandle`]. Reads use a [`StoreView`] on any
+//! other thread. The search index is updated asynchronously by its own thread. Storage is unaware
+//! of peers: it receives verified data without its sender.
 //!
-//! [`open()`] opens everything, `state` holds what the thread owns, and `actor` is its loop.
+//! [`open()`] opens the storage, `state` defines the thread's state, and `actor` is its main loop.
 
 mod actor;
 mod admission;

@@ -1,5 +1,4 @@
-//! What the node needs from the operating system: the clock, randomness for keys, protected memory,
-//! and the handling of panics.
+//! Operating system facilities: clock, entropy, memory protection and panic handling.
 
 pub mod clock;
 pub mod entropy;

@@ -1,22 +1,21 @@
-//! Decides how long to leave a peer alone after failures: longer each time, with jitter, and
-//! remembered across reconnects. Requests and dials count apart.
+//! Per-peer exponential back-off with jitter, kept across reconnects. Requests and dials are
+//! tracked separately.
 
 use std::collections::BTreeMap;
 
 use crate::limits::{BACKOFF_MS_MAX, BACKOFF_MS_MIN};
 
-/// How long a peer is to be left alone, as it is kept over a restart.
+/// Back-off state of a peer, persisted across restarts.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Patience<P> {
-    /// Which peer.
     pub peer: P,
-    /// Failures in a row.
+    /// Number of consecutive failures.
     pub failures: u32,
-    /// Milliseconds from now on.
+    /// Remaining back-off in milliseconds.
     pub left_ms: u64,
 }
 
-/// When each peer may be bothered again, in milliseconds of one clock that never goes back.
+/// Earliest retry time per peer, in milliseconds of a monotonic clock.
 #[derive(Clone, Debug)]
 pub struct Backoff<P> {
     waits: BTreeMap<P, Wait>,
@@ -30,8 +29,7 @@ struct Wait {
 }
 
 impl<P: Ord + Clone> Backoff<P> {
-    /// Starts with nobody. Of more than `peers_max` peers, the one whose wait ends first is
-    /// forgotten.
+    /// Creates an empty table. Beyond `peers_max` peers, the entry that expires first is evicted.
     #[must_use]
     pub const fn new(peers_max: usize) -> Self {
         Self {
@@ -40,7 +38,7 @@ impl<P: Ord + Clone> Backoff<P> {
         }
     }
 
-    /// Takes back what was kept over a restart; never longer than a wait can be.
+    /// Restores persisted state, capping each wait at the maximum back-off plus jitter.
     pub(crate) fn restore(&mut self, kept: Vec<Patience<P>>, now: u64) {
         for kept in kept {
             let wait = self.wait(&kept.peer);
@@ -49,7 +47,7 @@ impl<P: Ord + Clone> Backoff<P> {
         }
     }
 
-    /// Returns what is to be kept over a restart.
+    /// Returns the state to persist across a restart.
     pub(crate) fn patience(&self, now: u64) -> Vec<Patience<P>> {
         let kept = |(peer, wait): (&P, &Wait)| Patience {
             peer: peer.clone(),
@@ -59,38 +57,38 @@ impl<P: Ord + Clone> Backoff<P> {
         self.waits.iter().map(kept).collect()
     }
 
-    /// Notes a failure. The wait is five seconds at first and doubles up to `longest`; `jitter`
-    /// varies it.
+    /// Records a failure. The back-off starts at five seconds and doubles up to `longest`, before
+    /// `jitter` is applied.
     pub fn failed(&mut self, peer: &P, now: u64, longest: u64, jitter: impl FnOnce(u64) -> u64) {
         let wait = self.wait(peer);
         wait.until = now + jitter(doubled(BACKOFF_MS_MIN, wait.failures, longest));
         wait.failures = wait.failures.saturating_add(1);
     }
 
-    /// Puts a peer off without a failure.
+    /// Delays a peer without counting a failure.
     pub fn put_off(&mut self, peer: &P, until: u64) {
         let wait = self.wait(peer);
         wait.until = wait.until.max(until);
     }
 
-    /// Forgets the failures of a peer.
+    /// Resets the back-off of a peer.
     pub fn forget(&mut self, peer: &P) {
         self.waits.remove(peer);
     }
 
-    /// Ends all waits. A peer that fails again waits as long as it would have.
+    /// Ends all waits, but keeps the failure counts.
     pub fn end_waits(&mut self) {
         for wait in self.waits.values_mut() {
             wait.until = 0;
         }
     }
 
-    /// Returns when the wait of a peer is over; 0 for an unknown one.
+    /// Returns when a peer's back-off ends, or 0 for an unknown peer.
     pub fn until(&self, peer: &P) -> u64 {
         self.waits.get(peer).map_or(0, |wait| wait.until)
     }
 
-    /// Returns when the next wait is over.
+    /// Returns when the next back-off ends.
     pub(crate) fn deadline(&self, now: u64) -> u64 {
         self.waits
             .values()
@@ -111,7 +109,7 @@ impl<P: Ord + Clone> Backoff<P> {
     }
 }
 
-/// Returns `least` doubled `times` times, at most `most`.
+/// Returns `least * 2^times`, capped at `most`.
 pub(crate) fn doubled(least: u64, times: u32, most: u64) -> u64 {
     least
         .saturating_mul(1_u64.checked_shl(times).unwrap_or(u64::MAX))
@@ -127,14 +125,14 @@ mod tests {
     }
 
     #[test]
-    fn each_failure_doubles_the_wait_up_to_ten_minutes() {
+    fn wait_doubles_up_to_maximum() {
         assert_eq!(doubled(BACKOFF_MS_MIN, 0, BACKOFF_MS_MAX), 5_000);
         assert_eq!(doubled(BACKOFF_MS_MIN, 3, BACKOFF_MS_MAX), 40_000);
         assert_eq!(doubled(BACKOFF_MS_MIN, 64, BACKOFF_MS_MAX), BACKOFF_MS_MAX);
     }
 
     #[test]
-    fn a_failing_peer_is_left_alone_and_a_success_forgives() {
+    fn survives_restart_until_reset() {
         let mut backoff = Backoff::new(9);
         failed(&mut backoff, "coesfeld", 0);
         assert_eq!(backoff.until(&"coesfeld"), 5_000);
@@ -153,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_fails_after_all_waits_were_ended_waits_as_long_as_before() {
+    fn end_waits_keeps_failure_count() {
         let mut backoff = Backoff::new(9);
         for _ in 0..4 {
             failed(&mut backoff, "uelzen", 0);
@@ -165,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn of_too_many_peers_the_one_is_forgotten_whose_wait_ends_first() {
+    fn evicts_earliest_expiry() {
         let mut backoff = Backoff::new(2);
         for (now, peer) in [(2, "coesfeld"), (1, "uelzen"), (3, "aurich")] {
             failed(&mut backoff, peer, now);

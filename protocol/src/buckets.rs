@@ -1,31 +1,29 @@
-//! A set of frontier buckets, as a peer asks for them: 32 bytes, one bit for each bucket.
+//! Bitset of frontier buckets, used in requests: 32 bytes, one bit per bucket.
 
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use crate::limits::BUCKETS;
 
-/// Bytes of the set.
 const BYTES: usize = BUCKETS / 8;
 
-/// Which of the 256 buckets are meant; the first bit of the first byte is bucket 0.
+/// A subset of the 256 buckets. Bucket 0 is the most significant bit of the first byte.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(try_from = "ByteBuf", into = "ByteBuf")]
 pub struct Buckets([u8; BYTES]);
 
 impl Buckets {
-    /// Returns how many buckets are meant.
+    /// Returns the number of buckets in the set.
     #[must_use]
     pub fn count(&self) -> u32 {
         self.0.iter().map(|byte| byte.count_ones()).sum()
     }
 
-    /// Returns the buckets that are meant, in their order.
+    /// Iterates over the buckets in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = u8> + '_ {
         (0..=u8::MAX).filter(|bucket| self.contains(*bucket))
     }
 
-    /// Says whether a bucket is meant.
     #[must_use]
     pub fn contains(&self, bucket: u8) -> bool {
         self.0[usize::from(bucket / 8)] & (0x80 >> (bucket % 8)) != 0
@@ -65,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_goes_in_comes_out_in_order() {
+    fn iterates_in_order() {
         let set: Buckets = [255, 0, 9, 9].into_iter().collect();
         assert_eq!(set.iter().collect::<Vec<_>>(), [0, 9, 255]);
         assert_eq!(set.count(), 3);

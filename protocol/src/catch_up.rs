@@ -1,9 +1,9 @@
-//! Paces a node that lacks the catalogs of many members, as when a network is founded.
+//! Catch-up mode for a node that lacks the catalogs of many members, e.g. in a new network.
 //!
-//! Gossip would bring each of them to each node several times, and have it pulled on its own. Such
-//! a node passes on only the first and the last of a series of first heads instead. It compares with
-//! one peer after the other and pulls in batches, and its neighbours, prompted by those heads, do the
-//! same.
+//! With plain gossip, every node would receive each head several times and pull each catalog
+//! separately. Instead, when new catalogs arrive in a burst, the node relays only the first and
+//! last head. It reconciles with one peer at a time and pulls in batches. The relayed heads prompt
+//! its neighbours to do the same.
 
 use kreisnetz_identity::PublisherId;
 
@@ -11,13 +11,13 @@ use crate::limits::{CATCH_UP_MS_MAX, CATCH_UP_MS_MIN, GATHER_MS};
 
 #[derive(Debug, Default)]
 pub(crate) struct CatchUp {
-    /// When the next comparison is due; `None` while the node is not catching up.
+    /// Time of the next reconciliation, or `None` if the node is not catching up.
     due: Option<u64>,
-    /// Milliseconds between comparisons, doubled by each one after which no catalog came.
+    /// Milliseconds between reconciliations. Doubles after each one that yields no catalog.
     pause: u64,
-    /// When the current series of first catalogs ends, unless another one comes.
+    /// End of the current burst of new catalogs. Each arrival extends it.
     series_end: Option<u64>,
-    /// The last publisher of that series whose head was not passed on.
+    /// Publisher of the latest head in the burst that was not relayed.
     withheld: Option<PublisherId>,
 }
 
@@ -26,13 +26,13 @@ impl CatchUp {
         self.due.is_some()
     }
 
-    /// Says whether first catalogs come so closely that the next one should wait for a batch.
+    /// Whether a burst is in progress, so that the next pull should wait for a batch.
     pub(crate) const fn is_gathering(&self) -> bool {
         self.series_end.is_some()
     }
 
-    /// Begins, or goes on at full pace, because a first catalog was stored. Says whether its head is
-    /// passed on now.
+    /// Records that a publisher's first catalog was stored, which starts catch-up or resets its
+    /// interval. Returns whether to relay the head now.
     pub(crate) fn stored(&mut self, publisher: PublisherId, now: u64) -> bool {
         self.pause = CATCH_UP_MS_MIN;
         self.due = Some(self.due.unwrap_or(u64::MAX).min(now + self.pause));
@@ -45,15 +45,15 @@ impl CatchUp {
         self.due = None;
     }
 
-    /// Returns whose head is passed on now, because a series has ended.
+    /// If the burst has ended, returns the publisher whose withheld head should now be relayed.
     pub(crate) fn take_withheld(&mut self, now: u64) -> Option<PublisherId> {
         self.series_end
             .take_if(|end| *end <= now || self.due.is_none())?;
         self.withheld.take()
     }
 
-    /// Says whether to compare now. While the node is busy with what the last comparison showed, the
-    /// next one would mostly show the same.
+    /// Returns whether to reconcile now. Returns `false` while the node is still pulling the
+    /// results of the last reconciliation, since a new one would mostly find the same differences.
     pub(crate) fn take_due(&mut self, now: u64, is_busy: bool) -> bool {
         if self.due.is_none_or(|due| due > now) {
             return false;

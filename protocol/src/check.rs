@@ -1,5 +1,5 @@
-//! The signature check of heads, as a trait, so that a simulator with thousands of nodes can check
-//! each head only once.
+//! Pluggable head verification, so that a simulation of thousands of nodes can verify each head
+//! only once.
 
 use std::fmt;
 use std::sync::Arc;
@@ -7,10 +7,10 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Head, HeadRefused, verify_head};
 use kreisnetz_identity::{Identity, Signed, Verified};
 
-/// Checks the signatures of heads against the identity of their publisher.
+/// Verifies head signatures against the publisher's identity.
 ///
-/// A [`Verified`] comes out of a true check only, so another implementation can remember and can
-/// refuse, and can never believe more.
+/// Only a real signature check can produce a [`Verified`]. An implementation can therefore cache
+/// results or reject more heads, but cannot accept an invalid one.
 pub trait HeadCheck: fmt::Debug + Send + Sync {
     /// Verifies the head and its delegation, as [`verify_head`] does.
     ///
@@ -21,7 +21,7 @@ pub trait HeadCheck: fmt::Debug + Send + Sync {
     -> Result<Verified<Head>, HeadRefused>;
 }
 
-/// Checks every head anew.
+/// Verifies every head without caching.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct UncachedHeadCheck;
 
@@ -36,7 +36,7 @@ impl HeadCheck for UncachedHeadCheck {
 }
 
 impl UncachedHeadCheck {
-    /// Returns it as the engine wants it.
+    /// Returns an instance as a shared trait object.
     #[must_use]
     pub fn shared() -> Arc<dyn HeadCheck> {
         Arc::new(Self)

@@ -1,4 +1,4 @@
-//! Estimates how far the local wall clock differs from the clocks of other members' nodes.
+//! Estimates the offset between the local wall clock and the clocks of other members' nodes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,29 +7,27 @@ use kreisnetz_identity::{PublisherId, Timestamp};
 use crate::limits::{IDLE_MS_MAX, QUESTIONS_PER_PEER};
 use crate::{Moment, NodeOwners, RequestId};
 
-/// How far the own clock is from those of other members.
+/// Offset of the local clock from the clocks of other members.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct ClockDifference {
-    /// Seconds by which the own clock is ahead of the median of theirs; negative where it is
-    /// behind.
+    /// Seconds the local clock is ahead of the members' median. Negative if it is behind.
     pub seconds: i64,
-    /// Members whose clocks are known, each counted once.
+    /// Number of distinct members with a clock sample.
     pub members: usize,
 }
 
-/// What the clocks of connected peers showed. `P` names a peer.
+/// Clock samples of connected peers. `P` identifies a peer.
 #[derive(Debug)]
 pub(crate) struct Clocks<P> {
     due: BTreeSet<P>,
-    asked: BTreeMap<RequestId, RequestClass<P>>,
-    /// For each peer that was asked the time on its clock when the engine's running time began, in
-    /// seconds since 1970; nothing while it has not answered. It stays as it is when the own clock
-    /// is set.
+    asked: BTreeMap<RequestId, ClockRequest<P>>,
+    /// Each queried peer's wall time at the origin of the engine's monotonic clock, in Unix
+    /// seconds. `None` until the peer responds. Unaffected by changes to the local wall clock.
     began: BTreeMap<P, Option<i64>>,
 }
 
 #[derive(Debug)]
-struct RequestClass<P> {
+struct ClockRequest<P> {
     peer: P,
     at: u64,
 }
@@ -43,18 +41,18 @@ impl<P: Clone + Ord> Clocks<P> {
         }
     }
 
-    /// Notes that a peer is to be asked.
+    /// Schedules a clock request to a peer.
     pub(crate) fn plan(&mut self, peer: &P) {
         self.due.insert(peer.clone());
     }
 
-    /// Says whether a peer was asked since it connected.
+    /// Whether a peer has been queried since it connected.
     pub(crate) fn has_asked(&self, peer: &P) -> bool {
         self.began.contains_key(peer)
     }
 
-    /// Takes the peers that are to be asked now. `others` counts what else a peer is being asked;
-    /// one with no place left stays due.
+    /// Takes the peers to query now. `others` counts a peer's other requests in flight. Peers
+    /// without a free slot stay queued.
     pub(crate) fn take_due(&mut self, others: impl Fn(&P) -> usize) -> BTreeSet<P> {
         let asked = &self.asked;
         self.due
@@ -64,23 +62,23 @@ impl<P: Clone + Ord> Clocks<P> {
             .collect()
     }
 
-    /// Returns how often a peer is being asked.
+    /// Returns the number of clock requests in flight to a peer.
     pub(crate) fn under_way(&self, peer: &P) -> usize {
         answering(&self.asked, peer)
     }
 
     pub(crate) fn asked(&mut self, request: RequestId, peer: P, at: u64) {
         self.began.entry(peer.clone()).or_default();
-        self.asked.insert(request, RequestClass { peer, at });
+        self.asked.insert(request, ClockRequest { peer, at });
     }
 
     pub(crate) fn peer(&self, request: RequestId) -> Option<&P> {
         self.asked.get(&request).map(|asked| &asked.peer)
     }
 
-    /// Takes what a peer's clock showed, about half way between question and answer.
+    /// Records a peer's time, assuming it was read halfway through the round trip.
     pub(crate) fn told(&mut self, request: RequestId, theirs: Timestamp, now: u64) {
-        let Some(RequestClass { peer, at }) = self.asked.remove(&request) else {
+        let Some(ClockRequest { peer, at }) = self.asked.remove(&request) else {
             return;
         };
         let shown_at = at + now.saturating_sub(at) / 2;
@@ -88,19 +86,19 @@ impl<P: Clone + Ord> Clocks<P> {
         self.began.insert(peer, Some(began));
     }
 
-    /// Ends a question without an answer.
+    /// Ends a request without recording a sample.
     pub(crate) fn end(&mut self, request: RequestId) -> Option<P> {
         self.asked.remove(&request).map(|asked| asked.peer)
     }
 
-    /// Forgets a peer that is gone.
+    /// Removes a disconnected peer.
     pub(crate) fn forget(&mut self, peer: &P) {
         self.due.remove(peer);
         self.began.remove(peer);
         self.asked.retain(|_, asked| asked.peer != *peer);
     }
 
-    /// Returns the seconds by which the own clock is ahead of a peer's.
+    /// Returns how many seconds the local clock is ahead of a peer's.
     fn ahead_of(&self, peer: &P, now: Moment) -> Option<i64> {
         let theirs = (*self.began.get(peer)?)?;
         Some(
@@ -110,7 +108,7 @@ impl<P: Clone + Ord> Clocks<P> {
         )
     }
 
-    /// Compares the own clock with the median of other members' clocks.
+    /// Compares the local clock with the median of other members' clocks.
     pub(crate) fn difference(
         &self,
         owners: &NodeOwners<P>,
@@ -128,8 +126,8 @@ impl<P: Clone + Ord> Clocks<P> {
             .filter_map(|peer| self.ahead_of(peer, now))
             .collect();
         ahead.sort_unstable();
-        // Of two in the middle the one that agrees better: a single wrong clock of two proves
-        // nothing.
+        // With an even number of samples there are two medians. Pick the one closer to our clock,
+        // since one wrong clock out of two proves nothing.
         let middle = ahead.len().saturating_sub(1) / 2..=ahead.len() / 2;
         let seconds = *ahead
             .get(middle)?
@@ -141,7 +139,7 @@ impl<P: Clone + Ord> Clocks<P> {
         })
     }
 
-    /// Returns requests whose time is up.
+    /// Returns the requests that have timed out.
     pub(crate) fn overdue(&self, now: u64) -> Vec<RequestId> {
         self.asked
             .iter()
@@ -150,7 +148,7 @@ impl<P: Clone + Ord> Clocks<P> {
             .collect()
     }
 
-    /// Returns when something here next wants attention.
+    /// Returns the time of the next timeout.
     pub(crate) fn deadline(&self) -> u64 {
         self.asked
             .values()
@@ -160,7 +158,7 @@ impl<P: Clone + Ord> Clocks<P> {
     }
 }
 
-fn answering<P: PartialEq>(asked: &BTreeMap<RequestId, RequestClass<P>>, peer: &P) -> usize {
+fn answering<P: PartialEq>(asked: &BTreeMap<RequestId, ClockRequest<P>>, peer: &P) -> usize {
     asked.values().filter(|asked| asked.peer == *peer).count()
 }
 
@@ -180,8 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn the_median_of_one_clock_a_county_is_what_counts_and_a_clock_that_is_set_is_seen_without_asking_again()
-     {
+    fn uses_median_of_one_clock_per_member() {
         let county = |number: u8| PublisherId::from_bytes([number; 32]);
         let nodes = [
             ("coesfeld", 1),
@@ -225,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn nonsense_is_only_far_away() {
+    fn extreme_timestamp_saturates() {
         let mut clocks = Clocks::new();
         clocks.asked(RequestId(1), "mallory", 0);
         clocks.told(RequestId(1), Timestamp::from_seconds(u64::MAX), 0);

@@ -1,4 +1,4 @@
-//! The configuration of an engine.
+//! Engine configuration.
 
 use std::sync::Arc;
 
@@ -10,22 +10,21 @@ use crate::{HeadCheck, UncachedHeadCheck};
 /// Settings of an [`Engine`](crate::Engine).
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// The network that the node takes part in.
     pub network: NetworkId,
-    /// The delegation to the signing key of this node, if it has one.
+    /// Delegation of this node's signing key, if it has one.
     pub own: Option<Signed<Delegation>>,
-    /// Seed of everything that is to vary: jitter, and the choice of peers.
+    /// Seed for jitter and peer selection.
     pub seed: u64,
-    /// Milliseconds between two rounds of reconciliation.
+    /// Interval between reconciliation rounds.
     pub reconcile_every_ms: u64,
-    /// Bytes of entries taken of one publisher and epoch in a day. The simulator lowers it.
+    /// Daily quota of entry bytes per publisher and epoch. The simulator lowers it.
     pub intake_bytes_per_day: u64,
-    /// Who checks the signatures of heads.
+    /// Verifier for head signatures.
     pub check: Arc<dyn HeadCheck>,
 }
 
 impl Config {
-    /// Returns the usual configuration.
+    /// Creates a configuration with default settings.
     #[must_use]
     pub fn new(network: NetworkId, own: Option<Signed<Delegation>>, seed: u64) -> Self {
         Self {
@@ -38,8 +37,8 @@ impl Config {
         }
     }
 
-    /// Whether this is the own publisher, and an epoch before the own one. A node ignores those even
-    /// if its store is empty.
+    /// Whether this is an earlier epoch of the local publisher. A node ignores such heads even if
+    /// its store is empty.
     pub(crate) fn is_former_epoch(&self, publisher: &PublisherId, epoch: u64) -> bool {
         let own = self.own.as_ref().map(Signed::claims);
         own.is_some_and(|own| own.publisher == *publisher && epoch < own.epoch)

@@ -1,5 +1,5 @@
-//! The replication engine. It takes an input, routes it to the state machines in the other modules,
-//! and queues what they want done.
+//! The replication engine. Routes each input to the state machines in the other modules and queues
+//! their outputs.
 
 mod announcements;
 mod answers;
@@ -50,12 +50,12 @@ use crate::{
 #[derive(Clone, Copy, Debug)]
 enum Startup {
     Comparing,
-    /// Waiting for a newer own catalog, until this deadline.
+    /// Waiting for a newer version of our own catalog, until this deadline.
     Pulling(u64),
     Done,
 }
 
-/// The replication engine of one node. `P` names a peer.
+/// The replication engine of one node. `P` identifies a peer.
 #[derive(Debug)]
 pub struct Engine<P> {
     config: Config,
@@ -64,13 +64,13 @@ pub struct Engine<P> {
     admission: Arc<Admission>,
     charters: charters::Charters<P>,
     owners: NodeOwners<P>,
-    /// How many other members there are.
+    /// Number of members, excluding the local publisher.
     other_members: usize,
     clocks: Clocks<P>,
     knowledge: Knowledge,
-    /// The newest heads that gossip brought and whose catalogs are not held yet.
+    /// Newest gossiped heads whose catalogs are not stored yet.
     announced: BTreeMap<PublisherId, Verified<Head>>,
-    /// Publishers whose heads were ignored because they were no members yet.
+    /// Publishers whose heads were ignored because they were not members yet.
     announced_too_early: BTreeSet<PublisherId>,
     head_verdicts: VerdictCache,
     relays: Relays<P>,
@@ -79,7 +79,8 @@ pub struct Engine<P> {
     backoff: Backoff<P>,
     reconciles: Reconciles<P>,
     fetches: Fetches<P>,
-    /// When members are asked for a catalog that has not arrived by then.
+    /// For each outstanding catalog, the time at which to stop waiting for its source and ask
+    /// members.
     fallbacks: BTreeMap<PublisherId, fallback::Fallback>,
     next_fallback_comparison: u64,
     inquiries: Inquiries<P>,
@@ -87,24 +88,23 @@ pub struct Engine<P> {
     newcomers: Newcomers,
     unreadable: later_versions::Unreadable,
     intake: Intake,
-    /// When a node that is a stranger announces itself again.
+    /// Time of the next self-announcement while this node is not a member.
     next_knock: u64,
-    /// How often this node made itself known since somebody connected.
+    /// Number of self-announcements since a peer last connected.
     knocks: u32,
     waiting_requests: WaitingRequests,
     followed: Followed<P>,
     offers: Offers,
     loser_pulls: LoserPulls<P>,
     startup: Startup,
-    /// Whether catalogs are pulled.
+    /// Whether pulling catalogs is enabled.
     pulls: bool,
     next_request: u64,
     entropy: ChaCha8Rng,
 }
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Returns an engine that goes on from what the node knew, and from how long it was to leave
-    /// each peer alone.
+    /// Creates an engine from the node's stored knowledge and persisted back-off state.
     #[must_use]
     pub fn new(
         config: Config,
@@ -157,7 +157,7 @@ impl<P: Clone + Ord> Engine<P> {
         engine
     }
 
-    /// Takes what happened. Outputs follow from [`Self::next_output`].
+    /// Processes an input. Poll [`Self::next_output`] for the resulting outputs.
     pub fn handle(&mut self, now: Moment, input: Input<P>) {
         self.now = Moment {
             millis: self.now.millis.max(now.millis),
@@ -206,13 +206,12 @@ impl<P: Clone + Ord> Engine<P> {
         self.pump();
     }
 
-    /// Returns the next thing to do, in order.
+    /// Pops the next queued output.
     pub fn next_output(&mut self) -> Option<Output<P>> {
         self.outbox.pop_front()
     }
 
-    /// Returns the moment, in the milliseconds of [`Moment`], at which [`Input::DeadlineReached`]
-    /// is due.
+    /// Returns when [`Input::DeadlineReached`] is next due, in [`Moment`] milliseconds.
     #[must_use]
     pub fn deadline(&self) -> u64 {
         let waiting = self
@@ -240,51 +239,51 @@ impl<P: Clone + Ord> Engine<P> {
             })
     }
 
-    /// Returns the newest heads held.
+    /// Returns the newest stored head of each member.
     #[must_use]
     pub const fn frontier(&self) -> &Frontier {
         &self.knowledge.frontier
     }
 
-    /// Returns all that is known, cheap to clone.
+    /// Returns the known heads and identities. Cheap to clone.
     #[must_use]
     pub const fn knowledge(&self) -> &Knowledge {
         &self.knowledge
     }
 
-    /// Returns how long each peer that failed is to be left alone, so that a restart forgives
-    /// nothing.
+    /// Returns the per-peer back-off state, to be persisted across restarts.
     #[must_use]
     pub fn patience(&self) -> Vec<Patience<P>> {
         self.backoff.patience(self.now.millis)
     }
 
-    /// Returns the conflict that is kept for a member.
+    /// Returns the recorded conflict of a member.
     #[must_use]
     pub fn conflict(&self, publisher: &PublisherId) -> Option<&Conflict> {
         self.knowledge.frontier.conflict(publisher)
     }
 
-    /// Compares the own wall clock with those of other members' nodes; nothing while none is known.
+    /// Returns the offset of the local wall clock from other members' clocks, or `None` without
+    /// samples.
     #[must_use]
     pub fn clock_difference(&self) -> Option<ClockDifference> {
         self.clocks
             .difference(&self.owners, |owner| self.is_other_member(owner), self.now)
     }
 
-    /// Returns how many newer catalogs are known and not held yet.
+    /// Returns the number of catalog updates that are known but not stored yet.
     #[must_use]
     pub fn lag(&self) -> usize {
         self.fetches.len()
     }
 
-    /// Says whether the first catalogs of many members are coming in.
+    /// Whether the node is in catch-up mode, fetching many members' catalogs for the first time.
     #[must_use]
     pub const fn is_catching_up(&self) -> bool {
         self.catch_up.is_active()
     }
 
-    /// Returns a publisher's identity, where it is known.
+    /// Returns a publisher's identity, if known.
     #[must_use]
     pub fn identity(&self, publisher: &PublisherId) -> Option<&Arc<Identity>> {
         self.knowledge.identities.get(publisher)
@@ -292,7 +291,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     fn connected(&mut self, peer: &P, outbound: bool) {
         self.sessions.connected(peer, self.now.millis);
-        // Whoever is new has not heard of us.
+        // The new peer has missed our earlier announcements.
         self.knocks = 0;
         self.next_knock = self.next_knock.min(self.now.millis + KNOCK_MS_MIN);
         self.clocks.plan(peer);
@@ -305,7 +304,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Greets every peer: who holds less than we do asks for our list in return.
+    /// Greets all peers. A peer that is behind requests our frontier in return.
     fn greet_all(&mut self) {
         let peers: Vec<P> = self.sessions.peers().cloned().collect();
         for peer in peers {
@@ -313,7 +312,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Follows publishers from now on, and asks their nodes at once.
+    /// Replaces the set of followed publishers and reconciles with their nodes immediately.
     fn follow(&mut self, nodes: BTreeMap<PublisherId, BTreeSet<P>>) {
         self.followed.set(nodes);
         self.fetches
@@ -377,7 +376,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
         self.count_members();
         if is_grown {
-            // Peers may hold the catalogs of new members, or lack our own.
+            // Peers may have the catalogs of the new members, or lack ours.
             self.greet_all();
         }
     }
@@ -396,7 +395,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.other_members = self.admission.members().filter(counts).count();
     }
 
-    /// Takes a stored head into what is known.
+    /// Adds a stored head to the in-memory state.
     fn hold(&mut self, head: Verified<Head>) -> bool {
         let is_member = self.is_member(&head.publisher);
         self.knowledge.hold(Arc::new(head), is_member)
@@ -406,15 +405,15 @@ impl<P: Clone + Ord> Engine<P> {
         self.admission.membership(publisher).is_member()
     }
 
-    /// Whether a peer is the node of another member. During a member's recovery its known nodes do not
-    /// count, because the old epoch names them and they may be a thief's.
+    /// Whether a peer is another member's node. Nodes of a recovering member are excluded: they
+    /// were listed under the old epoch and may belong to a key thief.
     fn is_members_node(&self, peer: &P) -> bool {
         self.owners
             .of(peer)
             .any(|owner| self.is_other_member(owner) && !self.is_recovering(owner))
     }
 
-    /// Plans to pull a catalog from a peer, if the target is higher than the head held.
+    /// Schedules a pull from a peer if `target` outranks the stored head.
     fn want(
         &mut self,
         publisher: PublisherId,
@@ -445,7 +444,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns the highest head from gossip, as long as its catalog is being fetched.
+    /// Returns the highest gossiped head while its catalog is being fetched.
     fn awaited(&self, publisher: &PublisherId) -> Option<&Verified<Head>> {
         let target = self.fetches.target(publisher)?;
         self.announced
@@ -453,19 +452,20 @@ impl<P: Clone + Ord> Engine<P> {
             .filter(|head| head.rank() <= target)
     }
 
-    /// Whether a recovery is under way, which the holder of an older key must not hold up.
+    /// Whether a head of a later epoch is being fetched. The holder of an older key must not be
+    /// able to delay such a recovery.
     fn awaits_later_epoch(&self, publisher: &PublisherId, epoch: u64) -> bool {
         self.awaited(publisher)
             .is_some_and(|head| head.epoch > epoch)
     }
 
-    /// Whether a higher epoch than that of the held catalog is being pulled.
+    /// Whether a catalog of a later epoch than the stored one is being pulled.
     fn is_recovering(&self, publisher: &PublisherId) -> bool {
         let held = self.held(publisher);
         held.is_some_and(|held| self.awaits_later_epoch(publisher, held.epoch))
     }
 
-    /// Wants nothing of a publisher any more.
+    /// Cancels any pending or active pull for a publisher.
     fn unwant(&mut self, publisher: &PublisherId) {
         if let Some(request) = self.fetches.drop_want(publisher) {
             self.out(Output::Cancel { request });
@@ -501,7 +501,7 @@ impl<P: Clone + Ord> Engine<P> {
     }
 }
 
-/// Reads a frame, or says what the peer did.
+/// Decodes a response frame, mapping errors to a rejection reason.
 fn decode(frame: &[u8]) -> Result<Response, Reason> {
     use crate::MessageError;
     Response::decode(frame).map_err(|error| match error {

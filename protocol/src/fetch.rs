@@ -1,5 +1,4 @@
-//! Keeps track of the catalogs that are wanted and of the pulls under way: at most one for each
-//! publisher, and a few for each peer.
+//! Tracks wanted catalogs and active pulls: at most one pull per publisher, and a few per peer.
 
 mod batches;
 
@@ -25,16 +24,17 @@ pub(crate) struct Fetches<P> {
     wants: BTreeMap<PublisherId, Want<P>>,
     requests: BTreeMap<RequestId, PublisherId>,
     batches: BTreeMap<RequestId, Batch<P>>,
-    /// Catalogs in the next batch at most; fewer after one took too long, for the line may be slow.
+    /// Current maximum number of catalogs per batch. Shrinks after a timeout, since the link may be
+    /// slow.
     batch_size: usize,
     sources: Sources<P>,
-    /// Wanted catalogs of which nobody is known who has them.
+    /// Wanted catalogs with no known source.
     orphans: BTreeSet<PublisherId>,
-    /// When each answer that is under way is overdue.
+    /// Deadlines of the requests in flight.
     due: BTreeSet<(u64, PublisherId)>,
-    /// Bytes of entries that are under way, or with the store.
+    /// Entry bytes in flight or being stored.
     bytes: u64,
-    /// Publishers whose catalogs go before all others.
+    /// Publishers whose catalogs have priority.
     urgent: BTreeSet<PublisherId>,
     window: Window,
 }
@@ -43,16 +43,16 @@ pub(crate) struct Fetches<P> {
 struct Want<P> {
     target: Rank,
     tries: u32,
-    /// The inception is to be asked for before the catalog.
+    /// Whether the inception must be fetched before the catalog.
     identity_first: bool,
-    /// The leaves did not give the root: the next try asks for all of them.
+    /// Whether to request the full catalog, after a delta failed to match the root.
     whole: bool,
-    /// It needs a request of its own.
+    /// Whether the catalog is excluded from batches.
     alone: bool,
     by_gossip: bool,
-    /// Sources that never claimed to have the catalog. Each is asked once.
+    /// Sources that never announced the catalog. Each is tried once.
     guesses: BTreeSet<P>,
-    /// Sources that have failed. They are asked again only after the others.
+    /// Sources that have failed. They are retried only after all others.
     failed: BTreeSet<P>,
     phase: Phase<P>,
 }
@@ -64,7 +64,7 @@ enum Phase<P> {
     Identity {
         answer: Answering<P>,
     },
-    /// `bytes` are those that it brings; of a whole catalog its head says so.
+    /// `bytes` is the expected size. For a full catalog it is `None` until the head arrives.
     Delta {
         answer: Answering<P>,
         pull: Option<Box<Pull>>,
@@ -74,9 +74,9 @@ enum Phase<P> {
         peer: P,
         since: Since,
         bytes: u64,
-        /// Bytes of the entries that came.
+        /// Total size of the received entries.
         entry_bytes: u64,
-        /// Whether it came in one message, and not by a pull of its own.
+        /// Whether the delta arrived by gossip or in a batch, rather than by its own pull.
         is_small: bool,
     },
 }
@@ -85,17 +85,18 @@ enum Phase<P> {
 struct Answering<P> {
     peer: P,
     request: RequestId,
-    /// When all of the answer has to be there.
+    /// Deadline for the complete response.
     end: u64,
-    /// When the next frame has to be there.
+    /// Deadline for the next frame.
     due: u64,
-    /// From when on the first frame would be late.
+    /// Time after which the first frame counts as late.
     late: u64,
-    /// Until when the bytes received so far satisfy [`TRANSFER_RATE_MIN`]; set by the first frame.
+    /// Time until which the bytes received so far satisfy [`TRANSFER_RATE_MIN`]. Set by the first
+    /// frame.
     paid_until: Option<u64>,
 }
 
-/// A request that can be sent now.
+/// A request that is ready to be sent.
 #[derive(Debug)]
 pub(crate) struct Start<P> {
     pub(crate) publisher: PublisherId,
@@ -103,14 +104,14 @@ pub(crate) struct Start<P> {
     pub(crate) what: What,
 }
 
-/// What is asked for.
+/// Kind of fetch request.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum What {
     Identity,
     Delta { whole: bool },
 }
 
-/// Where a request of ours stands.
+/// Progress of an outbound request.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Stage {
     /// Waiting for an inception.
@@ -137,8 +138,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Notes that a newer head of a publisher exists, who has it, and from when on it may be asked
-    /// for. Says whether there was room.
+    /// Records that `source` has a newer head, to be requested no earlier than `not_before`.
+    /// Returns `false` if the table is full.
     pub(crate) fn want(
         &mut self,
         publisher: PublisherId,
@@ -168,7 +169,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
         want.by_gossip &= by_gossip;
         want.guesses.remove(source);
-        // Otherwise a silent peer could hold up the news of many publishers with one batch.
+        // Take the catalog out of its batch. Otherwise one silent peer could delay the updates of
+        // many publishers.
         if by_gossip
             && let Phase::Batched(request) = want.phase
             && let Some(batch) = self.batches.get(&request)
@@ -188,8 +190,8 @@ impl<P: Ord + Clone> Fetches<P> {
         true
     }
 
-    /// Interrupts the pull of a catalog and lets these members go first. `is_guess` means that they
-    /// have not announced it. Returns the request to cancel.
+    /// Interrupts a pull and gives `members` priority as sources. `is_guess` means that they have
+    /// not announced the catalog. Returns the request to cancel.
     pub(crate) fn reassign(
         &mut self,
         publisher: PublisherId,
@@ -217,41 +219,42 @@ impl<P: Ord + Clone> Fetches<P> {
         request
     }
 
-    /// Returns the peers that may be asked for a catalog.
+    /// Returns the candidate sources of a catalog.
     pub(crate) fn sources_of(&self, publisher: &PublisherId) -> impl Iterator<Item = &P> {
         self.sources.of(publisher)
     }
 
-    /// Takes a request out of the window, so that its delay neither blocks nor shrinks it.
+    /// Removes a request from the congestion window, so that a slow response neither occupies a
+    /// slot nor shrinks the window.
     pub(crate) fn exempt_from_window(&mut self, request: RequestId, now: u64) {
         self.window.ended(request, now + LATE_MS);
     }
 
-    /// Pulls the catalogs of these publishers before all others from now on.
+    /// Replaces the set of publishers whose catalogs have priority.
     pub(crate) fn hurry(&mut self, publishers: BTreeSet<PublisherId>) {
         self.urgent = publishers;
     }
 
-    /// Returns the rank of the head that is wanted of a publisher.
+    /// Returns the rank of the wanted head of a publisher.
     pub(crate) fn target(&self, publisher: &PublisherId) -> Option<Rank> {
         self.wants.get(publisher).map(|want| want.target)
     }
 
-    /// Asks for the inception before the next try.
+    /// Makes the next attempt fetch the inception first.
     pub(crate) fn need_identity(&mut self, publisher: &PublisherId) {
         if let Some(want) = self.wants.get_mut(publisher) {
             want.identity_first = true;
         }
     }
 
-    /// Notes that the inception has come.
+    /// Records that the inception has arrived.
     pub(crate) fn has_identity(&mut self, publisher: &PublisherId) {
         if let Some(want) = self.wants.get_mut(publisher) {
             want.identity_first = false;
         }
     }
 
-    /// Returns a request that can be sent now; the caller sends it and tells [`Self::started`].
+    /// Returns the next request to send. The caller must send it and call [`Self::started`].
     pub(crate) fn next<'a>(
         &mut self,
         now: u64,
@@ -260,8 +263,7 @@ impl<P: Ord + Clone> Fetches<P> {
     where
         P: 'a,
     {
-        // What is urgent does not wait for others' bytes to be stored or for late answers; there is
-        // little of it.
+        // Urgent pulls are few, so they bypass the byte limit and the window.
         let is_full = self.bytes >= PULL_BYTES_IN_FLIGHT || !self.window.has_room();
         if self.wants.is_empty()
             || is_full
@@ -293,8 +295,8 @@ impl<P: Ord + Clone> Fetches<P> {
         None
     }
 
-    /// Returns a catalog to the queues if it was taken for a source that has failed, and another
-    /// source has not been asked yet. Otherwise two hostile sources could alternate for ever.
+    /// Requeues a catalog if `peer` has already failed and another source is still untried.
+    /// Otherwise two hostile sources could alternate forever.
     fn yield_turn(&mut self, publisher: &PublisherId, peer: &P, now: u64) -> bool {
         let want = self.wants.get_mut(publisher);
         let Some(want) = want.filter(|want| want.failed.contains(peer)) else {
@@ -327,7 +329,7 @@ impl<P: Ord + Clone> Fetches<P> {
         })
     }
 
-    /// Whoever is connected may hold what nobody is known to hold.
+    /// Adds connected peers as sources for catalogs that have none.
     fn adopt_orphans<'a>(&mut self, now: u64, peers: impl Iterator<Item = &'a P> + Clone)
     where
         P: 'a,
@@ -342,8 +344,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Notes that a request was sent; `is_whole` says that it is for a whole catalog and not for
-    /// what changed in one.
+    /// Records a sent request. `is_whole` is set if it asks for the full catalog rather than a
+    /// delta.
     pub(crate) fn started(
         &mut self,
         start: Start<P>,
@@ -383,13 +385,13 @@ impl<P: Ord + Clone> Fetches<P> {
         self.requests.insert(request, start.publisher);
     }
 
-    /// Returns whose catalog a request is about.
+    /// Returns the publisher that a request refers to.
     pub(crate) fn subject(&self, request: RequestId) -> Option<PublisherId> {
         self.requests.get(&request).copied()
     }
 
-    /// Returns whose catalog a frame is about, who answers, and how far it is. Extends the deadline
-    /// by what a frame of this size earns.
+    /// Returns the publisher, peer and stage of a request, and extends its deadline in proportion
+    /// to `frame_bytes`.
     pub(crate) fn stage(
         &mut self,
         request: RequestId,
@@ -418,14 +420,14 @@ impl<P: Ord + Clone> Fetches<P> {
         Some((publisher, answer.peer.clone(), stage))
     }
 
-    /// Ends the request for an inception; the catalog is next.
+    /// Completes an inception request and requeues the catalog.
     pub(crate) fn identity_answered(&mut self, request: RequestId) {
         if let Some((publisher, _)) = self.end(request) {
             self.sources.resume(&publisher);
         }
     }
 
-    /// Lends the pull of a publisher for the next frame.
+    /// Takes a publisher's pull state out to process a frame.
     pub(crate) fn take_pull(&mut self, publisher: &PublisherId) -> Option<Pull> {
         match &mut self.wants.get_mut(publisher)?.phase {
             Phase::Delta { pull, .. } => pull.take().map(|pull| *pull),
@@ -433,7 +435,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Takes a pull that has begun, or back after a frame; counts what it may still bring.
+    /// Stores a new or updated pull state and adjusts the bytes in flight.
     pub(crate) fn keep_pull(&mut self, publisher: &PublisherId, kept: Pull) {
         if let Some(Want {
             phase:
@@ -456,7 +458,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Ends the request: the catalog is whole and on its way to the store.
+    /// Completes a request whose catalog has been fully received and passed to the store.
     pub(crate) fn storing(&mut self, request: RequestId, delta: &Delta) {
         let bytes = delta.head.bytes;
         let Some((publisher, Phase::Delta { answer, .. })) = self.end(request) else {
@@ -474,8 +476,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Notes that a catalog came in one message and goes to the store. Returns false if it is not wanted,
-    /// or is already on its way.
+    /// Marks a single-message delta as being stored. Returns `false` if the catalog is not wanted,
+    /// or is already being pulled or stored.
     pub(crate) fn arrived(&mut self, peer: &P, delta: &Delta) -> bool {
         let (publisher, bytes) = (&delta.head.publisher, delta.entry_bytes());
         let is_open =
@@ -496,9 +498,8 @@ impl<P: Ord + Clone> Fetches<P> {
         true
     }
 
-    /// The store has it. Returns whether the head is to be announced again, for it did not come by
-    /// gossip; and the request that is of no more use, where the catalog was asked for once more
-    /// meanwhile.
+    /// Records that a catalog was stored. Returns whether to announce the head (because it did not
+    /// arrive by gossip), and any request that is now redundant.
     pub(crate) fn stored(
         &mut self,
         publisher: &PublisherId,
@@ -519,8 +520,8 @@ impl<P: Ord + Clone> Fetches<P> {
         (announce, useless)
     }
 
-    /// The catalog came another way: a wish that it fulfils is dropped, unless a peer is answering
-    /// already.
+    /// Stops wanting a catalog that was obtained by other means, unless a request for it is already
+    /// in flight.
     pub(crate) fn held(&mut self, publisher: &PublisherId, rank: Rank) {
         let is_fulfilled =
             |want: &Want<P>| want.target <= rank && matches!(want.phase, Phase::Waiting);
@@ -529,7 +530,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Returns the bytes of the entries that came for the catalog that is with the store.
+    /// Returns the entry bytes received for the catalog being stored.
     pub(crate) fn storing_bytes(&self, publisher: &PublisherId) -> u64 {
         match self.wants.get(publisher).map(|want| &want.phase) {
             Some(Phase::Storing { entry_bytes, .. }) => *entry_bytes,
@@ -537,7 +538,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Returns who sent the catalog that is with the store.
+    /// Returns the sender of the catalog being stored.
     pub(crate) fn storing_from(&self, publisher: &PublisherId) -> Option<P> {
         match &self.wants.get(publisher)?.phase {
             Phase::Storing { peer, .. } => Some(peer.clone()),
@@ -545,7 +546,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// The store did not take it. Returns who sent it, and whether it was the whole list already.
+    /// Records that the store rejected a catalog. Returns the sender and whether it was a full
+    /// catalog.
     pub(crate) fn not_stored(&mut self, publisher: &PublisherId, now: u64) -> Option<(P, bool)> {
         let want = self.wants.get_mut(publisher)?;
         let Phase::Storing {
@@ -558,7 +560,7 @@ impl<P: Ord + Clone> Fetches<P> {
             return None;
         };
         let (peer, was_whole) = (peer.clone(), *since == Since::Nothing);
-        // A false message of a few bytes must not cost a whole catalog.
+        // A small bogus message must not trigger a full download.
         want.whole |= !is_small;
         want.alone = true;
         leave_store(&mut want.phase, &mut self.bytes);
@@ -566,8 +568,8 @@ impl<P: Ord + Clone> Fetches<P> {
         Some((peer, was_whole))
     }
 
-    /// A request failed or brought nothing: another source next, after a wait. Returns whom it was
-    /// sent to.
+    /// Ends a failed or empty request and schedules a delayed retry, preferring another source.
+    /// Returns the request's peer.
     pub(crate) fn failed(&mut self, request: RequestId, now: u64) -> Option<P> {
         let (publisher, phase) = self.end(request)?;
         let (Phase::Identity { answer } | Phase::Delta { answer, .. }) = phase else {
@@ -577,7 +579,7 @@ impl<P: Ord + Clone> Fetches<P> {
         Some(answer.peer)
     }
 
-    /// Nothing is wanted of this publisher any more. Returns the request that is of no more use.
+    /// Stops fetching a publisher's catalog. Returns the request to cancel, if any.
     pub(crate) fn drop_want(&mut self, publisher: &PublisherId) -> Option<RequestId> {
         let want = self.wants.get_mut(publisher)?;
         leave_store(&mut want.phase, &mut self.bytes);
@@ -592,12 +594,12 @@ impl<P: Ord + Clone> Fetches<P> {
         request
     }
 
-    /// Puts the next try off, because the peer asked for it.
+    /// Delays the next attempt at a peer until the given time.
     pub(crate) fn put_off(&mut self, publisher: &PublisherId, peer: &P, until: u64) {
         self.sources.put_off(publisher, until, Some(peer));
     }
 
-    /// Forgets a peer that is gone, and the requests that it will not answer.
+    /// Removes a disconnected peer and fails its requests.
     pub(crate) fn forget(&mut self, peer: &P, now: u64) {
         let gone: Vec<RequestId> = self
             .requests
@@ -627,7 +629,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }));
     }
 
-    /// Returns requests whose time is up; what is late only makes others wait.
+    /// Returns the requests that have timed out. Requests that are merely late only affect the
+    /// window.
     pub(crate) fn overdue(&mut self, now: u64) -> Vec<RequestId> {
         self.window.expire(now);
         let late = self.due.iter().take_while(|(due, _)| *due <= now);
@@ -640,7 +643,7 @@ impl<P: Ord + Clone> Fetches<P> {
         .collect()
     }
 
-    /// Returns when something here next wants attention.
+    /// Returns the time of the next timeout or retry.
     pub(crate) fn deadline(&self, now: u64) -> u64 {
         let overdue = self.due.first().map_or(u64::MAX, |(due, _)| *due);
         self.batches
@@ -651,12 +654,12 @@ impl<P: Ord + Clone> Fetches<P> {
             .min(self.window.deadline())
     }
 
-    /// Returns how many catalogs are wanted.
+    /// Returns the number of wanted catalogs.
     pub(crate) fn len(&self) -> usize {
         self.wants.len()
     }
 
-    /// Ends a request, whatever it brought: the want waits again, in no queue yet.
+    /// Ends a request and resets the wanted catalog to `Waiting`, without requeueing the catalog.
     fn end(&mut self, request: RequestId) -> Option<(PublisherId, Phase<P>)> {
         let publisher = self.requests.remove(&request)?;
         let want = self.wants.get_mut(&publisher)?;
@@ -704,7 +707,8 @@ impl<P: Ord + Clone> Fetches<P> {
             self.drop_want(publisher);
             return;
         }
-        // The one that failed comes last, but not much later: there may be no other.
+        // Retry the failed source last, but only slightly later than the others, since it may be
+        // the only source.
         self.sources.put_off(publisher, now + RETRY_MS_MIN, None);
         for failed in &want.failed {
             self.sources.put_off(publisher, now + wait, Some(failed));
@@ -721,7 +725,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Returns who is being asked for a catalog or its inception.
+    /// Returns the peer from which a catalog or its inception is being requested.
     pub(crate) fn answering(&self, publisher: &PublisherId) -> Option<&P> {
         match &self.wants.get(publisher)?.phase {
             Phase::Identity { answer } | Phase::Delta { answer, .. } => Some(&answer.peer),
@@ -731,7 +735,7 @@ impl<P: Ord + Clone> Fetches<P> {
     }
 }
 
-/// Ends the stay with the store, where it is there. Says whether it was.
+/// Leaves the `Storing` phase and releases its bytes. Returns `false` in any other phase.
 fn leave_store<P>(phase: &mut Phase<P>, total: &mut u64) -> bool {
     let Phase::Storing { bytes, .. } = phase else {
         return false;

@@ -1,5 +1,5 @@
-//! Publishers whose entries are in use here, and their nodes. These nodes are asked in every round,
-//! so that a recall arrives whichever other peers the node has.
+//! Publishers whose entries are in use locally. Their nodes are contacted in every round, so that
+//! recalls arrive regardless of the other peers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,11 +7,11 @@ use kreisnetz_identity::PublisherId;
 
 use crate::limits::FOLLOWED_ASKED_MAX;
 
-/// Whom to ask besides the peers that are drawn.
+/// Nodes to reconcile with in addition to the random peers.
 #[derive(Debug)]
 pub(crate) struct Followed<P> {
     nodes: BTreeMap<PublisherId, BTreeSet<P>>,
-    /// The publisher after which the next round goes on, where there are more than one round asks.
+    /// Round-robin cursor, for when there are more publishers than fit in one round.
     last: Option<PublisherId>,
 }
 
@@ -23,23 +23,20 @@ impl<P: Clone + Ord> Followed<P> {
         }
     }
 
-    /// Follows exactly these.
     pub(crate) fn set(&mut self, nodes: BTreeMap<PublisherId, BTreeSet<P>>) {
         self.nodes = nodes;
     }
 
-    /// Returns the publishers that are followed.
     pub(crate) fn publishers(&self) -> impl Iterator<Item = &PublisherId> {
         self.nodes.keys()
     }
 
-    /// Says whether a peer is a node of one of them.
+    /// Whether a peer is a node of a followed publisher.
     pub(crate) fn has_node(&self, peer: &P) -> bool {
         self.nodes.values().any(|nodes| nodes.contains(peer))
     }
 
-    /// Returns the nodes to ask in this round: those of at most [`FOLLOWED_ASKED_MAX`] publishers,
-    /// the next ones in the next round.
+    /// Returns the nodes of the next [`FOLLOWED_ASKED_MAX`] publishers, in round-robin order.
     pub(crate) fn round(&mut self) -> Vec<P> {
         let after = self
             .nodes
@@ -69,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn more_publishers_than_a_round_asks_are_asked_in_turn() {
+    fn rotates_through_publishers() {
         let mut followed = Followed::new();
         let most = u8::try_from(FOLLOWED_ASKED_MAX).unwrap_or(u8::MAX);
         followed.set(

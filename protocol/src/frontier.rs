@@ -1,8 +1,8 @@
-//! The newest head that is held of each member, in 256 buckets by the first byte of the publisher's
-//! id.
+//! The newest stored head of each member, split into 256 buckets by the first byte of the publisher
+//! ID.
 //!
-//! A bucket is shared until it changes, so a copy of the whole frontier costs 256 pointers, and the
-//! fingerprint of a bucket is computed once for each state.
+//! Buckets are copy-on-write, so cloning a frontier copies 256 pointers. Each bucket caches its
+//! fingerprint until it changes.
 
 use std::sync::{Arc, OnceLock};
 
@@ -13,7 +13,7 @@ use kreisnetz_identity::{PublisherId, Verified};
 
 use crate::limits::BUCKETS;
 
-/// The newest heads, by publisher; cheap to clone.
+/// The newest head of each publisher. Cheap to clone.
 #[derive(Clone, Debug)]
 pub struct Frontier {
     buckets: Vec<Arc<Bucket>>,
@@ -21,10 +21,10 @@ pub struct Frontier {
     whole: OnceLock<Fingerprint>,
 }
 
-/// The publishers whose ids begin with one byte.
+/// Publishers whose IDs share the same first byte.
 #[derive(Clone, Debug, Default)]
 struct Bucket {
-    /// Shared one by one: a copy of a bucket that changed costs its pointers, not its rows.
+    /// Rows are shared individually, so copying a bucket only copies pointers.
     rows: Vec<Arc<Row>>,
     fingerprint: OnceLock<Fingerprint>,
 }
@@ -33,7 +33,7 @@ struct Bucket {
 struct Row {
     item: FrontierItem,
     head: Arc<Verified<Head>>,
-    /// Of the head's epoch.
+    /// Conflict within the head's epoch, if any.
     conflict: Option<Arc<Conflict>>,
 }
 
@@ -62,7 +62,7 @@ impl Default for Frontier {
 }
 
 impl Frontier {
-    /// Records a head if it is higher than the one held, and returns whether it is.
+    /// Inserts a head if it outranks the current one. Returns whether it was inserted.
     pub(crate) fn advance(&mut self, head: Arc<Verified<Head>>) -> bool {
         let held = self.row(&head.publisher);
         if held.is_some_and(|held| held.item.rank >= head.rank()) {
@@ -76,8 +76,8 @@ impl Frontier {
         true
     }
 
-    /// Records a conflict if it is of the held epoch and replaces the previous one. Returns whether
-    /// it does.
+    /// Records a conflict if it belongs to the current epoch and supersedes the previous conflict.
+    /// Returns whether it was recorded.
     pub(crate) fn keep_conflict(&mut self, conflict: &Conflict) -> bool {
         let Some(row) = self.row(&conflict.publisher()).filter(|row| {
             row.head.epoch == conflict.position().epoch
@@ -114,19 +114,18 @@ impl Frontier {
         }
     }
 
-    /// Returns the position of the head held of a publisher.
+    /// Returns the position of a publisher's head.
     #[must_use]
     pub fn position(&self, publisher: &PublisherId) -> Option<Position> {
         self.rank(publisher).map(Rank::position)
     }
 
-    /// Returns the rank of the head held of a publisher.
+    /// Returns the rank of a publisher's head.
     #[must_use]
     pub fn rank(&self, publisher: &PublisherId) -> Option<Rank> {
         self.item(publisher).map(|item| item.rank)
     }
 
-    /// Returns the head held of a publisher.
     #[must_use]
     pub fn head(&self, publisher: &PublisherId) -> Option<&Arc<Verified<Head>>> {
         self.row(publisher).map(|row| &row.head)
@@ -139,7 +138,7 @@ impl Frontier {
             .flat_map(|bucket| bucket.rows.iter().map(|row| &row.head))
     }
 
-    /// Returns the item by which a publisher is compared.
+    /// Returns the summary of a publisher that is exchanged during reconciliation.
     #[must_use]
     pub fn item(&self, publisher: &PublisherId) -> Option<&FrontierItem> {
         self.row(publisher).map(|row| &row.item)
@@ -181,7 +180,6 @@ impl Frontier {
         self.count
     }
 
-    /// Says whether no head is held.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.count == 0
@@ -211,8 +209,8 @@ impl Frontier {
         &self.buckets[usize::from(bucket_of(publisher))]
     }
 
-    /// Lends a bucket to be changed: a copy of its own, where others share it, and without its
-    /// fingerprint.
+    /// Returns a bucket for mutation, cloning it if shared and invalidating the cached
+    /// fingerprints.
     fn change(&mut self, publisher: &PublisherId) -> &mut Bucket {
         self.whole = OnceLock::new();
         let bucket = Arc::make_mut(&mut self.buckets[usize::from(bucket_of(publisher))]);
@@ -234,7 +232,6 @@ impl Bucket {
     }
 }
 
-/// Returns the bucket that a publisher falls into.
 pub(crate) fn bucket_of(publisher: &PublisherId) -> u8 {
     publisher.as_bytes()[0]
 }

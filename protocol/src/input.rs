@@ -8,202 +8,159 @@ use kreisnetz_identity::{Identity, PublisherId, Signed, Verified};
 
 use crate::{NodeOwners, RequestId, SmallDelta};
 
-/// Names a stream on which a peer waits for an answer; given by the driver.
+/// Identifies an inbound stream that awaits a response. Assigned by the driver.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct StreamToken(pub u64);
 
-/// Something that happened outside of the engine.
+/// An external event.
 #[derive(Debug)]
 pub enum Input<P> {
-    /// A connection to a peer that had none.
+    /// The first connection to a peer was established.
     Connected {
-        /// The newly connected peer.
         peer: P,
-        /// Whether we dialled; the one who dials greets.
+        /// Whether we dialled. The dialler sends the greeting.
         outbound: bool,
     },
-    /// Which block of addresses a connected peer is in; peers of one block are taken for one
-    /// stranger.
+    /// Reports the address block of a connected peer. Unadmitted peers in the same block are
+    /// treated as one.
     Located {
-        /// The connected peer.
         peer: P,
-        /// A number of the block. 0 is none.
+        /// Identifier of the block, or 0 for none.
         block: u64,
     },
-    /// The last connection to a peer is gone.
-    Disconnected {
-        /// The peer that is no longer connected.
-        peer: P,
-    },
-    /// A gossip message.
+    /// The last connection to a peer was closed.
+    Disconnected { peer: P },
+    /// A gossip message arrived.
     Gossip {
-        /// Who passed it on.
+        /// The peer that forwarded the message.
         peer: P,
-        /// Names the message for the verdict.
+        /// Identifies the message in the verdict.
         token: u64,
-        /// The message as received.
         bytes: Vec<u8>,
     },
     /// A peer opened a stream and sent its request.
     Requested {
-        /// The peer that waits for the answer.
         peer: P,
-        /// Where the answer goes.
+        /// The stream to respond on.
         stream: StreamToken,
-        /// The bytes of the request.
+        /// The encoded request.
         request: Vec<u8>,
     },
-    /// A frame of the answer to one of our requests.
-    Received {
-        /// The request that the frame answers.
-        request: RequestId,
-        /// The bytes of the frame.
-        frame: Vec<u8>,
-    },
-    /// One of our requests will get no (further) frame.
+    /// A response frame arrived for an outbound request.
+    Received { request: RequestId, frame: Vec<u8> },
+    /// An outbound request failed and will receive no more frames.
     Failed {
-        /// The request that gets no answer.
         request: RequestId,
-        /// Whether it broke, timed out or was too large.
         failure: Failure,
     },
-    /// The store has dealt with what [`Output::Store`](crate::Output::Store) asked for.
+    /// The store has completed an [`Output::Store`](crate::Output::Store).
     Stored {
-        /// The publisher of the catalog.
         publisher: PublisherId,
-        /// How it went.
         outcome: StoreOutcome,
     },
     /// This node signed and stored a new head of its own.
     Published {
-        /// The new head, as it was stored.
         head: Verified<Head>,
-        /// What it changed, if that is little.
+        /// The change, if it is small.
         change: Option<SmallDelta>,
     },
-    /// The store has compared a head with those that it keeps; see
-    /// [`Output::Examine`](crate::Output::Examine).
+    /// The store has completed an [`Output::Examine`](crate::Output::Examine).
     Examined {
         /// The peer that sent the head.
         peer: P,
-        /// The examined head.
         head: Box<Verified<Head>>,
-        /// The conflict with a head in the history.
+        /// Conflict with a head in the stored history, if any.
         conflict: Option<Box<Conflict>>,
-        /// Whether it is under the own delegation, and this machine has neither signed nor merged it.
+        /// Whether the head uses our delegation but was neither signed nor merged by this machine.
         is_unmerged: bool,
     },
-    /// The store has dealt with [`Output::Merge`](crate::Output::Merge).
-    Merged {
-        /// The result.
-        outcome: StoreOutcome,
-    },
-    /// The losing catalogs in the store have changed. They are offered to their publishers' nodes.
+    /// The store has completed an [`Output::Merge`](crate::Output::Merge).
+    Merged { outcome: StoreOutcome },
+    /// The set of stored losing catalogs changed. The engine offers them to their publishers'
+    /// nodes.
     Losers {
-        /// The heads of all of them.
+        /// Heads of all losing catalogs.
         heads: Vec<Signed<Head>>,
     },
-    /// A catalog came by another way than from a peer, and is stored: out of a file.
-    Imported {
-        /// Its head.
-        head: Verified<Head>,
-    },
-    /// An identity was stored that no peer brought.
-    IdentityAdded {
-        /// The new identity.
-        identity: Arc<Identity>,
-    },
-    /// The members changed.
-    AdmissionChanged {
-        /// The members now.
-        admission: Arc<Admission>,
-    },
-    /// The charter in force: at the start, and after each change is durable.
+    /// A catalog was imported from a file and stored.
+    Imported { head: Verified<Head> },
+    /// An identity that did not come from a peer was stored.
+    IdentityAdded { identity: Arc<Identity> },
+    /// The set of members changed.
+    AdmissionChanged { admission: Arc<Admission> },
+    /// Sets the current charter. Sent at startup and once each change is durable.
     CharterChanged {
         /// The current version and its ancestors.
         chain: Arc<Chain>,
     },
     /// The store has deleted the catalog of a blocked publisher or a former member.
-    CatalogDeleted {
-        /// The publisher of the catalog.
-        publisher: PublisherId,
-    },
-    /// It became known which peers are nodes of which publishers.
+    CatalogDeleted { publisher: PublisherId },
+    /// The mapping from peers to publishers changed.
     OwnersChanged {
-        /// All that is known now.
+        /// The complete new mapping.
         owners: NodeOwners<P>,
     },
-    /// Members vouch for these publishers, or people here asked for them: peers are asked for the
-    /// inceptions that are not known, and those that are known give way to no newcomer.
+    /// Sets the publishers that members vouch for or that local users requested. Missing inceptions
+    /// are fetched from peers, and known ones are protected from eviction by newcomers.
     IdentitiesWanted {
-        /// Replaces the previous list. At most
-        /// [`STRANGERS_WANTED_MAX`](crate::limits::STRANGERS_WANTED_MAX) are requested in one round.
+        /// Replaces the previous list. Each round requests a maximum of
+        /// [`STRANGERS_WANTED_MAX`](crate::limits::STRANGERS_WANTED_MAX).
         publishers: Vec<PublisherId>,
     },
-    /// Somebody wants heads of others that witness a publisher's.
-    WitnessesWanted {
-        /// The publisher whose head is to be witnessed.
-        publisher: PublisherId,
-    },
-    /// Something that these publishers offer is in use here; the nodes that their entries name are
-    /// asked in every round, and what they publish is pulled before everything else.
+    /// Requests other publishers' heads that witness this publisher's head.
+    WitnessesWanted { publisher: PublisherId },
+    /// Sets the publishers whose entries are in use locally. Their nodes are contacted in every
+    /// round, and their updates are pulled first.
     Followed {
-        /// The nodes by publisher, in place of those told before.
+        /// Nodes of each publisher. Replaces the previous map.
         nodes: BTreeMap<PublisherId, BTreeSet<P>>,
     },
-    /// A person or a peer's knowledge asks for a reconciliation with this peer now.
-    ReconcileNow {
-        /// The peer to compare with.
-        peer: P,
-    },
-    /// Something was stored of which gossip could not tell: everybody connected is to compare with
-    /// us soon.
+    /// Triggers an immediate reconciliation with a peer.
+    ReconcileNow { peer: P },
+    /// Data was stored that gossip could not announce. Prompts all connected peers to reconcile
+    /// with us.
     Unannounced,
-    /// Whether catalogs are pulled from now on: not while the store has no room for them. What is
-    /// wanted stays so.
+    /// Pauses or resumes pulling, e.g. while the store is full. Wanted catalogs stay queued.
     Intake {
-        /// Whether they are.
+        /// Whether pulling is enabled.
         is_open: bool,
     },
-    /// The time between two rounds of reconciliation changes.
-    ReconcileEvery {
-        /// Milliseconds from now on.
-        millis: u64,
-    },
-    /// The deadline has come.
+    /// Changes the interval between reconciliation rounds.
+    ReconcileEvery { millis: u64 },
+    /// The engine's deadline has passed.
     DeadlineReached,
 }
 
-/// Why a request failed.
+/// Cause of a failed request.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Failure {
     /// The stream could not be opened, or broke.
     Broken,
-    /// Nothing came for too long.
+    /// The peer was silent for too long.
     Timeout,
-    /// A frame longer than allowed.
+    /// A frame exceeded the size limit.
     TooLarge,
 }
 
-/// What became of a pulled catalog.
+/// Result of storing a pulled catalog.
 #[allow(
     clippy::large_enum_variant,
     reason = "one at a time, and the usual variant is the large one"
 )]
 #[derive(Clone, Debug)]
 pub enum StoreOutcome {
-    /// It is verified and durable.
+    /// The catalog was verified and is durable.
     Stored(Verified<Head>),
-    /// It was an own catalog, and the store has signed this head for the merged one.
+    /// The catalog was our own. The store merged it and signed this head for the result.
     Repaired(Verified<Head>),
-    /// The stored catalog stays.
+    /// The stored catalog takes precedence and was kept.
     Superseded,
-    /// The leaves do not give the root: the whole list may help.
+    /// The leaves do not match the root. Requesting the full catalog may help.
     RootMismatch,
-    /// It is not the catalog of its head: the sender's fault.
+    /// The catalog does not match its head. The sender is to blame.
     BadCatalog,
-    /// The bytes of an entry are missing. This is no offence: the sender's charter may block the entry.
+    /// An entry's bytes are missing. Not an offence: the sender's charter may block the entry.
     Incomplete,
-    /// Our own fault; the driver has been told separately.
+    /// A local error, reported to the driver separately.
     Failed,
 }

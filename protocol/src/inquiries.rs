@@ -1,4 +1,4 @@
-//! Small requests to one peer about one publisher. Each is answered with one frame.
+//! Inquiries: small requests to one peer about one publisher, with a single-frame response.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +7,7 @@ use kreisnetz_identity::{Digest, PublisherId};
 use crate::RequestId;
 use crate::limits::{IDLE_MS_MAX, INQUIRIES_WAITING_MAX, QUESTIONS_PER_PEER};
 
-/// What is asked.
+/// Kind of inquiry.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum Question {
     Conflict,
@@ -16,7 +16,6 @@ pub(crate) enum Question {
     Witness,
 }
 
-/// One question.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) struct Inquiry<P> {
     pub(crate) peer: P,
@@ -24,7 +23,7 @@ pub(crate) struct Inquiry<P> {
     pub(crate) question: Question,
 }
 
-/// Questions that wait, and questions under way.
+/// Queued and in-flight inquiries.
 #[derive(Debug)]
 pub(crate) struct Inquiries<P> {
     waiting: BTreeSet<Inquiry<P>>,
@@ -39,7 +38,7 @@ impl<P: Ord + Clone> Inquiries<P> {
         }
     }
 
-    /// Notes a question, once; says whether there was room.
+    /// Queues an inquiry, ignoring duplicates. Returns `false` if the queue is full.
     pub(crate) fn plan(&mut self, inquiry: Inquiry<P>) -> bool {
         if self.asked.values().any(|(asked, _)| *asked == inquiry) {
             return true;
@@ -51,8 +50,8 @@ impl<P: Ord + Clone> Inquiries<P> {
         true
     }
 
-    /// Takes a question that can be sent now; the caller sends it and tells [`Self::asked`].
-    /// `others` counts what else a peer is being asked.
+    /// Takes the next inquiry to send. The caller must send it and call [`Self::asked`]. `others`
+    /// counts a peer's other requests in flight.
     pub(crate) fn next(
         &mut self,
         connected: impl Fn(&P) -> bool,
@@ -76,7 +75,7 @@ impl<P: Ord + Clone> Inquiries<P> {
         self.asked.insert(request, (inquiry, now + IDLE_MS_MAX));
     }
 
-    /// Returns how many questions a peer is answering.
+    /// Returns the number of inquiries in flight to a peer.
     pub(crate) fn under_way(&self, peer: &P) -> usize {
         self.asked
             .values()
@@ -84,13 +83,12 @@ impl<P: Ord + Clone> Inquiries<P> {
             .count()
     }
 
-    /// Ends a question and returns it.
+    /// Removes and returns an in-flight inquiry.
     pub(crate) fn end(&mut self, request: RequestId) -> Option<Inquiry<P>> {
         self.asked.remove(&request).map(|(inquiry, _)| inquiry)
     }
 
-    /// Forgets what was to be asked of a peer that is gone, and returns the questions that stay
-    /// without an answer.
+    /// Removes and returns all queued and in-flight inquiries of a disconnected peer.
     pub(crate) fn forget(&mut self, peer: &P) -> Vec<Inquiry<P>> {
         let gone: Vec<RequestId> = self
             .asked
@@ -113,7 +111,7 @@ impl<P: Ord + Clone> Inquiries<P> {
             .collect()
     }
 
-    /// Says whether a witness of a publisher is still being asked for.
+    /// Whether a witness inquiry for a publisher is queued or in flight.
     pub(crate) fn seeks_witness(&self, publisher: &PublisherId) -> bool {
         let is_one = |inquiry: &Inquiry<P>| {
             inquiry.publisher == *publisher && inquiry.question == Question::Witness
@@ -121,7 +119,7 @@ impl<P: Ord + Clone> Inquiries<P> {
         self.waiting.iter().any(is_one) || self.asked.values().any(|(inquiry, _)| is_one(inquiry))
     }
 
-    /// Returns requests whose time is up.
+    /// Returns the requests that have timed out.
     pub(crate) fn overdue(&self, now: u64) -> Vec<RequestId> {
         self.asked
             .iter()
@@ -130,7 +128,7 @@ impl<P: Ord + Clone> Inquiries<P> {
             .collect()
     }
 
-    /// Returns when something here next wants attention.
+    /// Returns the time of the next timeout.
     pub(crate) fn deadline(&self) -> u64 {
         self.asked
             .values()
@@ -154,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn a_question_is_asked_once_and_few_at_a_time() {
+    fn deduplicates_and_limits_per_peer() {
         let mut inquiries = Inquiries::new();
         for publisher in 0..6 {
             assert!(

@@ -1,7 +1,8 @@
-//! Limits the heads and bytes taken of each publisher, so that one that changes its catalog without
-//! end delays only itself.
+//! Per-publisher quotas on heads and bytes, so that a publisher that floods updates delays only
+//! itself.
 //!
-//! A new epoch starts with fresh quotas, so that a thief cannot use up those of the owner.
+//! A new epoch starts with fresh quotas, so that a key thief cannot exhaust the quotas of the
+//! rightful owner.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +12,7 @@ use kreisnetz_identity::PublisherId;
 use crate::limits::{DAY_MS, HEADS_BURST, HEADS_REFILL_MS, QUOTA_RENEWALS_PER_DAY};
 use crate::quota::{Bucket, Taken};
 
-/// The quotas of all members that have published since the start.
+/// Quotas of all members that have published since startup.
 #[derive(Debug)]
 pub(crate) struct Intake {
     bytes_per_day: u64,
@@ -20,11 +21,11 @@ pub(crate) struct Intake {
 
 #[derive(Debug)]
 struct Quota {
-    /// The highest epoch of a verified head.
+    /// Highest epoch seen in a verified head.
     epoch: u64,
     heads: Bucket,
     day: Day,
-    /// Shared by all lower epochs.
+    /// Daily quota shared by all lower epochs.
     older_day: Day,
     renewals: Bucket,
 }
@@ -48,7 +49,8 @@ impl Intake {
         self.quota(head.publisher, head.epoch, now).heads.take(now)
     }
 
-    /// Counts the bytes of a verified catalog. Returns whether they exhaust the day's quota.
+    /// Charges the bytes of a verified catalog. Returns whether this call exhausted the daily
+    /// quota.
     pub(crate) fn took(
         &mut self,
         publisher: PublisherId,
@@ -74,13 +76,13 @@ impl Intake {
         was_open && day.bytes >= limit
     }
 
-    /// Returns when the catalog of a verified head may be pulled.
+    /// Returns the earliest time at which a verified head's catalog may be pulled.
     pub(crate) fn open_for(&mut self, head: &Head, now: u64) -> u64 {
         self.quota(head.publisher, head.epoch, now);
         self.open_from(&head.publisher, head.epoch, now)
     }
 
-    /// Returns when a catalog of a claimed epoch may be requested.
+    /// Returns the earliest time at which a catalog may be requested for an unverified epoch.
     pub(crate) fn open_from(&self, publisher: &PublisherId, epoch: u64, now: u64) -> u64 {
         let quota = self
             .quotas
@@ -151,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn endless_epochs_get_no_endless_quota() {
+    fn limits_quota_renewals() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
         let fresh = (1..100).filter(|epoch| intake.took(LOUD, *epoch, INTAKE_BYTES_PER_DAY, 0));
         assert_eq!(fresh.count(), 1 + QUOTA_RENEWALS_PER_DAY as usize);

@@ -1,29 +1,30 @@
-//! Checks a head from a peer, the cheapest checks first (docs/protocol.md, "Checks on a head").
+//! Validates a head from a peer, cheapest checks first. See "Checks on a head" in docs/protocol.md.
 
 use kreisnetz_catalog::{Admission, Head, HeadError, Membership, Rank, Ranked, parse_head};
 use kreisnetz_identity::{PublisherId, Signed, Verified};
 
 use crate::{Config, Knowledge, Reason};
 
-/// The state that the checks read.
+/// Borrowed engine state needed for validation.
 pub(crate) struct Judge<'a> {
     pub(crate) config: &'a Config,
     pub(crate) admission: &'a Admission,
     pub(crate) knowledge: &'a Knowledge,
 }
 
-/// A head that does not replace the catalog.
+/// A head that was not accepted.
 #[derive(Debug)]
 pub(crate) struct Refused {
     pub(crate) reason: Reason,
-    /// Unverified; `None` if the head is malformed.
+    /// Unverified publisher and rank, or `None` if the head could not be parsed.
     pub(crate) claims: Option<(PublisherId, Rank)>,
-    /// The head, if it is a valid but lower one of the held epoch. It may reveal a fork.
+    /// The head itself, if it is valid and has the same epoch as the stored head but a lower rank.
+    /// Such a head may reveal a fork.
     pub(crate) lower: Option<Box<Verified<Head>>>,
 }
 
 impl Judge<'_> {
-    /// Returns the head if it is valid and higher than the one held. Dates play no part.
+    /// Returns the head if it is valid and outranks the stored one. Timestamps are ignored.
     pub(crate) fn head(&self, bytes: &[u8]) -> Result<Verified<Head>, Refused> {
         let head = parse_head(bytes).map_err(|error| Refused {
             reason: parse_reason(&error),
@@ -48,7 +49,8 @@ impl Judge<'_> {
         }
     }
 
-    /// Whether a publisher is a member, or a former one: not blocked, and its catalog is still held.
+    /// Whether a publisher is a member, or an unblocked former member whose catalog is still
+    /// stored.
     pub(crate) fn accepts(&self, publisher: &PublisherId) -> bool {
         match self.admission.membership(publisher) {
             Membership::Pending => self.knowledge.head(publisher).is_some(),

@@ -1,4 +1,4 @@
-//! The state that an engine starts with: identities, highest heads and conflicts.
+//! The engine's initial state: identities, highest heads and conflicts.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,26 +8,26 @@ use kreisnetz_identity::{Identity, NetworkId, PublisherId, Verified};
 
 use crate::Frontier;
 
-/// Verified knowledge, cheap to clone: copies share what they have in common.
+/// Verified identities and heads. Cheap to clone, since clones share their data.
 #[derive(Clone, Debug, Default)]
 pub struct Knowledge {
     pub(crate) identities: Arc<BTreeMap<PublisherId, Arc<Identity>>>,
     pub(crate) frontier: Frontier,
-    /// Heads of publishers that are not members. They are served, but not compared.
+    /// Heads of non-members. They are served, but not reconciled.
     pub(crate) strangers: Frontier,
 }
 
 impl Knowledge {
-    /// Returns the knowledge of an empty node.
+    /// Creates the state of an empty node.
     #[must_use]
     pub fn nothing(network: NetworkId) -> Self {
         Self::new(network, [], [], [])
     }
 
-    /// Returns the knowledge of a node from its store.
+    /// Creates the state from the contents of a store.
     ///
-    /// Identities of other networks and heads without an identity are left out. All heads count as
-    /// members' until the engine knows the members.
+    /// Skips identities of other networks and heads without an identity. All heads are treated as
+    /// members' heads until the engine applies the member list.
     #[must_use]
     pub fn new(
         network: NetworkId,
@@ -65,7 +65,8 @@ impl Knowledge {
         }
     }
 
-    /// Records a head of a known identity. Returns whether it is higher than the previous one.
+    /// Records a head if its identity is known and it outranks the previous head. Returns whether
+    /// it was recorded.
     pub(crate) fn hold(&mut self, head: Arc<Verified<Head>>, is_member: bool) -> bool {
         let frontier = if is_member {
             &mut self.frontier
@@ -75,14 +76,14 @@ impl Knowledge {
         self.identities.contains_key(&head.publisher) && frontier.advance(head)
     }
 
-    /// Moves heads between the frontier and the strangers after a change of membership.
+    /// Moves heads between `frontier` and `strangers` after a membership change.
     pub(crate) fn sort(&mut self, is_member: impl Fn(&PublisherId) -> bool) {
         self.frontier
             .move_to(&mut self.strangers, |publisher| !is_member(publisher));
         self.strangers.move_to(&mut self.frontier, is_member);
     }
 
-    /// Returns the highest head held of a publisher, a member or not.
+    /// Returns the highest stored head of a publisher, regardless of membership.
     pub(crate) fn head(&self, publisher: &PublisherId) -> Option<&Arc<Verified<Head>>> {
         self.frontier
             .head(publisher)

@@ -1,17 +1,17 @@
-//! The replication engine: it decides what a node asks of its peers, what it accepts from them, and
-//! what it answers.
+//! The replication engine, which decides what a node requests from its peers, what it accepts, and
+//! how it responds.
 //!
-//! An [`Engine`] does no I/O and has no clock, no randomness and no store. The caller reports what
-//! happened as an [`Input`] ([`Engine::handle`]), carries out each [`Output`]
-//! ([`Engine::next_output`]), and calls again when [`Engine::deadline`] has come. The same inputs
-//! with the same seed give the same outputs, so the simulator runs this code with thousands of
-//! nodes. The name of a peer is a type parameter: in a node it is libp2p's peer id.
+//! [`Engine`] is a deterministic state machine without I/O, clock, entropy source or store. The
+//! caller passes each [`Input`] to [`Engine::handle`], executes each [`Output`] from
+//! [`Engine::next_output`], and calls again at [`Engine::deadline`]. The same inputs and seed
+//! produce the same outputs, which lets the simulator run this code with thousands of nodes. The
+//! peer identifier is a type parameter. Real nodes use libp2p's peer ID.
 //!
 //! The crate depends on `kreisnetz-catalog` and the crates below it, never on a store or a network
 //! library.
 //!
-//! Begin with [`Input`] and [`Output`], then read `engine.rs`, which routes every input to the
-//! module that handles it. All limits are in [`limits`], all messages in `message.rs`.
+//! Start with [`Input`] and [`Output`], then read `engine.rs`, which routes each input to its
+//! handler. Limits are in [`limits`] and wire messages in `message.rs`.
 
 mod backoff;
 mod buckets;

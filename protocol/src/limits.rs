@@ -1,233 +1,243 @@
-//! A limit on everything that a stranger can send or make grow, in one file.
+//! Limits on everything that an untrusted peer can send, and on all state that it can make a node
+//! accumulate.
 //!
-//! Limits of signed objects are defined with their types, and repeated here where a relation
-//! between limits is asserted.
+//! Limits of signed objects are defined next to their types. They appear here only in assertions
+//! that relate one limit to another.
 
 use kreisnetz_catalog::{CATALOG_BYTES_MAX, CONFLICT_BYTES_MAX, HEAD_BYTES_MAX, LEAVES_MAX};
 use kreisnetz_entries::ENTRY_BYTES_MAX;
 use kreisnetz_identity::INCEPTION_BYTES_MAX;
 use kreisnetz_identity::cose::STATEMENT_BYTES_MAX;
 
-/// Maximum size of a received gossip message. Only heads are read beyond [`GOSSIP_MESSAGE_BYTES_MAX`].
+/// Maximum size of a received gossip message. Above [`GOSSIP_MESSAGE_BYTES_MAX`], only bare heads
+/// are parsed.
 pub const GOSSIP_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX;
-/// Maximum size of a gossiped change. A larger change costs fewer bytes if it is pulled, because
-/// gossip delivers some messages twice.
+/// Maximum size of a gossiped change. Larger changes are cheaper to pull, because gossip delivers
+/// some messages twice.
 pub const GOSSIP_MESSAGE_BYTES_MAX: usize = 3 * 1024 + 512;
-/// Bytes to which a gossiped change inflates at most.
+/// Maximum decompressed size of a gossiped change.
 pub const CHANGE_BYTES_MAX: usize = 4 * 1024 + 512;
-/// Bytes of a gossip message above which a node declines further copies (IDONTWANT). A bare
-/// head with the signatures of one or two root keys is smaller.
+/// Size above which a node sends IDONTWANT for a gossip message. A bare head signed by one or two
+/// root keys is below this.
 pub const DECLINED_ABOVE_BYTES: usize = 864;
-/// Of a hundred nodes, so many relay a stored change at once.
+/// Percentage of nodes that relay a stored change without delay.
 pub const RELAY_AT_ONCE_PERCENT: u64 = 42;
-/// Peers up to which a node always relays at once: it causes few duplicates, and may be the only way.
+/// A node with this many peers or fewer always relays without delay. Such a node causes few
+/// duplicates and may be the only route to its peers.
 pub const RELAY_AT_ONCE_PEERS: usize = 3;
-/// Milliseconds for which a change waits at most if it is not relayed at once.
+/// Maximum random delay before relaying a change.
 pub const RELAY_DELAY_MS_MAX: u64 = 250;
-/// Bytes of one frame on a stream at most, without its four bytes of length.
+/// Maximum size of a frame, excluding its four-byte length prefix.
 pub const FRAME_BYTES_MAX: usize = 256 * 1024;
-/// Bytes of one request at most; the longest is the offer of a head.
+/// Maximum size of a request. The largest request is the offer of a head.
 pub const REQUEST_BYTES_MAX: usize = HEAD_BYTES_MAX + 1024;
-/// Catalogs in one batch at most.
+/// Maximum number of catalogs in a batch.
 pub const BATCH_CATALOGS_MAX: usize = 64;
-/// Bytes of the head, leaves and entries of one catalog in a batch at most.
+/// Maximum size of one catalog in a batch, counting head, leaves and entries.
 pub const BATCH_CATALOG_BYTES_MAX: usize = 32 * 1024;
-/// Leaves of a catalog whose changes are looked up for a batch at most.
+/// Catalogs with more leaves than this are not served in batches.
 pub const BATCH_CATALOG_LEAVES_MAX: u64 = 1_000;
-/// Members whose catalogs a node lacks, above which a first catalog makes it begin to catch up.
+/// Catch-up starts if a new catalog is stored while more than this many members' catalogs are
+/// missing.
 pub const CATCH_UP_AFTER: usize = 32;
-/// Milliseconds between its comparisons while first catalogs keep coming.
+/// Interval between reconciliations during catch-up, while new catalogs keep arriving.
 pub const CATCH_UP_MS_MIN: u64 = 1_000;
-/// Milliseconds between them at most; then it is left to the usual rounds.
+/// Maximum interval between reconciliations during catch-up. Beyond it, catch-up ends and the
+/// regular rounds resume.
 pub const CATCH_UP_MS_MAX: u64 = 64_000;
-/// Milliseconds without a first catalog after which a series of them ends. During a series, one that
-/// gossip announces waits as long for a batch.
+/// A burst of new catalogs ends after this long without another one. During a burst, the pull of a
+/// new catalog announced by gossip is also delayed this long, so that it can join a batch.
 pub const GATHER_MS: u64 = 10_000;
-/// Publishers in a frontier at most.
+/// Maximum number of publishers in a frontier.
 pub const PUBLISHERS_MAX: usize = kreisnetz_catalog::admission::MEMBERS_MAX;
-/// Parts into which a frontier falls for comparison, by the first byte of the publisher's id.
+/// Number of frontier buckets, indexed by the first byte of the publisher ID.
 pub const BUCKETS: usize = 256;
-/// Publishers up to which the plain list answers a greeting that differs: then it is hardly longer
-/// than the fingerprints.
+/// Largest frontier that is sent as a plain list after a mismatched greeting. Up to this size, the
+/// list is barely longer than the fingerprints.
 pub const PLAIN_LIST_MAX: usize = 500;
-/// Heads from one peer that are compared with the history in the store within a minute.
+/// Per-peer rate limit on checking heads against the stored history.
 pub const EXAMINATIONS_PER_MINUTE: u32 = 60;
-/// Addresses at which a node is dialled back at most.
+/// Maximum number of addresses tried in a dial-back.
 pub const DIALLED_BACK_MAX: usize = 8;
-/// Maximum size of a received witness, including one of a later version.
+/// Maximum size of a received witness, allowing for later protocol versions.
 pub const WITNESS_BYTES_MAX: usize = STATEMENT_BYTES_MAX + 2 * 1024;
-/// Small questions (conflicts, offers, witnesses, its clock, inceptions of strangers) under way with
-/// one peer at most, whichever part of the engine asks them.
+/// Maximum number of small requests in flight per peer, shared by conflicts, offers, witnesses,
+/// clocks and non-member inceptions.
 pub const QUESTIONS_PER_PEER: usize = 2;
-/// Small questions that wait for their turn at most; what is not asked comes with the next
-/// reconciliation.
+/// Maximum number of queued inquiries. Dropped ones are picked up by the next reconciliation.
 pub const INQUIRIES_WAITING_MAX: usize = 4_096;
-/// Peers that are asked for a witness of one publisher at most.
+/// Maximum number of peers asked for a witness of one publisher.
 pub const WITNESSES_ASKED_MAX: usize = 64;
-/// Strangers that members vouch for whose inceptions are wanted at the same time.
+/// Maximum number of vouched-for non-members whose inceptions are sought in one round.
 pub const STRANGERS_WANTED_MAX: usize = 1_024;
-/// Inceptions of strangers that are asked for at once.
+/// Maximum number of concurrent requests for non-member inceptions.
 pub const STRANGERS_AT_ONCE: usize = 8;
-/// Peers that are asked for the inception of one stranger in a round of reconciliation.
+/// Maximum number of peers asked for one non-member's inception per reconciliation round.
 pub const STRANGER_PEERS_MAX: usize = 8;
-/// Strangers that announced themselves and wait to be asked for their inceptions.
+/// Maximum number of self-announced non-members queued for an inception request.
 pub const KNOCKS_MAX: usize = 16;
-/// Strangers that one peer may make known in a minute.
+/// Per-peer rate limit on announcements of unknown non-members.
 pub const KNOCKS_PER_MINUTE: u32 = 4;
-/// Strangers that are known because they made themselves known; the next one takes the place of
-/// another. Those that somebody speaks for are known besides.
+/// Maximum number of stored identities of self-announced non-members. Further ones evict an older
+/// one. Vouched-for and locally requested identities do not count.
 pub const STRANGERS_KNOWN_MAX: usize = 256;
-/// Milliseconds after which a node that is no member announces its own head again, so that its
-/// identity is asked for: doubled each time up to the most, and from the least again whenever
-/// somebody connects.
+/// Initial interval at which a non-member re-announces its head, so that peers fetch its identity.
+/// Doubles each time, and resets when a peer connects.
 pub const KNOCK_MS_MIN: u64 = 30_000;
-/// See [`KNOCK_MS_MIN`].
+/// Upper bound for the interval that starts at [`KNOCK_MS_MIN`].
 pub const KNOCK_MS_MAX: u64 = 60 * 60 * 1_000;
-/// Small questions of one peer within ten seconds.
+/// Per-peer rate limit on inbound inquiries.
 pub const INQUIRIES_PER_TEN_SECONDS: u32 = 100;
-/// Items of a frontier in one frame at most.
+/// Maximum number of frontier items in a frame.
 pub const FRONTIER_ITEMS_PER_FRAME: usize = 1_500;
-/// Bytes of one frontier item at most: three digests of 34 bytes, two numbers of 9 and two array
-/// heads.
+/// Maximum size of a frontier item: three 34-byte digests, two 9-byte integers and two array
+/// headers.
 pub const FRONTIER_ITEM_BYTES_MAX: usize = 34 * 3 + 9 * 2 + 2;
-/// Leaves of a delta in one frame at most.
+/// Maximum number of leaves in a frame.
 pub const LEAVES_PER_FRAME: usize = 1_000;
 /// Maximum size of one leaf.
 pub const LEAF_BYTES_MAX: usize = kreisnetz_catalog::LEAF_BYTES_MAX;
-/// Bytes of entries put into one frame before the next is begun.
+/// Entry bytes after which a frame is flushed.
 pub const ENTRY_BYTES_PER_FRAME: usize = 192 * 1024;
-/// Deltas in flight from one peer at most.
+/// Maximum number of delta requests in flight per peer.
 pub const DELTAS_PER_PEER: usize = 4;
-/// Requests under way with one peer at most, each on a stream of its own: catalogs, small
-/// questions, a comparison, and a losing own catalog. A transport has to carry as
-/// many, for one that it refuses is lost.
+/// Maximum number of requests in flight per peer: deltas, small requests, one reconciliation and
+/// one pull of a losing catalog.
+///
+/// Each uses its own stream. The transport must allow this many, since a refused stream loses its
+/// request.
 pub const REQUESTS_PER_PEER: usize = DELTAS_PER_PEER + QUESTIONS_PER_PEER + 2;
-/// Bytes of entries on their way from one peer above which it is asked for no further catalog:
-/// large ones come one after the other, so that one is verified and stored while the next comes,
-/// and none is given up because four share a slow line.
+/// Maximum entry bytes in flight from one peer before further pulls wait.
+///
+/// Large catalogs are thus pulled sequentially, and one is verified and stored while the next
+/// arrives. Four parallel pulls could time out on a slow link.
 pub const PULL_BYTES_PER_PEER: u64 = 8 * 1024 * 1024;
-/// Requests for catalogs that await their first frame at the beginning, over all peers.
+/// Initial window size: the number of catalog requests, across all peers, that may await their
+/// first frame.
 pub const WINDOW_START: u32 = 16;
-/// Such requests at the same time at least, however late answers come.
+/// Minimum window size.
 pub const WINDOW_MIN: u32 = 2;
-/// Such requests at the same time at most.
+/// Maximum window size.
 pub const WINDOW_MAX: u32 = 512;
-/// Milliseconds after which a first frame is late: somebody has too much to do.
+/// Time after which a first frame counts as late, which indicates overload.
 pub const LATE_MS: u64 = 2_000;
-/// Bytes of entries that are taken of one publisher and epoch in a day: its whole catalog, and once more. Its
-/// next heads wait until the day is over.
+/// Daily quota of entry bytes per publisher and epoch: twice the maximum catalog size. Once it is
+/// exhausted, further heads wait until the day ends.
 pub const INTAKE_BYTES_PER_DAY: u64 = 2 * CATALOG_BYTES_MAX;
-/// Milliseconds of a day.
 pub const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
-/// Catalogs that are wanted at the same time at most.
+/// Maximum number of wanted catalogs.
 pub const WANTS_MAX: usize = PUBLISHERS_MAX;
-/// Peers remembered as sources of one wanted catalog at most.
+/// Maximum number of sources tracked per wanted catalog.
 pub const SOURCES_MAX: usize = 8;
-/// Milliseconds that a guest has to deliver a head it announced, before members are asked instead.
+/// Time a guest has to deliver a catalog it announced, before the node falls back to members.
 pub const GUEST_PULL_MS: u64 = 500;
-/// Milliseconds until members are asked again for the catalog of a higher epoch; doubled each time.
+/// Initial interval for re-requesting a higher epoch's catalog from members. Doubles each time.
 pub const RECOVERY_FALLBACK_MS: u64 = 4_000;
-/// Maximum number of such repetitions. They span two minutes; after that, reconciliation finds it.
+/// Maximum number of retries for a higher epoch's catalog. The retries span two minutes. After
+/// that, the catalog is left to regular reconciliation.
 pub const RECOVERY_FALLBACKS: u32 = 5;
-/// Members that are then asked, one after the other.
+/// Number of members tried in sequence during a fallback.
 pub const FALLBACK_PEERS: usize = 3;
-/// Bytes of entries on their way in at the same time, above which no further pull begins.
+/// Maximum total entry bytes in flight before new pulls wait.
 pub const PULL_BYTES_IN_FLIGHT: u64 = 32 * 1024 * 1024;
 /// Maximum number of cached gossip verdicts.
 pub const VERDICTS_MAX: usize = 8_192;
-/// Peers whose session the engine keeps at most, those that left included.
+/// Maximum number of peer sessions, including those of disconnected peers.
 pub const PEERS_MAX: usize = 1_024;
-/// Heads of one publisher and epoch taken from gossip at once; then one a minute.
+/// Burst size for gossiped heads, per publisher and epoch. After the burst, one head per minute is
+/// accepted.
 pub const HEADS_BURST: u32 = 10;
-/// Milliseconds until one more head of a publisher is taken from gossip.
+/// Refill interval of a publisher's token bucket for gossiped heads.
 pub const HEADS_REFILL_MS: u64 = 60_000;
-/// `hello` requests of one peer within a minute.
+/// Per-peer rate limit on `hello` requests.
 pub const HELLOS_PER_MINUTE: u32 = 10;
-/// Requests of one peer for the frontier or parts of it within ten seconds.
+/// Per-peer rate limit on full or partial frontier requests.
 pub const LISTS_PER_TEN_SECONDS: u32 = 10;
-/// Requests for an inception of one peer within ten seconds; a first sync asks one for each
-/// publisher.
+/// Per-peer rate limit on inception requests. An initial sync sends one per publisher.
 pub const IDENTITIES_PER_TEN_SECONDS: u32 = 500;
-/// Requests for deltas of one peer within ten seconds; a first sync asks one for each publisher.
-/// What they weigh, the number in flight bounds.
+/// Per-peer rate limit on delta requests. An initial sync sends one per publisher. Their cost is
+/// bounded by the limit on requests in flight.
 pub const DELTAS_PER_TEN_SECONDS: u32 = 500;
-/// Times its quota after which a peer's requests are an offence rather than answered by BUSY.
+/// Multiple of the quota beyond which a peer's excess requests count as an offence, rather than
+/// just getting BUSY.
 pub const QUOTA_OFFENCE_FACTOR: u32 = 10;
-/// Milliseconds that a request may take in all.
+/// Total timeout of a request.
 pub const REQUEST_MS_MAX: u64 = 120_000;
-/// Milliseconds without a frame after which a request has failed.
+/// Idle timeout of a request: the maximum time without a frame.
 pub const IDLE_MS_MAX: u64 = 15_000;
-/// Maximum wait for a newer own catalog after the first comparison, in milliseconds. Anybody can
-/// claim to have one.
+/// Maximum wait for a newer version of our own catalog after the first reconciliation. Bounded
+/// because any peer can claim to have one.
 pub const CAUGHT_UP_MS_MAX: u64 = 60_000;
-/// New epochs of one publisher that get fresh quotas within a day. Otherwise the holder of the root
-/// keys would have no limit.
+/// Maximum number of new epochs per publisher and day that get fresh quotas. Without this limit,
+/// the holder of the root keys could bypass all quotas.
 pub const QUOTA_RENEWALS_PER_DAY: u32 = 4;
-/// Milliseconds until a losing catalog is offered again; doubled each time, up to a day.
+/// Initial interval for re-offering a losing catalog. Doubles each time, up to a day.
 pub const OFFER_MS_MIN: u64 = 5_000;
-/// Answered offers of one losing catalog after which its publisher is no longer dialled for it. The
-/// second one covers a pull that failed.
+/// Once a publisher has acknowledged this many offers of a losing catalog, we stop dialling it to
+/// repeat the offer. The second offer is a retry in case the first pull failed.
 pub const OFFER_DIALS_MAX: u32 = 2;
-/// Maximum number of losing own catalogs that wait to be pulled from one peer.
+/// Maximum number of our losing catalogs queued for pulling from one peer.
 pub const LOSERS_QUEUED_PER_PEER: usize = 4;
-/// Milliseconds between two reconciliations with somebody, unless configured otherwise.
+/// Default interval between reconciliation rounds.
 pub const RECONCILE_EVERY_MS: u64 = 5 * 60 * 1_000;
-/// Comparisons under way at most: while catalogs stream in, each list is old when it is read, and
-/// says little that the last one did not.
+/// Maximum number of concurrent reconciliations. While catalogs are streaming in, further lists
+/// would be stale and mostly redundant.
 pub const COMPARISONS_MAX: usize = 8;
-/// Peers with whom one round reconciles.
+/// Number of random peers per reconciliation round.
 pub const RECONCILE_PEERS: usize = 3;
-/// Publishers of what is in use here whose own nodes one round asks; with more they are asked in
-/// turn. A county adopts a few dozen things from fewer counties.
+/// Maximum number of followed publishers contacted per round. The rest follow in later rounds. A
+/// county typically adopts a few dozen entries from fewer publishers than that.
 pub const FOLLOWED_ASKED_MAX: usize = 32;
-/// Milliseconds between two lists asked of a peer because it greeted beyond its quota.
+/// Minimum interval between frontier requests triggered by a peer's over-quota greetings.
 pub const RETURN_MS_MIN: u64 = 5_000;
-/// Requests for catalogs that wait at the same time at most, because the catalog is still on its
-/// way here.
+/// Maximum number of inbound requests parked while their catalog is still being pulled.
 pub const PARKED_MAX: usize = 512;
-/// Milliseconds for which such a request waits at most; then it is answered as absent.
+/// Maximum time a request stays parked before it gets an `Absent` response.
 pub const PARKED_MS_MAX: u64 = 1_500;
-/// Milliseconds of the first wait after a failed pull; doubled each time.
+/// Initial back-off after a failed pull. Doubles each time.
 pub const RETRY_MS_MIN: u64 = 200;
-/// Milliseconds between two tries at most.
+/// Maximum back-off after a failed pull.
 pub const RETRY_MS_MAX: u64 = 20_000;
-/// Tries for one wanted catalog, after which the next reconciliation asks anew.
+/// Maximum number of attempts for a wanted catalog. After that, it is left to the next
+/// reconciliation.
 pub const TRIES_MAX: u32 = 12;
-/// Milliseconds of the first wait after a failed reconciliation with a peer; doubled each time.
+/// Initial back-off after a failed reconciliation. Doubles each time.
 pub const BACKOFF_MS_MIN: u64 = 5_000;
-/// Milliseconds between two reconciliations with a peer that fails, at most.
+/// Maximum back-off after a failed reconciliation.
 pub const BACKOFF_MS_MAX: u64 = 600_000;
-/// Milliseconds after a broken stream until the peer is asked again.
+/// Delay before retrying a peer after a broken stream.
 pub const BROKEN_MS: u64 = 2_000;
-/// Milliseconds for which BUSY may put a request off at most, whatever the peer says.
+/// Upper bound on the delay that a peer can request with BUSY.
 pub const BUSY_MS_MAX: u64 = 300_000;
-/// Bytes of one request on a stream of files at most: 512 are needed, the rest is for later versions.
+/// Maximum size of a request on a file stream. 512 bytes suffice today; the rest is reserved for
+/// later versions.
 pub const TRANSFER_REQUEST_BYTES_MAX: usize = 4 * 1024;
-/// Groups of 16 KiB in one request at most; an answer is 1 MiB and its hashes.
+/// Maximum number of 16 KiB groups per request, giving a response of 1 MiB plus hashes.
 pub const GROUPS_PER_REQUEST: u64 = 64;
-/// Requests for groups that are open with one holder at most.
+/// Maximum number of group requests in flight per holder.
 pub const REQUESTS_PER_HOLDER: usize = 8;
-/// Groups that are open with one holder, above which it is asked for no more: what a slow one has,
-/// others wait for.
+/// Maximum number of outstanding groups per holder before further requests wait. Limits how much
+/// work a slow holder can block.
 pub const GROUPS_PER_HOLDER: u64 = 4 * GROUPS_PER_REQUEST;
-/// Holders of one download at most, besides those that are asked for nothing more.
+/// Maximum number of holders per download, not counting dropped or empty ones.
 pub const HOLDERS_MAX: usize = 16;
-/// Bytes of what a holder says that it holds at most.
+/// Maximum size of a `Have` response.
 pub const HAVE_BYTES_MAX: usize = 64 * 1024;
-/// Milliseconds without a group after which a holder's work is given to another, if one has it.
+/// Time without progress after which a holder's requests are reassigned, if another holder has the
+/// data.
 pub const TRANSFER_STALLED_MS: u64 = 5_000;
-/// Milliseconds after which work is taken from a holder when another one has nothing to do; doubled
-/// each time, or two slow holders would take it from each other for ever.
+/// Initial time after which an idle holder may steal another holder's requests. Doubles each time,
+/// so that two slow holders do not steal from each other forever.
 pub const TRANSFER_STEAL_MS: u64 = 2_000;
-/// Milliseconds until a holder that failed is asked again; doubled each time.
+/// Initial back-off for a failed holder. Doubles each time.
 pub const TRANSFER_REST_MS: u64 = 1_000;
-/// Failures without a group in between, after which a holder is asked for nothing more.
+/// Number of consecutive failures after which a holder is dropped.
 pub const TRANSFER_FAILURES_MAX: u32 = 5;
 /// Minimum rate of a file or catalog transfer, in bytes per second.
 pub const TRANSFER_RATE_MIN: u64 = 8 * 1024;
-/// Milliseconds over which that is measured.
+/// Period over which the rate of a file transfer is measured.
 pub const TRANSFER_RATE_MS: u64 = 60_000;
-/// Questions for a list of files, or for what is held of one, of one peer within ten seconds.
+/// Per-peer rate limit on `Manifest` and `Have` requests.
 pub const TRANSFER_LISTS_PER_TEN_SECONDS: u32 = 40;
 
 const _: () = assert!(
@@ -284,11 +294,12 @@ const _: () = assert!(
     "a batch fits a request, and its first part always fits the answer"
 );
 
-/// Maximum number of charter versions that a request lists as held.
+/// Maximum number of known charter versions listed in a request.
 pub const CHARTER_DIGESTS_MAX: usize = 128;
 /// Maximum number of charter versions in a response.
 pub const CHARTERS_PER_FRAME: usize = 64;
-/// Milliseconds without charter requests to members' nodes after one of them sent useless versions.
+/// Pause in charter requests to members' nodes after one of them sent useless versions.
 pub const CHARTER_MEMBER_PAUSE_MS: u64 = 2_000;
-/// The same for guests. Verifying a full frame of versions can take a few hundred milliseconds.
+/// Pause in charter requests to guests after one of them sent useless versions. Verifying a full
+/// frame can take a few hundred milliseconds.
 pub const CHARTER_GUEST_PAUSE_MS: u64 = 20_000;

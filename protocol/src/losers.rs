@@ -1,5 +1,5 @@
-//! Catalogs that lost a fork: the schedule for offering them to their publishers' nodes, and the
-//! pulls of those that are offered to this node.
+//! Catalogs that lost a fork. Schedules offers to their publishers' nodes, and pulls the catalogs
+//! offered to this node.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -10,8 +10,8 @@ use crate::backoff::doubled;
 use crate::limits::{DAY_MS, LOSERS_QUEUED_PER_PEER, OFFER_DIALS_MAX, OFFER_MS_MIN};
 use crate::{Pull, RequestId};
 
-/// The losing catalogs in the store. Each is offered until it is deleted, because the publisher's
-/// node may be restored again after it has merged one.
+/// Offer schedule for the stored losing catalogs. Each catalog is offered until it is deleted,
+/// because the publisher's node may merge it and then be restored from a backup again.
 #[derive(Debug, Default)]
 pub(crate) struct Offers(BTreeMap<(PublisherId, Digest), Offer>);
 
@@ -19,7 +19,7 @@ pub(crate) struct Offers(BTreeMap<(PublisherId, Digest), Offer>);
 struct Offer {
     head: Vec<u8>,
     tries: u32,
-    /// How often a node of the publisher has answered.
+    /// Number of times a node of the publisher has acknowledged the offer.
     answers: u32,
     due: u64,
 }
@@ -85,13 +85,13 @@ impl Offers {
     }
 }
 
-/// Losing own catalogs, which are pulled and merged one at a time. A failed pull is not repeated,
-/// since the offer is.
+/// Our own losing catalogs, pulled and merged one at a time. Failed pulls are not retried, since
+/// the peer repeats its offer.
 #[derive(Debug)]
 pub(crate) struct LoserPulls<P> {
     queue: VecDeque<(P, Verified<Head>)>,
     pub(crate) active: Option<LoserPull<P>>,
-    /// The sender, the head and the entry bytes of the catalog that is with the store.
+    /// Sender, head and entry bytes of the catalog being merged.
     pub(crate) merging: Option<(P, Verified<Head>, u64)>,
 }
 
@@ -135,7 +135,7 @@ impl<P: Clone + Eq> LoserPulls<P> {
         self.queue.retain(|(_, queued)| queued.digest() != head);
     }
 
-    /// Ends the active pull if it has this request.
+    /// Ends the active pull if it matches `request`.
     pub(crate) fn end(&mut self, request: RequestId) -> Option<LoserPull<P>> {
         self.active.take_if(|active| active.request == request)
     }

@@ -1,7 +1,7 @@
-//! Messages of the sync protocol: requests, and the frames of their answers.
+//! Wire messages of the sync protocol: requests and response frames.
 //!
-//! Every message is deterministic CBOR, an array `[type, body]`. The owner of the stream adds the
-//! length of each frame. Unknown types and additional array elements are nobody's fault.
+//! Each message is a deterministic CBOR array `[type, body]`. The transport adds a length prefix to
+//! each frame. Unknown types and extra array elements are not an offence.
 
 use std::io::Write;
 
@@ -24,21 +24,21 @@ use crate::limits::{
 };
 use crate::small_delta::SmallDelta;
 
-/// Names a request within one engine; never sent.
+/// Identifies a request within one engine. Never sent on the wire.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct RequestId(pub(crate) u64);
 
-/// The greeting: `[first 8 bytes of the network, frontier fingerprint, count, charter]`.
+/// The greeting, encoded as `[network prefix, frontier fingerprint, count, charter]`.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "HelloRow", into = "HelloRow")]
 pub struct Hello {
-    /// First eight bytes of the network's id.
+    /// First eight bytes of the network ID.
     pub network: [u8; 8],
-    /// What the sender's frontier comes to, its own head included.
+    /// Fingerprint of the sender's frontier, including its own head.
     pub fingerprint: Fingerprint,
-    /// Number of publishers in it.
+    /// Number of publishers in the sender's frontier.
     pub count: u64,
-    /// First eight bytes of the digest of the charter in force, big-endian. A client may omit it.
+    /// First eight bytes of the current charter's digest, big-endian. Clients may omit it.
     pub charter: Option<u64>,
 }
 
@@ -73,7 +73,7 @@ impl From<Hello> for HelloRow {
 }
 
 impl Hello {
-    /// Returns the first eight bytes of a network's id.
+    /// Returns the first eight bytes of a network ID.
     #[must_use]
     pub fn network_prefix(network: &NetworkId) -> [u8; 8] {
         let mut prefix = [0; 8];
@@ -82,110 +82,101 @@ impl Hello {
     }
 }
 
-/// What one node asks another.
+/// A sync protocol request.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Request {
-    /// Do we hold the same heads? Answered by a `Hello`, and where they differ by the answerer's
-    /// frontier or its fingerprints.
+    /// Starts a reconciliation. The peer responds with a `Hello`, followed by its frontier or
+    /// bucket fingerprints if the frontiers differ.
     Hello(Hello),
-    /// Which heads do you hold?
+    /// Requests the full frontier.
     Frontier,
-    /// What do the buckets of your frontier come to?
+    /// Requests the fingerprint of each frontier bucket.
     Fingerprints,
-    /// Which heads do you hold in these buckets?
+    /// Requests the frontier items in the given buckets.
     Lists(Buckets),
-    /// What changed in this catalog since a head that I hold?
+    /// Requests the changes to a catalog since a given head.
     Delta {
-        /// The publisher of the catalog.
         publisher: PublisherId,
-        /// The head held; none asks for the whole catalog.
+        /// The requester's current head, or `None` for the full catalog.
         since: Option<Rank>,
     },
-    /// What changed in these catalogs since the heads that I hold? From 1 to [`BATCH_CATALOGS_MAX`].
+    /// Requests deltas for 1 to [`BATCH_CATALOGS_MAX`] catalogs.
     Batch(Vec<(PublisherId, Option<Rank>)>),
-    /// The inception of this publisher.
-    Identity {
-        /// The publisher whose inception is requested.
-        publisher: PublisherId,
-    },
-    /// The conflict that is kept for this publisher.
-    Conflict {
-        /// The publisher of the two heads.
-        publisher: PublisherId,
-    },
-    /// Tells a publisher's node that the catalog of this signed head lost a fork and is kept here.
+    /// Requests a publisher's inception.
+    Identity { publisher: PublisherId },
+    /// Requests the conflict recorded for a publisher.
+    Conflict { publisher: PublisherId },
+    /// Notifies a publisher's node that the sender has one of its losing catalogs. Carries the
+    /// signed head of that catalog.
     Offer(Vec<u8>),
-    /// A losing catalog that was offered. Only the publisher's nodes get it.
+    /// Requests an offered losing catalog. Served only to the publisher's nodes.
     Loser {
-        /// The publisher of the catalog.
         publisher: PublisherId,
-        /// Digest of its head.
+        /// Digest of the losing head.
         head: Digest,
     },
-    /// A head of your own that had seen a head of this publisher, with the path that shows it.
-    Witness {
-        /// Whose head is to be witnessed.
-        publisher: PublisherId,
-    },
-    /// What does your wall clock show?
+    /// Requests one of the responder's own heads that witnesses this publisher's head, with the
+    /// proof path.
+    Witness { publisher: PublisherId },
+    /// Requests the peer's wall-clock time.
     Clock,
-    /// Do you reach me at the addresses that my entry names?
+    /// Asks the peer to dial the addresses in the requester's node entry.
     DialBack,
-    /// The versions of the charter that follow those with these digests.
+    /// Requests the charter versions that follow those with the given digests.
     Charter(Vec<Digest>),
 }
 
-/// One frame of an answer.
+/// One frame of a response.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Response {
-    /// Answer to `Hello`.
+    /// Response to `Hello`.
     Hello(Hello),
-    /// Part of the frontier, sorted by publisher over all parts.
+    /// A chunk of the frontier. Items are sorted by publisher across all chunks.
     Frontier(Vec<FrontierItem>),
-    /// Begins a delta: the head as signed, and the `seq` that the leaves count from, 0 for a whole
-    /// list.
+    /// The first frame of a delta.
     Head {
         /// The signed head.
         head: Vec<u8>,
-        /// Leaves with a higher `rev` follow; 0 where all do.
+        /// Base `seq` of the delta: only leaves with a higher `rev` follow. 0 for a full catalog.
         since: u64,
     },
-    /// The whole answer to a batch: a part for each of its first publishers, in their order.
+    /// The complete response to a batch. Contains one part per publisher, in request order, and may
+    /// be truncated.
     Batch(Vec<BatchPart>),
-    /// Leaves of a delta, sorted by slug over all parts.
+    /// A chunk of a delta's leaves, sorted by slug across all chunks.
     Leaves(Vec<Leaf>),
-    /// Bytes of entries of a delta.
+    /// A chunk of a delta's encoded entries.
     Entries(Vec<Vec<u8>>),
     /// A signed inception.
     Inception(Vec<u8>),
-    /// The fingerprint of each bucket of the frontier, 256 of them.
+    /// The fingerprints of all 256 frontier buckets.
     Fingerprints(Vec<Fingerprint>),
     /// An encoded conflict.
     Conflict(Vec<u8>),
     /// Signed versions of the charter.
     Charters(Vec<Vec<u8>>),
-    /// One witness.
+    /// An encoded witness.
     Witness(Vec<u8>),
-    /// What the answerer's wall clock shows.
+    /// The responder's wall-clock time.
     Clock(Timestamp),
-    /// Where the answerer reached the one that asked, and where not.
+    /// The dial-back result for each address.
     DialledBack(Vec<DialledBack>),
-    /// What was asked for is not held here, or nothing newer.
+    /// The responder does not have the requested data, or has nothing newer.
     Absent,
-    /// Ask again after so many milliseconds.
+    /// Retry after this many milliseconds.
     Busy(u64),
-    /// The answer is complete; without it an answer was cut off.
+    /// Marks the end of a response. Without it, the response was truncated.
     End,
 }
 
-/// One publisher's part of the answer to a batch: CBOR `[[inception], [delta]]`. What is left out has
-/// to be asked for on its own.
+/// One publisher's part of a batch response, encoded as `[[inception], [delta]]`. Omitted items
+/// must be requested separately.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "PartRow", into = "PartRow")]
 pub struct BatchPart {
-    /// The signed inception, if the request named no head.
+    /// The signed inception, if the request specified no head.
     pub inception: Option<Vec<u8>>,
-    /// What changed, if that is little.
+    /// The delta, if it is small enough.
     pub delta: Option<SmallDelta>,
 }
 
@@ -212,15 +203,14 @@ impl From<BatchPart> for PartRow {
 /// A gossip message.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Announcement<'a> {
-    /// A head as it was signed; not parsed yet.
+    /// A signed head, not yet parsed.
     Head(&'a [u8]),
-    /// A head with what it changed since the one before. It travels compressed (RFC 1951), because
+    /// A head with the changes since its predecessor. Compressed with DEFLATE (RFC 1951), because
     /// gossip delivers it more than once.
     Change(SmallDelta),
 }
 
 impl<'a> Announcement<'a> {
-    /// Returns the bytes of the message.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         match self {
@@ -231,7 +221,7 @@ impl<'a> Announcement<'a> {
         }
     }
 
-    /// Says whether a message claims to be a bare head, without reading the rest of it.
+    /// Whether a message is a bare head, judging by its first byte only.
     #[must_use]
     pub fn is_head(bytes: &[u8]) -> bool {
         bytes
@@ -239,18 +229,18 @@ impl<'a> Announcement<'a> {
             .is_none_or(|first| first >> 5 != MAJOR_TYPE_ARRAY)
     }
 
-    /// Reads a message of at most [`GOSSIP_MESSAGE_BYTES_MAX`] bytes, which inflates to at most
-    /// [`CHANGE_BYTES_MAX`].
+    /// Decodes a gossip message. A change is limited to [`GOSSIP_MESSAGE_BYTES_MAX`] bytes
+    /// compressed and [`CHANGE_BYTES_MAX`] decompressed.
     ///
     /// # Errors
     ///
-    /// [`MessageError`].
+    /// Returns [`MessageError`] if the message is malformed or of an unknown type.
     pub fn decode(bytes: &'a [u8]) -> Result<Self, MessageError> {
         if Self::is_head(bytes) {
             return Ok(Self::Head(bytes));
         }
         match peek(bytes, GOSSIP_RECEIVED_BYTES_MAX)? {
-            // A later version may gossip larger changes. Reconciliation brings them.
+            // Later versions may gossip larger changes. We get those through reconciliation.
             kind::CHANGE if bytes.len() <= GOSSIP_MESSAGE_BYTES_MAX => {
                 inflate(&body::<ByteBuf>(bytes, GOSSIP_MESSAGE_BYTES_MAX)?).map(Self::Change)
             }
@@ -266,7 +256,7 @@ fn deflate(change: &SmallDelta) -> Vec<u8> {
     let compress = || {
         let mut encoder = DeflateEncoder::new(Vec::new(), Compression::default());
         encoder.write_all(hashes)?;
-        // Text gets shorter codes in a block of its own.
+        // Text compresses better in a separate block.
         encoder.flush()?;
         encoder.write_all(text)?;
         encoder.finish()
@@ -286,13 +276,13 @@ fn inflate(bytes: &[u8]) -> Result<SmallDelta, MessageError> {
     }
 }
 
-/// An address at which a node was dialled back.
+/// Dial-back result for one address.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "(String, String)", into = "(String, String)")]
 pub struct DialledBack {
-    /// The address, as the node's entry names it.
+    /// The address as listed in the node's entry.
     pub address: String,
-    /// Why the node was not reached there, in a word; empty where it was.
+    /// One-word failure reason, or empty on success.
     pub failure: String,
 }
 
@@ -308,13 +298,13 @@ impl From<DialledBack> for (String, String) {
     }
 }
 
-/// Why bytes are no message.
+/// Error decoding a message.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum MessageError {
-    /// A type that this version does not know: nobody's fault.
+    /// The message type is unknown to this version. Not an offence.
     #[error("a message of type {0}, which needs a newer kreisnetz")]
     UnknownType(u64),
-    /// Not deterministic CBOR of the type, or beyond a limit.
+    /// The message is not valid deterministic CBOR for its type, or exceeds a limit.
     #[error("malformed: {0}")]
     Malformed(String),
 }
@@ -346,7 +336,6 @@ mod kind {
 }
 
 impl Request {
-    /// Returns the bytes of the request.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         match self {
@@ -381,11 +370,11 @@ impl Request {
         }
     }
 
-    /// Reads a request of at most [`REQUEST_BYTES_MAX`] bytes.
+    /// Decodes a request of up to [`REQUEST_BYTES_MAX`] bytes.
     ///
     /// # Errors
     ///
-    /// [`MessageError`].
+    /// Returns [`MessageError`] if the request is malformed or of an unknown type.
     pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
         match peek(bytes, REQUEST_BYTES_MAX)? {
             kind::HELLO => body(bytes, REQUEST_BYTES_MAX).map(Self::Hello),
@@ -479,7 +468,6 @@ impl From<OptionalRank> for Option<Rank> {
 const NOTHING: [u64; 0] = [];
 
 impl Response {
-    /// Returns the bytes of the frame.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         match self {
@@ -520,11 +508,11 @@ impl Response {
         })
     }
 
-    /// Reads a frame of at most [`FRAME_BYTES_MAX`] bytes.
+    /// Decodes a frame of up to [`FRAME_BYTES_MAX`] bytes.
     ///
     /// # Errors
     ///
-    /// [`MessageError`].
+    /// Returns [`MessageError`] if the frame is malformed or of an unknown type.
     pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
         match peek(bytes, FRAME_BYTES_MAX)? {
             kind::HELLO => body(bytes, REQUEST_BYTES_MAX).map(Self::Hello),
@@ -642,7 +630,7 @@ mod tests {
     }
 
     #[test]
-    fn every_request_reads_back() {
+    fn requests_round_trip() {
         let publisher = PublisherId::from_bytes([7; 32]);
         let since = Some(Rank::from((u64::MAX, u64::MAX, Digest::of(b""))));
         let requests = [
@@ -675,7 +663,7 @@ mod tests {
     }
 
     #[test]
-    fn every_frame_reads_back() {
+    fn responses_round_trip() {
         let leaf = Leaf::live("kuubu".parse().unwrap(), "asset".into(), 3, b"entry");
         let frames = [
             Response::Hello(hello()),
@@ -706,7 +694,7 @@ mod tests {
     }
 
     #[test]
-    fn parts_beyond_their_number_or_length_are_refused() {
+    fn rejects_frames_outside_limits() {
         let frames = [
             Response::Fingerprints(vec![kreisnetz_catalog::fingerprint(&[]); BUCKETS - 1]),
             Response::Inception(vec![2; STATEMENT_BYTES_MAX + 1]),
@@ -725,7 +713,7 @@ mod tests {
     }
 
     #[test]
-    fn a_type_of_a_later_version_is_told_from_nonsense() {
+    fn distinguishes_unknown_from_malformed() {
         assert_eq!(
             Request::decode(&kreisnetz_canonical::encode(&(99, NOTHING))),
             Err(MessageError::UnknownType(99))
@@ -737,7 +725,7 @@ mod tests {
     }
 
     #[test]
-    fn additional_elements_are_ignored_at_every_level() {
+    fn ignores_extra_elements() {
         let (publisher, rank) = (PublisherId::from_bytes([7; 32]), (1, 2, Digest::of(b"")));
         let longer_rank = (rank.0, rank.1, rank.2, "new");
         let delta = (kind::DELTA, (publisher, longer_rank, "new"), "new");
@@ -756,7 +744,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_bytes_end_in_a_message_or_an_error(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
+        fn decodes_arbitrary_bytes(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
             if let Ok(request) = Request::decode(&bytes) {
                 prop_assert_eq!(Request::decode(&request.encode()), Ok(request));
             }

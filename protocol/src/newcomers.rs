@@ -1,5 +1,4 @@
-//! Bounds the number of identities that are kept although nobody vouches for them: a new one takes
-//! the place of an old one.
+//! Bounds the number of stored identities that nobody vouches for, by evicting old ones.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,25 +6,26 @@ use kreisnetz_identity::PublisherId;
 
 use crate::limits::STRANGERS_KNOWN_MAX;
 
-/// Strangers whose identities are known only because they made themselves known.
+/// Non-members whose identities are stored only because they announced themselves.
 #[derive(Debug, Default)]
 pub(crate) struct Newcomers {
     known: BTreeMap<PublisherId, Arrival>,
-    /// Those that somebody speaks for, known or not.
+    /// Publishers that are vouched for or locally requested, whether or not their identity is
+    /// known.
     spoken_for: BTreeSet<PublisherId>,
     arrivals: u64,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Arrival {
-    /// The block of addresses that it came from.
+    /// Address block of the peer that sent the identity.
     block: u64,
     number: u64,
 }
 
 impl Newcomers {
-    /// Takes a newcomer from a block of addresses. Returns who gives way: of the block that most
-    /// came from, whoever came first.
+    /// Adds a newcomer. At capacity, evicts and returns the oldest newcomer of the most populated
+    /// address block.
     pub(crate) fn arrived(&mut self, publisher: PublisherId, block: u64) -> Option<PublisherId> {
         if self.spoken_for.contains(&publisher) {
             return None;
@@ -57,8 +57,8 @@ impl Newcomers {
         Some(first)
     }
 
-    /// Takes those that somebody speaks for, in place of those told before: they give way to
-    /// nobody. Returns for whom nobody does any more.
+    /// Replaces the set of publishers that are exempt from eviction. Returns those that lost the
+    /// exemption.
     pub(crate) fn speak_for(&mut self, publishers: BTreeSet<PublisherId>) -> Vec<PublisherId> {
         self.known
             .retain(|publisher, _| !publishers.contains(publisher));
@@ -70,7 +70,7 @@ impl Newcomers {
         self.spoken_for.contains(publisher)
     }
 
-    /// A publisher became a member.
+    /// Removes newcomers that have become members.
     pub(crate) fn admitted(&mut self, is_member: impl Fn(&PublisherId) -> bool) {
         self.known.retain(|publisher, _| !is_member(publisher));
     }
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_came_from_the_fullest_block_gives_way_and_who_is_spoken_for_never_does() {
+    fn evicts_oldest_of_fullest_block() {
         let (mut newcomers, most) = (Newcomers::default(), STRANGERS_KNOWN_MAX as u64);
         assert_eq!(newcomers.arrived(stranger(0), 1), None);
         for number in 1..most {

@@ -1,5 +1,4 @@
-//! Actions that the engine asks its caller to perform, and the reasons and offences that it
-//! reports.
+//! Actions for the caller to perform, and the reasons and offences that the engine reports.
 
 use std::sync::Arc;
 
@@ -8,52 +7,47 @@ use kreisnetz_identity::{Digest, Identity, PublisherId, Verified};
 
 use crate::{RequestId, StreamToken};
 
-/// What is read from the store for a peer.
+/// Data to read from the store for a peer.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Reading {
     /// Several small deltas, as [`Answer::batch`](crate::Answer::batch).
     Batch(Vec<BatchReading>),
     /// A delta, streamed as [`DeltaFrames`](crate::DeltaFrames).
     Delta {
-        /// The publisher of the catalog.
         publisher: PublisherId,
-        /// From where; a store that holds less than this answers absent.
+        /// Base of the delta. Respond with `Absent` if the stored catalog is older than this base.
         since: Since,
     },
-    /// A losing catalog, streamed whole as [`DeltaFrames`](crate::DeltaFrames).
+    /// A losing catalog, streamed in full as [`DeltaFrames`](crate::DeltaFrames).
     Loser {
-        /// The publisher of the catalog.
         publisher: PublisherId,
-        /// Digest of its head.
+        /// Digest of the losing head.
         head: Digest,
     },
-    /// The newest head of our own that had seen a head of this publisher, as
+    /// Our newest head that witnesses a head of this publisher, as
     /// [`Answer::witness`](crate::Answer::witness).
-    Witness {
-        /// The publisher whose head is witnessed.
-        publisher: PublisherId,
-    },
+    Witness { publisher: PublisherId },
 }
 
-/// What is read of one publisher for a batch.
+/// One publisher's part of a batch to be served.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct BatchReading {
     pub(crate) publisher: PublisherId,
     pub(crate) inception: Option<Vec<u8>>,
-    /// From where its delta counts; `None` if none is sent.
+    /// Base of the delta, or `None` if no delta is sent.
     pub(crate) since: Option<Since>,
 }
 
-/// Something to do outside of the engine, in this order.
+/// An action for the caller. Actions must be performed in order.
 #[derive(Debug)]
 pub enum Output<P> {
-    /// Say what becomes of a gossip message. For a change, this comes after the store has answered.
+    /// Report the verdict on a gossip message. For a change, this is emitted after the store has
+    /// responded.
     Judge {
         /// The token that came with the message.
         token: u64,
-        /// Who passed it on.
+        /// The peer that forwarded the message.
         peer: P,
-        /// What becomes of it.
         verdict: Verdict,
     },
     /// Publish a gossip message.
@@ -61,161 +55,129 @@ pub enum Output<P> {
         /// The encoded [`Announcement`](crate::Announcement).
         bytes: Vec<u8>,
     },
-    /// Connect to a peer, whatever else is connected, to ask it: it is the node of a publisher
-    /// whose work is in use here, or whose losing catalog is kept here.
-    Connect {
-        /// The peer to dial.
-        peer: P,
-    },
+    /// Dial a peer regardless of existing connections. Used for the nodes of followed publishers,
+    /// and to offer a losing catalog.
+    Connect { peer: P },
     /// Open a stream to a connected peer and send a request.
     Request {
-        /// The peer to ask.
         peer: P,
-        /// Names the request for its answers.
+        /// Identifies the request in later inputs.
         request: RequestId,
         /// The encoded request.
         bytes: Vec<u8>,
     },
-    /// Forget a request and close its stream.
-    Cancel {
-        /// The request that is no longer needed.
-        request: RequestId,
-    },
-    /// Send these frames as the whole answer, then close.
+    /// Cancel a request and close its stream.
+    Cancel { request: RequestId },
+    /// Send these frames as the complete response, then close the stream.
     Respond {
-        /// The stream that waits for the answer.
         stream: StreamToken,
-        /// The frames, each within the limit.
+        /// Encoded frames, each within the size limit.
         frames: Vec<Vec<u8>>,
     },
-    /// Read from the store and answer with it.
+    /// Respond with data from the store.
     Serve {
-        /// The stream that waits for the answer.
         stream: StreamToken,
-        /// What to read from the store.
         reading: Reading,
     },
-    /// Dial a peer back that asks whether it is reached, and answer with what came of it.
-    DialBack {
-        /// Who asks.
-        peer: P,
-        /// The stream that waits for the answer.
-        stream: StreamToken,
-    },
-    /// Make an identity durable, before anything that rests on it.
-    StoreIdentity {
-        /// The new identity.
-        identity: Arc<Identity>,
-    },
-    /// A newcomer for whom nobody speaks gave way to another: its identity need not be kept.
-    ForgetIdentity {
-        /// The publisher whose identity may be deleted.
-        publisher: PublisherId,
-    },
-    /// Extend the stored charter by the versions of this chain and its rival, then report
+    /// Dial a peer back to test its reachability, and respond with the results.
+    DialBack { peer: P, stream: StreamToken },
+    /// Persist an identity before any data that depends on it.
+    StoreIdentity { identity: Arc<Identity> },
+    /// Delete the identity of an evicted newcomer.
+    ForgetIdentity { publisher: PublisherId },
+    /// Add the versions of this chain and its rival to the stored charter, then report
     /// [`Input::CharterChanged`](crate::Input::CharterChanged).
     StoreCharter {
         /// The engine's chain, extended by versions from a peer.
         chain: Arc<Chain>,
     },
-    /// Store a conflict in place of the publisher's previous one.
-    StoreConflict {
-        /// The two heads.
-        conflict: Box<Conflict>,
-    },
-    /// Compare a head with the history in the store, record it if it is a foreign own head, and report
-    /// [`Input::Examined`](crate::Input::Examined).
+    /// Store a conflict, replacing the publisher's previous one.
+    StoreConflict { conflict: Box<Conflict> },
+    /// Compare a head with the stored history, and report
+    /// [`Input::Examined`](crate::Input::Examined). Record the head if another machine signed it
+    /// under our delegation.
     Examine {
         /// The peer that sent the head.
         peer: P,
-        /// The head to compare.
         head: Box<Verified<Head>>,
     },
-    /// A peer gave a witness; what it proves is for whoever asked to check.
+    /// A peer sent a witness. The caller must verify it.
     Witnessed {
-        /// The peer that sent the witness.
         peer: P,
-        /// Whose head is witnessed.
+        /// The publisher whose head is witnessed.
         publisher: PublisherId,
         /// The witness, at most [`WITNESS_BYTES_MAX`](crate::limits::WITNESS_BYTES_MAX) bytes.
         bytes: Vec<u8>,
     },
-    /// Every peer that was asked for a witness has answered or is gone.
+    /// All peers that were asked for a witness have responded or disconnected.
     WitnessesGathered {
-        /// Whose head is witnessed.
+        /// The publisher whose head is witnessed.
         publisher: PublisherId,
     },
-    /// Verify a pulled catalog against what is held, and make it durable; then tell `Stored`. An own
+    /// Verify a pulled delta against the stored catalog, persist it, and report `Stored`. Our own
     /// catalog is merged with the stored one.
-    Store {
-        /// What was pulled.
-        delta: Box<Delta>,
-    },
-    /// Verify a losing own catalog, merge it with the stored one, and report
+    Store { delta: Box<Delta> },
+    /// Verify one of our losing catalogs, merge it with the stored one, and report
     /// [`Input::Merged`](crate::Input::Merged).
     Merge {
-        /// The whole catalog.
+        /// The full catalog.
         delta: Box<Delta>,
     },
-    /// The first comparison with a peer is over, and any newer own catalog has arrived. Automatic heads
-    /// wait for this, to avoid needless forks. Reported once, and only by nodes that sign.
+    /// The first reconciliation has finished and any newer version of our catalog has arrived.
+    /// Automatic signing waits for this to avoid forks. Emitted once, and only on nodes with a
+    /// signing key.
     CaughtUp,
-    /// Something that counts against a peer, never against a publisher.
-    Offence {
-        /// The peer that misbehaved.
-        peer: P,
-        /// The reason, with the points that it costs.
-        offence: Offence,
-    },
-    /// Something to count and to log.
+    /// Penalise a peer. Offences never count against a publisher.
+    Offence { peer: P, offence: Offence },
+    /// An event for metrics and logs.
     Notice(Notice<P>),
 }
 
-/// What becomes of a gossip message.
+/// Validation result for a gossip message.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Verdict {
-    /// Pass it on.
+    /// Relay the message.
     Accept,
-    /// Do not pass it on; nobody is blamed.
+    /// Drop the message without a penalty.
     Ignore(Reason),
-    /// Do not pass it on; the one who did is blamed.
+    /// Drop the message and penalise the peer that forwarded it.
     Reject(Reason),
 }
 
-/// Why something was not taken; the code is stable.
+/// Reason for refusing data or a request. Each has a stable code.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Reason {
-    /// Longer than its limit.
+    /// A size limit was exceeded.
     TooLarge,
-    /// Not of the form.
+    /// The data could not be parsed.
     Malformed,
-    /// A later version.
+    /// The data requires a newer software version.
     UnknownVersion,
-    /// Of another network.
+    /// The data belongs to another network.
     WrongNetwork,
-    /// Of a publisher that is not a member.
+    /// The publisher is not a member.
     Unadmitted,
-    /// Lower than what is held.
+    /// The head ranks below the stored one.
     Old,
-    /// Held already.
+    /// The head is already stored.
     Known,
-    /// The inception of its publisher is not known yet, or the catalog is still being stored.
+    /// The publisher's inception is not known yet, or its catalog is still being stored.
     NeedIdentity,
     /// The signature of the head or of its delegation is invalid.
     BadSignature,
-    /// The catalog is not the one of its head.
+    /// The catalog does not match its head.
     BadCatalog,
     /// The inception is invalid, or belongs to another publisher.
     BadIdentity,
-    /// An answer that does not fit its request.
+    /// The response does not match the request.
     BrokenPromise,
-    /// Too many heads of one publisher.
+    /// The publisher exceeded its rate limit.
     Rate,
-    /// Too many requests.
+    /// The peer exceeded its request quota.
     Quota,
-    /// Nothing came.
+    /// The peer did not respond in time.
     Timeout,
-    /// Bytes of a file that do not match its root.
+    /// File data does not match the file's root hash.
     WrongGroup,
 }
 
@@ -244,17 +206,17 @@ impl Reason {
     }
 }
 
-/// What counts against a peer's standing.
+/// A penalty on a peer's score.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Offence {
     /// The rule that the peer broke.
     pub reason: Reason,
-    /// Points taken from its standing.
+    /// Points deducted from the peer's score.
     pub points: u32,
 }
 
 impl Offence {
-    /// Returns the offence with the points for its reason (docs/protocol.md, "Reason codes").
+    /// Looks up the penalty for a reason. See "Reason codes" in docs/protocol.md.
     #[must_use]
     pub const fn of(reason: Reason) -> Self {
         let points = match reason {
@@ -272,54 +234,45 @@ impl Offence {
     }
 }
 
-/// Something worth a counter and a line in the log.
+/// An event for metrics and logs.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Notice<P> {
-    /// Something was not taken.
+    /// Data or a request from a peer was refused.
     Refused {
-        /// From whom it came.
         peer: P,
-        /// Whose it is, where that is known.
+        /// The affected publisher, if known.
         publisher: Option<PublisherId>,
-        /// Why it was refused.
         reason: Reason,
     },
-    /// A reconciliation with a peer is complete: both hold the same, or what was missing has been
-    /// asked for.
+    /// A reconciliation finished. Either the frontiers match, or pulls for the missing catalogs
+    /// have been scheduled.
     Reconciled {
-        /// The peer that was compared with.
         peer: P,
-        /// Heads that the peer had newer.
+        /// Number of publishers for which the peer has a newer head.
         behind: usize,
-        /// Heads that we had newer.
+        /// Number of publishers for which we have a newer head.
         ahead: usize,
-        /// Whether the peer holds the newest own head.
+        /// Whether the peer has our latest head.
         holds_own: bool,
     },
-    /// A publisher has signed two heads with one number, and the pair is new here.
+    /// A new conflict was detected: a publisher signed two heads with the same sequence number.
     Conflict {
-        /// The publisher of the heads.
         publisher: PublisherId,
-        /// Their epoch and number.
+        /// Epoch and sequence number of both heads.
         position: Position,
     },
-    /// A publisher changed so much that its next heads wait until the day is over.
-    MuchChanged {
-        /// The publisher whose heads wait.
-        publisher: PublisherId,
-    },
-    /// Gossip brought a newer head, which is passed on; its catalog is not here yet.
+    /// A publisher exhausted its daily quota. Its further heads wait until the day ends.
+    MuchChanged { publisher: PublisherId },
+    /// A newer head arrived by gossip and is being relayed. Its catalog is not stored yet.
     Heard {
-        /// The publisher of the head.
         publisher: PublisherId,
-        /// Epoch and number of the head.
+        /// Epoch and sequence number of the head.
         place: Position,
     },
-    /// A newer catalog is stored.
+    /// A newer catalog was stored.
     Replicated {
-        /// The publisher of the catalog.
         publisher: PublisherId,
-        /// Number of its head.
+        /// Sequence number of the new head.
         seq: u64,
     },
 }

@@ -1,15 +1,15 @@
-//! Maps peers to the publishers whose nodes they are.
+//! Maps peers to the publishers that list them as their nodes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kreisnetz_identity::PublisherId;
 
-/// The publishers that name a peer as their node, in the charter or in their own `node`
-/// entries; cheap to clone.
+/// Maps each peer to the publishers that list it as their node, either in the charter or in a
+/// `node` entry. Cheap to clone.
 ///
-/// Whoever names a peer proves nothing by it, so one peer may have several owners. It speaks for
-/// one of them at a time.
+/// Listing a peer does not prove control of it, so a peer may have several owners. The peer
+/// represents only one owner at a time.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct NodeOwners<P>(Arc<BTreeMap<P, BTreeSet<PublisherId>>>);
 
@@ -30,17 +30,17 @@ impl<P: Ord> FromIterator<(P, PublisherId)> for NodeOwners<P> {
 }
 
 impl<P: Clone + Ord> NodeOwners<P> {
-    /// Returns all peers that somebody names.
+    /// Returns all peers listed by any publisher.
     pub fn peers(&self) -> impl Iterator<Item = &P> {
         self.0.keys()
     }
 
-    /// Returns the publishers that name a peer.
+    /// Returns the publishers that list a peer.
     pub fn of(&self, peer: &P) -> impl Iterator<Item = &PublisherId> {
         self.0.get(peer).into_iter().flatten()
     }
 
-    /// Returns the peers that a publisher names.
+    /// Returns the peers that a publisher lists.
     pub(crate) fn nodes(&self, publisher: PublisherId) -> impl Iterator<Item = &P> {
         let named = self
             .0
@@ -49,8 +49,8 @@ impl<P: Clone + Ord> NodeOwners<P> {
         named.map(|(peer, _)| peer)
     }
 
-    /// Returns the publishers that peers speak for, each with the peer that does: one voice a
-    /// publisher however many nodes it has, and one a peer however many name it.
+    /// Matches peers to publishers one-to-one, so that each publisher and each peer gets at most
+    /// one vote.
     pub(crate) fn voices<'a>(
         &self,
         peers: impl IntoIterator<Item = &'a P>,
@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn a_county_has_one_voice_however_many_nodes_it_names() {
+    fn one_vote_per_publisher() {
         let owners: NodeOwners<&str> = [
             ("first", county(1)),
             ("second", county(1)),
@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn who_names_the_node_of_another_takes_no_voice_away_and_wins_none() {
+    fn shared_node_counts_once() {
         let owners: NodeOwners<&str> = [
             ("coesfeld", county(5)),
             ("coesfeld", county(1)),

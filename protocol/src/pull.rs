@@ -1,11 +1,11 @@
-//! Collects the frames of one delta, within their limits, until it is complete.
+//! Assembles a delta from its frames, enforcing size limits.
 
 use kreisnetz_catalog::{Delta, Head, LEAVES_MAX, Leaf, Since};
 use kreisnetz_identity::Verified;
 
 use crate::Response;
 
-/// Frames that have come so far. The head is verified; everything else is believed by nobody yet.
+/// A partially received delta. Only the head has been verified.
 #[derive(Debug)]
 pub struct Pull {
     head: Verified<Head>,
@@ -15,19 +15,19 @@ pub struct Pull {
     bytes: u64,
 }
 
-/// What a frame did.
+/// Result of processing a frame.
 #[derive(Debug)]
 pub enum Progress {
-    /// More is to come.
+    /// More frames are expected.
     More,
-    /// The delta is whole.
+    /// The delta is complete.
     Whole(Box<Delta>),
-    /// The frame does not belong here, or goes beyond what the head promises.
+    /// The frame is unexpected or exceeds the sizes declared in the head.
     Broken,
 }
 
 impl Pull {
-    /// Begins with a verified head, and what its leaves count from.
+    /// Starts a pull from a verified head and the base of the delta.
     #[must_use]
     pub const fn begin(head: Verified<Head>, since: Since) -> Self {
         Self {
@@ -39,8 +39,8 @@ impl Pull {
         }
     }
 
-    /// Returns the bytes that this pull holds, or will: a whole catalog brings what its head says,
-    /// a change only what has come.
+    /// Returns the bytes to account for: the declared size for a full catalog, otherwise the bytes
+    /// received so far.
     pub(crate) fn bytes_held(&self) -> u64 {
         if self.since == Since::Nothing {
             self.head.bytes
@@ -49,7 +49,7 @@ impl Pull {
         }
     }
 
-    /// Takes the next frame.
+    /// Processes the next frame.
     #[must_use]
     pub fn take(mut self, frame: Response) -> (Option<Self>, Progress) {
         match frame {
@@ -84,8 +84,7 @@ impl Pull {
         }
     }
 
-    /// A catalog's entries come to no more bytes than its head says, and to no more entries than
-    /// leaves.
+    /// Whether adding `entries` stays within the head's declared size and the number of leaves.
     fn has_room(&self, entries: &[Vec<u8>]) -> bool {
         let more: u64 = entries.iter().map(|entry| entry.len() as u64).sum();
         self.bytes + more <= self.head.bytes

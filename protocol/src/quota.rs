@@ -1,6 +1,6 @@
-//! Token buckets, which limit how much of something is accepted in a given time.
+//! Token buckets for rate limiting.
 
-/// A bucket that holds at most `capacity` tokens and gains one each `refill_ms`.
+/// A token bucket with `capacity` tokens that refills one token every `refill_ms`.
 #[derive(Clone, Copy, Debug)]
 pub struct Bucket {
     capacity: u32,
@@ -10,12 +10,12 @@ pub struct Bucket {
     refused: u32,
 }
 
-/// What a bucket says to one more request.
+/// Result of trying to take a token.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Taken {
-    /// There was a token.
+    /// A token was available.
     Yes,
-    /// None was left; the next is there after so many milliseconds.
+    /// The bucket is empty. The next token is available after this many milliseconds.
     Wait(u64),
 }
 
@@ -45,13 +45,13 @@ impl Bucket {
         }
     }
 
-    /// Says whether nothing is missing.
+    /// Whether the bucket is at capacity.
     pub fn is_full(&mut self, now: u64) -> bool {
         self.refill(now);
         self.tokens == self.capacity
     }
 
-    /// Returns how many requests in a row found no token.
+    /// Returns the number of consecutive refusals.
     #[must_use]
     pub const fn refused(&self) -> u32 {
         self.refused
@@ -76,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_bucket_gives_its_burst_and_then_one_a_period() {
+    fn allows_burst_then_refills() {
         let mut bucket = Bucket::full(2, 100, 0);
         assert_eq!(
             [bucket.take(0), bucket.take(0), bucket.take(10)],

@@ -1,5 +1,5 @@
-//! Compares frontiers with peers: first a greeting, then either the plain list or only the buckets
-//! that differ.
+//! Frontier reconciliation: a greeting, followed by either the full list or only the differing
+//! buckets.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ use crate::frontier::bucket_of;
 use crate::limits::{BUCKETS, COMPARISONS_MAX, PUBLISHERS_MAX};
 use crate::{Buckets, Frontier, RequestId};
 
-/// Comparisons under way, and whom to greet next.
+/// Scheduled and active reconciliations.
 #[derive(Debug)]
 pub(crate) struct Reconciles<P> {
     due: BTreeMap<P, ReconcileStep>,
@@ -18,16 +18,16 @@ pub(crate) struct Reconciles<P> {
     next_round: u64,
 }
 
-/// How a comparison with a peer goes on.
+/// Next step of a reconciliation.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum ReconcileStep {
-    /// Ask for these buckets: their fingerprints differ.
+    /// Request these buckets, whose fingerprints differ.
     Lists(Buckets),
-    /// Ask for the plain list.
+    /// Request the full list.
     Whole,
-    /// Ask for the list, or for fingerprints where it would be long: that we differ is known.
+    /// Skip the greeting and request the list, or the fingerprints if the list would be long.
     List,
-    /// Greet first.
+    /// Start with a greeting.
     Greet,
 }
 
@@ -37,13 +37,13 @@ struct Asking<P> {
     due: u64,
     items: Vec<FrontierItem>,
     greeted: bool,
-    /// The buckets that the list is of; none where it is of all.
+    /// The requested buckets, or `None` for the full list.
     buckets: Option<Buckets>,
-    /// Buckets whose fingerprints differ, once they came.
+    /// Buckets whose fingerprints differ. Set once the peer's fingerprints arrive.
     differing: Option<Buckets>,
 }
 
-/// A comparison that has come to its end.
+/// Data received in a finished reconciliation request.
 #[derive(Debug)]
 pub(crate) struct Compared<P> {
     pub(crate) peer: P,
@@ -52,14 +52,14 @@ pub(crate) struct Compared<P> {
     pub(crate) differing: Option<Buckets>,
 }
 
-/// What a complete list shows against our own frontier.
+/// Difference between a peer's list and our frontier.
 #[derive(Debug, Default)]
 pub(crate) struct Difference {
-    /// Heads that the peer has newer, or that we lack.
+    /// Heads that are newer than ours, or that we lack.
     pub(crate) newer_there: Vec<(PublisherId, Rank)>,
-    /// Publishers that the peer lacks or has older.
+    /// Number of publishers for which the peer has an older head or none.
     pub(crate) newer_here: usize,
-    /// Publishers for which the peer keeps another conflict.
+    /// Publishers for which the peer has a different conflict.
     pub(crate) conflicts: Vec<PublisherId>,
 }
 
@@ -72,7 +72,7 @@ impl<P: Ord + Clone> Reconciles<P> {
         }
     }
 
-    /// Notes that a comparison with a peer is due now; a list goes before a greeting.
+    /// Schedules a reconciliation with a peer. A list request takes precedence over a greeting.
     pub(crate) fn plan(&mut self, peer: &P, step: ReconcileStep) {
         let planned = self.due.entry(peer.clone()).or_insert(step);
         *planned = (*planned).min(step);
@@ -83,8 +83,8 @@ impl<P: Ord + Clone> Reconciles<P> {
         self.asking.retain(|_, asking| asking.peer != *peer);
     }
 
-    /// Takes the comparisons that can begin: [`COMPARISONS_MAX`] are under way at most, besides
-    /// those with the peers that are always to be asked.
+    /// Takes the reconciliations that can start now, up to [`COMPARISONS_MAX`] in flight. Peers
+    /// matching `always` bypass the limit.
     pub(crate) fn take_due(
         &mut self,
         may: impl Fn(&P) -> bool,
@@ -116,7 +116,7 @@ impl<P: Ord + Clone> Reconciles<P> {
         ready
     }
 
-    /// Notes a request under way, for the plain list or for these buckets.
+    /// Records a sent request, for the full list or the given buckets.
     pub(crate) fn asked(
         &mut self,
         request: RequestId,
@@ -151,7 +151,7 @@ impl<P: Ord + Clone> Reconciles<P> {
             .is_some_and(|asking| asking.greeted)
     }
 
-    /// Takes the greeting; the answer goes on and is given more time, until `due`.
+    /// Records the peer's greeting and extends the deadline to `due`.
     pub(crate) fn greeted(&mut self, request: RequestId, due: u64) {
         if let Some(asking) = self.asking.get_mut(&request) {
             asking.due = due;
@@ -159,8 +159,8 @@ impl<P: Ord + Clone> Reconciles<P> {
         }
     }
 
-    /// Takes a part of a list. Says whether it is in order, of the buckets that were asked for, and
-    /// within the limit.
+    /// Appends a chunk of the peer's list. Returns whether it is sorted, within the requested
+    /// buckets and within the size limit.
     pub(crate) fn list(&mut self, request: RequestId, items: Vec<FrontierItem>, due: u64) -> bool {
         let Some(asking) = self.asking.get_mut(&request) else {
             return false;
@@ -183,7 +183,7 @@ impl<P: Ord + Clone> Reconciles<P> {
             && asking.differing.is_none()
     }
 
-    /// Takes the fingerprints of a peer's buckets. Says whether they were to come now.
+    /// Records the peer's bucket fingerprints. Returns `false` if they were unexpected.
     pub(crate) fn fingerprints(
         &mut self,
         request: RequestId,
@@ -203,7 +203,7 @@ impl<P: Ord + Clone> Reconciles<P> {
         is_first && asking.items.is_empty() && asking.buckets.is_none()
     }
 
-    /// Ends a comparison; returns whose it was and what came.
+    /// Ends a reconciliation request and returns the received data.
     pub(crate) fn end(&mut self, request: RequestId) -> Option<Compared<P>> {
         let Asking {
             peer,
@@ -220,7 +220,7 @@ impl<P: Ord + Clone> Reconciles<P> {
         })
     }
 
-    /// Returns requests whose time is up.
+    /// Returns the requests that have timed out.
     pub(crate) fn overdue(&self, now: u64) -> Vec<RequestId> {
         self.asking
             .iter()
@@ -229,7 +229,7 @@ impl<P: Ord + Clone> Reconciles<P> {
             .collect()
     }
 
-    /// Says whether a round is due, and sets the next one.
+    /// Returns whether a round is due, and if so schedules the next one.
     pub(crate) fn is_round_due(&mut self, now: u64, every: u64) -> bool {
         let is_due = self.next_round <= now;
         if is_due {
@@ -238,12 +238,12 @@ impl<P: Ord + Clone> Reconciles<P> {
         is_due
     }
 
-    /// Has the next round begin by then at the latest.
+    /// Ensures that the next round starts no later than `latest`.
     pub(crate) fn begin_round_by(&mut self, latest: u64) {
         self.next_round = self.next_round.min(latest);
     }
 
-    /// Returns when something here next wants attention.
+    /// Returns the time of the next timeout or round.
     pub(crate) fn deadline(&self) -> u64 {
         self.asking
             .values()
@@ -255,7 +255,8 @@ impl<P: Ord + Clone> Reconciles<P> {
 }
 
 impl ReconcileStep {
-    /// Returns what to ask for next, knowing which buckets differ: the plain list where most do.
+    /// Returns the step that fetches the differing buckets, or the full list if more than half
+    /// differ.
     pub(crate) fn after(differing: Buckets) -> Self {
         if differing.count() as usize * 2 > BUCKETS {
             Self::Whole
@@ -266,7 +267,7 @@ impl ReconcileStep {
 }
 
 impl Difference {
-    /// Compares a peer's list, of all buckets or of some, with our frontier.
+    /// Compares a peer's full or partial list with our frontier.
     pub(crate) fn between(
         ours: &Frontier,
         counts: impl Fn(&PublisherId) -> bool,

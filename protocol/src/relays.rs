@@ -1,20 +1,20 @@
-//! Gossiped changes that wait to be relayed: for the store, which verifies them, and on some nodes
-//! for a short random time.
+//! Gossiped changes waiting to be relayed. Each waits for the store to verify it and, on some
+//! nodes, for a short random delay.
 //!
-//! The wait saves bytes. A node that receives a change tells its mesh that it wants no further copy
-//! (gossipsub 1.2, IDONTWANT), which helps only if its neighbours do not all send at once. Those
-//! that do send at once reach nearly everybody, and the others fill the gaps.
+//! The delay saves bandwidth. A node that receives a change sends IDONTWANT (gossipsub 1.2) to its
+//! mesh, which only helps if its neighbours do not all send at once. The nodes that relay
+//! immediately reach almost everyone, and the delayed ones fill the gaps.
 
 use std::collections::BTreeMap;
 
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 
-/// At most one change of each publisher.
+/// Pending relays, at most one per publisher.
 #[derive(Debug)]
 pub(crate) struct Relays<P>(BTreeMap<PublisherId, Relay<P>>);
 
-/// A message whose verdict is outstanding.
+/// A gossip message awaiting its verdict.
 #[derive(Debug)]
 pub(crate) struct Relay<P> {
     pub(crate) token: u64,
@@ -24,7 +24,7 @@ pub(crate) struct Relay<P> {
     pub(crate) is_stored: bool,
     /// Milliseconds between storing and relaying.
     pub(crate) delay: u64,
-    /// When the verdict is given.
+    /// Time at which the verdict is emitted.
     pub(crate) due: u64,
 }
 
@@ -41,7 +41,7 @@ impl<P> Relays<P> {
         self.0.remove(publisher)
     }
 
-    /// Returns the head with this digest, if its change waits here.
+    /// Returns the head with this digest, if its change is pending.
     pub(crate) fn head(&self, digest: Digest) -> Option<&Verified<Head>> {
         self.0
             .values()
@@ -49,7 +49,7 @@ impl<P> Relays<P> {
             .find(|head| head.digest() == digest)
     }
 
-    /// Returns the change of a publisher that waits for the store.
+    /// Returns a publisher's pending change if it is not stored yet.
     pub(crate) fn storing(&mut self, publisher: &PublisherId) -> Option<&mut Relay<P>> {
         self.0.get_mut(publisher).filter(|relay| !relay.is_stored)
     }

@@ -1,4 +1,4 @@
-//! Splits answers into frames. The node and the simulator share this code.
+//! Splits responses into frames. Shared by the node and the simulator.
 
 use kreisnetz_catalog::{Fingerprint, FrontierItem, Leaf, Since};
 use kreisnetz_identity::{PublisherId, Timestamp};
@@ -8,7 +8,7 @@ use crate::limits::{
 };
 use crate::{BatchPart, BatchReading, Response, SmallDelta};
 
-/// Whole answers that are put together from memory.
+/// Constructors for complete in-memory responses.
 pub enum Answer {}
 
 impl Answer {
@@ -27,7 +27,7 @@ impl Answer {
         readings: Vec<BatchReading>,
         mut read: impl FnMut(&PublisherId, Since) -> Option<SmallDelta>,
     ) -> Vec<Vec<u8>> {
-        // One byte more, for the length of a long list.
+        // A long list needs one more byte for its length.
         let mut bytes = Response::Batch(Vec::new()).encode().len() + 1;
         let parts = readings.into_iter().map(|reading| BatchPart {
             inception: reading.inception,
@@ -56,13 +56,13 @@ impl Answer {
         })
     }
 
-    /// Returns the frame of what a wall clock shows.
+    /// Returns the frame for a wall-clock time.
     #[must_use]
     pub fn clock(shows: Timestamp) -> Vec<Vec<u8>> {
         vec![Response::Clock(shows).encode()]
     }
 
-    /// Returns the frames of the fingerprints of all buckets.
+    /// Returns the frames for the bucket fingerprints.
     #[must_use]
     pub fn fingerprints(fingerprints: Vec<Fingerprint>) -> Vec<Vec<u8>> {
         vec![
@@ -71,21 +71,20 @@ impl Answer {
         ]
     }
 
-    /// Returns the one frame that says nothing is held.
+    /// Returns a single `Absent` frame.
     #[must_use]
     pub fn absent() -> Vec<Vec<u8>> {
         vec![Response::Absent.encode()]
     }
 
-    /// Returns the one frame that asks for patience.
+    /// Returns a single `Busy` frame.
     #[must_use]
     pub fn busy(millis: u64) -> Vec<Vec<u8>> {
         vec![Response::Busy(millis).encode()]
     }
 }
 
-/// The frames of a delta, made while the entries are read, so that a large catalog needs one
-/// frame's memory.
+/// Streaming encoder for a delta. Buffers only one frame, however large the catalog.
 #[derive(Debug)]
 pub struct DeltaFrames {
     pending: Vec<Vec<u8>>,
@@ -108,7 +107,7 @@ impl DeltaFrames {
         [head].into_iter().chain(leaves).collect()
     }
 
-    /// Begins with the entries.
+    /// Creates an encoder for the entry frames.
     #[must_use]
     pub const fn entries() -> Self {
         Self {
@@ -117,14 +116,14 @@ impl DeltaFrames {
         }
     }
 
-    /// Adds the bytes of an entry; returns a frame when one is full.
+    /// Adds an encoded entry, and returns a frame if one is full.
     pub fn push(&mut self, entry: Vec<u8>) -> Option<Vec<u8>> {
         self.bytes += entry.len();
         self.pending.push(entry);
         (self.bytes >= ENTRY_BYTES_PER_FRAME).then(|| self.flush())
     }
 
-    /// Returns the last frames.
+    /// Returns the remaining frames, including `End`.
     #[must_use]
     pub fn finish(mut self) -> Vec<Vec<u8>> {
         let rest = (!self.pending.is_empty()).then(|| self.flush());

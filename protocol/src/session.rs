@@ -1,4 +1,4 @@
-//! The state of each peer: whether it is connected, and how much of its quotas it has used.
+//! Per-peer connection state and rate limits.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use crate::limits::{
 };
 use crate::quota::{Bucket, Taken};
 
-/// What kind of request a quota is for.
+/// Class of requests that share a quota.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum RequestClass {
     Hello,
@@ -19,18 +19,18 @@ pub(crate) enum RequestClass {
     Inquiry,
 }
 
-/// What a request finds of its quota.
+/// Result of a quota check.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Allowance {
-    /// To be answered.
+    /// Serve the request.
     Granted,
-    /// To be answered by BUSY with this many milliseconds.
+    /// Respond with BUSY and this delay in milliseconds.
     Busy(u64),
-    /// So far beyond the quota that it counts against the peer.
+    /// Like `Busy`, but so far over the quota that it is an offence.
     Abuse(u64),
 }
 
-/// The sessions, by peer. They outlast a connection, so that a reconnect refills nothing.
+/// Sessions by peer. They outlive connections, so reconnecting does not reset quotas.
 #[derive(Debug)]
 pub(crate) struct Sessions<P> {
     peers: BTreeMap<P, Session>,
@@ -39,20 +39,21 @@ pub(crate) struct Sessions<P> {
 #[derive(Debug)]
 struct Session {
     connected: bool,
-    /// Whether we dialled it and no greetings were exchanged since.
+    /// Whether we dialled the peer and have not exchanged greetings yet.
     owes_greeting: bool,
-    /// The block of addresses that it is in; 0 where none was told.
+    /// The peer's address block, or 0 if unknown.
     block: u64,
     hello: Bucket,
     frontier: Bucket,
     delta: Bucket,
     identity: Bucket,
     inquiry: Bucket,
-    /// Its heads that were compared with others for signs of a fork.
+    /// Limits fork checks on the peer's heads.
     examinations: Bucket,
-    /// Strangers that its gossip made known.
+    /// Limits the peer's announcements of unknown non-members.
     knocks: Bucket,
-    /// How often a greeting beyond the quota makes us ask in return.
+    /// Limits how often we request the peer's frontier after it sends a greeting that exceeds its
+    /// quota.
     in_return: Bucket,
     last_seen: u64,
 }
@@ -125,7 +126,7 @@ impl<P: Ord + Clone> Sessions<P> {
         self.session(peer, now).block = block;
     }
 
-    /// Returns the block of addresses that a peer is in.
+    /// Returns a peer's address block.
     pub(crate) fn block(&self, peer: &P) -> u64 {
         self.peers.get(peer).map_or(0, |session| session.block)
     }
@@ -136,7 +137,7 @@ impl<P: Ord + Clone> Sessions<P> {
             .is_some_and(|session| session.connected)
     }
 
-    /// Returns the connected peers in the order of their names.
+    /// Returns the connected peers in sorted order.
     pub(crate) fn peers(&self) -> impl Iterator<Item = &P> + Clone {
         self.peers
             .iter()
@@ -163,18 +164,18 @@ impl<P: Ord + Clone> Sessions<P> {
         }
     }
 
-    /// Rate-limits the search for forks, per peer.
+    /// Rate-limits fork checks, per peer.
     pub(crate) fn may_be_examined(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).examinations.take(now) == Taken::Yes
     }
 
-    /// Says whether one more stranger of a peer's gossip is looked at.
+    /// Rate-limits heads of unknown non-members, per peer.
     pub(crate) fn may_knock(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).knocks.take(now) == Taken::Yes
     }
 
-    /// Says whether a peer that was put off is to be asked for its list in return: it has just come
-    /// back, and may know more.
+    /// Whether we may request the frontier of a rate-limited peer, which may have just restarted
+    /// with new data.
     pub(crate) fn may_ask_in_return(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).in_return.take(now) == Taken::Yes
     }
@@ -207,7 +208,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_reconnect_refills_no_quota() {
+    fn reconnect_does_not_reset_quota() {
         let mut sessions = Sessions::new();
         for _ in 0..HELLOS_PER_MINUTE {
             sessions.connected(&"coesfeld", 0);
@@ -224,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn ten_times_the_quota_is_an_offence() {
+    fn tenfold_excess_is_abuse() {
         let mut sessions = Sessions::new();
         let verdicts: Vec<Allowance> = (0..20 * HELLOS_PER_MINUTE)
             .map(|_| sessions.allow(&"coesfeld", RequestClass::Hello, 0))

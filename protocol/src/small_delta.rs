@@ -1,5 +1,4 @@
-//! A delta that fits into one message: the announcement of a small change, or one of many catalogs
-//! in an answer.
+//! A delta that fits in one message, used for gossiped changes and batch responses.
 
 use kreisnetz_catalog::{Delta, Head, Leaf, Since, Terms, VerifiedUpdate};
 use kreisnetz_identity::{Digest, PublisherId, Verified};
@@ -8,11 +7,11 @@ use serde_bytes::ByteBuf;
 
 use crate::limits::GOSSIP_MESSAGE_BYTES_MAX;
 
-/// CBOR `[head, since, [leaf, …], [entry, …]]`, not verified.
+/// An unverified delta, encoded as `[head, since, [leaf, …], [entry, …]]`.
 ///
-/// It has the entry of every live leaf, in the order of the leaves. Whether it verifies therefore
-/// does not depend on the entries that a node happens to hold, and a node that relays one after
-/// verifying it cannot be blamed by the next. A delta with a blocked entry never takes this form.
+/// The delta contains the entry of every live leaf, in leaf order, so verification does not depend
+/// on which entries a node already has. As a result, a node that relays a verified delta cannot be
+/// penalised by the next hop. Deltas with a blocked entry are never sent in this form.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(try_from = "Row", into = "Row")]
 pub struct SmallDelta {
@@ -25,8 +24,10 @@ pub struct SmallDelta {
 type Row = (ByteBuf, u64, Vec<Leaf>, Vec<ByteBuf>);
 
 impl SmallDelta {
-    /// Puts a delta together; `entry` is called for each live leaf in turn. Returns `None` if an
-    /// entry is missing, or, without reading any, if head, leaves and entries exceed `bytes_max`.
+    /// Builds a delta, calling `entry` for each live leaf in order.
+    ///
+    /// Returns `None` if an entry is missing or the total size exceeds `bytes_max`. The size is
+    /// checked before any entry is read.
     pub fn collect(
         head: &Verified<Head>,
         since: Since,
@@ -50,7 +51,8 @@ impl SmallDelta {
         })
     }
 
-    /// Returns what a publication changed since the head numbered `since`, if gossip can carry it.
+    /// Builds the delta of a publication relative to head `since`, if it is small enough for
+    /// gossip.
     #[must_use]
     pub fn for_gossip(update: &VerifiedUpdate, since: u64) -> Option<Self> {
         Self::collect(
@@ -62,13 +64,13 @@ impl SmallDelta {
         )
     }
 
-    /// Returns the head as it was signed.
+    /// Returns the signed head.
     #[must_use]
     pub fn head(&self) -> &[u8] {
         &self.head
     }
 
-    /// Returns the `seq` from which the leaves count; 0 if it lists all.
+    /// Returns the base `seq`, or 0 for a full catalog.
     #[must_use]
     pub const fn since(&self) -> u64 {
         self.since
@@ -79,13 +81,13 @@ impl SmallDelta {
         self.entries.iter().map(|entry| entry.as_slice())
     }
 
-    /// Whether it contains the bytes of an entry that the charter blocks.
+    /// Whether the delta contains the bytes of an entry that the charter blocks.
     pub(crate) fn carries_blocked(&self, publisher: &PublisherId, terms: &Terms) -> bool {
         let mut live = self.leaves.iter().filter(|leaf| leaf.entry().is_some());
         live.any(|leaf| terms.blocks_entry(publisher, leaf.slug()))
     }
 
-    /// Returns the delta for the store, once its head and its base have been checked.
+    /// Converts to a delta for the store. The caller must have validated `head` and `since`.
     pub(crate) fn into_delta(self, head: Verified<Head>, since: Since) -> Box<Delta> {
         Box::new(Delta {
             head,

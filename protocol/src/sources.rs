@@ -1,5 +1,5 @@
-//! Keeps a queue for each peer of the catalogs that it can be asked for, so that a free request
-//! slot finds its next catalog at once, however many are wanted.
+//! Per-peer queues of catalogs to request. When a peer has a free slot, its queue provides the next
+//! catalog without a scan of all wanted catalogs.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,40 +7,40 @@ use kreisnetz_identity::PublisherId;
 
 use crate::limits::{DELTAS_PER_PEER, PULL_BYTES_PER_PEER, RETRY_MS_MAX, SOURCES_MAX};
 
-/// Queues by peer, and how many requests each peer is answering.
+/// Queues and in-flight request counts, by peer.
 #[derive(Debug)]
 pub(crate) struct Sources<P> {
     peers: BTreeMap<P, Peer>,
-    /// The peers of each publisher, with the time from which on each may be asked.
+    /// Sources of each publisher, with the earliest time each may be tried.
     publishers: BTreeMap<PublisherId, BTreeMap<P, u64>>,
 }
 
-/// What was still to come with an answer that ended.
+/// Bytes that were reserved for a request that has ended.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Coming {
-    /// It was no catalog.
+    /// None: the request was not for a single catalog.
     Nothing,
-    /// It had not begun.
+    /// The response had not started, so its size was unknown.
     Unknown,
-    /// So many bytes of entries, those included that came.
+    /// Expected entry bytes, including those already received.
     Bytes(u64),
 }
 
 #[derive(Debug)]
 struct Peer {
     queue: BTreeSet<(u64, PublisherId)>,
-    /// Requests under way.
+    /// Number of requests in flight.
     answering: usize,
-    /// Those among them for a catalog whose size is not known yet.
+    /// Number of in-flight requests whose catalog size is still unknown.
     unknown: u64,
-    /// Bytes of entries that the others bring.
+    /// Expected entry bytes of the in-flight requests of known size.
     coming: u64,
-    /// Bytes of the last catalog that began to come: what the next one is thought to bring.
+    /// Size of the most recent catalog, used as an estimate for the next.
     usual: u64,
 }
 
 impl Peer {
-    /// A first catalog comes alone until it says how large it is.
+    /// Assumes large catalogs, so that the first is pulled alone until its size is known.
     const fn new() -> Self {
         Self {
             queue: BTreeSet::new(),
@@ -71,13 +71,14 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Adds a peer that has a publisher's catalog; a known one may be asked sooner, never later.
+    /// Adds a source for a catalog. For an existing source, `not_before` can only move earlier.
     pub(crate) fn add(&mut self, publisher: PublisherId, peer: &P, not_before: u64) {
         let known = self.publishers.entry(publisher).or_default();
         match known.get(peer) {
             Some(since) if *since <= not_before => {}
             None if known.len() >= SOURCES_MAX => {
-                // Sources that wait for a quota must not keep out one with a new epoch.
+                // Sources that are waiting for a quota to reset must not keep out a source that
+                // offers a new epoch.
                 let latest = known.iter().max_by_key(|(_, since)| **since);
                 let latest = latest.filter(|(_, since)| **since > not_before + 2 * RETRY_MS_MAX);
                 if let Some((latest, since)) = latest.map(|(peer, since)| (peer.clone(), *since)) {
@@ -92,8 +93,8 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Adds a source regardless of [`SOURCES_MAX`], which guests may have used up. Returns whether it
-    /// is new.
+    /// Adds a source, bypassing [`SOURCES_MAX`] since guests may have filled all slots. Returns
+    /// whether the source is new.
     pub(crate) fn add_member(&mut self, publisher: PublisherId, peer: &P, now: u64) -> bool {
         let known = self.publishers.get(&publisher);
         let is_new = known.is_none_or(|known| !known.contains_key(peer));
@@ -106,7 +107,7 @@ impl<P: Ord + Clone> Sources<P> {
         known.into_iter().flat_map(BTreeMap::keys)
     }
 
-    /// Returns the sources that may be asked for a catalog by this time.
+    /// Returns the sources of a catalog that may be tried at time `by`.
     pub(crate) fn due(&self, publisher: &PublisherId, by: u64) -> impl Iterator<Item = &P> {
         let known = self.publishers.get(publisher).into_iter().flatten();
         known
@@ -114,14 +115,14 @@ impl<P: Ord + Clone> Sources<P> {
             .map(|(peer, _)| peer)
     }
 
-    /// Removes one source of a publisher that is in no queue.
+    /// Removes a source. The publisher must be suspended.
     pub(crate) fn remove(&mut self, publisher: &PublisherId, peer: &P) {
         if let Some(known) = self.publishers.get_mut(publisher) {
             known.remove(peer);
         }
     }
 
-    /// Puts off when a peer, or with none every peer, may be asked for a publisher's catalog.
+    /// Delays requests for a catalog to `peer`, or to all sources if `peer` is `None`.
     pub(crate) fn put_off(&mut self, publisher: &PublisherId, not_before: u64, peer: Option<&P>) {
         let known = self.publishers.get(publisher).into_iter().flatten();
         let later: Vec<P> = known
@@ -133,8 +134,8 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Takes a publisher whose catalog a peer may be asked for now, where the peer has a free place
-    /// and little is on its way from it.
+    /// Takes the next due catalog from a peer's queue, if the peer has a free slot and is within
+    /// its byte limit.
     pub(crate) fn take(&mut self, peer: &P, now: u64) -> Option<PublisherId> {
         let queued = self.peers.get_mut(peer).filter(|peer| peer.has_room())?;
         let (_, publisher) = *queued.queue.first().filter(|(due, _)| *due <= now)?;
@@ -143,7 +144,7 @@ impl<P: Ord + Clone> Sources<P> {
         Some(publisher)
     }
 
-    /// Returns what a peer can be asked for and from when on, the earliest first.
+    /// Returns a peer's queued catalogs with their due times, earliest first.
     pub(crate) fn queued(&self, peer: &P) -> impl Iterator<Item = (u64, PublisherId)> {
         self.peers
             .get(peer)
@@ -151,8 +152,8 @@ impl<P: Ord + Clone> Sources<P> {
             .flat_map(|peer| peer.queue.iter().copied())
     }
 
-    /// Takes one of these publishers where the peer has a free place, whatever else waits for it or
-    /// is on its way.
+    /// Takes an urgent catalog if it is due and the peer has a free slot. Ignores the queue order
+    /// and the byte limit.
     pub(crate) fn take_of(
         &mut self,
         urgent: &BTreeSet<PublisherId>,
@@ -174,14 +175,14 @@ impl<P: Ord + Clone> Sources<P> {
         Some(publisher)
     }
 
-    /// A peer was asked for a whole catalog, and nobody knows yet how large it is.
+    /// Records a request for a full catalog of unknown size.
     pub(crate) fn expect(&mut self, peer: &P) {
         if let Some(peer) = self.peers.get_mut(peer) {
             peer.unknown += 1;
         }
     }
 
-    /// A catalog from a peer begins to come, and so many bytes of entries with it.
+    /// Records the size of a catalog whose response has started.
     pub(crate) fn begun(&mut self, peer: &P, bytes: u64) {
         if let Some(peer) = self.peers.get_mut(peer) {
             peer.unknown = peer.unknown.saturating_sub(1);
@@ -190,15 +191,14 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// What a peer sends brings so many bytes of entries instead.
+    /// Updates the expected size of a response from `before` to `now` bytes.
     pub(crate) fn grown(&mut self, peer: &P, before: u64, now: u64) {
         if let Some(peer) = self.peers.get_mut(peer) {
             peer.coming = (peer.coming + now).saturating_sub(before);
         }
     }
 
-    /// A peer has answered, or will not: its place is free. `coming` is what was known to come, if
-    /// it was a catalog.
+    /// Releases the slot and the reserved bytes of a finished or failed request.
     pub(crate) fn freed(&mut self, peer: &P, coming: Coming) {
         if let Some(peer) = self.peers.get_mut(peer) {
             peer.answering = peer.answering.saturating_sub(1);
@@ -210,7 +210,7 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Takes a publisher out of all queues while somebody answers for it; who has it stays known.
+    /// Removes a publisher from all queues while it is being fetched, but keeps its sources.
     pub(crate) fn suspend(&mut self, publisher: &PublisherId) {
         for (peer, since) in self.publishers.get(publisher).into_iter().flatten() {
             if let Some(peer) = self.peers.get_mut(peer) {
@@ -219,7 +219,7 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Puts a publisher back into the queues of those who have it.
+    /// Requeues a publisher with all its sources.
     pub(crate) fn resume(&mut self, publisher: &PublisherId) {
         for (peer, since) in self.publishers.get(publisher).into_iter().flatten() {
             self.peers
@@ -230,13 +230,13 @@ impl<P: Ord + Clone> Sources<P> {
         }
     }
 
-    /// Forgets a publisher that is not wanted any more.
+    /// Removes a publisher that is no longer wanted.
     pub(crate) fn drop_publisher(&mut self, publisher: &PublisherId) {
         self.suspend(publisher);
         self.publishers.remove(publisher);
     }
 
-    /// Forgets a peer that is gone; returns the publishers that nobody is left to be asked for.
+    /// Removes a disconnected peer. Returns the publishers left without a source.
     pub(crate) fn drop_peer(&mut self, peer: &P) -> Vec<PublisherId> {
         self.peers.remove(peer);
         let mut orphans = Vec::new();
@@ -248,14 +248,14 @@ impl<P: Ord + Clone> Sources<P> {
         orphans
     }
 
-    /// Says whether nobody is known who has a publisher's catalog.
+    /// Whether a catalog has no known source.
     pub(crate) fn is_orphan(&self, publisher: &PublisherId) -> bool {
         self.publishers
             .get(publisher)
             .is_none_or(BTreeMap::is_empty)
     }
 
-    /// Returns when a peer with a free place may next be asked for something.
+    /// Returns when the next catalog becomes due at a peer with free capacity.
     pub(crate) fn deadline(&self, now: u64) -> u64 {
         let free = self.peers.values().filter(|peer| peer.has_room());
         free.filter_map(|peer| peer.queue.first())
@@ -303,7 +303,7 @@ mod tests {
         sources
     }
 
-    /// Asks as often as may be, and returns how often that was.
+    /// Starts as many requests as allowed and returns their number.
     fn ask(sources: &mut Sources<&'static str>) -> usize {
         let mut asked = 0;
         while sources.take(&"uelzen", 0).is_some() {
@@ -314,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn a_first_catalog_comes_alone_until_it_says_that_it_is_small() {
+    fn pulls_first_catalog_alone() {
         let mut sources = uelzen_has_ten();
         assert_eq!(ask(&mut sources), 1);
         sources.begun(&"uelzen", MIB / 8);
@@ -324,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn large_catalogs_come_one_after_the_other() {
+    fn pulls_large_catalogs_sequentially() {
         let mut sources = uelzen_has_ten();
         for _ in 0..3 {
             assert_eq!(ask(&mut sources), 1);
@@ -338,7 +338,7 @@ mod tests {
     }
 
     #[test]
-    fn an_identity_holds_up_no_catalog() {
+    fn identity_request_reserves_no_bytes() {
         let mut sources = uelzen_has_ten();
         assert!(sources.take(&"uelzen", 0).is_some());
         assert!(sources.take(&"uelzen", 0).is_some());

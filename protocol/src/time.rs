@@ -2,12 +2,11 @@
 
 use kreisnetz_identity::Timestamp;
 
-/// One moment on two clocks: one that never goes back, for waiting, and the wall's, for what was
-/// signed.
+/// The current time on two clocks: a monotonic clock for timeouts, and the wall clock for signed
+/// data.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Moment {
-    /// Milliseconds since some fixed moment, never falling.
+    /// Monotonic milliseconds since an arbitrary origin.
     pub millis: u64,
-    /// The wall clock.
     pub wall: Timestamp,
 }

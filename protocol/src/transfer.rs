@@ -1,10 +1,8 @@
-//! The exchange of asset files between nodes: its messages, and the plan of who is asked for which
-//! groups.
+//! Transfer of asset files between nodes: wire messages and download scheduling.
 //!
-//! On a stream of its own protocol, a node sends one request after the other and is answered in
-//! that order: for the manifest of an asset, for which of its files the peer holds, and for groups
-//! of a file as bao-tree encodes them. [`Download`] decides what to request from whom. It is told
-//! what arrived, and does no I/O.
+//! Transfers use a separate stream protocol, and responses arrive in request order. A node can
+//! request an asset's manifest, the set of its files that the peer has, or groups of a file in
+//! bao-tree encoding. [`Download`] decides what to request from which peer, and performs no I/O.
 
 mod download;
 mod holder;

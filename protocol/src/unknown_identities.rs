@@ -1,6 +1,5 @@
-//! Requests for inceptions of publishers that are not members yet: those that members vouch for,
-//! and those whose own nodes announce a head. Nothing else is requested of them, and only a few at
-//! a time.
+//! Fetches the inceptions of non-members that are vouched for or that announce a head. Only a few
+//! are requested at a time, and nothing else is fetched for these publishers.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -12,17 +11,17 @@ use crate::limits::{
     STRANGERS_WANTED_MAX,
 };
 
-/// Strangers whose inceptions are wanted, and the requests under way.
+/// Wanted non-member inceptions and the requests in flight.
 #[derive(Debug)]
 pub(crate) struct UnknownIdentities<P> {
-    /// Those that are vouched for, with the peers that were asked in this round.
+    /// Vouched-for publishers, with the peers already tried in this round.
     vouched: BTreeMap<PublisherId, BTreeSet<P>>,
-    /// Those that are vouched for and exceed [`STRANGERS_WANTED_MAX`], in the order of their turns.
+    /// Queue of vouched-for publishers that exceed the limit of [`STRANGERS_WANTED_MAX`] per round.
     backlog: VecDeque<PublisherId>,
-    /// Those that announced themselves, with the peer to ask.
+    /// Self-announced publishers, with the peer to query.
     knocking: BTreeMap<PublisherId, P>,
     asked: BTreeMap<RequestId, Asking<P>>,
-    /// Turns the order of peers, so that in the end each is asked.
+    /// Rotates the peer order, so that every peer is eventually tried.
     round: usize,
 }
 
@@ -44,8 +43,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         }
     }
 
-    /// Wants the inceptions of these, in place of those wanted before; who was asked in vain is not asked
-    /// again in this round.
+    /// Replaces the set of wanted inceptions. Peers already tried in this round are not retried.
     pub(crate) fn want(&mut self, publishers: impl IntoIterator<Item = PublisherId>) {
         let mut wanted: BTreeSet<PublisherId> = publishers.into_iter().collect();
         self.vouched.retain(|publisher, _| wanted.remove(publisher));
@@ -62,7 +60,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         }
     }
 
-    /// Notes that a peer announced a head of a stranger; says whether there was room.
+    /// Queues a non-member whose head a peer announced. Returns `false` if the queue is full.
     pub(crate) fn knock(&mut self, publisher: PublisherId, peer: &P) -> bool {
         let has_room = self.knocking.len() < KNOCKS_MAX || self.knocking.contains_key(&publisher);
         if has_room {
@@ -73,22 +71,22 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         has_room
     }
 
-    /// Says whether no inception waits to be asked for.
+    /// Whether no inception is wanted.
     pub(crate) fn is_empty(&self) -> bool {
         self.vouched.is_empty() && self.knocking.is_empty()
     }
 
-    /// Begins a round: whoever knew nothing may know something now.
+    /// Starts a new round, in which all peers may be tried again.
     pub(crate) fn begin_round(&mut self) {
         self.round = self.round.wrapping_add(1);
-        // Taking turns keeps vouches for invented ids from crowding out real ones.
+        // Rotate, so that vouches for fake IDs cannot crowd out real ones.
         self.backlog
             .extend(std::mem::take(&mut self.vouched).into_keys());
         self.refill();
     }
 
-    /// Takes a question that can be asked now; the caller sends it and tells [`Self::asked`].
-    /// `others` counts what else a peer is being asked.
+    /// Takes the next request to send. The caller must send it and call [`Self::asked`]. `others`
+    /// counts a peer's other requests in flight.
     pub(crate) fn next(
         &mut self,
         peers: &[P],
@@ -150,7 +148,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
             .map(|asking| (asking.publisher, asking.peer))
     }
 
-    /// The inception of a stranger is known: nobody is asked for it any more.
+    /// Stops requesting an inception that is now known.
     pub(crate) fn known(&mut self, publisher: &PublisherId) {
         if self.vouched.remove(publisher).is_none() {
             self.backlog.retain(|waiting| waiting != publisher);
@@ -159,18 +157,18 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         self.knocking.remove(publisher);
     }
 
-    /// Forgets a peer that is gone.
+    /// Removes a disconnected peer.
     pub(crate) fn forget(&mut self, peer: &P) {
         self.asked.retain(|_, asking| asking.peer != *peer);
         self.knocking.retain(|_, knocking| knocking != peer);
     }
 
-    /// Returns how many inceptions a peer is being asked for.
+    /// Returns the number of inception requests in flight to a peer.
     pub(crate) fn under_way(&self, peer: &P) -> usize {
         answering(&self.asked, peer)
     }
 
-    /// Returns requests whose time is up.
+    /// Returns the requests that have timed out.
     pub(crate) fn overdue(&self, now: u64) -> Vec<RequestId> {
         self.asked
             .iter()
@@ -179,7 +177,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
             .collect()
     }
 
-    /// Returns when something here next wants attention.
+    /// Returns the time of the next timeout.
     pub(crate) fn deadline(&self) -> u64 {
         self.asked
             .values()
@@ -203,7 +201,7 @@ mod tests {
         PublisherId::from_bytes([number; 32])
     }
 
-    /// Asks until nothing is left to ask, and returns whom.
+    /// Starts and returns all requests that can be sent.
     fn ask(
         strangers: &mut UnknownIdentities<&'static str>,
         peers: &[&'static str],
@@ -217,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn each_peer_is_asked_once_a_round_for_the_log_of_a_stranger_and_one_at_a_time() {
+    fn tries_each_peer_once_per_round() {
         let mut strangers = UnknownIdentities::new();
         strangers.want([stranger(1)]);
         for round in 0..2 {
@@ -240,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn few_strangers_are_asked_for_at_once_however_many_are_vouched_for_and_fewer_of_one_peer() {
+    fn limits_concurrent_requests() {
         let peers = [
             "bernkastel-wittlich",
             "coesfeld",
@@ -268,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn of_many_who_knock_some_wait_outside_and_only_who_knocked_is_asked() {
+    fn limits_knocks_and_queries_announcer() {
         let mut strangers = UnknownIdentities::new();
         let let_in = (0..=u8::MAX)
             .filter(|number| strangers.knock(stranger(*number), &"luechow-dannenberg"))

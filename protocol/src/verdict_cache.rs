@@ -1,5 +1,4 @@
-//! Remembers the verdicts on recent gossip messages, so that one that arrives thousands of times is
-//! checked once.
+//! Caches verdicts on recent gossip messages, so that duplicates are validated only once.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -8,8 +7,8 @@ use kreisnetz_identity::Digest;
 use crate::limits::VERDICTS_MAX;
 use crate::{Reason, Verdict};
 
-/// The last verdicts by digest; the oldest goes first. Accept and reject are kept, and that a head
-/// is old; what else was ignored may be taken later.
+/// FIFO cache of verdicts by message digest. `Ignore` is cached only for old heads, since other
+/// ignored messages may become acceptable later.
 #[derive(Debug, Default)]
 pub(crate) struct VerdictCache {
     verdicts: BTreeMap<Digest, Verdict>,

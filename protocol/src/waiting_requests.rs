@@ -1,8 +1,8 @@
-//! Keeps requests for a catalog that is still being pulled, and answers them once it is stored.
+//! Parks inbound requests for a catalog that is still being pulled, until it is stored.
 //!
-//! A head travels faster than its catalog. Whoever receives one asks the peer that announced it,
-//! which has usually started its own pull a moment before. An answer of "absent" would cost a delay
-//! and another attempt at every hop.
+//! A head travels faster than its catalog. A node requests the catalog from the announcing peer,
+//! which has usually only just started its own pull. Responding with `Absent` would add a delay and
+//! a retry at every hop.
 
 use std::collections::BTreeMap;
 
@@ -12,14 +12,13 @@ use kreisnetz_identity::PublisherId;
 use crate::StreamToken;
 use crate::limits::{PARKED_MAX, PARKED_MS_MAX};
 
-/// Requests that wait, by publisher.
+/// Parked requests by publisher.
 #[derive(Debug, Default)]
 pub(crate) struct WaitingRequests {
     waiting: BTreeMap<PublisherId, Vec<Waiting>>,
     count: usize,
 }
 
-/// One request.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) struct Waiting {
     pub(crate) stream: StreamToken,
@@ -28,7 +27,7 @@ pub(crate) struct Waiting {
 }
 
 impl WaitingRequests {
-    /// Lets a request wait. Says whether there was room.
+    /// Parks a request. Returns `false` if the table is full.
     pub(crate) fn park(
         &mut self,
         publisher: PublisherId,
@@ -48,15 +47,15 @@ impl WaitingRequests {
         true
     }
 
-    /// Takes the requests for a catalog that has come, or will not.
+    /// Removes and returns the parked requests for a catalog.
     pub(crate) fn take(&mut self, publisher: &PublisherId) -> Vec<Waiting> {
         let waiting = self.waiting.remove(publisher).unwrap_or_default();
         self.count -= waiting.len();
         waiting
     }
 
-    /// Takes the publishers of whose requests one has waited long enough; the others of it then
-    /// give up too.
+    /// Returns the publishers with at least one expired request. All their requests are then
+    /// released together.
     pub(crate) fn overdue(&self, now: u64) -> Vec<PublisherId> {
         let is_over = |waiting: &&Vec<Waiting>| waiting.iter().any(|waiting| waiting.until <= now);
         self.waiting
@@ -66,7 +65,7 @@ impl WaitingRequests {
             .collect()
     }
 
-    /// Returns when the next request has waited long enough.
+    /// Returns when the next request expires.
     pub(crate) fn deadline(&self) -> u64 {
         self.waiting
             .values()
@@ -84,7 +83,7 @@ mod tests {
     const UELZEN: PublisherId = PublisherId::from_bytes([3; 32]);
 
     #[test]
-    fn a_request_waits_until_the_catalog_is_there_or_its_time_is_over() {
+    fn parks_until_taken_or_expired() {
         let mut waiting = WaitingRequests::default();
         assert!(waiting.park(UELZEN, StreamToken(1), None, 100));
         assert_eq!(
@@ -97,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn there_is_room_for_so_many_and_no_more() {
+    fn enforces_capacity() {
         let mut waiting = WaitingRequests::default();
         assert!((0..PARKED_MAX as u64).all(|stream| waiting.park(
             UELZEN,

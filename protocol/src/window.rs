@@ -1,28 +1,28 @@
-//! Adapts the number of requests that may await their first frame to how fast peers answer.
+//! Congestion window for requests that await their first frame.
 //!
-//! A late answer is the only sign of too much load, wherever the queue is: here, at the peer, or on
-//! a machine that both share. The window grows and shrinks by additive increase and multiplicative
-//! decrease (Chiu and Jain 1989), as in TCP's congestion avoidance (RFC 5681, section 3.1), with a
-//! slow start. The signal is the wait for an answer's first frame instead of a loss, since a loss
-//! would show only after the work was done in vain. Late requests no longer count, so that a few
-//! silent peers do not occupy the whole window.
+//! The window uses slow start and additive increase, multiplicative decrease (Chiu and Jain 1989),
+//! like TCP congestion avoidance (RFC 5681, section 3.1). The congestion signal is the latency of
+//! the first frame. A late response is the only sign of overload, whether the overload is local, at
+//! the peer or on a shared machine. Loss would show only after the work had been wasted.
+//!
+//! Late requests leave the window, so that a few silent peers cannot occupy all slots.
 
 use std::collections::BTreeSet;
 
 use crate::RequestId;
 use crate::limits::{LATE_MS, WINDOW_MAX, WINDOW_MIN, WINDOW_START};
 
-/// Parts of a place: what an answer adds to a window of [`WINDOW_MAX`] is still a whole number.
+/// Fixed-point units per slot, chosen so that the increment is still non-zero at [`WINDOW_MAX`].
 const PARTS: u32 = 1_024;
 
-/// The window of one node, over all its peers.
+/// A node's window, shared by all peers.
 #[derive(Debug)]
 pub(crate) struct Window {
-    /// Places, in parts.
+    /// Window size in fixed-point units.
     size: u32,
-    /// Nothing was late so far.
+    /// Whether the window is in slow start, i.e. no response has been late yet.
     is_starting: bool,
-    /// Requests that await their first frame and are not late, by the moment at which they will be.
+    /// Requests awaiting their first frame, ordered by the time they become late.
     waiting: BTreeSet<(u64, RequestId)>,
 }
 
@@ -35,19 +35,19 @@ impl Window {
         }
     }
 
-    /// Says whether another request may be sent.
+    /// Whether another request may be sent.
     pub(crate) fn has_room(&self) -> bool {
         self.waiting.len() < (self.size / PARTS) as usize
     }
 
-    /// A request is sent. Returns the moment from which on it is late.
+    /// Records a sent request and returns the time at which it becomes late.
     pub(crate) fn sent(&mut self, request: RequestId, now: u64) -> u64 {
         let late = now + LATE_MS;
         self.waiting.insert((late, request));
         late
     }
 
-    /// The first frame came, and before the request was late if it still waits here.
+    /// Records a request's first frame, and grows the window unless it was late.
     pub(crate) fn answered(&mut self, request: RequestId, late: u64) {
         if self.waiting.remove(&(late, request)) {
             let more = if self.is_starting {
@@ -59,12 +59,12 @@ impl Window {
         }
     }
 
-    /// The request ended in another way, which says nothing of the load.
+    /// Removes a request without changing the window size.
     pub(crate) fn ended(&mut self, request: RequestId, late: u64) {
         self.waiting.remove(&(late, request));
     }
 
-    /// Takes out what is late by now.
+    /// Removes late requests and shrinks the window for each.
     pub(crate) fn expire(&mut self, now: u64) {
         while let Some(first) = self
             .waiting
@@ -78,7 +78,7 @@ impl Window {
         }
     }
 
-    /// Returns when the next request is late.
+    /// Returns when the next request becomes late.
     pub(crate) fn deadline(&self) -> u64 {
         self.waiting.first().map_or(u64::MAX, |(late, _)| *late)
     }
@@ -88,7 +88,7 @@ impl Window {
 mod tests {
     use super::*;
 
-    /// Sends what there is room for, and answers `answered` of it in time; the rest is late.
+    /// Fills the window, answers the first `answered` requests in time and lets the rest expire.
     fn round(window: &mut Window, next: &mut u64, now: u64, answered: usize) -> usize {
         let mut sent = Vec::new();
         while window.has_room() {
@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn while_all_answers_come_soon_the_window_doubles() {
+    fn doubles_during_slow_start() {
         let (mut window, mut next) = (Window::new(), 0);
         let sent: Vec<usize> = (0..3)
             .map(|turn| round(&mut window, &mut next, turn * LATE_MS, usize::MAX))
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn where_nothing_is_answered_in_time_the_window_falls_to_its_least_and_not_below() {
+    fn shrinks_to_minimum() {
         let (mut window, mut next) = (Window::new(), 0);
         let sent: Vec<usize> = (0..40)
             .map(|turn| round(&mut window, &mut next, turn * LATE_MS, 0))
@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn a_tenth_of_silent_peers_leaves_most_of_the_window() {
+    fn tolerates_some_silent_peers() {
         let (mut window, mut next, mut sent) = (Window::new(), 0, 0);
         for turn in 0..200 {
             let places = (window.size / PARTS) as usize;
@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn after_a_late_answer_the_window_grows_by_one_place_a_round() {
+    fn grows_linearly_after_late_response() {
         let (mut window, mut next) = (Window::new(), 0);
         round(&mut window, &mut next, 0, WINDOW_START as usize - 1);
         let before = window.size / PARTS;
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn what_ended_otherwise_frees_its_place_and_changes_nothing() {
+    fn ended_request_keeps_size() {
         let mut window = Window::new();
         let before = window.size;
         let late = window.sent(RequestId(1), 0);

@@ -1,8 +1,8 @@
-//! `attack`: hostile peers attack real nodes, and a few figures must hold meanwhile.
+//! The `attack` command: runs hostile peers against real nodes and checks metrics against limits.
 //!
-//! An attack is one file with one function: it starts the victims, lets its attackers loose and
-//! says what was measured. The attackers are written against the wire format ([`foreign`]), so that
-//! they can say what no node of ours ever would.
+//! Each attack is a module with a `run` function that starts the victims, spawns the attackers and
+//! returns the measurements. Attackers implement the wire format independently ([`foreign`]), so
+//! they can send messages that our own node never would.
 
 mod downloads;
 mod foreign;
@@ -45,21 +45,20 @@ use crate::figure::Figure;
 use crate::terminal::{Terminal, Tone};
 use stage::Stage;
 
-/// `attack`.
+/// Arguments of the `attack` command.
 #[derive(Args, Debug)]
 pub(crate) struct Arguments {
-    /// The attack, or `all`.
+    /// Name of the attack to run, or `all`.
     #[arg(required_unless_present = "list")]
     name: Option<String>,
-    /// Show what there is.
+    /// List the available attacks.
     #[arg(long)]
     list: bool,
-    /// For how long to attack.
+    /// Duration of the attack.
     #[arg(long, default_value_t = 30, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..=600))]
     seconds: u64,
 }
 
-/// One way to do harm.
 struct Attack {
     name: &'static str,
     what: &'static str,
@@ -219,11 +218,12 @@ const ATTACKS: &[Attack] = &[
     },
 ];
 
-/// Runs an attack, or all, and prints what was measured.
+/// Runs one or all attacks and prints the measurements.
 ///
 /// # Errors
 ///
-/// There is no such attack, the nodes do not start, or a figure does not hold (exit 50).
+/// Fails if the attack is unknown, the nodes do not start, or a measurement violates its limit
+/// (exit code 50).
 pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failure> {
     if arguments.list {
         for attack in ATTACKS {
@@ -271,13 +271,12 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
 mod tests {
     use super::*;
 
-    /// Other tests run beside this one: what takes a second on a quiet machine may take so many
-    /// times as long.
+    /// Multiplier for time limits, since other tests run concurrently.
     const SLACK: u32 = 8;
     const SECONDS: u64 = 2;
 
     #[test]
-    fn three_counties_go_on_under_every_attack() {
+    fn nodes_survive_every_attack() {
         let stage = Stage::new(Terminal::detect(), SECONDS).unwrap();
         for attack in ATTACKS {
             let figures =

@@ -1,4 +1,4 @@
-//! Builds the `kreisnetz` binary that the nodes run, or takes the one that the environment names.
+//! Builds the `kreisnetz` binary for the nodes, unless the environment specifies one.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsStr;
@@ -16,12 +16,12 @@ use crate::node::{CallError, Node};
 use crate::progress::Progress;
 use crate::terminal::Terminal;
 
-/// A binary to use as it is, instead of a build.
+/// Environment variable with the path of a prebuilt binary.
 pub(crate) const BINARY_VARIABLE: &str = "KREISNETZ_BIN";
 const OPTIMISED_VARIABLE: &str = "TESTNET_OPTIMISED";
 const PACKAGE: &str = "kreisnetz";
 
-/// Why there is no binary.
+/// Error building or locating the binary.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum BuildError {
     #[error("cargo cannot be run: {0}")]
@@ -38,11 +38,11 @@ pub(crate) enum BuildError {
     Interrupted,
 }
 
-/// Returns the binary, built first where needed, with its progress on stderr.
+/// Returns the path of the binary, building it if necessary. Reports progress on stderr.
 ///
 /// # Errors
 ///
-/// The build fails; cargo has said why.
+/// Fails if the build fails or the specified binary does not exist.
 pub(crate) fn provide(terminal: Terminal) -> Result<PathBuf, BuildError> {
     match std::env::var_os(BINARY_VARIABLE) {
         Some(path) => given(PathBuf::from(path)),
@@ -50,12 +50,12 @@ pub(crate) fn provide(terminal: Terminal) -> Result<PathBuf, BuildError> {
     }
 }
 
-/// Returns a development build to run `init` with, if `binary` is a release. A release refuses keys
-/// that follow from a seed.
+/// If `binary` is a release build, returns a development build to run `init` with. Release builds
+/// reject keys derived from a seed.
 ///
 /// # Errors
 ///
-/// The build fails; cargo has said why.
+/// Fails if the build fails.
 pub(crate) fn key_maker(binary: &Path, home: &Path) -> Result<Option<PathBuf>, BuildError> {
     let probe = Node::new(binary, home).json_seeded(
         0,
@@ -70,15 +70,15 @@ pub(crate) fn key_maker(binary: &Path, home: &Path) -> Result<Option<PathBuf>, B
     }
 }
 
-/// Returns the binary of an earlier commit, built in a work tree of its own below `target/`.
+/// Builds the binary of `commit` in a separate git worktree under `target/`.
 ///
 /// # Errors
 ///
-/// There is no such commit, or it does not build.
+/// Fails if the commit does not exist or does not build.
 pub(crate) fn of_commit(terminal: Terminal, commit: &str) -> Result<PathBuf, BuildError> {
     let tree = workspace().join("target/commits").join(commit);
     if !tree.exists() {
-        // The last word is no option, whatever it begins with.
+        // `--` prevents the commit from being parsed as an option.
         let words = [
             OsStr::new("worktree"),
             "add".as_ref(),
@@ -99,14 +99,16 @@ pub(crate) fn of_commit(terminal: Terminal, commit: &str) -> Result<PathBuf, Bui
     build(terminal, &tree)
 }
 
-/// Says whether cargo runs this launcher as built by `cargo testnet`.
+/// Returns whether this is the unoptimized launcher started by `cargo testnet`.
 pub(crate) fn is_unoptimised() -> bool {
     let is_set = |name| std::env::var_os(name).is_some();
     cfg!(debug_assertions) && is_set("CARGO") && !is_set(OPTIMISED_VARIABLE)
 }
 
-/// Replaces this process by an optimised build of itself, and returns only if that fails. The
-/// simulator needs one, and the first demo is not to wait for it.
+/// Replaces this process with an optimized build of itself. Returns only on failure.
+///
+/// Only the simulator needs optimizations. Building them on demand lets the first demo start
+/// sooner.
 pub(crate) fn run_optimised() -> BuildError {
     let mut cargo = cargo();
     cargo.args([
@@ -138,7 +140,7 @@ fn build(terminal: Terminal, tree: &Path) -> Result<PathBuf, BuildError> {
         PACKAGE,
         "--message-format=json-render-diagnostics",
     ]);
-    // Its own bar and ours would write over each other.
+    // Cargo's progress bar would interfere with ours.
     cargo
         .arg("--quiet")
         .current_dir(tree)
@@ -160,10 +162,10 @@ fn build(terminal: Terminal, tree: &Path) -> Result<PathBuf, BuildError> {
     }
 }
 
-/// Counts what cargo reports as done, and returns the path of the binary.
+/// Shows build progress from cargo's JSON messages and returns the path of the binary.
 fn follow(stdout: ChildStdout, terminal: Terminal) -> Option<PathBuf> {
     let (sender, total) = mpsc::channel();
-    // Counted beside the build: a build with nothing to do is over before the count.
+    // Count the build units on another thread, so that a no-op build does not wait for the result.
     thread::spawn(move || sender.send(count_units()));
     let mut progress = Progress::start(terminal, "Building", 0);
     let mut binary = None;
@@ -197,8 +199,8 @@ fn binary_of(message: &Value) -> Option<PathBuf> {
     }
 }
 
-/// Returns about how many things cargo will report: a library each, a build script where there is
-/// one, the binary.
+/// Estimates the number of artifacts cargo will report: one per library and build script, plus the
+/// binary.
 fn count_units() -> Option<u64> {
     let mut cargo = cargo();
     cargo
@@ -226,7 +228,8 @@ fn count_units() -> Option<u64> {
     Some(units.sum::<u64>() + 1)
 }
 
-/// Walks the resolved graph from the node's package along everything but test dependencies.
+/// Returns the node package and its transitive dependencies, excluding dev-dependencies and other
+/// platforms.
 fn needed(resolve: &Value) -> Option<BTreeSet<&str>> {
     let nodes: BTreeMap<&str, &Value> = resolve["nodes"]
         .as_array()?
@@ -250,13 +253,13 @@ fn needed(resolve: &Value) -> Option<BTreeSet<&str>> {
     Some(seen)
 }
 
-/// Package ids end in `/node#kreisnetz@0.1.0`, or in the name where the folder is named like it.
+/// Matches package ids ending in `#kreisnetz@VERSION`.
 fn is_root(id: &str) -> bool {
     id.rsplit_once('#')
         .is_some_and(|(_, name)| name.starts_with(&format!("{PACKAGE}@")))
 }
 
-/// Judges a platform's condition by its words: an estimate for a bar needs no more.
+/// Guesses from keywords whether a `cfg` condition applies here. Good enough for a progress bar.
 fn runs_here(condition: &Value) -> bool {
     let foreign = [
         "windows", "macos", "apple", "wasm", "android", "hermit", "wasi", "redox", "ios",
@@ -265,11 +268,11 @@ fn runs_here(condition: &Value) -> bool {
     condition.contains("not(") || !foreign.iter().any(|system| condition.contains(system))
 }
 
-/// Cargo as a shell would start it.
+/// Returns a cargo command without the package variables inherited from `cargo run` or `cargo
+/// test`.
 ///
-/// `cargo run` and `cargo test` tell this process of its package. A build script that watches those
-/// variables, as ring's does, would run again, and libp2p and the node with it be built again, here
-/// and at the next build from a shell.
+/// Some build scripts, such as ring's, rerun when these variables change. That would rebuild libp2p
+/// and the node, both now and in the next build from a shell.
 fn cargo() -> Command {
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     for (name, _) in std::env::vars_os() {
@@ -283,7 +286,7 @@ fn cargo() -> Command {
     cargo
 }
 
-/// The launcher belongs to its source tree: it builds what lies beside it.
+/// Returns the root of the workspace that the launcher was built from.
 fn workspace() -> &'static Path {
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));
     package.parent().unwrap_or(package)
@@ -296,7 +299,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn the_binary_is_told_from_the_library_of_the_same_name() {
+    fn distinguishes_binary_from_library() {
         let artifact = |kind: &str, executable: Value| json!({"reason": "compiler-artifact", "target": {"name": "kreisnetz", "kind": [kind]}, "executable": executable});
         assert_eq!(
             binary_of(&artifact("bin", json!("/t/kreisnetz"))),
@@ -307,7 +310,7 @@ mod tests {
     }
 
     #[test]
-    fn test_dependencies_and_other_systems_are_not_counted() {
+    fn skips_dev_and_foreign_dependencies() {
         let dependency = |id: &str, kind: Value, target: Value| json!({"pkg": id, "dep_kinds": [{"kind": kind, "target": target}]});
         let resolve = json!({"nodes": [
             {"id": "path+file:///w/node#kreisnetz@0.1.0", "deps": [
@@ -323,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn a_binary_that_is_not_there_is_named() {
+    fn error_names_missing_binary() {
         let error = given("no/such/kreisnetz".into()).unwrap_err();
         assert!(error.to_string().contains("no/such/kreisnetz"), "{error}");
     }

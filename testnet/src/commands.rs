@@ -1,4 +1,4 @@
-//! The short commands: `up`, `exec`, `kill`, `restart` and `down`.
+//! The `up`, `exec`, `kill`, `restart` and `down` commands.
 
 use std::os::unix::process::CommandExt;
 use std::time::{Duration, Instant};
@@ -11,14 +11,14 @@ use crate::parallel::WORKERS;
 use crate::terminal::Terminal;
 use crate::{demo, grammar, logs, status, up};
 
-/// For a process to end after a signal that usually ends it.
+/// How long to wait for a process to exit after a terminating signal.
 const END_PATIENCE: Duration = Duration::from_secs(5);
 
-/// Starts a network, publishes the content, and prints its table.
+/// Starts a network, publishes the example content and prints the status table.
 ///
 /// # Errors
 ///
-/// Something failed; the network is then taken down again.
+/// Fails if any step fails, after tearing the network down.
 pub(crate) fn up(terminal: Terminal, up: &grammar::Up) -> Result<(), Failure> {
     let (nodes, seed) = (usize::from(up.nodes), up.seed);
     let (mut network, took) = up::start(terminal, nodes, seed, up.beside.as_deref(), |_| Ok(()))?;
@@ -46,11 +46,11 @@ pub(crate) fn up(terminal: Terminal, up: &grammar::Up) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Becomes `kreisnetz` with the home of one node.
+/// Replaces this process with `kreisnetz`, using the given node's home. Returns only on failure.
 ///
 /// # Errors
 ///
-/// The node is unknown, or the binary cannot be run; otherwise this does not return.
+/// Fails if the node is unknown or the binary cannot be executed.
 pub(crate) fn exec(exec: &grammar::Exec) -> Result<(), Failure> {
     let network = Network::load()?;
     let member = &network.testnet.nodes[network.find(&exec.node)?];
@@ -66,7 +66,7 @@ pub(crate) fn exec(exec: &grammar::Exec) -> Result<(), Failure> {
 ///
 /// # Errors
 ///
-/// The node or the signal is unknown, or the node does not run.
+/// Fails if the node or signal is unknown, or the node is not running.
 pub(crate) fn kill(terminal: Terminal, node: &str, signal: i32) -> Result<(), Failure> {
     let number = signal;
     let signal = Signal::from_named_raw(number).ok_or(Failure::NoSignal(number))?;
@@ -88,11 +88,11 @@ pub(crate) fn kill(terminal: Terminal, node: &str, signal: i32) -> Result<(), Fa
     Ok(())
 }
 
-/// Starts one node, or all, again on their homes.
+/// Restarts one node, or all nodes if `node` is `None`.
 ///
 /// # Errors
 ///
-/// The node is unknown, or does not come back.
+/// Fails if the node is unknown or does not start.
 pub(crate) fn restart(terminal: Terminal, node: Option<&str>) -> Result<(), Failure> {
     let mut network = Network::load()?;
     let indices = match node {
@@ -110,7 +110,7 @@ pub(crate) fn restart(terminal: Terminal, node: Option<&str>) -> Result<(), Fail
 ///
 /// # Errors
 ///
-/// No network is up, or a part of it cannot be removed.
+/// Fails if no network is running or cleanup fails.
 pub(crate) fn down(terminal: Terminal) -> Result<(), Failure> {
     let network = Network::load()?;
     let stopped = network.down()?;

@@ -1,13 +1,12 @@
-//! Example content: the drafts in `testnet/content/<county>/`, with the files of assets beside
-//! them.
+//! Example drafts and asset files from `testnet/content/<county>/`.
 //!
-//! What a draft must hold is judged by `kreisnetz publish`; here only the order matters: an entry
-//! can refer to another county's entry only once that is known.
+//! Validation is left to `kreisnetz publish`. This module only determines the publication order,
+//! since an entry must be published before another county can refer to it.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-/// Keys whose values may name other entries.
+/// Keys whose values may refer to other entries.
 const REFERRING: [&str; 6] = [
     "about",
     "based_on",
@@ -17,7 +16,6 @@ const REFERRING: [&str; 6] = [
     "uses",
 ];
 
-/// One draft of a county.
 #[derive(Clone, Debug)]
 pub(crate) struct Draft {
     county: String,
@@ -26,7 +24,7 @@ pub(crate) struct Draft {
     table: toml::Table,
 }
 
-/// Why content cannot be taken.
+/// Error reading or copying example content.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum ContentError {
     #[error("{}: {source}", .path.display())]
@@ -38,11 +36,11 @@ pub(crate) enum ContentError {
     },
 }
 
-/// Returns the drafts of a county by slug; none where the content has no such county.
+/// Returns a county's drafts sorted by slug, or an empty list if it has none.
 ///
 /// # Errors
 ///
-/// A file cannot be read or is no TOML.
+/// Fails if a file is unreadable or not valid TOML.
 pub(crate) fn of(county: &str) -> Result<Vec<Draft>, ContentError> {
     let folder = folder().join(county);
     if !folder.is_dir() {
@@ -61,7 +59,7 @@ pub(crate) fn of(county: &str) -> Result<Vec<Draft>, ContentError> {
     Ok(drafts)
 }
 
-/// The folder that holds one folder a county.
+/// Returns the content directory, which has a subdirectory per county.
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("content")
 }
@@ -90,23 +88,23 @@ impl Draft {
         })
     }
 
-    /// Returns its slug, the name of its file.
+    /// Returns the slug, which is the file stem.
     pub(crate) fn slug(&self) -> &str {
         &self.slug
     }
 
-    /// Returns the slug of the county that publishes it.
+    /// Returns the slug of the publishing county.
     pub(crate) fn county(&self) -> &str {
         &self.county
     }
 
-    /// Returns the text of a key, if it is one.
+    /// Returns the value of `key` if it is a string.
     #[cfg(test)]
     pub(crate) fn text(&self, key: &str) -> Option<&str> {
         self.table.get(key)?.as_str()
     }
 
-    /// Returns whether it refers to an entry of another county, which must then be published first.
+    /// Returns whether the draft refers to another county's entry, which must be published first.
     pub(crate) fn needs_others(&self) -> bool {
         self.references().any(|reference| {
             reference
@@ -115,7 +113,7 @@ impl Draft {
         })
     }
 
-    /// Returns whether it refers to `slug` of its own county.
+    /// Returns whether the draft refers to the entry `slug` of the same county.
     pub(crate) fn refers_to(&self, slug: &str) -> bool {
         self.references().any(|reference| {
             let (county, local) = reference
@@ -125,11 +123,11 @@ impl Draft {
         })
     }
 
-    /// Copies the draft, and its files if it has any, into a home's drafts.
+    /// Copies the draft and its files into the `drafts` directory.
     ///
     /// # Errors
     ///
-    /// Something cannot be read or written.
+    /// Fails on I/O errors.
     pub(crate) fn copy_to(&self, drafts: &Path) -> Result<(), ContentError> {
         make(drafts)?;
         copy(&self.path, &drafts.join(format!("{}.toml", self.slug)))?;

@@ -1,11 +1,8 @@
-//! The official list of counties, as far as the launcher needs it: who may get a node, and under
-//! which slug.
-//!
-//! It does not judge addresses or identities; that is the catalog's business.
+//! The official list of counties, used to select nodes and assign their slugs.
 
 use std::collections::BTreeMap;
 
-/// Source note and licence stand beside the file.
+/// Attribution and licence are stored next to the file.
 const LIST: &str = include_str!("../../crates/entries/data/counties.csv");
 
 /// The seven model regions of Smarte.Land.Regionen and one county without funding.
@@ -13,18 +10,18 @@ const DEMO: [&str; 8] = [
     "03360", "03354", "05558", "07231", "08336", "09374", "12069", "13075",
 ];
 
-/// One county or independent city of the official list.
+/// A county or independent city.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct County {
     /// Official five-digit key.
     pub(crate) ags: String,
     /// Official name without "Landkreis" or "Stadt".
     pub(crate) name: String,
-    /// What people type.
+    /// Short name used on the command line.
     pub(crate) slug: String,
 }
 
-/// Returns the first `count` counties to give a node: those of the demo, then the rest by AGS.
+/// Returns `count` counties: the demo counties first, then the rest ordered by AGS.
 pub(crate) fn first(count: usize) -> Vec<County> {
     let mut all = official();
     all.sort_by_key(|county| {
@@ -38,7 +35,7 @@ pub(crate) fn first(count: usize) -> Vec<County> {
     all
 }
 
-/// Returns all counties of the official list, by AGS.
+/// Returns all counties, ordered by AGS.
 pub(crate) fn official() -> Vec<County> {
     let rows = rows();
     let mut namesakes = BTreeMap::<String, usize>::new();
@@ -62,8 +59,8 @@ pub(crate) fn official() -> Vec<County> {
         .collect()
 }
 
-/// Returns the slug of an official name: lower case, umlauts spelled out, any other run of signs a
-/// hyphen.
+/// Converts a name to a slug: lowercases it, transliterates umlauts and replaces runs of
+/// non-alphanumeric characters with a hyphen.
 pub(crate) fn slug(name: &str) -> String {
     let mut slug = String::with_capacity(name.len());
     for letter in name.chars().flat_map(char::to_lowercase) {
@@ -123,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_of_a_county_and_a_city_tells_them_apart() {
+    fn disambiguates_county_and_city() {
         let slugs: Vec<String> = official().into_iter().map(|county| county.slug).collect();
         for slug in [
             "muenchen-land",
@@ -140,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn slugs_follow_the_official_names() {
+    fn slugifies_official_names() {
         assert_eq!(slug("Lüchow-Dannenberg"), "luechow-dannenberg");
         assert_eq!(slug("Neustadt a.d.Waldnaab"), "neustadt-a-d-waldnaab");
         assert_eq!(
@@ -151,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn the_demo_counties_come_first_and_then_the_rest_by_key() {
+    fn demo_counties_come_first() {
         let first = first(10);
         assert_eq!(first[0].slug, "uelzen");
         assert_eq!(first[1].slug, "luechow-dannenberg");

@@ -1,7 +1,7 @@
-//! `demo`: eight real nodes show how one county's work reaches another and outlives a machine that
-//! is switched off.
+//! The `demo` command: eight real nodes show how one county's entry reaches the others and stays
+//! available when its node goes offline.
 //!
-//! What is shown is what a person sees; what is checked is the JSON of the same questions.
+//! Steps print the human-readable output of commands and check their JSON output.
 
 mod carry;
 mod characteristics;
@@ -23,30 +23,31 @@ use crate::{logs, up};
 
 const NODES: usize = 8;
 const SEED: u64 = 42;
-/// Who publishes, and what.
+/// The publishing county and its entry.
 const AUTHOR: &str = "uelzen";
 const SLUG: &str = "kuubu";
 const REFERENCE: &str = "uelzen/kuubu";
 const VERSION: &str = "2.1.0";
-/// Who finds and adopts it: a county that the programme did not fund.
+/// The county that finds and adopts the entry. It was not funded by Smarte.Land.Regionen.
 const READER: &str = "luechow-dannenberg";
 const STAGE: &str = "interest";
-/// The version that follows.
+/// The entry's next version.
 const NEWER: &str = "2.2.0";
-/// Who judges it, a county that neither made nor uses it.
+/// The county that evaluates the entry. It has neither published nor adopted the entry.
 const JUDGE: &str = "coesfeld";
 const JUDGEMENT: &str = "evaluation-kuubu";
 const JUDGEMENT_REFERENCE: &str = "coesfeld/evaluation-kuubu";
-/// Counties that publish after Uelzen did, and so witness its head.
+/// Minimum number of counties that witness Uelzen's head by publishing after it.
 const WITNESSES_LEAST: usize = 6;
-/// Counties that hold the files of an asset for the others.
+/// Number of stewards expected to hold an asset's files.
 const STEWARDS: usize = 5;
 
-/// Starts the network and tells the story; leaves it up unless `exit`.
+/// Starts the network and runs the demo. Leaves the network running unless `exit` is set or the
+/// demo is interrupted.
 ///
 /// # Errors
 ///
-/// A step does not hold; the logs are then saved. Interrupted, or told to `exit`, the network is taken down first.
+/// Fails if a step fails, after saving the logs.
 pub(crate) fn tell(terminal: Terminal, exit: bool) -> Result<(), Failure> {
     let (network, took) = up::start(terminal, NODES, SEED, None, pages::switch_on)?;
     let took = took.as_secs_f64();
@@ -154,18 +155,19 @@ fn content(story: &mut Story) -> Result<String, StepError> {
     ))
 }
 
-/// Kuubu and what Uelzen says of it wait for their own step.
+/// Returns whether this is Uelzen's `kuubu` draft or one of Uelzen's drafts that refer to it. These
+/// are published in a separate step.
 fn is_held_back(draft: &Draft) -> bool {
     draft.county() == AUTHOR && (draft.slug() == SLUG || draft.refers_to(SLUG))
 }
 
-/// What is told at the end of the story.
+/// Matches the evaluation, which is published late in the demo.
 fn is_ending(draft: &Draft) -> bool {
     draft.county() == JUDGE && draft.slug() == JUDGEMENT
 }
 
-/// The last thing that each other county has to say, and that nothing else of it leans on, comes
-/// after kuubu.
+/// Returns whether the draft is published after `kuubu`. Each county except Uelzen delays one
+/// draft: the last one that neither refers to another county nor is referenced by its own county.
 fn is_later(draft: &Draft) -> bool {
     let last = |drafts: Vec<Draft>| {
         let is_leant_on = |draft: &Draft| {
@@ -202,8 +204,8 @@ fn publish(story: &mut Story) -> Result<String, StepError> {
         })?)
     })?;
     let after = began.elapsed().as_secs_f64();
-    // What other counties say about kuubu and its like had to wait until it was there; the others
-    // go on with their work, and each head that they sign witnesses what they have seen.
+    // Drafts that refer to other counties' entries can be published now. The new heads also witness
+    // Uelzen's head.
     let counts = story
         .network
         .publish(|draft| (draft.needs_others() || is_later(draft)) && !is_ending(draft))?;
@@ -222,8 +224,7 @@ fn discover(story: &mut Story) -> Result<String, StepError> {
         ("Fähigkeit", "de"),
         ("volunteers", "en"),
     ] {
-        // The index follows behind the store: what came a moment ago is shown at once and found a
-        // little later.
+        // The search index lags slightly behind the store.
         let found = story.node(READER)?.ask_until(
             &["search", word, "--lang", language],
             STALL_MAX,
@@ -248,7 +249,7 @@ fn discover(story: &mut Story) -> Result<String, StepError> {
     ))
 }
 
-/// Waits until others than the author hold the files of its asset. Returns how many those are.
+/// Waits until enough other nodes hold the asset's files, and returns their number.
 fn wait_for_stewards(story: &Story) -> Result<usize, StepError> {
     let others = story.others(&[AUTHOR]);
     let count = || {
@@ -268,7 +269,7 @@ fn wait_for_stewards(story: &Story) -> Result<usize, StepError> {
     retry(STALL_MAX, |_| true, count)
 }
 
-/// Says whether nothing would have to be fetched.
+/// Returns whether an adoption plan shows that all files are already stored locally.
 fn is_held(plan: &Value) -> bool {
     plan["total_bytes"].as_u64() > Some(0) && plan["fetched_bytes"] == 0
 }
@@ -293,8 +294,8 @@ fn survive(story: &mut Story) -> Result<String, StepError> {
     ))
 }
 
-/// The proof is made while its publisher is away, and checked on a machine that has no node: by the
-/// program alone, in an empty home.
+/// Creates a proof while the publisher is offline, then verifies it in an empty home without a
+/// node.
 fn check(story: &mut Story) -> Result<String, StepError> {
     let folder = tempfile::tempdir()
         .map_err(|source| HomeError::Io {
@@ -514,11 +515,11 @@ fn agree(story: &mut Story) -> Result<String, StepError> {
     ))
 }
 
-/// Publishes the whole content: what stands alone first, then what refers to other counties.
+/// Publishes all example content, starting with the drafts that do not refer to other counties.
 ///
 /// # Errors
 ///
-/// A draft is refused, or not on every node in time.
+/// Fails if a draft is rejected or does not reach every node in time.
 pub(crate) fn publish_content(network: &Network) -> Result<(), Failure> {
     for round in [false, true] {
         let counts = network.publish(|draft| draft.needs_others() == round)?;
@@ -547,7 +548,7 @@ mod tests {
     use crate::content;
 
     #[test]
-    fn kuubu_and_what_leans_on_it_are_held_back_for_its_step() {
+    fn holds_back_kuubu_and_dependents() {
         let held: Vec<String> = content::of(AUTHOR)
             .unwrap()
             .iter()
@@ -558,7 +559,7 @@ mod tests {
     }
 
     #[test]
-    fn the_story_tells_of_the_version_in_the_content() {
+    fn demo_version_matches_content() {
         let drafts = content::of(AUTHOR).unwrap();
         let kuubu = drafts.iter().find(|draft| draft.slug() == SLUG).unwrap();
         assert_eq!(kuubu.text("version"), Some(VERSION));

@@ -12,7 +12,7 @@ use crate::process::ProcessError;
 use crate::sim::SimError;
 use crate::state::StateError;
 
-/// Any failure, at the edge.
+/// Top-level error type of the launcher.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum Failure {
     #[error("there is no signal {0}")]
@@ -78,7 +78,7 @@ pub(crate) enum Failure {
 }
 
 impl Failure {
-    /// Says at which file it happened.
+    /// Returns a closure that attaches `path` to an I/O error.
     pub(crate) fn at_file(path: impl Into<PathBuf>) -> impl FnOnce(io::Error) -> Self {
         |source| Self::File {
             path: path.into(),
@@ -86,7 +86,7 @@ impl Failure {
         }
     }
 
-    /// Says at which node it happened.
+    /// Attaches the node's name to the error.
     pub(crate) fn at(self, node: &str) -> Self {
         if self.exit_code() == interrupt::EXIT_CODE {
             return Self::Interrupted;
@@ -97,7 +97,6 @@ impl Failure {
         }
     }
 
-    /// Returns the exit code.
     pub(crate) fn exit_code(&self) -> u8 {
         match self {
             Self::NoSignal(_)
@@ -121,7 +120,7 @@ impl Failure {
         }
     }
 
-    /// Returns what to do about it, where that is known.
+    /// Returns a suggested fix, if any.
     pub(crate) fn hint(&self) -> Option<String> {
         let hint = match self {
             Self::State(StateError::AlreadyUp(_)) => {
@@ -153,7 +152,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn failures_have_the_documented_exit_codes() {
+    fn exit_codes_match_documentation() {
         let unknown = Failure::UnknownNode {
             wanted: "ulzen".into(),
             known: vec!["uelzen".into()],
@@ -180,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn missing_programs_are_answered_with_their_packages() {
+    fn hint_lists_missing_packages() {
         let missing = Failure::Missing {
             files: vec!["/usr/sbin/nft", "/usr/sbin/nginx"],
             packages: vec!["nftables", "nginx"],
@@ -191,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_node_is_answered_with_the_known_ones() {
+    fn hint_lists_known_nodes() {
         let unknown = Failure::UnknownNode {
             wanted: "ulzen".into(),
             known: vec!["uelzen".into(), "coesfeld".into()],

@@ -1,9 +1,9 @@
-//! A measured value with the bound that must hold.
+//! Measurements with pass/fail criteria.
 
 use std::fmt;
 use std::time::Duration;
 
-/// One measured value with its bound.
+/// A measured value and its limit.
 #[derive(Clone, Debug)]
 pub(crate) struct Figure {
     what: &'static str,
@@ -12,20 +12,20 @@ pub(crate) struct Figure {
 
 #[derive(Clone, Copy, Debug)]
 enum Measured {
-    /// Mebibytes, and how many may be taken.
+    /// Usage and limit, in MiB.
     Memory(u64, u64),
-    /// How long it took, if it happened at all, and how long it may take.
+    /// Duration and limit. `None` means that the operation never completed.
     Time(Option<Duration>, Duration),
-    /// Of so many honest ones, so many succeeded: all must.
+    /// Successes and attempts. All attempts must succeed.
     Succeeded(usize, usize),
-    /// How often something happened that may happen so often.
+    /// Count and limit.
     AtMost(u64, u64),
-    /// What the attackers got done: an attack that did nothing shows nothing.
+    /// Count of attacker actions. Must be nonzero to show that the attack took place.
     Done(u64),
 }
 
 impl Figure {
-    /// Something takes so many KiB, and may take so many MiB.
+    /// A memory or disk usage, measured in KiB, with `limit` in MiB.
     pub(crate) const fn memory(what: &'static str, kibibytes: u64, limit: u64) -> Self {
         Self {
             what,
@@ -33,7 +33,7 @@ impl Figure {
         }
     }
 
-    /// Something took so long, or did not happen while it was waited for.
+    /// A duration with a limit. `None` means that the operation never completed.
     pub(crate) const fn time(what: &'static str, took: Option<Duration>, limit: Duration) -> Self {
         Self {
             what,
@@ -41,7 +41,7 @@ impl Figure {
         }
     }
 
-    /// So many of all succeeded.
+    /// A success count that must equal `all`.
     pub(crate) const fn succeeded(what: &'static str, count: usize, all: usize) -> Self {
         Self {
             what,
@@ -49,7 +49,7 @@ impl Figure {
         }
     }
 
-    /// Something harmful happened so often.
+    /// A count that must not exceed `limit`.
     pub(crate) const fn at_most(what: &'static str, count: u64, limit: u64) -> Self {
         Self {
             what,
@@ -57,7 +57,7 @@ impl Figure {
         }
     }
 
-    /// The attackers did something so often.
+    /// A count that must be nonzero.
     pub(crate) const fn done(what: &'static str, count: u64) -> Self {
         Self {
             what,
@@ -65,13 +65,13 @@ impl Figure {
         }
     }
 
-    /// Returns what was measured.
+    /// Returns the label.
     pub(crate) fn what(&self) -> &'static str {
         self.what
     }
 
-    /// Says whether the bound holds, where times may be `slack` times as long as on a quiet
-    /// machine.
+    /// Returns whether the measurement passes. Time limits are multiplied by `slack` to allow for a
+    /// busy machine.
     pub(crate) fn holds(&self, slack: u32) -> bool {
         match self.measured {
             Measured::Memory(value, limit) | Measured::AtMost(value, limit) => value <= limit,
@@ -110,7 +110,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_times_may_be_longer_on_a_busy_machine() {
+    fn slack_applies_only_to_times() {
         let second = Duration::from_secs(1);
         assert!(
             Figure::time("head", Some(3 * second), second).holds(4)

@@ -1,8 +1,8 @@
-//! `firewalls`: seven real nodes, each in a county's network as the data centre lets it be, from an
-//! open one to one with nothing but a proxy that opens TLS.
+//! The `firewalls` command: runs seven real nodes in networks that range from fully open to
+//! reachable only through a TLS-intercepting proxy.
 //!
-//! Every county is a network namespace with firewall rules; web server and proxy are those of the
-//! distribution. The nodes run with their default settings wherever a closed county would.
+//! Each county is a network namespace with firewall rules. The web server and proxy are the
+//! distribution's packages. Nodes use default settings wherever a firewalled county would.
 
 mod certificates;
 mod files;
@@ -26,44 +26,46 @@ use crate::measure::propagation;
 use crate::terminal::{Terminal, Tone};
 use scene::Scene;
 
-/// For every county to hold every catalog, after the last start.
+/// Time limit for all catalogs to reach all counties, measured from the last node's start.
 const CATALOGS: Duration = Duration::from_secs(30);
-/// For a new head to reach the county behind the proxy.
+/// Time limit for a new head to reach the county behind the proxy.
 const HEAD: Duration = Duration::from_secs(5);
-/// Changes published elsewhere to see that.
+/// Number of heads published to measure the latency that `HEAD` limits.
 const HEADS: usize = 5;
-/// The connections rest before their requests are counted.
+/// Time for connections to settle before idle requests are counted.
 const SETTLE: Duration = Duration::from_secs(3);
-/// For how long they are counted: as long as an answer without bytes is held back.
+/// Length of the period in which idle requests are counted. Equals the duration of a long poll that
+/// returns no data.
 const IDLE: Duration = Duration::from_secs(25);
 const REQUESTS_A_MINUTE: u64 = 60;
 
-/// `firewalls`.
+/// Arguments of the `firewalls` command.
 #[derive(Args, Clone, Copy, Debug)]
 pub(crate) struct Arguments {
     #[command(flatten)]
     hindrances: Hindrances,
-    /// Run it without any of these, then with each.
+    /// Run once without obstacles, then once with each obstacle.
     #[arg(long, conflicts_with = "Hindrances")]
     all: bool,
-    /// Leave everything up until Ctrl-C, to look around.
+    /// Keep everything running for inspection until Ctrl-C.
     #[arg(long, conflicts_with = "all")]
     stay: bool,
 }
 
-/// What makes it harder for the county behind the proxy.
+/// Additional obstacles for the county behind the proxy.
 #[derive(Args, Clone, Copy, Debug, Default)]
 pub(crate) struct Hindrances {
-    /// The proxy asks for a name and a password.
+    /// Require a user name and password at the proxy.
     #[arg(long)]
     proxy_password: bool,
-    /// Connections between proxy and web server break at random places.
+    /// Randomly reset connections between the proxy and the web server.
     #[arg(long)]
     cut_answers: bool,
-    /// The proxy is restarted in the middle of 200 MB.
+    /// Restart the proxy during a 200 MB transfer.
     #[arg(long)]
     restart_proxy: bool,
-    /// A web application firewall, ModSecurity with the core rule set, stands before the open node.
+    /// Put a web application firewall (ModSecurity with the Core Rule Set) in front of the open
+    /// node.
     #[arg(long)]
     web_firewall: bool,
 }
@@ -105,12 +107,12 @@ impl Hindrances {
     }
 }
 
-/// Runs the scene and prints who held what after how long.
+/// Runs the scenarios and prints the measurements.
 ///
 /// # Errors
 ///
-/// Root or a program is missing (exit 5), a node does not start or reach the others, or a bound is
-/// missed (exit 50).
+/// Fails if not run as root or a required program is missing (exit code 5), if a node does not
+/// start or connect, or if a measurement exceeds its limit (exit code 50).
 pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failure> {
     let scenes = arguments.scenes();
     programs::check(scenes.iter().any(|hindrances| hindrances.web_firewall))?;
@@ -135,7 +137,7 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
     }
 }
 
-/// Measures everything; returns what missed its bound.
+/// Takes all measurements and returns the labels of those that failed.
 fn play(
     terminal: Terminal,
     scene: &mut Scene,

@@ -1,4 +1,4 @@
-//! The charter of a testnet, in which every node is a starting point of membership.
+//! The testnet's charter, which makes every node a founding member.
 
 use std::sync::Arc;
 
@@ -13,17 +13,18 @@ pub(crate) fn network_id(seed: u64) -> NetworkId {
     NetworkId::derive(NAME, &u128::from(seed).to_be_bytes())
 }
 
-/// Returns the charter without trustees that `init` needs before the founders exist.
+/// Returns a placeholder charter without trustees. `init` needs a charter before the founders
+/// exist.
 pub(crate) fn unfounded(seed: u64) -> Chain {
     Chain::unfounded(network_id(seed), NAME)
 }
 
-/// Returns the first charter. Founders beyond [`TRUSTEES_MAX`], and `others`, are starting points
-/// without an address.
+/// Returns the first charter. `others` and any founders beyond [`TRUSTEES_MAX`] are listed as
+/// former trustees, which makes them members without an address.
 ///
 /// # Errors
 ///
-/// The charter exceeds a limit.
+/// Fails if the charter exceeds a limit.
 pub(crate) fn charter(
     seed: u64,
     founders: impl IntoIterator<Item = (Arc<Identity>, Vec<String>)>,

@@ -1,4 +1,4 @@
-//! The command line of `cargo testnet`.
+//! Command-line interface of `cargo testnet`.
 
 use clap::{Args, Parser, Subcommand};
 
@@ -6,7 +6,7 @@ use crate::measure::Measure;
 use crate::sim::Sim;
 use crate::{attack, firewalls};
 
-/// Starts, watches and ends a network of real kreisnetz nodes on this machine.
+/// Start, inspect and stop a local network of real kreisnetz nodes.
 #[derive(Debug, Parser)]
 #[command(
     name = "cargo testnet",
@@ -19,57 +19,58 @@ pub(crate) struct Cli {
     pub(crate) command: Command,
 }
 
-/// Everything `cargo testnet` can be asked for.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
     /// Start nodes on loopback, each with its own home, and publish the content of
     /// `testnet/content`.
     Up(Up),
-    /// Start 8 nodes and tell the story of one service: published, found, adopted, and it survives.
+    /// Start 8 nodes and show a service being published, found, adopted and surviving an outage.
     Demo(Demo),
-    /// Show one row for each node.
+    /// Show the status of each node.
     Status,
     /// Run any kreisnetz command as one county: `exec uelzen -- search ehrenamt`.
     Exec(Exec),
-    /// End a node's process, by default as hard as `kill -9` does.
+    /// Send a signal to a node's process (default: SIGKILL).
     Kill(Kill),
-    /// Start a node again on its home; a running one is stopped in order first.
+    /// Restart a node, stopping it gracefully first if it is running.
     Restart(Restart),
     /// Stop all nodes and remove their homes.
     Down,
-    /// Run a scenario in virtual time: the real engines, simulated links and stores, hostile peers.
+    /// Run a scenario in virtual time, with real engines, simulated links and stores, and hostile
+    /// peers.
     Sim(Sim),
-    /// Attack three real nodes as a hostile peer would, and say whether they held.
+    /// Attack three real nodes with hostile peers and check that they keep working.
     Attack(attack::Arguments),
-    /// Run seven counties behind the firewalls and proxies of real data centres; needs root.
+    /// Run seven counties behind realistic data centre firewalls and proxies. Requires root.
     Firewalls(firewalls::Arguments),
-    /// Measure a running network: time to converge, propagation, memory and bytes a node.
+    /// Measure convergence time, propagation latency, memory and traffic per node of a running
+    /// network.
     Measure(Measure),
 }
 
-/// `up`.
+/// Arguments of the `up` command.
 #[derive(Args, Debug)]
 pub(crate) struct Up {
-    /// Nodes to start: the 8 of the demo first, then further counties by their AGS.
+    /// Number of nodes: the 8 demo counties first, then others ordered by AGS.
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u16).range(1..=401))]
     pub(crate) nodes: u16,
-    /// Makes keys and the network's id repeatable; two networks with one seed are one network.
+    /// Seed for keys and the network id. Testnets with the same seed are the same network.
     #[arg(long, default_value_t = 42)]
     pub(crate) seed: u64,
-    /// Let every second node be of an earlier commit of this checkout, to see that both get on.
+    /// Run every second node from an earlier commit of this checkout, to test compatibility.
     #[arg(long, value_name = "COMMIT")]
     pub(crate) beside: Option<String>,
 }
 
-/// `demo`.
+/// Arguments of the `demo` command.
 #[derive(Args, Debug)]
 pub(crate) struct Demo {
-    /// End the network after the story; the exit code is 0 only if every step held.
+    /// Stop the network after the demo. The exit code is 0 only if all steps passed.
     #[arg(long)]
     pub(crate) exit: bool,
 }
 
-/// `exec`.
+/// Arguments of the `exec` command.
 #[derive(Args, Debug)]
 pub(crate) struct Exec {
     /// Slug, AGS or name of the county.
@@ -79,7 +80,7 @@ pub(crate) struct Exec {
     pub(crate) arguments: Vec<std::ffi::OsString>,
 }
 
-/// `kill`.
+/// Arguments of the `kill` command.
 #[derive(Args, Debug)]
 pub(crate) struct Kill {
     /// Slug, AGS or name of the county.
@@ -89,7 +90,7 @@ pub(crate) struct Kill {
     pub(crate) signal: i32,
 }
 
-/// `restart`.
+/// Arguments of the `restart` command.
 #[derive(Args, Debug)]
 pub(crate) struct Restart {
     /// Slug, AGS or name of the county.
@@ -112,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn the_grammar_holds_together() {
+    fn cli_definition_is_valid() {
         Cli::command().debug_assert();
     }
 
@@ -141,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn nonsense_is_a_usage_error() {
+    fn invalid_commands_are_usage_errors() {
         for line in [
             "",
             "upp",
@@ -168,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn arguments_after_the_dashes_reach_the_node_untouched() {
+    fn exec_passes_arguments_through() {
         let Command::Exec(exec) = parse("exec uelzen -- adopt 1 --dry-run").unwrap().command else {
             panic!("exec")
         };

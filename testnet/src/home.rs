@@ -1,5 +1,4 @@
-//! Sets up the homes of nodes with keys, charter, configuration and drafts, through the node's
-//! own command line.
+//! Sets up node homes (keys, charter, configuration and drafts) using the node's CLI.
 
 use std::fs::{DirBuilder, OpenOptions};
 use std::io::{self, Write};
@@ -13,7 +12,7 @@ use crate::founders::listen_addresses;
 use crate::node::{CallError, Node};
 use crate::wait::STALL_MAX;
 
-/// Who a new home speaks for.
+/// The publisher and peer identity of a new home.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Identity {
     /// 64 hex digits.
@@ -22,7 +21,7 @@ pub(crate) struct Identity {
     pub(crate) inception: std::sync::Arc<kreisnetz_identity::Identity>,
 }
 
-/// Why a home is not ready for its node.
+/// Error setting up a home.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum HomeError {
     #[error("{}: {source}", .path.display())]
@@ -35,11 +34,11 @@ pub(crate) enum HomeError {
     Charter(#[from] CharterError),
 }
 
-/// Makes the home of a county's node and its recovery sheet. The keys follow from `seed`.
+/// Creates a county's home and recovery sheet, with keys derived from `seed`.
 ///
 /// # Errors
 ///
-/// The folder cannot be made, or `init` fails.
+/// Fails if the directory cannot be created or `init` fails.
 pub(crate) fn create(
     node: &Node,
     home: &Path,
@@ -83,8 +82,8 @@ pub(crate) fn create(
     })
 }
 
-/// Adds an address to the draft of the node, as a county does whose data portals fetch: without one
-/// its files are no data sets.
+/// Adds an `export_url` to the node's draft. Without this URL, the node's files are not exported as
+/// data sets.
 fn say_where_exports_are(draft: &Path, slug: &str) -> Result<(), HomeError> {
     let text = std::fs::read_to_string(draft).map_err(|source| HomeError::Io {
         path: draft.to_owned(),
@@ -100,12 +99,11 @@ fn say_where_exports_are(draft: &Path, slug: &str) -> Result<(), HomeError> {
     )
 }
 
-/// Tells the home its network, the addresses to listen on, which its node publishes, and where some
-/// others are; it then waits for its node.
+/// Writes the charter and configures the node's listen, external and bootstrap addresses.
 ///
 /// # Errors
 ///
-/// The charter cannot be written, or a setting is refused.
+/// Fails if the charter cannot be written or a setting is rejected.
 pub(crate) fn join(
     node: &Node,
     home: &Path,
@@ -123,27 +121,27 @@ pub(crate) fn join(
     set(node, "network.private_ranges", r#"["127.0.0.0/8"]"#)
 }
 
-/// Returns texts as a TOML array.
+/// Formats strings as a TOML array.
 pub(crate) fn list(texts: &[String]) -> String {
     let texts: Vec<String> = texts.iter().map(|text| format!("\"{text}\"")).collect();
     format!("[{}]", texts.join(", "))
 }
 
-/// Sets one key of the home's `config.toml` to a TOML value.
+/// Sets a key in the home's `config.toml` to a TOML value.
 ///
 /// # Errors
 ///
-/// The setting is refused.
+/// Fails if the setting is rejected.
 pub(crate) fn set(node: &Node, key: &str, value: &str) -> Result<(), HomeError> {
     node.json(&["config", "set", key, value, "--no-input"], STALL_MAX)?;
     Ok(())
 }
 
-/// Writes a file that only its owner reads.
+/// Writes a file that only its owner can read.
 ///
 /// # Errors
 ///
-/// It cannot be written.
+/// Fails on I/O errors.
 pub(crate) fn write(path: &Path, content: impl AsRef<[u8]>) -> Result<(), HomeError> {
     let mut options = OpenOptions::new();
     let open = options

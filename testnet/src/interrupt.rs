@@ -1,6 +1,6 @@
 //! Handles Ctrl-C and SIGTERM.
 //!
-//! The first one lets the command end in order, the second one ends it at once.
+//! The first signal requests a graceful shutdown. The second exits immediately.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::{io, thread};
@@ -9,14 +9,14 @@ use tokio::signal::unix::{SignalKind, signal};
 
 static PENDING: AtomicBool = AtomicBool::new(false);
 
-/// What a shell expects of a program that SIGINT ended.
+/// Conventional exit code after SIGINT.
 pub(crate) const EXIT_CODE: u8 = 130;
 
-/// Starts to notice signals; before this, they end the process at once.
+/// Installs the signal handlers.
 ///
 /// # Errors
 ///
-/// The thread, its runtime or the handlers could not be made.
+/// Fails if the thread, runtime or handlers cannot be created.
 pub(crate) fn watch() -> io::Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_io()
@@ -47,7 +47,7 @@ pub(crate) fn watch() -> io::Result<()> {
     Ok(())
 }
 
-/// Returns whether a signal asked the launcher to end.
+/// Returns whether a shutdown signal has been received.
 pub(crate) fn is_pending() -> bool {
     PENDING.load(Ordering::SeqCst)
 }

@@ -6,7 +6,7 @@ use std::{fs, io};
 use crate::interrupt;
 use crate::terminal::Terminal;
 
-/// Folder levels that are searched; the deepest log is `nodes/COUNTY/node.log`.
+/// Maximum directory depth to search. The deepest log is `nodes/COUNTY/node.log`.
 const DEPTH: usize = 2;
 
 /// Copies all logs below `folder` to a new temporary folder and prints its path. Does nothing after

@@ -1,8 +1,8 @@
-//! `cargo testnet`: real kreisnetz nodes on loopback, the demo, and the simulator.
+//! `cargo testnet`: a launcher for real kreisnetz nodes on loopback, a demo and a simulator.
 //!
-//! A node here is the same binary a county runs, with its own home, keys and ports. The launcher
-//! knows nothing of catalogs or the protocol: it starts processes and speaks to them through their
-//! command line. The simulator is the other half, and knows nothing of processes.
+//! Each node runs the production binary with its own home, keys and ports. The launcher starts the
+//! processes and controls them through their CLI, without knowledge of catalogs or the protocol.
+//! The simulator is independent of the launcher and starts no processes.
 
 mod attack;
 mod binary;
@@ -74,7 +74,7 @@ fn run(cli: &Cli, terminal: Terminal) -> Result<(), Failure> {
         Command::Sim(arguments) => sim::run(terminal, arguments).map_err(Failure::from),
         Command::Attack(arguments) => attack::run(terminal, arguments),
         Command::Firewalls(arguments) => firewalls::run(terminal, arguments),
-        // Answered above.
+        // Handled above.
         Command::Exec(_) => Ok(()),
     }
 }

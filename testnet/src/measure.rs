@@ -1,8 +1,7 @@
-//! `measure`: measures the cost of a running network, and how fast news travel in it.
+//! The `measure` command: measures resource usage and propagation latency of a running network.
 //!
-//! It publishes a few small changes and watches; what the nodes say of themselves and what the
-//! kernel says of their processes is all that it knows. The network is as it was afterwards, but
-//! for these changes.
+//! It publishes a few small changes and otherwise leaves the network untouched. All data comes from
+//! the nodes' own reports and from `/proc`.
 
 mod figures;
 pub(crate) mod memory;
@@ -22,29 +21,29 @@ use memory::Memory;
 use propagation::Propagation;
 use traffic::Traffic;
 
-/// The network rests this long before its idle traffic is counted.
+/// Time for the network to settle before idle traffic is measured.
 const SETTLE: Duration = Duration::from_secs(15);
 
-/// `measure`.
+/// Arguments of the `measure` command.
 #[derive(Args, Debug)]
 pub(crate) struct Measure {
-    /// Print one JSON document.
+    /// Print the results as JSON.
     #[arg(long)]
     json: bool,
-    /// Changes to publish, each on another node.
+    /// Number of changes to publish, each on a different node.
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u16).range(1..=100))]
     rounds: u16,
-    /// Seconds for which the idle network is watched; 0 leaves that out.
+    /// How long to measure idle traffic, or 0 to skip it.
     #[arg(long, default_value_t = 60, value_name = "SECONDS")]
     idle: u64,
 }
 
-/// Measures the network of this user and prints the figures.
+/// Measures the current user's testnet and prints the results.
 ///
 /// # Errors
 ///
-/// No network is up, a node does not answer, or a change does not reach every node in time (exit
-/// 50).
+/// Fails if no network is running, a node does not respond, or a change does not reach every node
+/// in time.
 pub(crate) fn measure(terminal: Terminal, given: &Measure) -> Result<(), Failure> {
     let network = Network::load()?;
     let propagation = Propagation::measure(&network, terminal, usize::from(given.rounds))?;
@@ -63,7 +62,7 @@ pub(crate) fn measure(terminal: Terminal, given: &Measure) -> Result<(), Failure
     Ok(())
 }
 
-/// Counts what the network sends while nobody does anything.
+/// Measures the traffic of the idle network.
 fn idle(network: &Network, terminal: Terminal, seconds: u64) -> Result<Idle, Failure> {
     let length = Duration::from_secs(seconds);
     propagation::rest(terminal, "Settling", SETTLE)?;

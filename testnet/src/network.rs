@@ -17,19 +17,19 @@ use crate::state::{Folder, Member, Testnet};
 use crate::wait::{STALL_MAX, retry};
 use crate::{parallel, ports};
 
-/// For one publication.
+/// Timeout for one publication.
 pub(crate) const PUBLISH_PATIENCE: Duration = Duration::from_secs(120);
-/// For each node of the network besides, to publish and to converge.
+/// Extra time allowed per node in the network for publishing and convergence.
 const PATIENCE_PER_NODE: Duration = Duration::from_secs(2);
-/// A command that gives up by itself says so within this time.
+/// Extra time that lets a command report its own timeout before the launcher kills it.
 pub(crate) const ANSWERED_WITHIN: Duration = Duration::from_secs(10);
-/// For a node to stop in order. It gives up by itself after 30 s.
+/// Timeout for a graceful shutdown. The node's own limit is 30 s.
 const STOP_PATIENCE: Duration = Duration::from_secs(40);
 
-/// Marks each start in a node's log; the extra environment variables follow.
+/// Marker written to a node's log at each start, followed by the extra environment variables.
 const STARTED: &str = "testnet: start";
 
-/// A network that is up, with the folder that holds it.
+/// A running testnet and its directory.
 #[derive(Debug)]
 pub(crate) struct Network {
     pub(crate) folder: Folder,
@@ -37,18 +37,18 @@ pub(crate) struct Network {
 }
 
 impl Network {
-    /// Reads the network of this user.
+    /// Loads the current user's testnet.
     ///
     /// # Errors
     ///
-    /// None is up.
+    /// Fails if there is none.
     pub(crate) fn load() -> Result<Self, Failure> {
         let folder = Folder::locate();
         let testnet = folder.load()?;
         Ok(Self { folder, testnet })
     }
 
-    /// Returns the command line of a node.
+    /// Returns a handle for running commands on a node.
     pub(crate) fn node(&self, member: &Member) -> Node {
         let place = self
             .testnet
@@ -59,11 +59,11 @@ impl Network {
         Node::new(self.testnet.binary_of(place), &member.home)
     }
 
-    /// Returns the index of the node that people call `wanted`.
+    /// Returns the index of the node with the given slug, AGS or name.
     ///
     /// # Errors
     ///
-    /// There is none; the error lists those there are.
+    /// Fails if no node matches. The error lists the known nodes.
     pub(crate) fn find(&self, wanted: &str) -> Result<usize, Failure> {
         self.testnet
             .find(wanted)
@@ -78,20 +78,21 @@ impl Network {
             })
     }
 
-    /// Starts the processes of the nodes at `indices` and waits until each answers.
+    /// Starts the nodes at `indices` and waits until they are ready.
     ///
     /// # Errors
     ///
-    /// One does not start or is not ready in time; its last words are in the error.
+    /// Fails if a node does not start or is not ready in time. If it exited, the error includes the
+    /// end of its log.
     pub(crate) fn run(&mut self, indices: &[usize]) -> Result<(), Failure> {
         self.run_with(indices, &[])
     }
 
-    /// Starts processes as [`Self::run`] does, with variables in their environment.
+    /// Like [`Self::run`], with additional environment variables.
     ///
     /// # Errors
     ///
-    /// As [`Self::run`].
+    /// See [`Self::run`].
     pub(crate) fn run_with(
         &mut self,
         indices: &[usize],
@@ -110,18 +111,17 @@ impl Network {
         self.each(indices, wait_until_ready).map(|_| ())
     }
 
-    /// Publishes the drafts that `wanted` accepts, on all nodes at a time; returns how many entries
-    /// each catalog has.
+    /// Publishes the drafts matching `wanted` on all nodes concurrently. Returns each catalog's
+    /// entry count.
     ///
     /// # Errors
     ///
-    /// A draft is refused.
+    /// Fails if a draft is rejected.
     pub(crate) fn publish(
         &self,
         wanted: impl Fn(&Draft) -> bool + Sync,
     ) -> Result<Vec<u64>, Failure> {
-        // The first publications of hundreds of nodes meet the pulls of all the others on the same
-        // processors.
+        // With hundreds of nodes, publishing competes for CPU with the other nodes' pulls.
         let patience = STALL_MAX + self.testnet.nodes.len() as u32 * PATIENCE_PER_NODE;
         let publish = |member: &Member| {
             for draft in content::of(&member.slug)?
@@ -138,23 +138,23 @@ impl Network {
                 field: "count",
             })
         };
-        // A few at a time, each would wait for the network to digest the ones before, and the time
-        // until all are equal would be that of this queue.
+        // Use one worker per node. With fewer, the measured convergence time would be dominated by
+        // our own queue.
         let members = &self.testnet.nodes;
         parallel::with_workers(members.len(), members, |member| {
             publish(member).map_err(|failure| failure.at(&member.slug))
         })
     }
 
-    /// Waits until every node holds as many entries as all catalogs have together.
+    /// Waits until every node has as many entries as the sum of `counts`.
     ///
     /// # Errors
     ///
-    /// A node does not, when time is up.
+    /// Fails on timeout.
     pub(crate) fn wait_for_entries(&self, counts: &[u64]) -> Result<(), Failure> {
         let all: Vec<usize> = (0..self.testnet.nodes.len()).collect();
         let total: u64 = counts.iter().sum();
-        // Every node pulls from every other: on two cores that takes the longer the more there are.
+        // Every node pulls from every other, so the time grows with the number of nodes.
         let patience = STALL_MAX + self.testnet.nodes.len() as u32 * PATIENCE_PER_NODE;
         self.each(&all, |_, node| {
             let held = node.ask_until(&["status"], patience, |status| holds(status, total));
@@ -163,11 +163,11 @@ impl Network {
         .map(|_| ())
     }
 
-    /// Stops every node that runs and removes the folder.
+    /// Stops all nodes and removes the directory. Returns the number of nodes stopped.
     ///
     /// # Errors
     ///
-    /// A process cannot be ended, or a file cannot be removed.
+    /// Fails if a process cannot be stopped or a file cannot be removed.
     pub(crate) fn down(&self) -> Result<usize, Failure> {
         let running = self.testnet.running();
         ProcessId::stop_all(&running, STOP_PATIENCE)?;
@@ -175,11 +175,11 @@ impl Network {
         Ok(running.len())
     }
 
-    /// Stops the nodes at `indices` in order; their homes stay.
+    /// Gracefully stops the nodes at `indices`, keeping their homes.
     ///
     /// # Errors
     ///
-    /// It cannot be ended.
+    /// Fails if a process cannot be stopped.
     pub(crate) fn stop(&self, indices: &[usize]) -> Result<(), Failure> {
         let running: Vec<ProcessId> = indices
             .iter()
@@ -188,11 +188,11 @@ impl Network {
         Ok(ProcessId::stop_all(&running, STOP_PATIENCE)?)
     }
 
-    /// Does `work` for the nodes at `indices`, several at a time; results come in their order.
+    /// Runs `work` concurrently on the nodes at `indices` and returns the results in that order.
     ///
     /// # Errors
     ///
-    /// The first that failed, by their order.
+    /// Returns the first error in that order.
     pub(crate) fn each<T: Send>(
         &self,
         indices: &[usize],
@@ -223,7 +223,7 @@ fn log_start(log: &Path, variables: &[(&str, &str)]) -> io::Result<()> {
 ///
 /// # Errors
 ///
-/// Its log cannot be read.
+/// Fails if the log cannot be read.
 pub(crate) fn last_variables(member: &Member) -> Result<String, Failure> {
     let log = std::fs::read(member.log()).map_err(Failure::at_file(member.log()))?;
     let log = String::from_utf8_lossy(&log);
@@ -231,7 +231,7 @@ pub(crate) fn last_variables(member: &Member) -> Result<String, Failure> {
     Ok(last.unwrap_or_default().1.trim().to_owned())
 }
 
-/// Waits until the last process on a port has let go of it.
+/// Waits until the node's port is free.
 fn wait_for_port(member: &Member) -> Result<(), Failure> {
     let deadline = Instant::now() + STOP_PATIENCE;
     while !ports::is_free(member.port) {
@@ -246,18 +246,19 @@ fn wait_for_port(member: &Member) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Waits until the node's process answers queries.
+/// Waits until the node responds to queries.
 ///
 /// # Errors
 ///
-/// It ended, or is not ready in time; its last words are in the error.
+/// Fails if the node exits or is not ready in time. If it exited, the error includes the end of its
+/// log.
 pub(crate) fn wait_until_ready(member: &Member, node: &Node) -> Result<(), Failure> {
     let ready = retry(
         STALL_MAX,
         |_| member.running().is_some(),
         || {
             let status = node.json(&["status"], STALL_MAX)?;
-            // Without peers yet a node is degraded, and answers all the same.
+            // A node without peers reports `degraded` but still serves queries.
             match status["state"].as_str().unwrap_or_default() {
                 "ready" | "degraded" => Ok(()),
                 state => Err(CallError::Failed {
@@ -276,7 +277,7 @@ pub(crate) fn wait_until_ready(member: &Member, node: &Node) -> Result<(), Failu
     Ok(ready?)
 }
 
-/// Returns the last lines of a log, for an error.
+/// Returns the last five lines of a log.
 fn last_words(log: &Path) -> String {
     let text = std::fs::read(log).unwrap_or_default();
     let text = String::from_utf8_lossy(&text);
@@ -284,7 +285,8 @@ fn last_words(log: &Path) -> String {
     lines[lines.len().saturating_sub(5)..].join("\n  ")
 }
 
-/// Judges whether a node's status counts `total` entries, its own among them or beside them.
+/// Checks that `status` reports `total` entries. The node's own entries may be included in the
+/// replica count or counted separately.
 fn holds(status: &Value, total: u64) -> Result<(), String> {
     let replica = status["replica"]["entries"].as_u64().unwrap_or_default();
     let own = status["catalog"]["entries"].as_u64().unwrap_or_default();
@@ -302,7 +304,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn own_entries_count_whether_they_are_told_apart_or_not() {
+    fn own_entries_may_be_counted_separately() {
         let status =
             |replica: u64| json!({"catalog": {"entries": 3}, "replica": {"entries": replica}});
         assert_eq!(holds(&status(10), 10), Ok(()));

@@ -1,6 +1,6 @@
-//! Runs `kreisnetz` on the home of a node with a time limit, and reads its JSON output.
+//! Runs `kreisnetz` commands on a node's home with a timeout and parses their JSON output.
 //!
-//! The launcher never looks into a home by itself; what the command line says is all it knows.
+//! The launcher queries a node's state only through this CLI.
 
 use std::ffi::OsStr;
 use std::io::{self, BufRead, BufReader, Read};
@@ -15,13 +15,15 @@ use serde_json::Value;
 use crate::interrupt;
 use crate::wait::{Deadline, STALL_MAX, retry};
 
-/// Between two looks at a command under way, at first and at most: hundreds may be.
+/// Minimum and maximum interval for polling a running command. Polling backs off because hundreds
+/// of commands may run at once.
 const POLL: Duration = Duration::from_millis(3);
 const POLL_MAX: Duration = Duration::from_millis(500);
 const WAITED_SHARE: u32 = 20;
-/// Errors that pass by themselves: a slow node has not heard from its peers yet.
+/// Error codes that are worth retrying. They occur while a slow node is still waiting for its
+/// peers.
 const TRANSIENT: [&str; 3] = ["node_starting", "no_holder", "files_incomplete"];
-/// Of the surroundings, what would change how a node behaves.
+/// Inherited environment variables that would change a node's behaviour.
 const FOREIGN_VARIABLES: [&str; 11] = [
     "ALL_PROXY",
     "HTTPS_PROXY",
@@ -36,14 +38,14 @@ const FOREIGN_VARIABLES: [&str; 11] = [
     "SSLKEYLOGFILE",
 ];
 
-/// The command line of one node.
+/// Handle for running CLI commands on one node.
 #[derive(Clone, Debug)]
 pub(crate) struct Node {
     binary: PathBuf,
     home: PathBuf,
 }
 
-/// What a command printed, and how it ended.
+/// Exit code and output of a command.
 #[derive(Clone, Debug)]
 pub(crate) struct Output {
     pub(crate) exit: i32,
@@ -51,7 +53,7 @@ pub(crate) struct Output {
     pub(crate) stderr: String,
 }
 
-/// Why a command gave no answer that can be used.
+/// Error running a command or parsing its output.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum CallError {
     #[error("{}: cannot be run: {source}", .binary.display())]
@@ -75,14 +77,13 @@ pub(crate) enum CallError {
 }
 
 impl CallError {
-    /// Whether the same command may succeed a little later.
+    /// Returns whether a retry may succeed.
     pub(crate) fn is_transient(&self) -> bool {
         matches!(self, Self::Failed { message, .. } if TRANSIENT.iter().any(|slug| message.contains(slug)))
     }
 }
 
 impl Node {
-    /// Names the node on `home`.
     pub(crate) fn new(binary: &Path, home: &Path) -> Self {
         Self {
             binary: binary.to_owned(),
@@ -90,14 +91,13 @@ impl Node {
         }
     }
 
-    /// Returns a command that knows the home and nothing of the launcher's surroundings.
+    /// Builds a command for this home, with a sanitized environment.
     pub(crate) fn command<A: AsRef<OsStr>>(
         &self,
         arguments: impl IntoIterator<Item = A>,
     ) -> Command {
         let mut command = Command::new(&self.binary);
-        // A kreisnetz variable that names no setting is an error to the node, so none of ours may
-        // reach it.
+        // The node rejects unknown `KREISNETZ_` variables, so remove the launcher's.
         for (name, _) in std::env::vars_os()
             .filter(|(name, _)| name.as_encoded_bytes().starts_with(b"KREISNETZ_"))
         {
@@ -106,27 +106,27 @@ impl Node {
         for name in FOREIGN_VARIABLES {
             command.env_remove(name);
         }
-        // Hundreds of nodes on one machine need no room on the disk each.
+        // Do not reserve disk space, since hundreds of nodes may share one disk.
         command.env("KREISNETZ_NODE__RESERVE", "0B");
         command.env("KREISNETZ_HOME", &self.home).args(arguments);
         command
     }
 
-    /// Runs a command with `--json` and returns the `data` of its answer.
+    /// Runs a command with `--json` and returns the `data` field of its output.
     ///
     /// # Errors
     ///
-    /// It cannot be run, is not done after `patience` and then ended, or its answer is an error or
-    /// no JSON.
+    /// Fails if the command cannot be spawned, reports an error or prints invalid JSON. Kills it
+    /// and fails if it exceeds `patience`.
     pub(crate) fn json(&self, arguments: &[&str], patience: Duration) -> Result<Value, CallError> {
         self.json_of(self.command(arguments), arguments, patience)
     }
 
-    /// Runs a command with `--json` and a repeatable source of keys.
+    /// Runs a command with `--json`, deriving any new keys from `seed`.
     ///
     /// # Errors
     ///
-    /// As [`Self::json`].
+    /// See [`Self::json`].
     pub(crate) fn json_seeded(
         &self,
         seed: u64,
@@ -138,11 +138,11 @@ impl Node {
         self.json_of(command, arguments, patience)
     }
 
-    /// Runs a command with `--json`, and repeats it after transient errors.
+    /// Runs a command with `--json`, retrying on transient errors.
     ///
     /// # Errors
     ///
-    /// As [`Self::json`].
+    /// See [`Self::json`].
     pub(crate) fn json_retrying(
         &self,
         arguments: &[&str],
@@ -153,12 +153,11 @@ impl Node {
         })
     }
 
-    /// Repeats a query until `accept` takes the response. Each new complaint of `accept` counts as
-    /// progress.
+    /// Repeats a query until `accept` returns `Ok`. Each new error message counts as progress.
     ///
     /// # Errors
     ///
-    /// The last error or complaint, after `patience` without progress.
+    /// Returns the last error after `patience` elapses without progress.
     pub(crate) fn ask_until<T>(
         &self,
         arguments: &[&str],
@@ -178,12 +177,12 @@ impl Node {
         )
     }
 
-    /// Runs a long command with `--jsonl` and returns its `data`. `on_progress` gets the units done
-    /// and their total.
+    /// Runs a long command with `--jsonl` and returns its `data`. Calls `on_progress(done, total)`
+    /// for each progress event.
     ///
     /// # Errors
     ///
-    /// The command fails, or makes no progress for [`STALL_MAX`] and is killed.
+    /// Fails if the command fails. Kills it and fails if it makes no progress for [`STALL_MAX`].
     pub(crate) fn follow(
         &self,
         arguments: &[&str],
@@ -254,11 +253,11 @@ impl Node {
         data_of(&output, arguments)
     }
 
-    /// Runs `command` to its end; its stdout is read if it is a pipe.
+    /// Runs `command` to completion, capturing stderr and, if piped, stdout.
     ///
     /// # Errors
     ///
-    /// It cannot be run, or is not done after `patience`: then it is ended.
+    /// Fails if the command cannot be spawned. Kills it and fails if it exceeds `patience`.
     pub(crate) fn finish(
         &self,
         mut command: Command,
@@ -271,13 +270,13 @@ impl Node {
             source,
         };
         let mut child = command.spawn().map_err(run_error)?;
-        // It may hold the far end of what somebody reads until nobody writes.
+        // `command` may own the write end of a pipe or pty. Drop it so that the reader sees EOF.
         drop(command);
         let stdout = drain(child.stdout.take());
         let stderr = drain(child.stderr.take());
         let ended = wait(&mut child, patience);
         if !matches!(ended, Ok(Some(_))) {
-            // The child may have ended by itself in between; either way it is reaped here.
+            // The child may have exited in the meantime. Reap it either way.
             let _ = child.kill();
             let _ = child.wait();
         }
@@ -299,8 +298,8 @@ impl Node {
     }
 }
 
-/// Returns the option that turns off the program's own time limit, unless `arguments` set one. The
-/// launcher has its own.
+/// Returns the arguments that disable the CLI's timeout in favour of the launcher's, unless
+/// `arguments` already set one.
 pub(crate) fn no_timeout(arguments: &[&str]) -> &'static [&'static str] {
     if arguments.contains(&"--timeout") {
         &[]
@@ -343,7 +342,7 @@ fn read_lines(pipe: Option<impl Read + Send + 'static>) -> mpsc::Receiver<String
     lines
 }
 
-/// Waits for the end of `child`: `None` when time is up or the launcher was interrupted.
+/// Waits for `child` to exit. Returns `None` on timeout or interrupt.
 fn wait(child: &mut Child, patience: Duration) -> io::Result<Option<ExitStatus>> {
     let began = Instant::now();
     let deadline = began + patience;
@@ -358,12 +357,12 @@ fn wait(child: &mut Child, patience: Duration) -> io::Result<Option<ExitStatus>>
     }
 }
 
-/// Reads a pipe to its end beside the command, which would stop at a full one.
+/// Reads a pipe to EOF on a separate thread, so that the child never blocks on it.
 fn drain(pipe: Option<impl Read + Send + 'static>) -> JoinHandle<Vec<u8>> {
     thread::spawn(move || {
         let mut bytes = Vec::new();
         if let Some(mut pipe) = pipe {
-            // What was read before an error is still worth showing.
+            // Keep partial output on error.
             let _ = pipe.read_to_end(&mut bytes);
         }
         bytes
@@ -394,8 +393,8 @@ mod tests {
     fn node_that(script: &str) -> (tempfile::TempDir, Node) {
         let folder = tempfile::tempdir().unwrap();
         let binary = folder.path().join("node");
-        // Written by a child: were it open for writing here while another test forks, it could not
-        // be run.
+        // Write the script from a child process. If this process had the file open for writing
+        // while another test forked, executing the script would fail.
         let text = format!("#!/bin/sh\n{script}");
         let write = Command::new("sh")
             .args(["-c", r#"printf '%s\n' "$1" > "$0" && chmod 700 "$0""#])
@@ -407,7 +406,7 @@ mod tests {
     }
 
     #[test]
-    fn the_data_of_an_answer_is_returned() {
+    fn returns_data_field() {
         let (_folder, node) = node_that(
             r#"echo '{"schema":"kreisnetz.status/1","data":{"home":"'$KREISNETZ_HOME'"}}'"#,
         );
@@ -416,7 +415,7 @@ mod tests {
     }
 
     #[test]
-    fn an_error_document_is_an_error_with_its_slug() {
+    fn error_includes_slug() {
         let (_folder, node) = node_that(
             r#"echo '{"schema":"kreisnetz.error/1","error":{"slug":"not_found","message":"no such entry"}}'; exit 4"#,
         );
@@ -428,14 +427,14 @@ mod tests {
     }
 
     #[test]
-    fn other_output_is_shown_and_not_guessed_at() {
+    fn error_includes_non_json_output() {
         let (_folder, node) = node_that("echo broken >&2; exit 1");
         let error = node.json(&["status"], PATIENCE).unwrap_err();
         assert!(error.to_string().contains("broken"), "{error}");
     }
 
     #[test]
-    fn a_command_that_hangs_is_ended() {
+    fn kills_hanging_command() {
         let (_folder, node) = node_that("exec sleep 600");
         let error = node
             .json(&["status"], Duration::from_millis(50))
@@ -444,7 +443,7 @@ mod tests {
     }
 
     #[test]
-    fn asking_goes_on_until_the_answer_is_accepted() {
+    fn ask_until_repeats_until_accepted() {
         let (folder, node) = node_that(
             r#"echo x >> "$KREISNETZ_HOME/asked"; echo '{"data":'$(wc -l < "$KREISNETZ_HOME/asked")'}'"#,
         );

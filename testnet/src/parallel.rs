@@ -1,4 +1,4 @@
-//! Does the same work for several nodes at a time.
+//! Runs a function on several nodes concurrently.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
@@ -7,14 +7,14 @@ use std::thread;
 use crate::failure::Failure;
 use crate::interrupt;
 
-/// Commands of the launcher under way at a time.
+/// Default number of worker threads.
 pub(crate) const WORKERS: usize = 8;
 
-/// Does `work` for all `items`, several at a time; results come in their order.
+/// Runs `work` on all `items` concurrently and returns the results in input order.
 ///
 /// # Errors
 ///
-/// The first item that failed, by their order; what was not begun then stays undone.
+/// Returns the first error in input order. No new items are started after an error.
 pub(crate) fn for_all<I: Sync, T: Send>(
     items: &[I],
     work: impl Fn(&I) -> Result<T, Failure> + Sync,
@@ -22,11 +22,11 @@ pub(crate) fn for_all<I: Sync, T: Send>(
     with_workers(WORKERS, items, work)
 }
 
-/// Does `work` as [`for_all`] does, for so many items at a time.
+/// Like [`for_all`], with the given number of workers.
 ///
 /// # Errors
 ///
-/// As [`for_all`].
+/// See [`for_all`].
 pub(crate) fn with_workers<I: Sync, T: Send>(
     workers: usize,
     items: &[I],
@@ -44,7 +44,7 @@ pub(crate) fn with_workers<I: Sync, T: Send>(
                         .unwrap_or_else(PoisonError::into_inner)
                         .push((index, result));
                     if failed || interrupt::is_pending() {
-                        // Nobody starts what is no longer wanted.
+                        // Skip the remaining items.
                         next.store(items.len(), Ordering::SeqCst);
                     }
                 }
@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn results_come_in_the_order_of_the_items() {
+    fn preserves_input_order() {
         let items: Vec<u64> = (0..100).collect();
         let doubled = for_all(&items, |item| Ok(item * 2)).unwrap();
         assert_eq!(
@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_failure_is_returned_and_ends_the_rest() {
+    fn stops_at_first_error() {
         let begun = AtomicUsize::new(0);
         let items: Vec<usize> = (0..10_000).collect();
         let error = for_all(&items, |item| {

@@ -1,24 +1,22 @@
-//! Finds ports for nodes that are free for UDP (QUIC) and TCP on loopback, and holds them until the
-//! node starts.
+//! Reserves loopback ports that are free for both UDP (QUIC) and TCP.
 //!
-//! They lie below the numbers that the system gives to outgoing connections (32,768 and above,
-//! ip(7)): hundreds of nodes that dial each other would else take the number of one that is not
-//! started yet.
+//! Ports are chosen below the ephemeral range, which starts at 32,768 (see ip(7)). Otherwise an
+//! outbound connection could take the port of a node that has not started yet.
 
 use std::io;
 use std::net::{Ipv4Addr, TcpListener, UdpSocket};
 use std::sync::atomic::{AtomicU16, Ordering};
 
-/// The first number, and how many there are.
+/// Start and length of the port range.
 const FIRST: u16 = 12_000;
 const COUNT: u16 = 20_000;
-/// Numbers tried until one is free for both.
+/// Maximum number of ports to try per reservation.
 const TRIES: usize = 2_000;
 
-/// Numbers tried by this process so far.
+/// Number of ports this process has tried so far.
 static TRIED: AtomicU16 = AtomicU16::new(0);
 
-/// A port that nobody else gets while this lives.
+/// A port that stays bound until this value is dropped.
 #[derive(Debug)]
 pub(crate) struct ReservedPort {
     number: u16,
@@ -31,7 +29,7 @@ impl ReservedPort {
     ///
     /// # Errors
     ///
-    /// No number is free for both after 2,000 tries.
+    /// Fails if no free port is found in 2,000 attempts.
     pub(crate) fn any() -> io::Result<Self> {
         let mut last = Self::try_next();
         for _ in 1..TRIES {
@@ -43,7 +41,8 @@ impl ReservedPort {
         last
     }
 
-    /// Two launchers begin at different numbers.
+    /// Tries the next port. The starting point depends on the pid, so concurrent launchers rarely
+    /// collide.
     fn try_next() -> io::Result<Self> {
         let begin = std::process::id().wrapping_mul(401) % u32::from(COUNT);
         let offset = (begin + u32::from(TRIED.fetch_add(1, Ordering::Relaxed))) % u32::from(COUNT);
@@ -57,13 +56,12 @@ impl ReservedPort {
         })
     }
 
-    /// Returns the number.
     pub(crate) fn number(&self) -> u16 {
         self.number
     }
 }
 
-/// Returns whether a node could listen on `port` now.
+/// Returns whether `port` is free for both TCP and UDP.
 pub(crate) fn is_free(port: u16) -> bool {
     let address = (Ipv4Addr::LOCALHOST, port);
     TcpListener::bind(address).is_ok() && UdpSocket::bind(address).is_ok()
@@ -76,7 +74,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn reserved_ports_differ_and_are_taken() {
+    fn reserved_ports_are_distinct_and_bound() {
         let ports: Vec<ReservedPort> = (0..50).map(|_| ReservedPort::any().unwrap()).collect();
         assert_eq!(
             ports

@@ -1,8 +1,7 @@
-//! Starts the processes of nodes detached, finds them again later, and sends signals only to
-//! processes that are certainly ours.
+//! Spawns, tracks and signals detached node processes.
 //!
-//! A process id alone is no name: ids are used again. With the start time beside it nobody else's
-//! process is met.
+//! Pids are reused, so a process is identified by both its pid and its start time. This avoids
+//! signalling an unrelated process.
 
 use std::fs::{self, OpenOptions};
 use std::os::unix::fs::OpenOptionsExt;
@@ -18,18 +17,18 @@ use serde::{Deserialize, Serialize};
 
 use crate::wait::STALL_MAX;
 
-/// Between two looks at a process that should end.
+/// Polling interval while waiting for a process to exit.
 const POLL: Duration = Duration::from_millis(5);
 
-/// A process, told apart from a later one with the same id.
+/// Identifies a process even if its pid is reused.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub(crate) struct ProcessId {
     pid: i32,
-    /// Clock ticks since boot, field 22 of `/proc/<pid>/stat` (proc(5)).
+    /// Start time in clock ticks since boot: field 22 of `/proc/<pid>/stat`, see proc(5).
     start_time: u64,
 }
 
-/// Why a process was not started or not signalled.
+/// Error starting or signalling a process.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum ProcessError {
     #[error("{program}: cannot be started: {source}")]
@@ -45,13 +44,12 @@ pub(crate) enum ProcessError {
 }
 
 impl ProcessId {
-    /// Starts `command` in a process group of its own, so that Ctrl-C here does not reach it; it
-    /// writes to `log`.
+    /// Spawns `command` with its output appended to `log`. It gets its own process group so that
+    /// Ctrl-C does not reach it.
     ///
     /// # Errors
     ///
-    /// The log cannot be opened, the program cannot be started, or it was gone before it could be
-    /// recorded.
+    /// Fails if the log cannot be opened, or the program cannot be spawned or exits immediately.
     pub(crate) fn start(mut command: Command, log: &Path) -> Result<Self, ProcessError> {
         let open = || {
             OpenOptions::new()
@@ -69,8 +67,8 @@ impl ProcessId {
             .stdout(open().map_err(log_error)?)
             .stderr(open().map_err(log_error)?);
         let program = PathBuf::from(command.get_program());
-        // Never waited for: the node outlives the launcher, and while both live a zombie counts as
-        // ended.
+        // The child is never reaped, since it is meant to outlive the launcher. Zombies are treated
+        // as exited.
         let child = command
             .spawn()
             .map_err(|source| ProcessError::Start { program, source })?;
@@ -81,7 +79,7 @@ impl ProcessId {
             .ok_or(ProcessError::EndedAtOnce { pid })
     }
 
-    /// Returns the process that has `pid` now, a zombie too.
+    /// Looks up the process that currently has `pid`, including zombies.
     pub(crate) fn of(pid: i32) -> Option<Self> {
         stat(pid).map(|stat| Self {
             pid,
@@ -89,21 +87,20 @@ impl ProcessId {
         })
     }
 
-    /// Returns the number people know it by.
     pub(crate) fn pid(self) -> i32 {
         self.pid
     }
 
-    /// Returns whether this very process still runs.
+    /// Returns whether the process is still running.
     pub(crate) fn is_running(self) -> bool {
         stat(self.pid).is_some_and(|stat| stat.start_time == self.start_time && !stat.is_zombie)
     }
 
-    /// Sends `signal`; returns false when the process had ended already.
+    /// Sends `signal`. Returns `false` if the process has already exited.
     ///
     /// # Errors
     ///
-    /// The kernel refuses.
+    /// Fails if a system call fails.
     pub(crate) fn signal(self, signal: Signal) -> Result<bool, ProcessError> {
         let failed = |source| ProcessError::Signal {
             pid: self.pid,
@@ -112,8 +109,8 @@ impl ProcessId {
         let Some(pid) = Pid::from_raw(self.pid) else {
             return Ok(false);
         };
-        // The descriptor pins the process: whoever passes the check below is the one that gets the
-        // signal.
+        // Open a pidfd first, so that the pid cannot refer to another process between the check and
+        // the signal.
         let pinned = match pidfd_open(pid, PidfdFlags::empty()) {
             Ok(pinned) => pinned,
             Err(Errno::SRCH) => return Ok(false),
@@ -129,7 +126,7 @@ impl ProcessId {
         }
     }
 
-    /// Waits until the process has ended; returns whether it did within `patience`.
+    /// Waits for the process to exit. Returns `false` if `patience` elapses first.
     pub(crate) fn wait(self, patience: Duration) -> bool {
         let deadline = Instant::now() + patience;
         while self.is_running() {
@@ -141,15 +138,15 @@ impl ProcessId {
         true
     }
 
-    /// Ends all of `processes`: SIGTERM, and SIGKILL for those that still run after `patience`.
+    /// Sends SIGTERM to all `processes`, then SIGKILL to those still running after `patience`.
     ///
     /// # Errors
     ///
-    /// The first one that could not be ended; the others are tried all the same.
+    /// Returns the first error, after trying all processes.
     pub(crate) fn stop_all(processes: &[Self], patience: Duration) -> Result<(), ProcessError> {
         let mut first_error = None;
         for process in processes {
-            // A stopped process handles no signal until it is continued.
+            // A stopped process needs SIGCONT before it can handle SIGTERM.
             let result = process
                 .signal(Signal::TERM)
                 .and_then(|_| process.signal(Signal::CONT));
@@ -165,11 +162,11 @@ impl ProcessId {
         first_error.map_or(Ok(()), Err)
     }
 
-    /// Ends the process by SIGKILL and waits until it is gone.
+    /// Sends SIGKILL and waits for the process to exit.
     ///
     /// # Errors
     ///
-    /// The kernel refuses, or the process hangs in the kernel.
+    /// Fails if the signal cannot be sent or the process is stuck in the kernel.
     pub(crate) fn kill(self) -> Result<(), ProcessError> {
         self.signal(Signal::KILL)?;
         if self.wait(STALL_MAX) {
@@ -189,7 +186,7 @@ fn stat(pid: i32) -> Option<Stat> {
     parse_stat(&fs::read_to_string(format!("/proc/{pid}/stat")).ok()?)
 }
 
-/// Reads what follows the program's name, which may itself hold blanks and brackets.
+/// Parses the fields after the program name, which may contain spaces and parentheses.
 fn parse_stat(line: &str) -> Option<Stat> {
     let (_, rest) = line.rsplit_once(')')?;
     let mut fields = rest.split_ascii_whitespace();
@@ -213,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn a_started_process_runs_until_it_is_killed() {
+    fn runs_until_killed() {
         let folder = tempfile::tempdir().unwrap();
         let process = sleeper(folder.path());
         assert!(process.is_running());
@@ -226,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn a_process_with_the_same_id_and_another_start_is_left_alone() {
+    fn ignores_reused_pid() {
         let folder = tempfile::tempdir().unwrap();
         let process = sleeper(folder.path());
         let former = ProcessId {
@@ -243,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn all_processes_end_even_one_that_ignores_the_first_signal() {
+    fn stop_all_escalates_to_sigkill() {
         let folder = tempfile::tempdir().unwrap();
         let mut deaf = Command::new("sh");
         deaf.args(["-c", "trap '' TERM; echo deaf; while :; do sleep 1; done"]);
@@ -260,14 +257,14 @@ mod tests {
     }
 
     #[test]
-    fn a_program_name_with_brackets_does_not_shift_the_fields() {
+    fn parses_name_with_parentheses() {
         let numbers: Vec<String> = (4..=25).map(|field| field.to_string()).collect();
         let stat = parse_stat(&format!("7 (a) b (c) S {}", numbers.join(" "))).unwrap();
         assert_eq!((stat.start_time, stat.is_zombie), (22, false));
     }
 
     #[test]
-    fn a_missing_program_is_named() {
+    fn error_names_missing_program() {
         let folder = tempfile::tempdir().unwrap();
         let error = ProcessId::start(Command::new("no-such-program"), &folder.path().join("log"))
             .unwrap_err();

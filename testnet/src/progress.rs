@@ -1,5 +1,7 @@
-//! Progress on stderr: a bar on a terminal, else a line at the start, at each tenth (at most one in
-//! ten seconds) and at the end.
+//! Progress reporting on stderr.
+//!
+//! Draws a bar on a terminal. Otherwise prints a line at the start, every 10% (rate-limited) and at
+//! the end.
 
 use std::time::{Duration, Instant};
 
@@ -7,9 +9,9 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use crate::terminal::Terminal;
 
-/// Between two lines where no bar can be drawn.
+/// Minimum interval between progress lines.
 const QUIET: Duration = Duration::from_secs(10);
-/// Work that is done sooner gets no bar.
+/// Delay before progress is first shown.
 const PATIENCE: Duration = Duration::from_millis(300);
 
 /// The progress of one phase.
@@ -24,7 +26,7 @@ pub(crate) struct Progress {
 }
 
 impl Progress {
-    /// Begins `phase`, of which `total` parts are to be done.
+    /// Starts a phase of `total` steps.
     pub(crate) fn start(terminal: Terminal, phase: &'static str, total: u64) -> Self {
         let bar = ProgressBar::with_draw_target(Some(total), ProgressDrawTarget::hidden());
         let template = "{prefix:10} {bar:24} {percent:>3} %  {pos}/{len}  {per_sec:.1}  {eta} left  {wide_msg}";
@@ -42,12 +44,11 @@ impl Progress {
         }
     }
 
-    /// Corrects how much there is to do.
     pub(crate) fn set_total(&self, total: u64) {
         self.bar.set_length(total.max(self.bar.position()));
     }
 
-    /// One part more is done; `what` names it.
+    /// Advances by one step, labelled `what`.
     pub(crate) fn advance(&mut self, what: &str) {
         if self
             .bar
@@ -70,7 +71,7 @@ impl Progress {
         }
     }
 
-    /// Ends the phase and takes the bar away.
+    /// Ends the phase and clears the bar.
     pub(crate) fn finish(self) {
         self.bar.finish_and_clear();
         if !self.terminal.draws_bars() && self.said.is_some() {

@@ -1,7 +1,7 @@
-//! Captures the output of a command as a terminal of a given width would show it.
+//! Captures a command's output as it would appear on a fixed-width terminal.
 //!
-//! Through a pipe the command line prints for programs. A story is for people, so the command gets
-//! a pseudo-terminal (pty(7)); where the system has none left, the pipe must do.
+//! The CLI prints machine-readable output to pipes, so the demo runs it on a pseudo-terminal
+//! (pty(7)). A pipe is used only if no pseudo-terminal is available.
 
 use std::fs::File;
 use std::io::{self, Read};
@@ -17,14 +17,14 @@ use rustix::termios::{Winsize, tcsetwinsize};
 
 use crate::node::{CallError, Node, Output};
 
-/// Columns of the terminal; with the margin of a story, 80.
+/// Terminal width: 80 columns minus the demo's indentation.
 const COLUMNS: u16 = 76;
 
-/// Runs a command of `node` and returns what its terminal shows; talk on stderr is apart.
+/// Runs a command on a pseudo-terminal and returns its output. Stderr is captured separately.
 ///
 /// # Errors
 ///
-/// The command cannot be run, or is not done after `patience`.
+/// Fails if the command cannot be spawned or exceeds `patience`.
 pub(crate) fn capture(
     node: &Node,
     arguments: &[&str],
@@ -50,8 +50,7 @@ pub(crate) fn capture(
     };
     command.stdout(Stdio::from(wire));
     let reader = thread::spawn(move || read_screen(File::from(screen)));
-    // The command is gone when this returns, and with it the last descriptor of the wire: the
-    // reader then ends.
+    // When this returns, the last descriptor of `wire` has been closed, which ends the reader.
     let mut output = node.finish(command, arguments, patience)?;
     output.stdout = as_text(&reader.join().unwrap_or_default());
     Ok(output)
@@ -87,14 +86,14 @@ fn read_screen(mut screen: File) -> Vec<u8> {
             Ok(0) => return bytes,
             Ok(count) => bytes.extend_from_slice(&part[..count]),
             Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
-            // Linux says EIO once nobody holds the other end.
+            // Linux returns EIO once the other end is closed.
             Err(error) if error.raw_os_error() == Some(Errno::IO.raw_os_error()) => return bytes,
             Err(_) => return bytes,
         }
     }
 }
 
-/// A terminal's line ends with carriage return and line feed.
+/// Decodes terminal output, converting CRLF to LF.
 fn as_text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).replace("\r\n", "\n")
 }
@@ -108,7 +107,7 @@ mod tests {
     const PATIENCE: Duration = crate::wait::STALL_MAX;
 
     #[test]
-    fn the_command_sees_a_terminal_of_that_width() {
+    fn command_sees_terminal_and_width() {
         let shell = Node::new(Path::new("/bin/sh"), Path::new("/nowhere"));
         let script = "test -t 1 && echo terminal; echo $COLUMNS; echo talk >&2";
         let output = capture(&shell, &["-c", script], false, PATIENCE).unwrap();
@@ -119,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn much_output_is_read_to_its_end() {
+    fn captures_large_output() {
         let shell = Node::new(Path::new("/bin/sh"), Path::new("/nowhere"));
         let output = capture(&shell, &["-c", "seq 20000"], false, PATIENCE).unwrap();
         assert!(output.stdout.ends_with("\n20000\n"));

@@ -1,9 +1,8 @@
-//! `sim`: runs thousands of real replication engines in virtual time, with hostile peers among
-//! them. The same seed gives the same run.
+//! Deterministic network simulator. Runs thousands of real replication engines, some of them
+//! hostile, in virtual time.
 //!
-//! Nothing here opens a socket, reads a clock or waits. Stores, links and the driver around an
-//! engine are modelled; engines, wire messages, signatures and catalogs are the real ones. What a
-//! simulated entry weighs on the wire is a nominal length.
+//! Stores, links and the driver are modelled, so there are no sockets, clocks or sleeps. Engines,
+//! wire messages, signatures and catalogs are real. Traffic accounting uses a nominal entry size.
 
 mod acknowledged;
 mod agreement;
@@ -53,10 +52,10 @@ pub(crate) use self::args::Sim;
 use self::run::{Setup, SetupError};
 use self::scenario::{Scenario, ScenarioError};
 
-/// What `sim` calls all built-in scenarios.
+/// Scenario name that selects all built-in scenarios.
 const ALL: &str = "all";
 
-/// Why `sim` ended without success.
+/// Error of the `sim` command.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum SimError {
     #[error(transparent)]
@@ -69,11 +68,11 @@ pub(crate) enum SimError {
     Interrupted,
 }
 
-/// Runs a scenario, or all, with one seed or many.
+/// Runs the selected scenarios with the selected seeds.
 ///
 /// # Errors
 ///
-/// There is no such scenario, or something did not hold.
+/// If a scenario cannot be loaded or a check fails.
 pub(crate) fn run(terminal: Terminal, sim: &Sim) -> Result<(), SimError> {
     let names: Vec<&str> = if sim.scenario == ALL {
         Scenario::names().collect()
@@ -107,7 +106,7 @@ fn run_scenario(terminal: Terminal, sim: &Sim, scenario: Scenario) -> Result<(),
     }
 }
 
-/// Puts the numbers of the command line in place of the scenario's.
+/// Applies the size overrides from the command line.
 fn scaled(mut scenario: Scenario, sim: &Sim) -> Scenario {
     if let Some(publishers) = sim.publishers {
         scenario.publishers = publishers;

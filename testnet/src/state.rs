@@ -1,8 +1,6 @@
-//! The folder of the testnet, and `state.json` in it: which nodes run, on which ports, and since
-//! when.
+//! The testnet directory and its `state.json`, which records nodes, ports and processes.
 //!
-//! The file is also the mark that the folder is ours: nothing is ever removed from a folder without
-//! it.
+//! The file also marks the directory as ours. Nothing is deleted from a directory that lacks it.
 
 use std::fs::{self, DirBuilder, OpenOptions};
 use std::io::{self, Write};
@@ -14,31 +12,31 @@ use serde::{Deserialize, Serialize};
 use crate::counties;
 use crate::process::ProcessId;
 
-/// Folder of the testnet, for tests and for more than one network at a time.
+/// Environment variable that overrides the testnet directory, for tests or concurrent networks.
 pub(crate) const FOLDER_VARIABLE: &str = "KREISNETZ_TESTNET_DIR";
 const FOLDER: &str = "kreisnetz-testnet";
 const FILE: &str = "state.json";
 const SCHEMA: &str = "kreisnetz-testnet.state/1";
-/// What `sockaddr_un` holds without its terminator, unix(7).
+/// Maximum path length in `sockaddr_un`, excluding the terminator. See unix(7).
 const SOCKET_PATH_BYTES_MAX: usize = 107;
-/// The longest name of a socket below a home.
+/// The longest socket path within a home.
 const SOCKET: &str = "run/control.sock";
 
-/// A network on this machine: its nodes, and what is needed to talk to them.
+/// Persistent state of a local network.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub(crate) struct Testnet {
     schema: String,
     pub(crate) seed: u64,
     /// The kreisnetz binary that the nodes run.
     pub(crate) binary: PathBuf,
-    /// The one of an earlier commit, which every second node runs where there is one.
+    /// Binary of an earlier commit. If set, every second node runs it.
     #[serde(default)]
     pub(crate) former: Option<PathBuf>,
     pub(crate) nodes: Vec<Member>,
-    /// Milliseconds that it took to bring the nodes up.
+    /// Time taken to start all nodes.
     #[serde(default)]
     pub(crate) up_ms: Option<u64>,
-    /// Milliseconds from the first publication until every node held everything.
+    /// Time from the first publication until every node had all entries.
     #[serde(default)]
     pub(crate) converged_ms: Option<u64>,
 }
@@ -53,15 +51,15 @@ pub(crate) struct Member {
     pub(crate) port: u16,
     pub(crate) publisher: String,
     pub(crate) peer_id: String,
-    /// The process that was started last; it may have ended.
+    /// The most recently started process, which may have exited.
     pub(crate) process: Option<ProcessId>,
 }
 
-/// The folder that holds one testnet.
+/// The directory of one testnet.
 #[derive(Clone, Debug)]
 pub(crate) struct Folder(PathBuf);
 
-/// Why the folder or its state is of no use.
+/// Error accessing the testnet directory or its state.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum StateError {
     #[error("a testnet is in {}", .0.display())]
@@ -81,7 +79,7 @@ pub(crate) enum StateError {
 }
 
 impl Testnet {
-    /// Makes the state of a network whose nodes do not exist yet.
+    /// Creates the state of a network with no nodes.
     pub(crate) fn new(seed: u64, binary: PathBuf) -> Self {
         Self {
             schema: SCHEMA.to_owned(),
@@ -94,7 +92,7 @@ impl Testnet {
         }
     }
 
-    /// Returns what the node of a place runs.
+    /// Returns the binary for the node at index `place`.
     pub(crate) fn binary_of(&self, place: usize) -> &Path {
         self.former
             .as_ref()
@@ -110,27 +108,27 @@ impl Testnet {
             .position(|node| node.ags == wanted || node.slug == slug || node.name == wanted)
     }
 
-    /// Returns the processes that run.
+    /// Returns the running node processes.
     pub(crate) fn running(&self) -> Vec<ProcessId> {
         self.nodes.iter().filter_map(Member::running).collect()
     }
 }
 
 impl Member {
-    /// Returns its process if that runs.
+    /// Returns the node's process if it is running.
     pub(crate) fn running(&self) -> Option<ProcessId> {
         self.process.filter(|process| process.is_running())
     }
 
-    /// Returns where its node writes what it logs.
+    /// Returns the path of the node's log file.
     pub(crate) fn log(&self) -> PathBuf {
         self.home.join("node.log")
     }
 }
 
 impl Folder {
-    /// Names the folder: the environment's, else one in the user's runtime folder, else one in the
-    /// temporary folder.
+    /// Determines the directory from `KREISNETZ_TESTNET_DIR`, falling back to `XDG_RUNTIME_DIR` and
+    /// then the temporary directory.
     pub(crate) fn locate() -> Self {
         if let Some(folder) = std::env::var_os(FOLDER_VARIABLE) {
             return Self(folder.into());
@@ -144,12 +142,11 @@ impl Folder {
         Self(std::env::temp_dir().join(format!("{FOLDER}-{user}")))
     }
 
-    /// Names a folder for a network that nobody else looks for.
+    /// Uses `path` instead of the default location.
     pub(crate) fn at(path: &Path) -> Self {
         Self(path.to_owned())
     }
 
-    /// Returns its path.
     pub(crate) fn path(&self) -> &Path {
         &self.0
     }
@@ -159,21 +156,23 @@ impl Folder {
         self.0.join(slug)
     }
 
-    /// Returns the recovery sheet of a county, which is stored beside its home.
+    /// Returns the path of a county's recovery sheet, next to its home.
     pub(crate) fn sheet(&self, slug: &str) -> PathBuf {
         self.0.join(format!("{slug}.sheet.txt"))
     }
 
-    /// Returns the path of the unfounded charter, which exists while the homes are created.
+    /// Returns the path of the placeholder charter, which exists only while the homes are being
+    /// created.
     pub(crate) fn charter(&self) -> PathBuf {
         self.0.join("charter.cbor")
     }
 
-    /// Makes the folder for a new network of the counties `slugs`, and marks it with the state.
+    /// Creates the directory and state file for a new network of the counties in `slugs`.
     ///
     /// # Errors
     ///
-    /// A testnet is there, or something that is not ours, or a socket's path would be too long.
+    /// Fails if the directory is not empty or belongs to another user, or a socket path would be
+    /// too long.
     pub(crate) fn create<'a>(
         &self,
         testnet: &Testnet,
@@ -202,7 +201,7 @@ impl Folder {
     ///
     /// # Errors
     ///
-    /// No testnet is there, it is another user's, or its state cannot be read.
+    /// Fails if there is no testnet, it belongs to another user, or its state is unreadable.
     pub(crate) fn load(&self) -> Result<Testnet, StateError> {
         let path = self.file();
         let text = match fs::read(&path) {
@@ -224,11 +223,11 @@ impl Folder {
         }
     }
 
-    /// Replaces the state as a whole.
+    /// Atomically replaces the state file.
     ///
     /// # Errors
     ///
-    /// The file cannot be written.
+    /// Fails if the file cannot be written.
     pub(crate) fn save(&self, testnet: &Testnet) -> Result<(), StateError> {
         let new = self.0.join("state.json.new");
         let io_error = |source| StateError::Io {
@@ -247,14 +246,14 @@ impl Folder {
         fs::rename(&new, self.file()).map_err(io_error)
     }
 
-    /// Removes the homes and sheets of `testnet`, its state, and the folder if nothing else is in it.
+    /// Removes the homes, recovery sheets and state file, then the directory if it is empty.
     ///
     /// # Errors
     ///
-    /// Something cannot be removed.
+    /// Fails on I/O errors.
     pub(crate) fn remove(&self, testnet: &Testnet) -> Result<(), StateError> {
         for node in &testnet.nodes {
-            // Never follow the recorded path out of our folder.
+            // Ignore the recorded home path, which could point outside our directory.
             absent_is_fine(fs::remove_dir_all(self.home(&node.slug)))
                 .and_then(|()| absent_is_fine(fs::remove_file(self.sheet(&node.slug))))
                 .map_err(|source| self.io(source))?;
@@ -333,7 +332,7 @@ mod tests {
     }
 
     #[test]
-    fn a_saved_network_is_loaded_as_it_was() {
+    fn state_roundtrip() {
         let place = tempfile::tempdir().unwrap();
         let folder = Folder(place.path().join("net"));
         let testnet = network(&folder);
@@ -343,7 +342,7 @@ mod tests {
     }
 
     #[test]
-    fn a_second_network_in_one_folder_is_refused() {
+    fn rejects_second_network() {
         let place = tempfile::tempdir().unwrap();
         let folder = Folder(place.path().to_owned());
         let testnet = network(&folder);
@@ -355,7 +354,7 @@ mod tests {
     }
 
     #[test]
-    fn a_folder_with_other_things_is_neither_used_nor_removed() {
+    fn leaves_foreign_folder_alone() {
         let place = tempfile::tempdir().unwrap();
         let folder = Folder(place.path().to_owned());
         fs::write(place.path().join("letter.txt"), "mine").unwrap();
@@ -369,7 +368,7 @@ mod tests {
     }
 
     #[test]
-    fn removing_takes_the_homes_and_the_folder() {
+    fn remove_deletes_homes_and_folder() {
         let place = tempfile::tempdir().unwrap();
         let folder = Folder(place.path().join("net"));
         let testnet = network(&folder);
@@ -382,7 +381,7 @@ mod tests {
     }
 
     #[test]
-    fn a_path_that_no_socket_can_have_is_refused_before_anything_is_made() {
+    fn rejects_overlong_socket_path() {
         let place = tempfile::tempdir().unwrap();
         let folder = Folder(place.path().join("x".repeat(100)));
         let error = folder
@@ -393,7 +392,7 @@ mod tests {
     }
 
     #[test]
-    fn damaged_state_is_said_to_be_damaged() {
+    fn reports_damaged_state() {
         let place = tempfile::tempdir().unwrap();
         let folder = Folder(place.path().to_owned());
         fs::write(folder.file(), "{").unwrap();
@@ -401,7 +400,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_is_found_by_slug_key_and_name() {
+    fn finds_node_by_slug_ags_or_name() {
         let folder = Folder(PathBuf::from("/net"));
         let mut testnet = network(&folder);
         testnet.nodes.push(Member {

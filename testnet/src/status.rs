@@ -1,4 +1,4 @@
-//! `status`: one row for each node.
+//! The `status` command: prints one row per node.
 
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use crate::network::Network;
 use crate::state::Member;
 use crate::terminal::Terminal;
 
-/// For one node to say how it is.
+/// Timeout for querying a node's status.
 const PATIENCE: Duration = Duration::from_secs(10);
 const HEADING: [&str; 8] = [
     "Node", "AGS", "Process", "Port", "State", "Peers", "Catalog", "Holds",
@@ -17,25 +17,25 @@ const HEADING: [&str; 8] = [
 
 type Row = [String; HEADING.len()];
 
-/// Prints the table.
+/// Prints the status of the current user's testnet.
 ///
 /// # Errors
 ///
-/// No network is up.
+/// Fails if no network is running.
 pub(crate) fn print(terminal: Terminal) -> Result<(), Failure> {
     let network = Network::load()?;
     table(terminal, &network)
 }
 
-/// Prints the table of `network`.
+/// Prints the status table of `network`.
 ///
 /// # Errors
 ///
-/// The launcher was interrupted.
+/// Fails if the launcher is interrupted.
 pub(crate) fn table(terminal: Terminal, network: &Network) -> Result<(), Failure> {
     let all: Vec<usize> = (0..network.testnet.nodes.len()).collect();
     let rows = network.each(&all, |member, node| {
-        // A node that cannot answer has a row too.
+        // Unresponsive nodes still get a row.
         let status = member
             .running()
             .and_then(|_| node.json(&["status"], PATIENCE).ok());
@@ -81,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_node_that_does_not_run_has_a_row() {
+    fn stopped_node_has_row() {
         let member = Member {
             slug: "uelzen".into(),
             ags: "03360".into(),

@@ -1,5 +1,4 @@
-//! A story in steps: each explains itself, runs commands, prints their output and checks the
-//! result.
+//! Runs the steps of the demo. Each step prints a description, runs commands and checks the result.
 
 use crate::failure::Failure;
 use crate::network::Network;
@@ -9,17 +8,17 @@ use crate::state::Member;
 use crate::terminal::{Terminal, Tone};
 use crate::wait::{STALL_MAX, retry};
 
-/// Lines of one command's output that are shown.
+/// Maximum number of output lines shown per command.
 const LINES_MAX: usize = 24;
 
-/// A network under way, and where its story is told.
+/// A demo in progress, with its network and terminal.
 #[derive(Debug)]
 pub(crate) struct Story {
     terminal: Terminal,
     pub(crate) network: Network,
 }
 
-/// Why a step does not hold.
+/// Error from a demo step.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum StepError {
     #[error("expected {expected}; came {came}")]
@@ -34,7 +33,7 @@ impl From<CallError> for StepError {
     }
 }
 
-/// Returns the error of a check that found something else.
+/// Creates the error for a failed check.
 pub(crate) fn unexpected(expected: impl Into<String>, came: impl Into<String>) -> StepError {
     StepError::Unexpected {
         expected: expected.into(),
@@ -43,16 +42,15 @@ pub(crate) fn unexpected(expected: impl Into<String>, came: impl Into<String>) -
 }
 
 impl Story {
-    /// Begins a story on `network`.
     pub(crate) fn new(terminal: Terminal, network: Network) -> Self {
         Self { terminal, network }
     }
 
-    /// Takes one step: says what it is about, does it, and prints how its check came out.
+    /// Prints the description `words`, runs `body` and prints the outcome.
     ///
     /// # Errors
     ///
-    /// The step does not hold; what was expected and what came has been printed.
+    /// Fails if the step fails, after printing the cause.
     pub(crate) fn step(
         &mut self,
         name: &str,
@@ -85,11 +83,11 @@ impl Story {
         result
     }
 
-    /// Runs a command at a county as a person would, and shows the command and what it printed.
+    /// Runs a command on a county's node, and prints the command and its human-readable output.
     ///
     /// # Errors
     ///
-    /// The command fails.
+    /// Fails if the command fails.
     pub(crate) fn show(&self, county: &str, arguments: &[&str]) -> Result<(), StepError> {
         let line = format!("{county} $ kreisnetz {}", as_typed(arguments));
         self.terminal
@@ -118,25 +116,25 @@ impl Story {
         Ok(())
     }
 
-    /// Returns the command line of a county's node.
+    /// Returns a handle for running commands on a county's node.
     ///
     /// # Errors
     ///
-    /// The county has no node here.
+    /// Fails if the county is not in the network.
     pub(crate) fn node(&self, county: &str) -> Result<Node, Failure> {
         Ok(self.network.node(self.member(county)?))
     }
 
-    /// Returns what is known of a county's node.
+    /// Returns the recorded state of a county's node.
     ///
     /// # Errors
     ///
-    /// The county has no node here.
+    /// Fails if the county is not in the network.
     pub(crate) fn member(&self, county: &str) -> Result<&Member, Failure> {
         Ok(&self.network.testnet.nodes[self.network.find(county)?])
     }
 
-    /// Returns the indices of all nodes but those of `counties`.
+    /// Returns the indices of all nodes except those of `counties`.
     pub(crate) fn others(&self, counties: &[&str]) -> Vec<usize> {
         let nodes = self.network.testnet.nodes.iter().enumerate();
         nodes
@@ -161,7 +159,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_command_is_shown_as_it_would_be_typed() {
+    fn quotes_arguments_with_spaces() {
         assert_eq!(
             as_typed(&["search", "ehrenamt", "--lang", "de"]),
             "search ehrenamt --lang de"

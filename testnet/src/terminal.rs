@@ -1,13 +1,13 @@
 //! Prints results to stdout and progress to stderr, with colours on terminals only.
 //!
-//! This is the one place that prints. A closed pipe (`| head`) is no error.
+//! All output goes through this module. A closed pipe (`| head`) is not an error.
 
 use std::io::{self, IsTerminal, Write};
 
 use comfy_table::presets::NOTHING;
 use comfy_table::{ContentArrangement, Table};
 
-/// Where a text goes and whether it may be coloured.
+/// Output capabilities of stdout and stderr.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Terminal {
     colour: bool,
@@ -15,7 +15,7 @@ pub(crate) struct Terminal {
     bars: bool,
 }
 
-/// A meaning that has a colour.
+/// A semantic text style.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Tone {
     Good,
@@ -37,7 +37,7 @@ impl Tone {
 }
 
 impl Terminal {
-    /// Looks at stdout, stderr and the environment.
+    /// Detects the capabilities from stdout, stderr and the environment.
     pub(crate) fn detect() -> Self {
         let set = |name: &str| std::env::var_os(name).is_some_and(|value| !value.is_empty());
         let dumb = std::env::var_os("TERM").is_some_and(|term| term == "dumb");
@@ -50,17 +50,17 @@ impl Terminal {
         }
     }
 
-    /// Returns whether a bar may be drawn on stderr.
+    /// Returns whether progress bars may be drawn on stderr.
     pub(crate) fn draws_bars(self) -> bool {
         self.bars
     }
 
-    /// Returns whether stdout takes colours.
+    /// Returns whether colours are enabled on stdout.
     pub(crate) fn has_colour(self) -> bool {
         self.colour
     }
 
-    /// Returns `text` in the colour of `tone`, where there are colours.
+    /// Styles `text` with `tone` if colours are enabled.
     pub(crate) fn paint(self, tone: Tone, text: &str) -> String {
         if self.colour {
             format!("\x1b[{}m{text}\x1b[0m", tone.code())
@@ -69,14 +69,14 @@ impl Terminal {
         }
     }
 
-    /// Prints a line of results.
+    /// Prints a line to stdout.
     pub(crate) fn line(self, text: &str) {
         let mut stdout = io::stdout().lock();
-        // Nobody reads on: nothing is left to be done about it.
+        // Ignore write errors, such as a closed pipe.
         let _ = writeln!(stdout, "{text}").and_then(|()| stdout.flush());
     }
 
-    /// Prints a table; where nobody looks at it, only its rows, tab-separated.
+    /// Prints an aligned table on a terminal, or tab-separated rows without a heading otherwise.
     pub(crate) fn table<const N: usize>(self, heading: &[&str; N], rows: &[[String; N]]) {
         if !self.wide {
             rows.iter().for_each(|row| self.line(&row.join("\t")));
@@ -93,7 +93,7 @@ impl Terminal {
         }
     }
 
-    /// Prints a line of talk.
+    /// Prints a line to stderr.
     pub(crate) fn talk(self, text: &str) {
         let _ = writeln!(io::stderr().lock(), "{text}");
     }

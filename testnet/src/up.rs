@@ -1,4 +1,4 @@
-//! `up`: starts a network with ports, homes, a shared charter and processes.
+//! Starts a network: reserves ports, creates the homes and a shared charter, and spawns the nodes.
 
 use std::fs;
 use std::sync::{Mutex, PoisonError};
@@ -20,17 +20,19 @@ use crate::progress::Progress;
 use crate::state::{Folder, Member, StateError, Testnet};
 use crate::terminal::Terminal;
 
-/// Maximum number of nodes whose addresses are all in the charter. In a larger testnet, each node knows
-/// three others.
+/// Maximum network size for which the charter lists all addresses. In larger networks, each node
+/// gets three bootstrap peers.
 const EVERYBODY_KNOWN_MAX: usize = 16;
 
-/// Starts `count` nodes on loopback and says how long that took after the build; nothing is
-/// published yet. Every second one is of a former commit, where one is given. `configure` is called
-/// before any node runs.
+/// Starts `count` nodes on loopback without publishing anything. Returns the network and the
+/// startup time, excluding the build.
+///
+/// If `former` names a commit, every second node runs that version. `configure` is called before
+/// any node starts.
 ///
 /// # Errors
 ///
-/// A network is up already, or a part failed: what was started is then stopped and removed again.
+/// Fails if a network is already running or startup fails. A partial network is torn down.
 pub(crate) fn start(
     terminal: Terminal,
     count: usize,
@@ -72,7 +74,7 @@ fn bring_up(
     counties: &[County],
     configure: impl FnOnce(&Network) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
-    // A home counts when it is made and when its node answers.
+    // Two steps per node: creating its home and starting it.
     let progress = Mutex::new(Progress::start(
         terminal,
         "Starting",
@@ -101,11 +103,12 @@ fn bring_up(
     Ok(())
 }
 
-/// Makes the homes of the counties, who found a network together with `others`; no node runs yet.
+/// Creates the counties' homes and founds a network that also has `others` as members. Does not
+/// start any node.
 ///
 /// # Errors
 ///
-/// No port is free, or a home cannot be made.
+/// Fails if no port is free or a home cannot be created.
 pub(crate) fn found(
     network: &mut Network,
     counties: &[County],
@@ -158,11 +161,11 @@ pub(crate) fn found(
     Ok(())
 }
 
-/// Makes all homes with keys that follow from the seed and the county's place.
+/// Creates all homes, with keys derived from the seed and the county's index.
 ///
 /// # Errors
 ///
-/// `init` fails for one.
+/// Fails if `init` fails for any county.
 pub(crate) fn make_homes(
     network: &Network,
     counties: &[County],
@@ -194,12 +197,12 @@ pub(crate) fn make_homes(
     Ok(identities)
 }
 
-/// Returns the addresses of three others: the next one, so that all hang together, and two by the
-/// seed.
+/// Returns the addresses of up to three bootstrap peers: the next node, which keeps the network
+/// connected, and two pseudorandom ones.
 fn bootstrap(node: usize, addresses: &[Vec<String>], seed: u64) -> Vec<String> {
     let count = addresses.len();
     let drawn = |salt: u64| {
-        // SplitMix64's finisher (Steele, Lea, Flood 2014): neighbours in, strangers out.
+        // SplitMix64-style mixing (Steele, Lea, Flood 2014) decorrelates adjacent inputs.
         let mut mixed = (seed ^ salt)
             .wrapping_add(node as u64)
             .wrapping_mul(0x9e37_79b9_7f4a_7c15);
@@ -230,7 +233,7 @@ fn members(
         .collect()
 }
 
-/// Returns what is known of a county's node before it has a home.
+/// Returns a node record without port or identity, for use before its home exists.
 pub(crate) fn without_identity(folder: &Folder, county: &County) -> Member {
     Member {
         slug: county.slug.clone(),
@@ -244,7 +247,7 @@ pub(crate) fn without_identity(folder: &Folder, county: &County) -> Member {
     }
 }
 
-/// Takes back what a failed start left, as far as that goes.
+/// Best-effort cleanup after a failed start.
 fn abandon(mut network: Network, terminal: Terminal, counties: &[County]) {
     if network.testnet.nodes.is_empty() {
         network.testnet.nodes = counties

@@ -1,4 +1,5 @@
-//! Deadlines that follow progress, so that a busy machine makes a run slower but does not fail it.
+//! Deadlines that are extended by progress, so that a busy machine slows a run down instead of
+//! failing it.
 
 use std::collections::BTreeSet;
 use std::fmt::Display;
@@ -7,18 +8,19 @@ use std::time::{Duration, Instant};
 
 use crate::interrupt;
 
-/// Maximum time without progress. Longer than the five minutes after which nodes reconcile their
-/// catalogs, because an overloaded node may miss an announcement.
+/// Maximum time without progress. An overloaded node may miss an announcement, so this is longer
+/// than the five-minute interval at which nodes reconcile their catalogs.
 pub(crate) const STALL_MAX: Duration = Duration::from_secs(6 * 60);
-/// Number of stall limits after which a wait fails even though its state still changes, as one
-/// with a timestamp in it would for ever.
+/// Overall timeout, as a multiple of the stall limit. It ends a wait whose state never stops
+/// changing, e.g. because the state contains a timestamp.
 const STALLS_MAX: u32 = 10;
-/// Bounds of the polling interval. It grows with the time waited, because each poll costs a process.
+/// Minimum and maximum polling interval. The interval grows over time because each poll spawns a
+/// process.
 const POLL_MIN: Duration = Duration::from_millis(50);
 const POLL_MAX: Duration = Duration::from_secs(5);
 const POLL_SHARE: u32 = 20;
 
-/// A deadline that is renewed by each state that was not observed before.
+/// A deadline that resets whenever a new state is observed.
 #[derive(Debug)]
 pub(crate) struct Deadline {
     stall_max: Duration,
@@ -49,12 +51,13 @@ impl Deadline {
     }
 }
 
-/// Repeats `attempt` while it fails with an error that `is_transient` accepts. The text of the
-/// error is the state: it should contain a count of what is done.
+/// Repeats `attempt` while it fails with a transient error. A new error message counts as progress,
+/// so messages should include a progress count.
 ///
 /// # Errors
 ///
-/// The first other error, or the last one after `stall_max` without progress or after Ctrl-C.
+/// Returns the first non-transient error, or the last error after Ctrl-C or `stall_max` without
+/// progress.
 pub(crate) fn retry<T, E: Display>(
     stall_max: Duration,
     is_transient: impl Fn(&E) -> bool,
@@ -79,7 +82,8 @@ pub(crate) fn retry<T, E: Display>(
 mod tests {
     use super::*;
 
-    /// Observes one state a second, with a stall limit of 10 s. Returns the second of the failure.
+    /// Observes one state per second with a 10 s stall limit, and returns the second at which the
+    /// deadline expires.
     fn fails_after(state: impl Fn(u64) -> u64) -> Option<u64> {
         let start = Instant::now();
         let mut deadline = Deadline::new(Duration::from_secs(10), start);

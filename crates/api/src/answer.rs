@@ -1,6 +1,6 @@
-//! Answers: the envelope that they have in common, and one module for the data of each.
+//! The response envelope, and one module per response type.
 //!
-//! Every answer names its schema, such as `kreisnetz.search/1`, and when its data was true.
+//! Every response carries a schema name, such as `kreisnetz.search/1`, and a timestamp.
 
 pub(super) mod acknowledge;
 pub(super) mod admission;
@@ -44,55 +44,52 @@ use super::{Moment, Problem};
 use crate::i18n::{Args, Language};
 use crate::terminal;
 
-/// The data of an answer, described by a JSON schema.
+/// A response payload with a JSON schema.
 pub trait Document {
     /// Name and version, such as `kreisnetz.search/1`.
     const SCHEMA: &'static str;
 }
 
-/// The origin of an answer's data.
+/// Source of the data in a response.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Source {
     /// The running node.
     Node,
-    /// The store, read while no node runs.
+    /// The store, read directly because no node is running.
     Store,
-    /// Files of the home, whether a node runs or not.
+    /// Files in the home directory.
     Files,
 }
 
-/// A warning that comes with an answer.
+/// A warning attached to a response.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Warning {
-    /// Name of the warning; its sentence is the Fluent message `warning-<slug>`.
+    /// Identifies the Fluent message `warning-<slug>`.
     pub slug: String,
-    /// The sentence in English.
+    /// The English message.
     pub message: String,
-    /// What it is about, such as a reference or a file.
+    /// Subject of the warning, such as a reference or a file.
     #[serde(rename = "where")]
     pub place: Option<String>,
-    /// The rule that an entry breaks, where the warning is of one.
+    /// The violated rule, if the warning is about an invalid entry.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub problem: Option<Problem>,
 }
 
-/// The envelope of every answer: its data, with schema, time, source and warnings.
+/// The response envelope.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Answer<T> {
     schema: String,
-    /// What was asked for.
     pub data: T,
-    /// When the data were true.
+    /// Time at which the data was current.
     pub as_of: Moment,
-    /// Whether the running node or the store answered.
     pub source: Source,
-    /// What to know beside it.
     pub warnings: Vec<Warning>,
 }
 
 impl Warning {
-    /// Returns a warning; the English sentence is looked up by its slug.
+    /// Creates a warning, looking up the English message by `slug`.
     #[must_use]
     pub fn new(slug: &str, place: Option<String>) -> Self {
         Self {
@@ -104,7 +101,7 @@ impl Warning {
         .in_english()
     }
 
-    /// Returns the warning that an entry breaks a rule of its kind.
+    /// Creates a warning about an entry that fails validation.
     #[must_use]
     pub fn broken(reference: &str, fault: &Fault) -> Self {
         let place = format!("{reference}: {} ({})", fault.path(), fault.slug());
@@ -120,7 +117,7 @@ impl Warning {
         self
     }
 
-    /// Returns the sentence; the given English message where this version has none for the slug.
+    /// Returns the localised message, falling back to `message` if the slug is unknown.
     #[must_use]
     pub fn text(&self, language: Language) -> String {
         let mut args = Args::default();
@@ -144,7 +141,6 @@ impl Warning {
 }
 
 impl<T: Document> Answer<T> {
-    /// Puts data of a running node or a local command into the envelope.
     #[must_use]
     pub fn new(data: T, as_of: Moment, source: Source) -> Self {
         Self {
@@ -156,7 +152,7 @@ impl<T: Document> Answer<T> {
         }
     }
 
-    /// Returns the answer with one more warning; the English sentence is looked up by its slug.
+    /// Adds a warning, looking up the English message by `slug`.
     #[must_use]
     pub fn warn(mut self, slug: &str, place: Option<String>) -> Self {
         self.warnings.push(Warning::new(slug, place));

@@ -1,15 +1,15 @@
-//! Reads a value of a closed list by its name or label, and says what is allowed otherwise.
+//! Parsing of enumerated values by name or label, with errors that list the allowed values.
 
 use kreisnetz_entries::kind::{Kind, KindError};
 use kreisnetz_entries::vocabulary::Vocabulary;
 
 use crate::failure::{ErrorCode, Failure};
 
-/// Returns the value that was typed for `flag`: `operation` for `Betrieb`.
+/// Parses the argument of `flag` as a vocabulary value, for example `Betrieb` as `operation`.
 ///
 /// # Errors
 ///
-/// `usage`, with the allowed values and the nearest one.
+/// Returns `usage` with the allowed values and the closest match.
 pub fn term(flag: &str, typed: &str, vocabulary: &Vocabulary) -> Result<&'static str, Failure> {
     vocabulary
         .by_label(typed)
@@ -17,11 +17,11 @@ pub fn term(flag: &str, typed: &str, vocabulary: &Vocabulary) -> Result<&'static
         .ok_or_else(|| with_allowed(unknown(flag, typed, vocabulary.nearest(typed)), vocabulary))
 }
 
-/// Returns the kind that was typed for `flag`: `asset` for `Baustein`.
+/// Parses the argument of `flag` as an entry kind, for example `Baustein` as `asset`.
 ///
 /// # Errors
 ///
-/// `usage`, with the allowed kinds and the nearest one.
+/// Returns `usage` with the allowed kinds and the closest match.
 pub fn kind(flag: &str, typed: &str) -> Result<Kind, Failure> {
     Kind::by_label(typed).map_err(|KindError::Unknown { nearest }| {
         let allowed: Vec<_> = Kind::ALL.iter().map(|kind| kind.name()).collect();
@@ -31,7 +31,7 @@ pub fn kind(flag: &str, typed: &str) -> Result<Kind, Failure> {
     })
 }
 
-/// Returns the failure for a required `flag` that was not given, with the values to choose from.
+/// Returns the error for a missing required `flag`, listing the allowed values.
 #[must_use]
 pub fn missing(flag: &str, vocabulary: &Vocabulary) -> Failure {
     with_allowed(

@@ -1,28 +1,27 @@
-//! Publishers, entries and files as all answers show them.
+//! Publisher, entry and file types shared by all responses.
 
 use serde::{Deserialize, Serialize};
 
 use super::{Day, Foreign, Moment};
 
-/// Separates the slug of a disputed member from the first digits of its id.
+/// Text inserted between a disputed member's slug and the first digits of its id.
 pub const DISPUTED_INFIX: &str = "-umstritten-";
 
 /// A publisher: an identity with a catalog.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Publisher {
-    /// The PublisherId, 64 hex digits.
+    /// The `PublisherId`, 64 hex digits.
     pub id: String,
-    /// Official key: 5 digits of a county, 8 of a municipality; `null` for a partner.
+    /// Official key: 5 digits for a county, 8 for a municipality, `null` for a partner.
     pub ags: Option<String>,
-    /// Short name of the publisher that people type.
+    /// Short name used in references and commands.
     pub slug: String,
-    /// A county's official name. Others have their class in it, a municipality also its county.
+    /// For a county, its official name. For other publishers, the name also includes their class
+    /// and, for a municipality, its county.
     pub name: Foreign,
-    /// Two digits of the Land; `null` for a partner without one.
+    /// Two-digit Land code; `null` for a partner without one.
     pub land: Option<String>,
-    /// County, municipality or partner.
     pub kind: PublisherKind,
-    /// How this node regards the publisher.
     pub admission: Admission,
     /// Whether another member has the same AGS. `name` and `slug` then end with part of the id.
     #[serde(default)]
@@ -30,7 +29,8 @@ pub struct Publisher {
 }
 
 impl Publisher {
-    /// Returns the slug that disputed members share, as in search facets and file names.
+    /// Returns the slug without the suffix added for disputed members. Used in facets and file
+    /// names.
     #[must_use]
     pub fn stable_slug(&self) -> &str {
         match self.slug.rsplit_once(DISPUTED_INFIX) {
@@ -40,7 +40,6 @@ impl Publisher {
     }
 }
 
-/// The kinds of publishers.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PublisherKind {
@@ -48,7 +47,7 @@ pub enum PublisherKind {
     County,
     /// A municipality (Gemeinde).
     Municipality,
-    /// A research institute, an association.
+    /// For example a research institute or an association.
     Partner,
 }
 
@@ -63,13 +62,13 @@ pub enum Admission {
     Founding,
     /// Members vouch for it.
     Admitted,
-    /// Not vouched for enough.
+    /// Does not have enough vouches.
     Pending,
     /// Blocked by the charter or the local policy.
     Blocked,
 }
 
-/// The age of a statement.
+/// How up to date an entry is.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Freshness {
@@ -79,18 +78,18 @@ pub enum Freshness {
     Unchanged,
     /// Its publisher has signed no head for 30 days.
     Silent,
-    /// The deadline or last day that the entry states has passed.
+    /// The entry's deadline or end date has passed.
     Expired,
     /// The entry was withdrawn.
     Withdrawn,
 }
 
-/// The numbers of counties that use an entry, from their own signed adoptions.
+/// Number of counties that use an entry, according to their signed adoptions.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct AdoptionCounts {
     /// In operation, confirmed within 12 months.
     pub confirmed: u64,
-    /// In operation, confirmed longer ago.
+    /// In operation, last confirmed more than 12 months ago.
     pub unconfirmed: u64,
     /// Counties between first interest and rollout.
     pub on_the_way: u64,
@@ -101,24 +100,23 @@ pub struct AdoptionCounts {
 /// The number and size of an asset's files.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct FileCounts {
-    /// Number of files of the asset.
     pub count: u64,
     /// Size of all files in bytes.
     pub bytes: u64,
-    /// What of it lies on this node.
+    /// Bytes stored on this node.
     pub held_bytes: u64,
 }
 
 /// The result of this node's last audit of an asset's files.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Copies {
-    /// Members that have shown that they hold the files, including this node's publisher.
+    /// Number of members that proved they have the files, including this node's publisher.
     pub confirmed: u64,
     /// Time of the audit.
     pub checked: Moment,
 }
 
-/// An entry of a catalog as lists show it.
+/// Summary of an entry, as used in lists.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Entry {
     /// Reference of the entry, `county/slug`.
@@ -126,39 +124,35 @@ pub struct Entry {
     pub reference: String,
     /// The kind, such as `asset`.
     pub kind: String,
-    /// The title in the reader's language if the entry has it.
+    /// The title, in the reader's language if the entry has that translation.
     pub title: Foreign,
-    /// One or two sentences; `null` for kinds without.
+    /// One or two sentences; `null` for kinds that have no summary.
     pub summary: Option<Foreign>,
     /// Language of title and summary, RFC 5646.
     pub lang: String,
-    /// What the publisher calls the version.
+    /// The publisher's version string.
     pub version: Option<Foreign>,
-    /// Number of the head at which the entry last changed; 1 after a recovery.
+    /// Sequence number of the head in which the entry last changed; 1 after a recovery.
     pub seq: u64,
     /// SHA-256 of the entry's bytes, 64 hex digits.
     pub digest: String,
-    /// Publisher of the entry.
     pub publisher: Publisher,
-    /// The state or stage of the kind; `null` for kinds without.
+    /// Kind-specific state or stage, if the kind has one.
     pub state: Option<String>,
-    /// How old the statement is.
     pub freshness: Freshness,
     /// Date of the publisher's last head if that is older than 30 days, otherwise `null`.
     #[serde(default)]
     pub silent_since: Option<Moment>,
-    /// Whether its publisher recalled it: nobody is to go on using it.
+    /// Whether the publisher recalled the entry, meaning that it should no longer be used.
     #[serde(default)]
     pub recalled: bool,
-    /// Where it came from if its publisher only mirrors it, so that its maker did not sign it;
-    /// otherwise `null`.
+    /// Origin of a mirrored entry, which is not signed by its maker; otherwise `null`.
     #[serde(default)]
     pub mirror: Option<Mirror>,
     /// Time of the last signed change.
     pub updated: Moment,
     /// Licence as an SPDX expression.
     pub licence: Option<Foreign>,
-    /// Fields of action that the entry belongs to.
     pub topics: Vec<String>,
     /// Number of counties that use the entry.
     pub adopters: AdoptionCounts,
@@ -169,19 +163,20 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// Says whether it is an asset or a service.
+    /// Whether the entry is an asset or a service.
     #[must_use]
     pub fn is_solution(&self) -> bool {
         matches!(self.kind.as_str(), "asset" | "service")
     }
 
-    /// Says whether entries of its kind can be adopted.
+    /// Whether entries of this kind can be adopted.
     #[must_use]
     pub fn is_adoptable(&self) -> bool {
         self.is_solution() || matches!(self.kind.as_str(), "training" | "strategy")
     }
 
-    /// Whether to suggest adopting it: another publisher's entry that is still on offer.
+    /// Whether to suggest adopting the entry. True if it belongs to another publisher and is still
+    /// on offer.
     #[must_use]
     pub fn is_offered(&self) -> bool {
         self.is_adoptable()
@@ -194,7 +189,7 @@ impl Entry {
 /// The origin of an entry that was copied from a public directory.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Mirror {
-    /// Name or address of the directory, as the publisher gives it.
+    /// Name or URL of the directory, as given by the publisher.
     pub source: Foreign,
     /// Address of the maker's repository.
     pub repository: Foreign,
@@ -202,7 +197,7 @@ pub struct Mirror {
     pub as_of: Option<Day>,
     /// Whether the directory no longer lists the software. Searches then leave the entry out.
     pub delisted: bool,
-    /// Reference of a member's own entry for the same repository, which searches find instead.
+    /// Reference of a member's entry for the same repository, which replaces this one in searches.
     pub superseded_by: Option<String>,
 }
 
@@ -211,12 +206,11 @@ pub struct Mirror {
 pub struct File {
     /// Relative path in the asset.
     pub path: Foreign,
-    /// Size of the file in bytes.
     pub size_bytes: u64,
     /// SHA-256 of the file, as `sha256sum` prints it.
     pub sha256: String,
-    /// What the transfer verifies.
+    /// BLAKE3 hash, used to verify transfers.
     pub blake3: String,
-    /// What of it lies on this node.
+    /// Bytes stored on this node.
     pub held_bytes: u64,
 }

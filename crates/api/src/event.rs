@@ -16,28 +16,26 @@ pub enum Unit {
     Publishers,
 }
 
-/// One line of a stream. The last one is `summary` or `error`, so a truncated stream is recognised.
+/// One line of a stream. The last line is always `summary` or `error`, so truncation can be
+/// detected.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum Event {
     /// The first line of every stream.
     Start {
-        /// Time of the event.
         at: Moment,
         /// Schema of the stream, `kreisnetz.<command>.events/1`.
         schema: String,
-        /// Name of the command.
         command: String,
     },
-    /// How far long work has come, at most two lines a second.
+    /// Progress of a long operation, limited to two events per second.
     Progress {
-        /// Time of the event.
         at: Moment,
         /// Name of the step.
         phase: String,
         /// Units that are done.
         done: u64,
-        /// All there is to do, where known.
+        /// Total units, if known.
         total: Option<u64>,
         /// Unit of `done` and `total`.
         unit: Unit,
@@ -45,37 +43,32 @@ pub enum Event {
         rate: Option<u64>,
         /// Estimated time left in seconds.
         eta_s: Option<u64>,
-        /// Number of nodes it comes from.
+        /// Number of nodes that are sending data.
         sources: Option<u64>,
     },
-    /// Something that `watch` tells.
+    /// A change reported by `watch`.
     Item {
-        /// When it was told.
+        /// Time at which the event was emitted.
         at: Moment,
-        /// What; its `event` says of which sort, and its own moment stands in `signed_at`.
+        /// The change. Its type is in `event` and its signing time in `signed_at`.
         #[serde(flatten)]
         item: Box<EventItem>,
     },
-    /// Something to know beside the answer.
+    /// A warning attached to the response.
     Warning {
-        /// Time of the event.
         at: Moment,
-        /// What it is about.
         #[serde(flatten)]
         warning: Warning,
     },
-    /// The last line: the `data` of `--json`.
+    /// The last line on success.
     Summary {
-        /// Time of the event.
         at: Moment,
-        /// Data of the answer.
+        /// Same as `data` in the `--json` output.
         data: Value,
     },
-    /// The last line of a failure.
+    /// The last line on failure.
     Error {
-        /// Time of the event.
         at: Moment,
-        /// The document of the failure.
         #[serde(flatten)]
         failure: Failure,
     },

@@ -1,5 +1,4 @@
-//! The facets of a search: their names, their values, and other words that people use for the
-//! values.
+//! Search facets: names, values and localised labels.
 
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
@@ -16,7 +15,7 @@ use crate::choice;
 use crate::failure::Failure;
 use crate::i18n::{Args, Language};
 
-/// Families of licences, by the names that filters use.
+/// Licence families accepted by filters.
 pub const FAMILIES: [Family; 5] = [
     Family::Permissive,
     Family::Copyleft,
@@ -25,14 +24,14 @@ pub const FAMILIES: [Family; 5] = [
     Family::NotOpen,
 ];
 
-/// Facet of every number up to that of the confirmed adopters: the count of a number is that of the
-/// entries with at least so many. Its flag is `--min-adopters`.
+/// The facet used by `--min-adopters`. It is cumulative: the count for value `n` is the number of
+/// entries with at least `n` confirmed adopters.
 pub const MIN_ADOPTERS: &str = "min_adopters";
 
-/// A facet that searches count and that `--where` filters by.
+/// A search facet, which can be filtered with `--where`.
 #[derive(Debug)]
 pub struct Facet {
-    /// The name of its parameter.
+    /// Parameter name.
     pub name: &'static str,
     values: Values,
 }
@@ -40,12 +39,12 @@ pub struct Facet {
 #[derive(Debug)]
 enum Values {
     Kinds,
-    /// Länder by their two digits.
+    /// Two-digit Land codes.
     Laender,
     Terms(&'static [&'static Vocabulary]),
     Families,
     Codes(&'static [&'static str]),
-    /// Free text that publishers write.
+    /// Free text chosen by publishers.
     Open,
 }
 
@@ -123,12 +122,12 @@ const fn facet(name: &'static str, values: Values) -> Facet {
 }
 
 impl Facet {
-    /// Returns the facet of a name.
+    /// Looks up a facet by its exact name.
     pub fn named(name: &str) -> Option<&'static Self> {
         FACETS.iter().find(|facet| facet.name == name)
     }
 
-    /// Returns the facet that a person means: by its name in any case, or by its German heading.
+    /// Looks up a facet by its case-insensitive name or its German heading.
     pub fn by_label(label: &str) -> Option<&'static Self> {
         let name = slug_of(label).replace('-', "_");
         Self::named(match name.as_str() {
@@ -151,9 +150,7 @@ impl Facet {
         })
     }
 
-    /// Returns the value that a word means: the value itself, or what people read for it in either
-    /// language. Nothing where there is no such value; where publishers write the values, any word
-    /// is one.
+    /// Parses a facet value or its label in either language. Free-text facets accept any word.
     pub fn value(&self, word: &str) -> Option<String> {
         let word = word.trim();
         match &self.values {
@@ -175,7 +172,7 @@ impl Facet {
         }
     }
 
-    /// Says whether a word is a code, or the message that is shown for it.
+    /// Whether `word` matches `code` or one of its translations.
     fn is_code(&self, code: &str, word: &str) -> bool {
         let wanted = slug_of(word);
         let keys = [code.to_owned(), format!("{}-{code}", self.name)];
@@ -186,7 +183,7 @@ impl Facet {
         wanted == code || labels.any(|label| slug_of(&label) == wanted)
     }
 
-    /// Puts labels together again that were split at their comma, like *sehr ländlich, gute Lage*.
+    /// Rejoins labels that were split at a comma, such as *sehr ländlich, gute Lage*.
     pub fn rejoin(&self, words: &[String]) -> Vec<String> {
         let mut joined: Vec<String> = Vec::new();
         for word in words {
@@ -201,8 +198,8 @@ impl Facet {
         joined
     }
 
-    /// Returns why a word is not a value, with the labels to choose from, if the facet has one list
-    /// of labels.
+    /// Returns the error for an invalid `word`, listing the allowed values. Returns `None` if the
+    /// facet is not backed by a single vocabulary.
     pub fn refusal(&self, flag: &str, word: &str) -> Option<Failure> {
         match self.values {
             Kinds => choice::kind(flag, word).err(),
@@ -211,7 +208,7 @@ impl Facet {
         }
     }
 
-    /// Returns the values that there are; none where publishers write them.
+    /// Returns all possible values, or an empty list for a free-text facet.
     pub fn values(&self) -> Vec<&'static str> {
         match &self.values {
             Kinds => Kind::ALL.iter().map(|kind| kind.name()).collect(),
@@ -230,8 +227,8 @@ impl Facet {
         }
     }
 
-    /// Returns what people read for a value, in German for `de`, else in English; nothing where
-    /// they read the value.
+    /// Returns the label of `value`, in German for `de` and in English otherwise. `None` means that
+    /// the value is displayed as is.
     pub fn label(&self, language: &str, value: &str) -> Option<&'static str> {
         match &self.values {
             Kinds if value == OTHER_KINDS && language == "de" => Some("Sonstiges"),
@@ -249,7 +246,8 @@ impl Facet {
     }
 }
 
-/// Returns the one term whose label has a word in it: *Verkehr* is *Mobilität und Verkehr*.
+/// Returns the only term whose label contains `word`. For example, *Verkehr* matches *Mobilität und
+/// Verkehr*.
 fn by_part(vocabularies: &[&Vocabulary], word: &str) -> Option<&'static Term> {
     let word = slug_of(word);
     let has_it = |label: &str| slug_of(label).split('-').any(|part| part == word);
@@ -266,7 +264,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_value_is_meant_by_itself_and_by_what_people_read_for_it() {
+    fn parses_values_and_labels() {
         let value = |facet: &str, word: &str| Facet::named(facet).unwrap().value(word);
         for (facet, word, meant) in [
             ("kind", "Baustein", "asset"),
@@ -300,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn each_label_means_its_value_even_when_a_flag_splits_it_at_commas() {
+    fn labels_survive_comma_splitting() {
         for facet in FACETS {
             for value in facet.values() {
                 for label in ["de", "en"]
@@ -320,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn each_value_of_a_closed_facet_means_itself() {
+    fn closed_facet_values_round_trip() {
         for facet in FACETS
             .iter()
             .filter(|facet| !["land", "region"].contains(&facet.name))

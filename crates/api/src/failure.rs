@@ -1,9 +1,8 @@
 //! The error type of the command line and the control API.
 //!
-//! A failure is data: a slug, and a context of names and values. Its sentences are looked up in the
-//! reader's language by the slug and the values in the context. It contains no backtrace and no
-//! `Debug` output. Modules inside the node have their own error enums, which are turned into a
-//! `Failure` at the edge.
+//! A failure consists of an error code (its slug) and a key-value context, which together select
+//! the localised message. It contains no backtrace or `Debug` output. Modules inside the node have
+//! their own error enums, which are converted to `Failure` at the API boundary.
 
 mod document;
 mod error_code;
@@ -18,14 +17,14 @@ use std::fmt;
 use crate::Problem;
 use crate::i18n::Language;
 
-/// Name in the context under which the chosen wording travels.
+/// Context key that selects the message variant.
 const DETAIL: &str = "detail";
-/// Name in the context under which the chosen hint travels.
+/// Context key that selects the hint variant.
 const HINT: &str = "hint";
-/// Name in the context of a message that this version has no wording for.
+/// Context key for the original message of an unknown error code.
 const MESSAGE: &str = "message";
 
-/// An error as users meet it.
+/// A user-facing error.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Failure {
     slug: ErrorCode,
@@ -35,7 +34,7 @@ pub struct Failure {
 }
 
 impl Failure {
-    /// Returns a failure with nothing but its slug.
+    /// Creates a failure with an empty context.
     #[must_use]
     pub const fn new(slug: ErrorCode) -> Self {
         Self {
@@ -46,56 +45,55 @@ impl Failure {
         }
     }
 
-    /// Returns a fault of the program itself; `what` names the operation in English words, without
-    /// `Debug` output.
+    /// Creates an internal error. `what` describes the operation in English, without `Debug`
+    /// output.
     #[must_use]
     pub fn internal(what: impl fmt::Display) -> Self {
         Self::new(ErrorCode::Internal).with("what", what)
     }
 
-    /// Returns the failure with one more value for its sentences, such as `ref` or `socket`.
+    /// Adds a context value, such as `ref` or `socket`, for use in messages.
     #[must_use]
     pub fn with(mut self, name: &str, value: impl fmt::Display) -> Self {
         self.context.insert(name.to_owned(), value.to_string());
         self
     }
 
-    /// Returns the failure with the wording `error-<slug>-<detail>`.
+    /// Selects the message `error-<slug>-<detail>`.
     ///
-    /// Without a detail the wording is `error-<slug>-<name>` for the first name of the context that
-    /// has one, else the general `error-<slug>`.
+    /// Without a detail, the context keys are tried in order, and the first existing message
+    /// `error-<slug>-<key>` is used. If there is none, `error-<slug>` is used.
     #[must_use]
     pub fn detail(self, detail: &str) -> Self {
         self.with(DETAIL, detail)
     }
 
-    /// Returns the failure with the hints `hint-<slug>-<hint>` in place of the general ones.
+    /// Selects the hints `hint-<slug>-<hint>` instead of the default ones.
     #[must_use]
     pub fn hint(self, hint: &str) -> Self {
         self.with(HINT, hint)
     }
 
-    /// Returns the failure with every fault that was found, each with its place.
+    /// Attaches validation problems.
     #[must_use]
     pub fn with_problems(mut self, problems: Vec<Problem>) -> Self {
         self.problems = problems;
         self
     }
 
-    /// Returns the failure with references of entries that may have been meant, the likeliest first.
+    /// Attaches entry references that the user may have meant, most likely first.
     #[must_use]
     pub fn with_suggestions(mut self, references: Vec<String>) -> Self {
         self.suggestions = references;
         self
     }
 
-    /// Returns references such as `uelzen/kuubu` that may have been meant, the likeliest first.
+    /// Returns entry references that the user may have meant, most likely first.
     #[must_use]
     pub fn suggestions(&self) -> &[String] {
         &self.suggestions
     }
 
-    /// Returns the slug.
     #[must_use]
     pub const fn slug(&self) -> ErrorCode {
         self.slug
@@ -107,31 +105,31 @@ impl Failure {
         self.slug.exit()
     }
 
-    /// Returns the status of the control API's answer.
+    /// Returns the HTTP status for the control API.
     #[must_use]
     pub const fn http_status(&self) -> u16 {
         self.slug.http_status()
     }
 
-    /// Returns the names and values that fill the sentences.
+    /// Returns the arguments for the localised messages.
     #[must_use]
     pub const fn context(&self) -> &BTreeMap<String, String> {
         &self.context
     }
 
-    /// Returns the faults with their places, empty for most failures.
+    /// Returns the attached validation problems, if any.
     #[must_use]
     pub fn problems(&self) -> &[Problem] {
         &self.problems
     }
 
-    /// Returns what happened and why, in one or more lines.
+    /// Returns the localised message, which may span several lines.
     #[must_use]
     pub fn message(&self, language: Language) -> String {
         text::message(self, language)
     }
 
-    /// Returns one to three acts that help, each a command or something to do.
+    /// Returns one to three suggested commands or actions.
     #[must_use]
     pub fn hints(&self, language: Language) -> Vec<String> {
         text::hints(self, language)

@@ -1,4 +1,4 @@
-//! Text that somebody else wrote and that must be cleaned before it is printed.
+//! Untrusted text, which must be sanitised before printing.
 
 use std::fmt;
 
@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 pub struct Foreign(String);
 
 impl Foreign {
-    /// Returns the text as it was written; it is not safe to print.
+    /// Returns the raw text, which is not safe to print.
     #[must_use]
     pub fn as_untrusted(&self) -> &str {
         &self.0

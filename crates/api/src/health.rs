@@ -1,11 +1,11 @@
-//! The health checks: what can be wrong with a node, how serious it is, and what people are told.
+//! Health checks, with their severities and messages.
 //!
-//! [`CheckId`] is the one table. `status`, `/health/ready`, the metrics and the exit codes are all
-//! computed from the same checks, so they cannot disagree.
+//! `status`, `/health/ready`, the metrics and the exit codes are all derived from the [`CheckId`]
+//! table, so they cannot disagree.
 //!
-//! To add a check, add a row to the table, the messages `check-<id>` and `check-<id>-hint` in
-//! `locales/*/health.ftl` and `help-check-<id>` in `failures.ftl`, and call [`Checks::report`] where
-//! the problem is detected.
+//! To add a check, add a row to the table, add the messages `check-<id>` and `check-<id>-hint` to
+//! `locales/*/health.ftl` and `help-check-<id>` to `failures.ftl`, and call [`Checks::report`]
+//! where the problem is detected.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +19,7 @@ macro_rules! checks {
         pub enum CheckId { $($(#[$doc])* $name,)+ }
 
         impl CheckId {
-            /// Every check, in the order in which people are told.
+            /// All checks, in display order.
             pub const ALL: &[Self] = &[$(Self::$name,)+];
 
             /// Returns the name that JSON, metrics and translations use.
@@ -28,7 +28,7 @@ macro_rules! checks {
                 match self { $(Self::$name => $text,)+ }
             }
 
-            /// Returns how much it weighs when it fails.
+            /// Returns the severity of a failure of this check.
             #[must_use]
             pub const fn level(self) -> Level {
                 match self { $(Self::$name => Level::$level,)+ }
@@ -37,101 +37,101 @@ macro_rules! checks {
     };
 }
 
-// An `Error` makes the node not ready: `/health/ready` answers 503, and `status` ends with 1. It is
-// for what keeps the node from its work until somebody acts. With a `Warning` the node is degraded:
-// 200, and `status` ends with 3.
+// Use `Error` if the node cannot work until an operator intervenes: the node is not ready,
+// `/health/ready` returns 503 and `status` exits with 1. With a `Warning` the node is degraded:
+// `/health/ready` returns 200 and `status` exits with 3.
 checks! {
-    /// No node runs on this home.
+    /// The node is not running.
     Stopped "stopped" Error;
-    /// Parts of the running node do not work at the moment.
+    /// A component of the running node has failed.
     PartFailed "part_failed" Error;
-    /// There is no room for anything on the disk.
+    /// The disk is full.
     DiskFull "disk_full" Error;
-    /// Files are gone that the next start needs, or others lie in their place.
+    /// Files needed for the next start are missing or have been replaced.
     FilesLost "files_lost" Error;
-    /// The home has no signing key, as after a restore.
+    /// The signing key is missing, for example after a restore.
     KeyMissing "key_missing" Error;
-    /// The county has moved to another machine; this one signs nothing.
+    /// The county has moved to another machine, so this one no longer signs.
     Moved "moved" Error;
     /// Another machine signed with this county's key, and nobody has acknowledged it.
     ForeignHead "foreign_head" Warning;
-    /// The newest own head is older than 30 days, so others show the publisher as silent.
+    /// The newest local head is older than 30 days, so peers show the publisher as silent.
     Silent "silent" Warning;
     /// The machine's clock is more than a minute off.
     ClockOff "clock_off" Warning;
-    /// Fewer peers are connected than the settings want.
+    /// Fewer peers are connected than the configured minimum.
     NoPeers "no_peers" Warning;
-    /// The catalogs were not compared with a peer's for too long.
+    /// The last reconciliation with a peer was too long ago.
     Lag "lag" Warning;
     /// Blocked or erased entries could not be removed from the disk.
     ErasureOverdue "erasure_overdue" Warning;
-    /// There is no room for catalogs of others on the disk.
+    /// There is no disk space for other publishers' catalogs.
     DiskScarce "disk_scarce" Warning;
-    /// Less is free on the disk than the settings want.
+    /// Free disk space is below the configured threshold.
     DiskLow "disk_low" Warning;
-    /// The newest backup is older than the settings want.
+    /// The newest backup exceeds the configured maximum age.
     BackupOld "backup_old" Warning;
-    /// The search index is being made anew.
+    /// The search index is being rebuilt.
     IndexRebuilding "index_rebuilding" Warning;
-    /// Settings were changed that the running node has not read again.
+    /// Changed settings have not been reloaded yet.
     ReloadNeeded "reload_needed" Warning;
-    /// The settings were changed to something that is not accepted.
+    /// Changed settings are invalid.
     SettingsRefused "settings_refused" Warning;
-    /// Settings were changed that a running node does not take over.
+    /// Changed settings require a restart.
     RestartNeeded "restart_needed" Warning;
-    /// The publisher does not belong to the network.
+    /// The local publisher is not a member.
     NotAdmitted "not_admitted" Warning;
-    /// Two members have the AGS of this publisher, or of one that it vouches for.
+    /// Two members claim the same AGS, which is either the local publisher's or that of a publisher
+    /// it vouches for.
     Disputed "disputed" Warning;
-    /// Statements or entries of members are left out because they need a newer version.
+    /// Statements or entries of members are ignored because they require a newer version.
     UpgradeNeeded "upgrade_needed" Warning;
     /// Trustees have signed two competing versions of the charter.
     CharterRival "charter_rival" Warning;
-    /// The charter blocks an own entry that is not withdrawn yet.
+    /// The charter blocks a local entry that has not been withdrawn yet.
     EntryBlocked "entry_blocked" Warning;
-    /// This county uses what its publisher recalled.
+    /// This county uses a recalled entry.
     Recalled "recalled" Warning;
-    /// This county uses files that their publisher has not published again since it recovered.
+    /// This county uses files that their publisher has not republished since its key recovery.
     FilesUnconfirmed "files_unconfirmed" Warning;
-    /// Files of own or adopted assets have fewer than three confirmed copies.
+    /// Files of local or adopted assets have fewer than three confirmed copies.
     FewCopies "few_copies" Warning;
-    /// An adopted entry is losing its support, and nobody has read the message.
+    /// An adopted entry is losing support, and the notice is unread.
     SupportEnding "support_ending" Warning;
-    /// Own entries were neither changed nor confirmed for a year.
+    /// Local entries have been neither changed nor confirmed for a year.
     EntriesOld "entries_old" Warning;
 }
 
-/// A part of the running node that can fail while the others work.
+/// A node component that can fail independently.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Part {
-    /// The thread that stores and signs; it counts as failed while it does not answer.
+    /// The storage and signing thread. Counts as failed while it is unresponsive.
     Storage,
     /// The search index.
     Index,
     /// The sockets of the control API.
     Control,
-    /// Follows who belongs to the network.
+    /// Tracks network membership.
     Admission,
-    /// Follows where the members' nodes are reached.
+    /// Tracks the addresses of members' nodes.
     Addresses,
-    /// Keeps the published entry `node` true.
+    /// Keeps the published `node` entry up to date.
     OwnAddresses,
-    /// Keeps files of assets.
+    /// Stores asset files.
     Files,
-    /// Renews the own head.
+    /// Renews the local head.
     Renewal,
-    /// Remembers peers for the next start.
+    /// Persists known peers across restarts.
     PeerMemory,
-    /// Keeps the reserve on the disk.
+    /// Maintains the disk space reserve.
     Disk,
-    /// Reads the settings again.
+    /// Reloads the settings.
     Settings,
-    /// Counts repeated lines of the log.
+    /// Counts repeated log lines.
     Log,
 }
 
 impl Part {
-    /// All parts.
     pub const ALL: [Self; 12] = [
         Self::Storage,
         Self::Index,
@@ -175,7 +175,7 @@ pub struct Checks {
 }
 
 impl Checks {
-    /// Begins with nothing wrong; findings are told in `language`.
+    /// Creates an empty collector whose messages use `language`.
     #[must_use]
     pub const fn new(language: Language) -> Self {
         Self {
@@ -184,13 +184,13 @@ impl Checks {
         }
     }
 
-    /// Returns the language for values that differ by it, such as dates and sizes.
+    /// Returns the language in which to format arguments such as dates and sizes.
     #[must_use]
     pub const fn language(&self) -> Language {
         self.language
     }
 
-    /// Notes that a check fails; `args` fill its sentence and its hint.
+    /// Records a failed check. `args` are the arguments of its message and hint.
     pub fn report(&mut self, id: CheckId, args: &Args) {
         let (name, language) = (id.as_str(), self.language);
         let check = Check {
@@ -202,8 +202,8 @@ impl Checks {
         self.failed.insert(id, check);
     }
 
-    /// Returns the checks that fail, and of a running node those that do not, too; a stopped one
-    /// cannot tell.
+    /// Returns the failed checks. Passing checks are included only if `is_running`, because they
+    /// cannot be evaluated on a stopped node.
     #[must_use]
     pub fn finish(mut self, is_running: bool) -> Vec<Check> {
         let fine = self.language.say("check-fine");
@@ -222,7 +222,7 @@ impl Checks {
     }
 }
 
-/// Returns the state in one word: the worst check decides.
+/// Derives the overall state from the most severe check.
 #[must_use]
 pub fn state_of(checks: &[Check]) -> NodeState {
     match checks.iter().map(|check| check.level).max() {
@@ -237,7 +237,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_check_has_a_sentence_and_a_next_step_in_both_languages() {
+    fn checks_have_localised_message_and_hint() {
         for (language, id) in Language::ALL
             .into_iter()
             .flat_map(|language| CheckId::ALL.iter().map(move |id| (language, *id)))
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn every_part_has_a_name_in_both_languages() {
+    fn parts_have_localised_names() {
         for (language, part) in Language::ALL
             .into_iter()
             .flat_map(|language| Part::ALL.map(|part| (language, part)))
@@ -270,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn the_worst_check_decides_and_a_stopped_node_tells_only_what_it_sees() {
+    fn worst_check_determines_state() {
         let checks = |ids: &[CheckId], is_running| {
             let mut checks = Checks::new(Language::English);
             ids.iter()

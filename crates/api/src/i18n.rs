@@ -1,8 +1,8 @@
-//! Every sentence that people read, in English and German.
+//! English and German localisation.
 //!
-//! The sentences are Fluent messages under `locales/`, embedded in the binary. Values are cleaned
-//! of control characters before they are inserted. JSON, slugs, log lines and configuration keys
-//! are never translated; only the English messages inside JSON documents come from here.
+//! The Fluent messages under `locales/` are embedded in the binary. Control characters are stripped
+//! from arguments. JSON, slugs, log lines and configuration keys are never translated; messages
+//! inside JSON documents use the English locale.
 
 mod args;
 mod bundles;
@@ -20,26 +20,24 @@ use std::str::FromStr;
 
 use thiserror::Error;
 
-/// The languages in which every sentence exists.
+/// A supported language.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Language {
-    /// English, and what no other setting decides.
     #[default]
     English,
     /// German, addressing the reader with *Sie*.
     German,
 }
 
-/// The text is neither `de` nor `en`.
+/// Error parsing a language tag other than `de` or `en`.
 #[derive(Clone, Copy, Debug, Eq, Error, PartialEq)]
 #[error("the languages are de and en")]
 pub struct UnknownLanguage;
 
 impl Language {
-    /// All languages.
     pub const ALL: [Self; 2] = [Self::English, Self::German];
 
-    /// Returns the tag of RFC 5646: `en` or `de`.
+    /// Returns the RFC 5646 tag: `en` or `de`.
     #[must_use]
     pub const fn tag(self) -> &'static str {
         match self {
@@ -48,8 +46,7 @@ impl Language {
         }
     }
 
-    /// Reads a POSIX locale name such as `de_DE.UTF-8`; `None` if it says nothing about either
-    /// language.
+    /// Parses a POSIX locale name such as `de_DE.UTF-8`. Returns `None` for unsupported languages.
     #[must_use]
     pub fn from_locale(name: &str) -> Option<Self> {
         let language = name.split(['_', '.', '@', '-']).next().unwrap_or_default();
@@ -59,8 +56,7 @@ impl Language {
         }
     }
 
-    /// Returns the message `key` with the arguments put in, or the key itself if there is no such
-    /// message.
+    /// Formats the message `key`, falling back to the key itself if the message does not exist.
     #[must_use]
     pub fn text(self, key: &str, args: &Args) -> String {
         bundles::format(self, key, args).map_or_else(|| key.to_owned(), |formatted| formatted.text)

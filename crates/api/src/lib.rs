@@ -1,17 +1,16 @@
-//! Requests, answers and errors of the node, shared by the command line, the control API and
-//! everything that reads a stopped node's store.
+//! Request, response and error types of the node, shared by the command line, the control API and
+//! all code that reads a stopped node's store.
 //!
-//! These are plain data types. Their field names are the names in the JSON documents. An optional
-//! field without a value is `null` and never left out, and within version `/1` of a document fields
-//! are only added. Nothing here asks a node, signs or prints.
+//! These are plain data types whose field names match the JSON documents. An optional field without
+//! a value is serialised as `null` rather than omitted, and within version `/1` of a document
+//! fields are only added. This crate does not contact a node, sign or print.
 //!
-//! The crate depends on `kreisnetz-entries` and `kreisnetz-identity` for vocabularies and ids, and
-//! on no part of the node.
+//! It depends on `kreisnetz-entries` and `kreisnetz-identity` for vocabularies and ids, but not on
+//! the node.
 //!
-//! Where to begin: `request` has one type for each request, and `answer` has one module for each
-//! answer. [`failure`] has the error type and the table of error codes. [`i18n`] returns every
-//! sentence that people read, in German or English. [`wording`] puts the facts of answers in words,
-//! [`sheet`] makes tables of them and [`paper`] a paper for the council.
+//! `request` has one type per request, and `answer` one module per response. [`failure`] defines
+//! the error type and codes, and [`i18n`] the German and English messages. [`wording`] renders
+//! responses as text, [`sheet`] as tables and [`paper`] as a council paper.
 
 mod answer;
 pub mod choice;

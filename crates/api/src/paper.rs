@@ -1,4 +1,4 @@
-//! The paper for the council: its text, which knows no format, as HTML or Markdown.
+//! Council papers: a format-independent model with HTML and Markdown renderers.
 
 mod experience;
 mod html;

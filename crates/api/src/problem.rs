@@ -1,4 +1,4 @@
-//! A problem in a file that a person wrote, with its file, line and column.
+//! Diagnostics for user-written files.
 
 use std::collections::BTreeMap;
 
@@ -11,47 +11,43 @@ use crate::i18n::{Args, Language};
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ProblemLevel {
-    /// The file is not accepted.
+    /// The file is rejected.
     Error,
-    /// The file is accepted; somebody should look.
+    /// The file is accepted but should be reviewed.
     Warning,
-    /// Worth knowing; nothing to do.
+    /// Informational only.
     Note,
 }
 
-/// A problem with its place, shown as `file:line: field: what, and what is allowed`.
+/// A diagnostic, displayed as `file:line: field: message`.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Problem {
-    /// Whether the file is refused for it.
     pub level: ProblemLevel,
-    /// The file as the user knows it, relative to the home where it lies in it.
+    /// Display path, relative to the home directory if the file is inside it.
     pub file: String,
-    /// Line, from 1; `null` where the fault is what is missing.
+    /// Line number, starting at 1; `null` if the problem is a missing item.
     pub line: Option<u32>,
-    /// Column in characters, from 1.
+    /// Column in characters, starting at 1.
     pub column: Option<u32>,
     /// The field, such as `costs[0].eur`.
     pub key: Option<String>,
-    /// Which rule is broken; the sentence is the Fluent message `problem-<slug>`.
+    /// The violated rule. Identifies the Fluent message `problem-<slug>`.
     pub slug: String,
-    /// The values that fill the sentence.
+    /// Message arguments.
     #[serde(default)]
     pub args: BTreeMap<String, String>,
-    /// The sentence in English, for readers of JSON; also where a version has no sentence of its
-    /// own for the slug.
+    /// The English message. Also the fallback if the slug is unknown.
     pub message: String,
 }
 
 impl Problem {
-    /// Returns an error of the rule `slug` in a file, without a place yet; the English message is
-    /// looked up.
+    /// Creates an error without a position, looking up the English message by `slug`.
     #[must_use]
     pub fn error(file: impl Into<String>, slug: &str, args: BTreeMap<String, String>) -> Self {
         Self::new(ProblemLevel::Error, file, slug, args)
     }
 
-    /// Returns a fault of the rule `slug` in a file, without a place yet; the English message is
-    /// looked up.
+    /// Creates a problem without a position, looking up the English message by `slug`.
     #[must_use]
     pub fn new(
         level: ProblemLevel,
@@ -73,7 +69,7 @@ impl Problem {
         problem
     }
 
-    /// Returns an error that a reader found in an entry; `reference` stands in the place of a file.
+    /// Creates an error for an invalid entry, using `reference` as the file name.
     #[must_use]
     pub fn in_entry(reference: impl Into<String>, fault: &Fault) -> Self {
         let args = fault
@@ -84,7 +80,7 @@ impl Problem {
         Self::error(reference, fault.slug(), args).in_key(fault.path().to_string())
     }
 
-    /// Returns the fault at a line and column, both from 1.
+    /// Sets the line and column, both starting at 1.
     #[must_use]
     pub fn at(mut self, line: Option<u32>, column: Option<u32>) -> Self {
         self.line = line;
@@ -92,7 +88,7 @@ impl Problem {
         self
     }
 
-    /// Returns the fault in a field; `key` is also a value for the sentence.
+    /// Sets the field, which is also available to the message as `key`.
     #[must_use]
     pub fn in_key(mut self, key: impl Into<String>) -> Self {
         self.key = Some(key.into());
@@ -100,8 +96,8 @@ impl Problem {
         self
     }
 
-    /// Returns the sentence, without its place; the given English message where there is no
-    /// sentence for the slug.
+    /// Returns the localised message without the position, falling back to `message` if the slug is
+    /// unknown.
     #[must_use]
     pub fn text(&self, language: Language) -> String {
         let mut args = Args::default();

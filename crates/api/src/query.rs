@@ -12,19 +12,20 @@ use super::{
 };
 use crate::failure::{ErrorCode, Failure};
 
-/// Bytes of a query string at most.
+/// Maximum length of a query string.
 const QUERY_BYTES_MAX: usize = 8 * 1024;
 
 /// A request that can be written as a query string.
 pub trait Query: Default + Serialize + DeserializeOwned {
-    /// Returns the query string, without `?`; what is as by default is left out.
+    /// Returns the query string without the leading `?`, omitting default values.
     fn to_query(&self) -> String {
         encoded::<Self>(fields(self))
     }
 
-    /// Returns path and query string for a path with names in braces, such as
-    /// `/v1/publishers/{county}`. They are fields of the request; `{county}/{slug}` stands for its
-    /// `ref`, whose county is `self` where it names none.
+    /// Builds a URI from a path template such as `/v1/publishers/{county}`.
+    ///
+    /// Placeholders are filled from request fields, and the remaining fields form the query string.
+    /// `{county}/{slug}` is taken from `ref`, with the county defaulting to `self`.
     fn to_uri(&self, path: &str) -> String {
         let mut fields = fields(self);
         let mut taken = |name: &str| match fields.remove(name) {
@@ -47,12 +48,12 @@ pub trait Query: Default + Serialize + DeserializeOwned {
         }
     }
 
-    /// Reads a request from the named parts of its path and from its query string, as
-    /// [`to_uri`](Self::to_uri) writes them.
+    /// Parses a request from path parameters and a query string. The inverse of
+    /// [`to_uri`](Self::to_uri).
     ///
     /// # Errors
     ///
-    /// As [`from_query`](Self::from_query).
+    /// Same as [`from_query`](Self::from_query).
     fn from_uri<'a>(
         parts: impl Iterator<Item = (&'a str, &'a str)>,
         query: &str,
@@ -76,34 +77,33 @@ pub trait Query: Default + Serialize + DeserializeOwned {
         read(known)
     }
 
-    /// Reads a query string; a repeated name is a list, `-` in a name counts as `_`. A field that a
-    /// form left empty is absent.
+    /// Parses a query string. Repeated parameters form a list, `-` in a name is read as `_`, and
+    /// empty non-boolean values are ignored.
     ///
     /// # Errors
     ///
-    /// `unknown_field` for a parameter that the request does not have, `usage` for a value of the
-    /// wrong kind.
+    /// Returns `unknown_field` for an unknown parameter and `usage` for a value of the wrong type.
     fn from_query(query: &str) -> Result<Self, Failure> {
         read(parsed::<Self>(query)?)
     }
 }
 
-/// Name in a path of the county that the node is of.
+/// Path alias for the node's own county.
 const SELF: &str = "self";
 const COUNTY: &str = "{county}";
 const SLUG: &str = "{slug}";
 
-/// Returns a path for an entry: `{county}/{slug}` in it becomes the reference `[county/]slug`.
+/// Fills `{county}/{slug}` in `path` from a reference of the form `[county/]slug`.
 #[must_use]
 pub fn path_of_entry(path: &str, reference: &str) -> String {
-    // An empty part would lead to another path.
+    // An empty segment would match a different route.
     let reference = reference.trim_matches('/');
     let (county, slug) = reference.split_once('/').unwrap_or((SELF, reference));
     path.replace(COUNTY, &encode(county))
         .replace(SLUG, &encode(slug))
 }
 
-/// Writes fields as a query string, without those that are as by default.
+/// Encodes fields as a query string, omitting default values.
 fn encoded<Q: Query>(fields_set: Map<String, Value>) -> String {
     let (mut pairs, default) = (Vec::new(), fields(&Q::default()));
     for (name, value) in fields_set
@@ -120,7 +120,7 @@ fn encoded<Q: Query>(fields_set: Map<String, Value>) -> String {
     pairs.join("&")
 }
 
-/// Reads a query string into the fields of a request.
+/// Parses a query string into request fields.
 fn parsed<Q: Query>(query: &str) -> Result<Map<String, Value>, Failure> {
     if query.len() > QUERY_BYTES_MAX {
         return Err(Failure::new(ErrorCode::TooLarge).with("limit", QUERY_BYTES_MAX));
@@ -183,8 +183,8 @@ fn pair(name: &str, value: &Value) -> Option<String> {
     Some(format!("{name}={text}"))
 }
 
-/// Puts a value where the default of its field says which type it has; an optional one is a number
-/// if it looks so and its name is that of a count.
+/// Parses `text` into `slot`, inferring the type from the slot's default value. Optional fields
+/// default to `null`, so numeric ones are recognised by name.
 fn fill(slot: &mut Value, name: &str, text: String) -> Result<(), Failure> {
     let wrong = |text: &str| {
         Failure::new(ErrorCode::Usage)
@@ -211,8 +211,7 @@ fn fill(slot: &mut Value, name: &str, text: String) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Returns the text with everything but unreserved characters as `%XX`; also fit for one part of a
-/// path.
+/// Percent-encodes all but unreserved characters and `@`. Also suitable for path segments.
 pub fn encode(text: &str) -> String {
     let mut encoded = String::with_capacity(text.len());
     for byte in text.bytes() {
@@ -225,11 +224,11 @@ pub fn encode(text: &str) -> String {
     encoded
 }
 
-/// Returns the text of a part of a query string: `+` is a space, `%XX` a byte of UTF-8.
+/// Decodes a query string component, treating `+` as a space.
 ///
 /// # Errors
 ///
-/// `usage` if what comes out is not UTF-8 or a `%` is not followed by two hex digits.
+/// Returns `usage` if the result is not UTF-8 or a `%` is not followed by two hex digits.
 pub(crate) fn decode(text: &str) -> Result<String, Failure> {
     let malformed = || Failure::new(ErrorCode::Usage).detail("query");
     let mut bytes = Vec::with_capacity(text.len());
@@ -258,7 +257,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_search_survives_its_query_string() {
+    fn search_request_round_trip() {
         let request = SearchRequest {
             q: "Räume & Plätze +1".to_owned(),
             kind: vec!["asset".to_owned(), "service".to_owned()],
@@ -273,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn a_plain_curl_query_is_understood() {
+    fn parses_handwritten_query() {
         let request =
             SearchRequest::from_query("q=ehrenamt+im%20Kreis&min-adopters=2&all").unwrap();
         assert_eq!(request.q, "ehrenamt im Kreis");
@@ -282,14 +281,14 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_parameter_is_refused_by_name() {
+    fn rejects_unknown_parameter() {
         let failure = SearchRequest::from_query("q=x&limitt=3").unwrap_err();
         assert_eq!(failure.slug(), ErrorCode::UnknownField);
         assert_eq!(failure.context()["field"], "limitt");
     }
 
     #[test]
-    fn a_value_of_the_wrong_kind_is_refused() {
+    fn rejects_invalid_values() {
         for query in ["limit=many", "all=maybe", "offset=-1", "q=%zz", "q=%ff"] {
             assert_eq!(
                 SearchRequest::from_query(query).unwrap_err().slug(),
@@ -300,7 +299,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_form_left_empty_is_absent_and_a_zero_is_not() {
+    fn ignores_empty_values_but_keeps_zero() {
         let request = SearchRequest::from_query("q=&kind=&limit=&all").unwrap();
         assert_eq!(
             request,

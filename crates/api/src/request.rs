@@ -1,8 +1,8 @@
-//! Requests: the parameters of each command, named like its flags with `-` replaced by `_`.
+//! Request types. Fields are named after the command's flags, with `-` replaced by `_`.
 //!
-//! A GET request carries them as its query string ([`super::Query`]), a POST request as its JSON
-//! body. Values are passed on as typed. The receiver parses references and vocabularies, and
-//! answers `usage` or `not_found` if they are wrong.
+//! GET requests encode them as a query string ([`super::Query`]), POST requests as a JSON body.
+//! Values are passed on unparsed. The receiver parses references and vocabulary values, and returns
+//! `usage` or `not_found` if they are invalid.
 
 use std::path::PathBuf;
 
@@ -14,49 +14,49 @@ use crate::i18n::Language;
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct SearchRequest {
-    /// The words; empty lists all.
+    /// Search words; empty matches everything.
     pub q: String,
-    /// Kinds, any of them.
+    /// Matches any of these kinds.
     pub kind: Vec<String>,
-    /// Fields of action, any of them.
+    /// Matches any of these topics.
     pub topic: Vec<String>,
-    /// Länder by their two digits, any of them.
+    /// Matches any of these two-digit Land codes.
     pub land: Vec<String>,
-    /// Licences or families of licences, any of them.
+    /// Matches any of these licences or licence families.
     pub licence: Vec<String>,
-    /// Publishers, any of them.
+    /// Matches any of these publishers.
     pub publisher: Vec<String>,
-    /// Adopted by this county.
+    /// Only entries adopted by the given county.
     pub adopted_by: Option<String>,
-    /// Confirmed adopters at least.
+    /// Minimum number of confirmed adopters.
     pub min_adopters: Option<u64>,
-    /// `files`, `cost` or `evaluation`, all of them.
+    /// Required properties: `files`, `cost` or `evaluation`.
     pub has: Vec<String>,
-    /// `facet=value`, any value of one facet, all facets.
+    /// `facet=value` filters, combined with OR within a facet and AND across facets.
     #[serde(rename = "where")]
     pub facet: Vec<String>,
     /// Changed within this time, such as `1y`, or since a date.
     pub since: Option<String>,
-    /// Whether offers, requests and calls past their last day are included.
+    /// Whether to include expired offers, requests and calls.
     pub all: bool,
     /// `relevance`, `fresh`, `adopters` or `similar`.
     pub sort: Option<String>,
-    /// Items in the answer; the setting `search.limit` if absent.
+    /// Maximum number of hits. Defaults to the `search.limit` setting.
     pub limit: Option<u64>,
-    /// Items left out at the beginning.
+    /// Number of hits to skip.
     pub offset: u64,
     /// Language for titles, `de` or `en`.
     pub lang: Option<String>,
 }
 
-/// `GET /v1/entries/{county}/{slug}`; an own entry has the county `self` there.
+/// `GET /v1/entries/{county}/{slug}`. The county is `self` for local entries.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ShowRequest {
     /// The entry, `[county/]slug[@version or @seq]`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// What changed between the version that this county adopted and the present one.
+    /// Whether to include the changes since the version that this county adopted.
     pub diff: bool,
     /// Language for titles, `de` or `en`.
     pub lang: Option<String>,
@@ -66,7 +66,7 @@ pub struct ShowRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CompareRequest {
-    /// `[county/]slug`, 2 to 6 of one kind.
+    /// `[county/]slug` of 2 to 6 entries of the same kind.
     #[serde(rename = "ref")]
     pub references: Vec<String>,
     /// Only rows whose cells differ.
@@ -102,7 +102,7 @@ pub struct InboxRequest {
     pub lang: Option<String>,
 }
 
-/// `POST /v1/inbox/{id}`; the id `all` stands for every message.
+/// `POST /v1/inbox/{id}`. The id `all` selects every message.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ReadRequest {
@@ -110,7 +110,6 @@ pub struct ReadRequest {
     pub id: String,
     /// Language for titles, `de` or `en`.
     pub lang: Option<String>,
-    /// Whether only a plan is made and nothing changes.
     pub dry_run: bool,
 }
 
@@ -118,19 +117,18 @@ pub struct ReadRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct EventsRequest {
-    /// Number of the last change that was seen; what came after it is told. Without one, what comes
-    /// from now on.
+    /// Returns changes after this change number. If absent, only future changes are returned.
     pub after: Option<u64>,
-    /// Seconds to wait for something to tell, 60 at most.
+    /// Long-poll timeout in seconds, up to 60.
     pub wait: u64,
-    /// Only of these publishers.
+    /// Only changes by these publishers.
     pub publisher: Vec<String>,
     /// Only entries of these kinds.
     pub kind: Vec<String>,
-    /// Only of this entry.
+    /// Only changes to this entry.
     #[serde(rename = "ref")]
     pub reference: Option<String>,
-    /// Only what concerns own entries and adoptions.
+    /// Only changes that concern this county's entries and adoptions.
     pub mine: bool,
 }
 
@@ -138,12 +136,12 @@ pub struct EventsRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct StatusRequest {
-    /// Language of the checks' sentences, `de` or `en`.
+    /// Language of the check messages, `de` or `en`.
     pub lang: Option<String>,
 }
 
 impl StatusRequest {
-    /// Returns the language that is asked for, else English.
+    /// Returns the requested language, defaulting to English.
     #[must_use]
     pub fn language(&self) -> Language {
         self.lang
@@ -162,9 +160,9 @@ pub struct PeersRequest {}
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AdoptionsRequest {
-    /// Only those with another version at the publisher.
+    /// Only adoptions for which the publisher has a newer version.
     pub newer: bool,
-    /// Only those at this stage.
+    /// Only adoptions at this stage.
     pub stage: Option<String>,
 }
 
@@ -188,7 +186,7 @@ pub struct PubliccodeRequest {
     /// The entry, `[county/]slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Written from the entry, also where the file that came in still holds.
+    /// Generates the file from the entry even if the imported original is still current.
     pub native: bool,
 }
 
@@ -196,22 +194,22 @@ pub struct PubliccodeRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PublisherRequest {
-    /// Slug, AGS, name or id; `self` for one's own.
+    /// Slug, AGS, name or id; `self` for the local publisher.
     pub county: String,
 }
 
-/// `GET /v1/export`, answered by the bytes of a bundle.
+/// `GET /v1/export`. The response body is a bundle.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ExportRequest {
-    /// Only the catalogs of these; all that are searched here if empty.
+    /// Publishers to export. If empty, all searchable catalogs are exported.
     pub publisher: Vec<String>,
-    /// A day. Selects the catalog of the one `publisher` as it was before the first erasure on or
-    /// after that day, for `recover`.
+    /// Used by `recover`, with exactly one `publisher`. Exports the catalog as it was just before
+    /// the first erasure that happened on or after this day.
     pub before_erasure: Option<String>,
 }
 
-/// `GET /v1/export/dcat`, answered by RDF.
+/// `GET /v1/export/dcat`. The response body is RDF.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CatalogueRequest {
@@ -219,16 +217,16 @@ pub struct CatalogueRequest {
     pub format: Option<String>,
     /// `de3`, `cpsv`, `adms` or `full`; `de3` if absent.
     pub profile: Option<String>,
-    /// Only the catalogs of these; all that are searched here if empty.
+    /// Publishers to export. If empty, all searchable catalogs are exported.
     pub publisher: Vec<String>,
     /// Only entries of these kinds.
     pub kind: Vec<String>,
-    /// Only what this programme funds, by its reference.
+    /// Only entries funded by the programme with this reference.
     pub programme: Option<String>,
     /// Only the entry with this slug.
     pub slug: Option<String>,
-    /// Only a page of the one publisher's entries, behind this slug; behind an empty text the first
-    /// one.
+    /// Pagination cursor for a single publisher: returns the page after this slug, or the first
+    /// page for an empty string.
     pub after: Option<String>,
 }
 
@@ -236,24 +234,19 @@ pub struct CatalogueRequest {
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ImportRequest {
-    /// Look at it only.
+    /// Checks the bundle without importing it.
     pub check: bool,
 }
 
-/// The own head that a request is based on: `SEQ` or `EPOCH.SEQ` as text, a number or an object
-/// in JSON.
+/// The local head that a request expects. Written as `SEQ` or `EPOCH.SEQ` in text, and as a number
+/// or an object in JSON.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(untagged)]
 pub enum Expected {
-    /// A number in any epoch. Numbers restart after a recovery.
+    /// A sequence number in any epoch. Sequence numbers restart after a recovery.
     Seq(u64),
-    /// A number in one epoch.
-    Position {
-        /// Epoch of the head.
-        epoch: u64,
-        /// Number of the head within its epoch.
-        seq: u64,
-    },
+    /// A sequence number in a specific epoch.
+    Position { epoch: u64, seq: u64 },
 }
 
 impl std::str::FromStr for Expected {
@@ -283,42 +276,46 @@ impl std::fmt::Display for Expected {
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PublishRequest {
-    /// All drafts of the home, read by the command line; the node needs no right to read them.
+    /// All drafts. The command line reads them, so the node needs no read access.
     pub drafts: Vec<DraftText>,
-    /// Only these; all that changed if empty.
+    /// Slugs to publish. If empty, all changed drafts are published.
     pub slugs: Vec<String>,
-    /// Publishes the entries of a predecessor or an earlier identity in place of `drafts`. `slugs`
-    /// then selects among its entries.
+    /// Publishes the entries of a predecessor or an earlier identity instead of `drafts`. `slugs`
+    /// then selects among those entries.
     pub from: Option<String>,
-    /// The request fails if the own catalog has another head.
+    /// If set, the request fails unless the local head is at this position.
     pub expect: Option<Expected>,
-    /// Wait until this many nodes hold the new head. With 0, wait briefly for the first one if a
-    /// peer is connected. Without it, `held_by` stays empty.
+    /// Waits until this many peers have the new head.
+    ///
+    /// With 0, waits briefly for one peer, provided that any is connected. If absent, the
+    /// response's `held_by` is empty.
     pub wait: Option<u64>,
-    /// Digest of the changes that a person has seen and agreed to: others are not signed.
+    /// Digest of the changes that the operator confirmed. If the actual changes differ, nothing is
+    /// signed.
     pub shown: Option<String>,
-    /// Whether only a plan is made and nothing changes.
     pub dry_run: bool,
 }
 
-/// The text of a draft on the disk.
+/// A draft file and its contents.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct DraftText {
-    /// Its file, relative to the home where it lies in it; the files of an asset lie beside it in a
-    /// folder named as the slug.
+    /// Path, relative to the home directory if the file is inside it. An asset's files are in a
+    /// sibling directory named after the slug.
     pub path: String,
-    /// Its slug: the file's name without `.toml`.
+    /// The file name without `.toml`.
     pub slug: String,
     /// Content of the file, in TOML.
     pub text: String,
-    /// Whether it lies as it was when it was last published. Such a draft undoes no `adopt` and no
-    /// `withdraw`, unless it is named.
+    /// Whether the draft is unmodified since it was last published. Unless it is listed in `slugs`,
+    /// such a draft does not undo a later `adopt` or `withdraw`.
     #[serde(default)]
     pub published: bool,
-    /// Digest of the entry that it became when it was last published, where that is known. A draft
-    /// that was changed since then undoes nothing that was published in between from elsewhere,
-    /// unless it is named. Empty if it was never published: it then replaces no entry.
+    /// Digest of the entry that was last published from this draft, if known.
+    ///
+    /// If the entry has since been changed from elsewhere, a modified draft overwrites it only when
+    /// listed in `slugs`. An empty string means that the draft was never published, in which case
+    /// it replaces no entry.
     #[serde(default)]
     pub entry: Option<String>,
 }
@@ -327,17 +324,16 @@ pub struct DraftText {
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct WithdrawRequest {
-    /// Slug of the own entry, also behind the county's own name.
+    /// Slug of a local entry, optionally prefixed with the county.
     pub slug: String,
-    /// Instead of a slug: all entries that are mirrored from this source.
+    /// Alternative to `slug`: withdraws all entries mirrored from this source.
     pub source: Option<String>,
-    /// Code of the reason.
+    /// Reason code.
     pub reason: String,
-    /// As [`PublishRequest::shown`].
+    /// See [`PublishRequest::shown`].
     pub shown: Option<String>,
-    /// The request fails if the own catalog has another head.
+    /// If set, the request fails unless the local head is at this position.
     pub expect: Option<Expected>,
-    /// Whether only a plan is made and nothing changes.
     pub dry_run: bool,
 }
 
@@ -345,7 +341,7 @@ pub struct WithdrawRequest {
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AcknowledgeRequest {
-    /// Number of foreign heads that the person has seen. With any other number, nothing changes.
+    /// Number of foreign heads shown to the operator. Nothing changes if the actual number differs.
     pub count: Option<u64>,
     /// Whether the heads are only listed.
     pub dry_run: bool,
@@ -358,35 +354,34 @@ pub struct AdoptRequest {
     /// The entry, `county/slug[@version or @seq]`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// The stage; without one, `interest` the first time, else as it is.
+    /// Defaults to `interest` for a new adoption, and to the current stage otherwise.
     pub stage: Option<String>,
-    /// Who runs it.
     pub operating_model: Option<String>,
-    /// Why it ended, with the stage `ended`.
+    /// Reason for the stage `ended`.
     pub ended_reason: Option<String>,
-    /// A note that everybody can read.
+    /// A public note.
     pub note: Option<String>,
-    /// Euro once, a decimal as typed.
+    /// One-off cost in euros, as an unparsed decimal.
     pub cost_once: Option<String>,
-    /// Euro a year, a decimal as typed.
+    /// Yearly cost in euros, as an unparsed decimal.
     pub cost_year: Option<String>,
-    /// Effort of the introduction in person days.
+    /// Rollout effort in person-days.
     pub effort_days: Option<u64>,
-    /// Go on to the version that its publisher offers now.
+    /// Updates the adoption to the publisher's current version.
     pub update: bool,
-    /// Adopt, or go on with, what its publisher recalled.
+    /// Allows adopting or continuing to use a recalled entry.
     pub despite_recall: bool,
     /// Do not fetch the files.
     pub no_files: bool,
-    /// Digest of the adoption that a person has seen and agreed to: no other one is signed.
+    /// Digest of the adoption that the operator confirmed. If the actual adoption differs, nothing
+    /// is signed.
     pub shown: Option<String>,
-    /// Language of what the plan quotes.
+    /// Language of entry text in the response.
     pub lang: Option<String>,
-    /// Whether only a plan is made and nothing changes.
     pub dry_run: bool,
 }
 
-/// `GET /v1/vouch`: the own vouches.
+/// `GET /v1/vouch`: lists this county's vouches.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct VouchesRequest {}
@@ -395,14 +390,13 @@ pub struct VouchesRequest {}
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct VouchRequest {
-    /// For whom: slug, AGS, name or id.
+    /// Slug, AGS, name or id of the publisher to vouch for.
     pub county: String,
-    /// How the check digits were compared: `phone`, `letter`, `meeting`, several of them; `phone`
-    /// if empty.
+    /// How the check digits were compared: any of `phone`, `letter` and `meeting`. Defaults to
+    /// `phone`.
     pub method: Vec<String>,
-    /// The request fails if the own catalog has another head.
+    /// If set, the request fails unless the local head is at this position.
     pub expect: Option<Expected>,
-    /// Whether only a plan is made and nothing changes.
     pub dry_run: bool,
 }
 
@@ -410,19 +404,19 @@ pub struct VouchRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PendingRequest {
-    /// Those too that were put off, ignored, or left unanswered for long.
+    /// Whether to include postponed, ignored and long-unanswered requests.
     pub all: bool,
 }
 
-/// `GET /v1/trust/{county}`, and with a rule `POST /v1/trust`.
+/// `GET /v1/trust/{county}`, or `POST /v1/trust` if `rule` is set.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct TrustRequest {
     /// Slug, AGS, name or id.
     pub county: String,
-    /// `allow`, `block`, `confirm`, `ignore`, `later` or `forget`; absent: show.
+    /// `allow`, `block`, `confirm`, `ignore`, `later` or `forget`. If absent, the current rule is
+    /// returned.
     pub rule: Option<String>,
-    /// Whether only a plan is made and nothing changes.
     pub dry_run: bool,
 }
 
@@ -433,11 +427,11 @@ pub struct FetchRequest {
     /// The entry, `county/slug[@version or @seq]`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// SHA-256 of the entry's bytes, where not the present ones are meant.
+    /// SHA-256 of the entry, to select a revision other than the current one.
     pub entry: Option<String>,
-    /// The one file that is wanted, by its path; all where none is named.
+    /// Path of a single file to fetch. If absent, all files are fetched.
     pub path: Option<String>,
-    /// Plan only; the list of files is fetched all the same.
+    /// A dry run still fetches the list of files.
     pub dry_run: bool,
 }
 
@@ -456,11 +450,10 @@ pub struct DraftNewRequest {
     pub kind: String,
     /// Slug of the new draft.
     pub slug: String,
-    /// The title; for a support request, what is looked for.
+    /// The title or, for a support request, the help wanted.
     pub title: Option<String>,
     /// Topics, by value or label.
     pub topics: Vec<String>,
-    /// Whether only a plan is made and nothing changes.
     pub dry_run: bool,
 }
 
@@ -483,8 +476,8 @@ pub struct DraftImportRequest {
     pub name: String,
     /// Content of the file.
     pub bytes: Vec<u8>,
-    /// Whether the logo and the screenshots that it names come along from beside it.
+    /// Whether to also import the logo and screenshots that the file refers to, relative to its
+    /// location.
     pub with_images: bool,
-    /// Whether only a plan is made and nothing changes.
     pub dry_run: bool,
 }

@@ -1,7 +1,7 @@
 //! Lists and comparisons as tables.
 //!
-//! A [`Sheet`] is for people: it is in their language, and its cells have types. The functions named
-//! `csv` in the modules below are for programs, and use the names and values of JSON.
+//! A [`Sheet`] is localised and has typed cells. The `csv` functions in the submodules produce
+//! machine-readable output with the same names and values as JSON.
 
 pub mod adopters;
 pub mod adoptions;

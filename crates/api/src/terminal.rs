@@ -1,43 +1,42 @@
-//! Cleans text that others wrote before it is printed to a terminal.
+//! Sanitises untrusted text for terminal output.
 //!
-//! It removes C0 and C1 controls, DEL, line and paragraph separators, bidirectional and zero-width
-//! marks, the soft hyphen, tags, and private-use and unassigned characters, and keeps at most four
-//! combining marks in a row. The remaining text cannot move the cursor, change colours, reverse the
-//! reading direction or hide anything.
+//! Removes C0 and C1 controls, DEL, line and paragraph separators, bidirectional and zero-width
+//! marks, soft hyphens, tags, and private-use and unassigned characters. Runs of combining marks
+//! are limited to four. The result cannot move the cursor, change colours, reverse the reading
+//! direction or hide text.
 
 use unicode_normalization::char::is_combining_mark;
 
-/// Combining marks in a row that are kept.
+/// Maximum number of consecutive combining marks.
 const COMBINING_MAX: usize = 4;
 
-/// Returns the text as one line: line breaks become spaces, what could steer a terminal is removed.
+/// Sanitises `text`, replacing line breaks with spaces.
 #[must_use]
 pub fn line(text: &str) -> String {
     clean(text, ' ')
 }
 
-/// Returns the text with its line breaks, without what could steer a terminal.
+/// Sanitises `text`, preserving line breaks.
 #[must_use]
 pub fn block(text: &str) -> String {
     clean(text, '\n')
 }
 
-/// Says whether [`block`] would remove something.
+/// Whether [`block`] would change `text`.
 #[must_use]
 pub fn is_altered(text: &str) -> bool {
     block(text) != text
 }
 
-/// Says whether nothing can be seen of the text once it is cleaned.
+/// Whether `text` has no visible characters after sanitising.
 #[must_use]
 pub fn is_blank(text: &str) -> bool {
     !text.contains(|character: char| is_harmless(character) && !character.is_whitespace())
 }
 
-/// Returns JSON text with the characters that [`block`] removes written as `\uXXXX`; the data stay
-/// the same.
+/// Escapes the characters that [`block`] would remove as `\uXXXX`, without changing the JSON value.
 ///
-/// Outside of its strings JSON has only ASCII, so nothing but contents of strings is touched.
+/// JSON is pure ASCII outside of strings, so only string contents are affected.
 #[must_use]
 pub fn escape_json(json: &str) -> String {
     let mut escaped = String::with_capacity(json.len());
@@ -79,7 +78,7 @@ fn clean(text: &str, line_break: char) -> String {
     cleaned
 }
 
-/// Variation selectors are combining marks that show nothing by themselves.
+/// Whether `character` is a variation selector, which is an invisible combining mark.
 fn is_hidden_mark(character: char) -> bool {
     matches!(character, '\u{180b}'..='\u{180f}' | '\u{fe00}'..='\u{fe0e}' | '\u{e0100}'..='\u{e01ef}')
 }
@@ -92,8 +91,8 @@ fn is_harmless(character: char) -> bool {
     is_space || matches!(character, '"' | '\'' | '\\') || is_printable(character)
 }
 
-/// The standard library escapes exactly what has no glyph of its own: controls, format characters,
-/// separators, private-use and unassigned ones.
+/// Relies on `escape_debug` escaping exactly the characters without a glyph: control, format,
+/// separator, private-use and unassigned characters.
 fn is_printable(character: char) -> bool {
     character.escape_debug().len() == 1
 }
@@ -103,7 +102,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nothing_that_steers_a_terminal_passes() {
+    fn strips_unsafe_characters() {
         let hostile = [
             '\0',
             '\u{7}',
@@ -146,20 +145,20 @@ mod tests {
     }
 
     #[test]
-    fn german_text_stays_as_it_is() {
+    fn preserves_german_text() {
         let text = "Übergröße „Lüchow“ – 5 € · Straße’s \"x\" \\ 'y' a\u{308}";
         assert_eq!(line(text), text);
         assert!(!is_altered("zwei\nZeilen"));
     }
 
     #[test]
-    fn a_line_has_no_breaks_and_a_block_keeps_them() {
+    fn only_block_keeps_line_breaks() {
         assert_eq!(line("eins\nzwei"), "eins zwei");
         assert_eq!(block("eins\nzwei\r\n"), "eins\nzwei\n");
     }
 
     #[test]
-    fn a_tower_of_marks_is_cut_at_four() {
+    fn limits_combining_marks() {
         assert_eq!(
             line(&format!("a{}b\u{301}", "\u{301}".repeat(9))),
             "a\u{301}\u{301}\u{301}\u{301}b\u{301}"
@@ -167,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn json_keeps_its_data_and_loses_its_teeth() {
+    fn escaping_preserves_json_value() {
         let json = "{\"title\":\"a\u{202e}b\u{10ffff}ü\"}\n";
         let escaped = escape_json(json);
         assert_eq!(escaped, "{\"title\":\"a\\u202eb\\udbff\\udfffü\"}\n");

@@ -1,4 +1,4 @@
-//! Instants and days as the documents write them.
+//! Timestamp and date types for JSON documents.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,21 +9,21 @@ use jiff::tz::TimeZone;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use thiserror::Error;
 
-/// The text is not an RFC 3339 time, or the number is outside the years 1 to 9999.
+/// Error parsing an RFC 3339 time, or converting a number outside the years 1 to 9999.
 #[derive(Clone, Copy, Debug, Eq, Error, PartialEq)]
 #[error("not a time of RFC 3339, such as 2026-11-23T13:05:11Z")]
 pub struct NotATime;
 
-/// A time in whole seconds, written `2026-11-23T13:05:11Z` (RFC 3339, UTC).
+/// A timestamp with second precision, formatted as `2026-11-23T13:05:11Z` (RFC 3339, UTC).
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Moment(Timestamp);
 
 impl Moment {
-    /// Makes an instant from seconds since 1970.
+    /// Converts from Unix seconds.
     ///
     /// # Errors
     ///
-    /// Returns [`NotATime`] beyond the year 9999.
+    /// Returns [`NotATime`] for times after the year 9999.
     pub fn from_unix(seconds: u64) -> Result<Self, NotATime> {
         let seconds = i64::try_from(seconds).map_err(|_| NotATime)?;
         Timestamp::from_second(seconds)
@@ -31,19 +31,19 @@ impl Moment {
             .map_err(|_| NotATime)
     }
 
-    /// Returns the present instant, without its fraction of a second.
+    /// Returns the current time, truncated to seconds.
     #[must_use]
     pub fn now() -> Self {
         Self::from_timestamp(Timestamp::now())
     }
 
-    /// Makes an instant of a timestamp, without its fraction of a second.
+    /// Converts from a `Timestamp`, truncating to seconds.
     #[must_use]
     pub fn from_timestamp(timestamp: Timestamp) -> Self {
         Self(Timestamp::from_second(timestamp.as_second()).unwrap_or(timestamp))
     }
 
-    /// Returns the seconds since 1970; negative before.
+    /// Returns Unix seconds.
     #[must_use]
     pub fn unix(self) -> i64 {
         self.0.as_second()
@@ -55,7 +55,6 @@ impl Moment {
         Day(self.0.to_zoned(TimeZone::UTC).date())
     }
 
-    /// Returns the instant as a timestamp.
     #[must_use]
     pub const fn timestamp(self) -> Timestamp {
         self.0
@@ -77,12 +76,11 @@ impl fmt::Display for Moment {
     }
 }
 
-/// A calendar date, written `2026-11-23`.
+/// A calendar date, formatted as `2026-11-23`.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Day(Date);
 
 impl Day {
-    /// Returns the day as a date.
     #[must_use]
     pub const fn date(self) -> Date {
         self.0
@@ -135,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_instant_is_written_in_whole_seconds_of_utc() {
+    fn moment_uses_utc_seconds() {
         let moment: Moment = "2026-11-23T14:05:11.75+01:00".parse().unwrap();
         assert_eq!(
             serde_json::to_string(&moment).unwrap(),
@@ -147,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn a_day_is_a_date_that_exists() {
+    fn rejects_invalid_date() {
         assert_eq!(
             "2026-11-23".parse::<Day>().unwrap().to_string(),
             "2026-11-23"

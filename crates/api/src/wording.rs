@@ -1,7 +1,7 @@
-//! Puts the facts of answers in words, the same for a terminal, a web page and a paper.
+//! Localised text for responses, shared by the terminal, web pages and council papers.
 //!
-//! All functions return plain text without control characters. It contains what others wrote, so it
-//! must still be escaped for HTML.
+//! All functions return plain text without control characters. The text may include untrusted
+//! content, so it must still be escaped for HTML.
 
 pub mod adopters;
 pub mod comparison;

@@ -6,43 +6,34 @@ use kreisnetz_entries::manifest::{Manifest, ManifestDecodeError, ManifestError};
 use kreisnetz_entries::path::SafePathError;
 use kreisnetz_identity::Digest;
 
-/// What the signed entry says of its files.
+/// Manifest digest and totals from the signed entry.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Promised {
-    /// SHA-256 of the list.
+    /// SHA-256 of the manifest.
     pub digest: Digest,
-    /// Bytes of all files.
+    /// Total size of the files.
     pub bytes: u64,
     /// Number of files.
     pub files: u64,
 }
 
-/// Why a list is not taken.
+/// Error validating a received manifest.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ManifestRefused {
-    /// It is another list: whoever sent it is to blame, not the publisher.
+    /// The manifest does not match the signed digest. Blame the sender, not the publisher.
     #[error("the list of files is not the one that was signed")]
     Digest,
-    /// It breaks a rule of lists.
+    /// The manifest is malformed.
     #[error(transparent)]
     Document(#[from] ManifestDecodeError),
-    /// The files have other sizes than the entry says.
+    /// The total size differs from the signed entry.
     #[error("the files have {listed} bytes, the entry says {signed}")]
-    Bytes {
-        /// As listed.
-        listed: u64,
-        /// As signed.
-        signed: u64,
-    },
-    /// There are more or fewer files than the entry says.
+    Bytes { listed: u64, signed: u64 },
+    /// The number of files differs from the signed entry.
     #[error("there are {listed} files, the entry says {signed}")]
-    Files {
-        /// As listed.
-        listed: u64,
-        /// As signed.
-        signed: u64,
-    },
-    /// A size that cannot be true: one content has one size, and only nothing has none.
+    Files { listed: u64, signed: u64 },
+    /// A size is inconsistent with its hash: one hash is listed with two sizes, or the size is zero
+    /// for non-empty content.
     #[error("{path}: its size cannot be true")]
     Size {
         /// Path of the file in the manifest.
@@ -51,7 +42,7 @@ pub enum ManifestRefused {
 }
 
 impl ManifestRefused {
-    /// Returns the reason's code.
+    /// Returns the error code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         use ManifestDecodeError as D;
@@ -83,11 +74,11 @@ impl ManifestRefused {
     }
 }
 
-/// Reads a list of files that came for an entry.
+/// Decodes a manifest and checks it against the signed entry.
 ///
 /// # Errors
 ///
-/// [`ManifestRefused`], the first rule that is broken.
+/// Returns the first check that fails.
 pub fn accept_manifest(document: &[u8], promised: &Promised) -> Result<Manifest, ManifestRefused> {
     if Digest::of(document) != promised.digest {
         return Err(ManifestRefused::Digest);

@@ -6,16 +6,16 @@ use bao_tree::{BaoTree, BlockSize, ChunkNum, ChunkRanges};
 use kreisnetz_catalog::groups::{GROUP_BYTES, Groups, group_count};
 use kreisnetz_entries::manifest::ManifestFile;
 
-/// log₂ of the chunks of 1 KiB in a group.
+/// log₂ of the number of 1 KiB chunks per group.
 const GROUP_CHUNKS_LOG: u8 = 4;
-/// Chunks of BLAKE3 in a group.
+/// Number of BLAKE3 chunks per group.
 pub(crate) const GROUP_CHUNKS: u64 = 1 << GROUP_CHUNKS_LOG;
 const _: () = assert!(
     GROUP_CHUNKS * 1024 == GROUP_BYTES,
     "the tree is cut where the groups are"
 );
 
-/// A file by its content; two files of one content are one.
+/// Content address of a file. Files with equal content are the same blob.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Blob {
     root: [u8; 32],
@@ -23,13 +23,12 @@ pub struct Blob {
 }
 
 impl Blob {
-    /// Names a file by its BLAKE3 root and its size in bytes.
+    /// Creates a blob from its BLAKE3 root and its size in bytes.
     #[must_use]
     pub const fn new(root: [u8; 32], size: u64) -> Self {
         Self { root, size }
     }
 
-    /// Returns the root.
     #[must_use]
     pub const fn root(&self) -> &[u8; 32] {
         &self.root
@@ -47,8 +46,7 @@ impl Blob {
         Groups::all(self.size)
     }
 
-    /// Returns the bytes that an encoded slice of these groups has: the groups, and 64 bytes for
-    /// each pair of hashes above them.
+    /// Returns the encoded size of a slice of `groups`: the data plus 64 bytes per parent node.
     #[must_use]
     pub fn slice_bytes(&self, groups: &Groups) -> u64 {
         if groups.is_empty() {
@@ -70,7 +68,7 @@ impl Blob {
             .sum()
     }
 
-    /// Whether `slice` is the encoded slice of these groups of the file.
+    /// Whether `slice` is a valid encoding of `groups` of this file.
     #[must_use]
     pub fn verifies(&self, groups: &Groups, slice: &[u8]) -> bool {
         let ranges = chunks(groups);
@@ -87,12 +85,13 @@ impl Blob {
         BaoTree::new(self.size, BlockSize::from_chunk_log(GROUP_CHUNKS_LOG))
     }
 
-    /// Says whether the groups lie in the file.
+    /// Whether `groups` is within the bounds of the file.
     pub(crate) fn has(&self, groups: &Groups) -> bool {
         groups.end() <= group_count(self.size)
     }
 
-    /// Includes the size, so that a known root with a false size cannot touch the real file.
+    /// The file name includes the size, so that a blob with a known root but a wrong size cannot
+    /// affect the real file.
     pub(crate) fn file_name(&self) -> String {
         format!("{}-{}", hex::encode(self.root), self.size)
     }
@@ -104,7 +103,7 @@ impl From<&ManifestFile> for Blob {
     }
 }
 
-/// Returns the chunks of some groups, as bao-tree counts them.
+/// Converts groups to bao-tree chunk ranges.
 pub(crate) fn chunks(groups: &Groups) -> ChunkRanges {
     let mut chunks = ChunkRanges::empty();
     for range in groups.ranges() {

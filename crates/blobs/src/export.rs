@@ -1,7 +1,7 @@
-//! Writes the files of an asset into a folder, with a list that `sha256sum -c` reads.
+//! Exports the files of an asset to a folder, with a checksum file for `sha256sum -c`.
 //!
-//! No link that leads out of the folder is followed, and nothing is unpacked. A file is replaced
-//! only if the list of an earlier export names it and it has not changed since.
+//! Symlinks inside the folder are not followed, and archives are not unpacked. A file is
+//! overwritten only if an earlier export wrote it and it is unmodified.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -19,67 +19,63 @@ use sha2::{Digest, Sha256};
 
 use crate::hash;
 
-/// The list, as `sha256sum` writes it.
+/// Name of the checksum file, which is in `sha256sum` format.
 pub const SUMS: &str = "SHA256SUMS";
-/// Its name where the asset has a file of that name.
+/// Fallback name, used if the asset itself contains a `SHA256SUMS`.
 const OTHER_SUMS: &str = "SHA256SUMS.kreisnetz";
-/// What is being written.
+/// Name of the temporary file.
 const UNFINISHED: &str = ".kreisnetz-unfinished";
-/// Bytes of a list at most: 10,000 lines of 64 digits, two spaces and a path.
+/// Maximum size of a checksum file: 10,000 lines of 64 digits, two spaces and a path.
 const SUMS_BYTES_MAX: u64 = 10_000 * (64 + 2 + 800 + 1);
-/// Bytes copied at once.
 const BUFFER_BYTES: usize = 256 * 1024;
 
-/// Why a file was not written out.
+/// Error exporting a file.
 #[derive(Debug, thiserror::Error)]
 pub enum ExportError {
-    /// Something stands there that is not of an earlier export, or was changed since.
+    /// The target exists, and was either not written by an earlier export or modified since.
     #[error("{path}: is there already, and is not from here")]
     Exists {
         /// Path of the file in the asset.
         path: String,
     },
-    /// A link, a device, or a file where a folder is needed.
+    /// The path is a symlink, a device, or a file in place of a folder.
     #[error("{path}: is a link or something else that is not followed")]
     NotPlain {
         /// Path of the file in the asset.
         path: String,
     },
-    /// The source gave something else than the file.
+    /// The content read from the source does not match the digest.
     #[error("{path}: its content does not match its digest")]
     Mismatch {
         /// Path of the file in the asset.
         path: String,
     },
-    /// No room is left.
     #[error("there is no room on the disk")]
     DiskFull,
-    /// The operating system refused.
     #[error("{path}: {source}")]
     Io {
         /// Path of the file in the asset.
         path: String,
-        /// The error of the operating system.
         source: io::Error,
     },
 }
 
-/// The folder into which one asset is written.
+/// An export of one asset to a folder.
 #[derive(Debug)]
 pub struct Export<'m> {
     manifest: &'m Manifest,
     folder: PathBuf,
     root: OwnedFd,
-    /// What earlier exports wrote.
+    /// SHA-256 of each previously exported file, by path.
     earlier: BTreeMap<String, [u8; 32]>,
 }
 
 impl<'m> Export<'m> {
-    /// Opens the folder, and makes it where it is not there.
+    /// Opens the folder, creating it if necessary.
     ///
     /// # Errors
     ///
-    /// [`ExportError`].
+    /// Fails if the folder cannot be opened or an existing checksum file cannot be read.
     pub fn into_folder(folder: &Path, manifest: &'m Manifest) -> Result<Self, ExportError> {
         let shown = folder.display().to_string();
         std::fs::create_dir_all(folder).map_err(|error| ExportError::at(&shown, error))?;
@@ -96,11 +92,11 @@ impl<'m> Export<'m> {
         Ok(export)
     }
 
-    /// Returns the files that are not there as they should be.
+    /// Returns the files that are missing or outdated, without writing anything.
     ///
     /// # Errors
     ///
-    /// [`ExportError`] for the first that may not be replaced, before anything is written.
+    /// Fails on the first file that must not be overwritten.
     pub fn missing(&self) -> Result<Vec<&'m ManifestFile>, ExportError> {
         let is_missing = |file: &&'m ManifestFile| self.is_missing(file).transpose();
         self.manifest
@@ -110,11 +106,11 @@ impl<'m> Export<'m> {
             .collect()
     }
 
-    /// Writes one file: beside its place first, and only what matches its digest gets its name.
+    /// Writes one file to a temporary path, verifies its digest and renames it into place.
     ///
     /// # Errors
     ///
-    /// [`ExportError`].
+    /// Fails on a digest mismatch, an unsafe path or an I/O error.
     pub fn write(&self, file: &ManifestFile, source: impl Read) -> Result<(), ExportError> {
         let path = file.path().as_str();
         let (folder, name) = self.folder_of(file.path())?;
@@ -134,11 +130,11 @@ impl<'m> Export<'m> {
             .map_err(|error| ExportError::at(path, error))
     }
 
-    /// Writes the list and makes everything durable.
+    /// Writes the checksum file and syncs the export to disk.
     ///
     /// # Errors
     ///
-    /// [`ExportError`].
+    /// Fails if writing or syncing fails.
     pub fn finish(self) -> Result<(), ExportError> {
         let name = sums_name(self.manifest);
         let fail = |error: io::Error| ExportError::at(name, error);
@@ -151,13 +147,13 @@ impl<'m> Export<'m> {
             .map_err(|error| fail(error.into_error()))?;
         target.sync_all().map_err(fail)?;
         renameat(&self.root, UNFINISHED, &self.root, name).map_err(|error| fail(error.into()))?;
-        // One call for all files and folders.
+        // A single `syncfs` covers all files and folders.
         syncfs(&self.root)
             .or_else(|_| fsync(&self.root))
             .map_err(|error| fail(error.into()))
     }
 
-    /// Returns the folder, as it was named.
+    /// Returns the folder path as given by the caller.
     #[must_use]
     pub fn folder(&self) -> &Path {
         &self.folder
@@ -200,7 +196,7 @@ impl<'m> Export<'m> {
         }
     }
 
-    /// Walks down to the folder of a file and makes what is not there.
+    /// Opens the parent folder of a file, creating missing folders.
     fn folder_of<'p>(&self, path: &'p SafePath) -> Result<(OwnedFd, &'p str), ExportError> {
         let mut current = self
             .root
@@ -237,7 +233,7 @@ impl<'m> Export<'m> {
         Ok(Some((current, name)))
     }
 
-    /// Makes the file that is written to; what a former run left of it is of no use.
+    /// Creates the temporary file, discarding any leftover from an earlier run.
     fn unfinished(&self, path: &str) -> Result<File, ExportError> {
         let _ = unlinkat(&self.root, UNFINISHED, AtFlags::empty());
         let flags =
@@ -247,7 +243,7 @@ impl<'m> Export<'m> {
             .map_err(|error| ExportError::at(path, error))
     }
 
-    /// Reads the list of an earlier export; lines that are none of it say nothing.
+    /// Reads the checksum file of an earlier export, ignoring malformed lines.
     fn read_sums(&self) -> Result<BTreeMap<String, [u8; 32]>, ExportError> {
         let name = sums_name(self.manifest);
         let flags = OFlags::RDONLY | OFlags::NOFOLLOW | OFlags::NONBLOCK | OFlags::CLOEXEC;
@@ -284,7 +280,7 @@ impl ExportError {
     }
 }
 
-/// Returns the name of the list beside the files of an asset.
+/// Picks a name for the checksum file that does not collide with the asset's files.
 fn sums_name(manifest: &Manifest) -> &'static str {
     let is_taken = manifest.files().iter().any(|file| {
         file.path()
@@ -310,7 +306,7 @@ fn descend(folder: &OwnedFd, part: &str) -> Result<OwnedFd, Errno> {
     )
 }
 
-/// Copies a source that is to have this size, one byte more at most, and returns its SHA-256.
+/// Copies up to `size + 1` bytes and returns their SHA-256.
 fn copy(source: impl Read, mut target: File, size: u64) -> io::Result<[u8; 32]> {
     let mut source = source.take(size.saturating_add(1));
     let mut buffer = vec![0; BUFFER_BYTES];

@@ -4,17 +4,16 @@ use std::io::{self, Read};
 
 use sha2::{Digest, Sha256};
 
-/// Bytes read at once.
 const BUFFER_BYTES: usize = 256 * 1024;
 
-/// What came of a file.
+/// Size and digests of a file.
 pub(crate) struct Hashed {
     pub(crate) bytes: u64,
     pub(crate) sha256: [u8; 32],
     pub(crate) blake3: [u8; 32],
 }
 
-/// Reads to the end, or to one byte past `limit` at most, and tells each step.
+/// Hashes up to `limit + 1` bytes, calling `step` with the length of each read.
 pub(crate) fn hash(source: impl Read, limit: u64, mut step: impl FnMut(u64)) -> io::Result<Hashed> {
     let (mut sha256, mut blake3) = (Sha256::new(), blake3::Hasher::new());
     let mut source = source.take(limit.saturating_add(1));
@@ -45,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn both_digests_are_those_of_the_published_vectors() {
+    fn matches_published_vectors() {
         let hashed = hash(&b"abc"[..], 3, |_| {}).unwrap();
         assert_eq!(
             hex::encode(hashed.sha256),
@@ -58,7 +57,7 @@ mod tests {
     }
 
     #[test]
-    fn a_source_without_end_is_read_one_byte_past_its_limit() {
+    fn stops_one_byte_past_limit() {
         let mut steps = 0;
         let hashed = hash(io::repeat(7), 1_000_000, |bytes| steps += bytes).unwrap();
         assert_eq!((hashed.bytes, steps), (1_000_001, 1_000_001));

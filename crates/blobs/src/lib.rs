@@ -1,16 +1,16 @@
-//! Stores the files of assets by their content, and verifies them piece by piece.
+//! Content-addressed storage for the files of assets, with incremental verification.
 //!
 //! A file is identified by its BLAKE3 root and its size ([`Blob`]). [`scan()`] computes both for
-//! the files that a draft names. [`BlobStore`] holds complete files and partial ones, which grow by
-//! groups of 16 KiB, each verified before it is written ([`Partial::take`]). [`accept_manifest`]
-//! checks a list of files from a peer, and [`Export`] writes an asset into a folder. Nothing is
-//! ever unpacked or run.
+//! the files of a draft. [`BlobStore`] stores complete and partial files. Partial files are filled
+//! in 16 KiB groups, each verified before it is written ([`Partial::take`]). [`accept_manifest`]
+//! validates a manifest from a peer, and [`Export`] writes an asset to a folder. Files are never
+//! unpacked or executed.
 //!
 //! The crate depends on `kreisnetz-entries` for manifests and on `kreisnetz-catalog` for sets of
-//! groups. It knows nothing of the network: `kreisnetz-protocol` plans transfers, and the node
-//! connects the two.
+//! groups. It does no networking: `kreisnetz-protocol` plans transfers, and the node connects the
+//! two.
 //!
-//! Begin with the example, then read `store.rs`.
+//! Start with the example, then read `store.rs`.
 //!
 //! ```
 //! use kreisnetz_blobs::{Blob, BlobStore, Limits};

@@ -1,4 +1,4 @@
-//! Lists the files below the paths that a draft names, before any of them is read.
+//! Lists the files under a draft's paths without reading them.
 
 use std::collections::BTreeMap;
 use std::os::fd::OwnedFd;
@@ -8,7 +8,7 @@ use rustix::fs::Dir;
 use crate::safe_open::{self, Kind};
 use crate::{ASSET_BYTES_MAX, FILE_BYTES_MAX, FILES_MAX, ScanError};
 
-/// The files found: path → size, in the order of the paths' bytes.
+/// Sizes of the files found, sorted bytewise by path.
 #[derive(Debug, Default)]
 pub(crate) struct Listing {
     files: BTreeMap<String, u64>,
@@ -17,9 +17,8 @@ pub(crate) struct Listing {
 }
 
 impl Listing {
-    /// Adds what a name stands for: a file, or all files below a folder. A file named twice is
-    /// listed once. Below a folder it passes over links, caches, and what `leaves_out` says of its
-    /// name.
+    /// Adds a file, or a folder recursively, ignoring duplicates. Inside folders, skips symlinks,
+    /// cache directories and names that match `leaves_out`.
     pub(crate) fn add(
         &mut self,
         root: &OwnedFd,
@@ -30,12 +29,12 @@ impl Listing {
         self.visit(&folder, &name, path, leaves_out)
     }
 
-    /// Returns the sum of the sizes.
+    /// Returns the total size.
     pub(crate) const fn bytes(&self) -> u64 {
         self.bytes
     }
 
-    /// Returns path and size of each file, sorted by path, and the paths that were passed over.
+    /// Returns the file sizes by path, and the skipped paths.
     pub(crate) fn into_parts(self) -> (BTreeMap<String, u64>, Vec<String>) {
         (self.files, self.left_out)
     }
@@ -56,7 +55,7 @@ impl Listing {
         }
     }
 
-    /// The depth of the recursion is that of the path, which is bounded.
+    /// Recursion is bounded by the path depth limit.
     fn add_folder(
         &mut self,
         folder: &OwnedFd,

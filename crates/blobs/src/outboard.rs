@@ -1,5 +1,4 @@
-//! The BLAKE3 hashes above the groups of a file, kept in a file beside it: 64 bytes for each pair,
-//! in pre-order.
+//! Outboard storage for the BLAKE3 tree of a file: 64 bytes per parent node, in pre-order.
 
 use std::fs::File;
 use std::io;
@@ -11,10 +10,10 @@ use bao_tree::{BaoTree, TreeNode};
 
 use crate::Blob;
 
-/// Bytes of a pair.
+/// Size of a parent node's two child hashes.
 const PAIR_BYTES: usize = 64;
 
-/// The pairs of one file; a file of one group has none, and no file for them.
+/// The outboard of one file. A file with a single group has no outboard file.
 pub(crate) struct Hashes<'f> {
     root: Hash,
     tree: BaoTree,
@@ -30,7 +29,7 @@ impl<'f> Hashes<'f> {
         }
     }
 
-    /// Returns the bytes of the file of pairs.
+    /// Returns the size of the outboard file.
     pub(crate) fn bytes(blob: &Blob) -> u64 {
         blob.tree().outboard_size()
     }

@@ -1,4 +1,4 @@
-//! A file that is not complete yet. Each group is verified before it is written.
+//! Partial files. Each group is verified before it is written.
 
 use std::fs::{File, OpenOptions};
 use std::io::{self, IoSlice, Read};
@@ -16,18 +16,19 @@ use crate::blob::{GROUP_CHUNKS, chunks};
 use crate::outboard::Hashes;
 use crate::{Blob, WriteError};
 
-/// Groups that are written at once; the file system charges mostly by the call.
+/// Maximum number of groups per write. Groups are batched because most of the file system's cost is
+/// per call.
 const RUN_GROUPS: usize = 16;
 
-/// What is known of a partial file; shared by all who have it open.
+/// State shared by all open handles to a partial file.
 #[derive(Debug, Default)]
 pub(crate) struct Known {
-    /// The groups that are there; nothing until the file was looked through once.
+    /// The stored groups. `None` until the file has been scanned.
     held: Mutex<Option<Groups>>,
 }
 
 impl Known {
-    /// Knows that a file is whole.
+    /// Creates the state of a complete file.
     pub(crate) fn all_of(blob: &Blob) -> Self {
         Self {
             held: Mutex::new(Some(blob.groups())),
@@ -35,7 +36,7 @@ impl Known {
     }
 }
 
-/// A partial file, open. Several threads may write different groups at the same time.
+/// An open partial file. Several threads may write different groups concurrently.
 #[derive(Debug)]
 pub struct Partial {
     blob: Blob,
@@ -45,16 +46,16 @@ pub struct Partial {
     known: Arc<Known>,
 }
 
-/// Why the groups of a slice were not all taken; those before the fault are written and count.
+/// Error receiving a slice. Groups verified before the error remain stored.
 #[derive(Debug, thiserror::Error)]
 pub enum TakeError {
-    /// The slice holds something else than the file: its sender's fault.
+    /// The slice failed verification. The sender is to blame.
     #[error("group {group} is not that of the file")]
     WrongGroup {
-        /// The first group that cannot be right.
+        /// The first invalid group.
         group: u64,
     },
-    /// The slice ended early, or could not be read.
+    /// The slice was truncated or could not be read.
     #[error("the slice broke off: {0}")]
     BrokenOff(io::Error),
     /// Writing failed.
@@ -63,8 +64,8 @@ pub enum TakeError {
 }
 
 impl Partial {
-    /// Opens the files of a partial file, and makes them where they are not there; the room is
-    /// taken when it is written to.
+    /// Opens or creates the data and outboard files. They are sparse, so disk space is allocated on
+    /// write.
     pub(crate) fn open(folder: &Path, blob: Blob, known: Arc<Known>) -> Result<Self, WriteError> {
         let path = folder.join(blob.file_name());
         let sized = |path: &Path, bytes| {
@@ -93,28 +94,26 @@ impl Partial {
         Ok(partial)
     }
 
-    /// Returns which file it is.
     #[must_use]
     pub const fn blob(&self) -> &Blob {
         &self.blob
     }
 
-    /// Returns the groups that are there.
+    /// Returns the stored groups.
     #[must_use]
     pub fn held(&self) -> Groups {
         lock(&self.known.held).clone().unwrap_or_default()
     }
 
-    /// Reads a slice of these groups, encoded by [`BlobStore::slice`](crate::BlobStore::slice), and
-    /// writes each group once it is verified. `step` is told the number of each group as it is
-    /// written.
+    /// Decodes a slice produced by [`BlobStore::slice`](crate::BlobStore::slice) and writes each
+    /// group once it is verified. Calls `step` with the index of each written group.
     ///
-    /// The hashes above a group are written before the group. What a crash of the machine leaves of
-    /// either is found out by hashing when the file is opened again, so nothing is synced here.
+    /// Parent hashes are written before their group. No sync is needed: after a crash, reopening
+    /// the file rehashes it to find the valid groups.
     ///
     /// # Errors
     ///
-    /// [`TakeError`].
+    /// Fails if the slice is invalid or truncated, or if writing fails.
     pub fn take(
         &self,
         groups: &Groups,
@@ -154,7 +153,7 @@ impl Partial {
         Ok(self.write_run(&mut run, step)?)
     }
 
-    /// Writes verified groups that follow each other, and empties `run`.
+    /// Writes a run of consecutive verified groups and clears `run`.
     fn write_run(&self, run: &mut Vec<Leaf>, step: impl FnMut(u64)) -> Result<(), WriteError> {
         let start = run.first().map_or(0, |leaf| leaf.offset);
         let mut slices: Vec<_> = run.iter().map(|leaf| IoSlice::new(&leaf.data)).collect();
@@ -174,7 +173,7 @@ impl Partial {
         Ok(())
     }
 
-    /// Writes the whole file from a source that is to be this file; says whether it was.
+    /// Copies the entire file from `source`. Returns whether the content matched the blob.
     pub(crate) fn fill(&self, source: impl Read) -> Result<bool, WriteError> {
         let mut copied = Copying {
             source,
@@ -210,7 +209,7 @@ impl Partial {
         Ok(is_this)
     }
 
-    /// Makes the file durable.
+    /// Syncs the data and outboard files to disk.
     pub(crate) fn sync(&self) -> Result<(), WriteError> {
         if let Some(hashes) = &self.hashes {
             hashes
@@ -226,7 +225,7 @@ impl Partial {
         (&self.data, self.hashes.as_ref())
     }
 
-    /// Finds out which groups are there, once a process.
+    /// Scans the file for valid groups, once per process.
     fn look_through(&self) -> Result<(), WriteError> {
         let mut held = lock(&self.known.held);
         if held.is_none() {
@@ -239,15 +238,15 @@ impl Partial {
     }
 }
 
-/// Returns the groups of a file that match its root, by hashing what the hashes above them lead to.
+/// Returns the groups that verify against the root.
 fn valid_groups(blob: &Blob, data: &File, hashes: Option<&File>) -> io::Result<Groups> {
     let mut groups = Groups::none();
     add_valid(blob, data, hashes, 0..group_count(blob.size()), &mut groups)?;
     Ok(groups)
 }
 
-/// Adds a range if it is good; else looks at its halves. What is not there fails at its first hash,
-/// and costs nothing.
+/// Adds `range` if it verifies, and bisects it otherwise. Missing data is cheap to check, because
+/// verification fails at the first hash.
 fn add_valid(
     blob: &Blob,
     data: &File,
@@ -272,7 +271,7 @@ fn add_valid(
     Ok(())
 }
 
-/// Returns where the hashes of a file lie.
+/// Returns the path of the outboard file.
 pub(crate) fn beside(path: &Path) -> PathBuf {
     path.with_extension("tree")
 }
@@ -293,16 +292,16 @@ fn refused(error: DecodeError) -> TakeError {
 }
 
 fn lock(held: &Mutex<Option<Groups>>) -> MutexGuard<'_, Option<Groups>> {
-    // The set is changed in one step, so that a thread that panicked left it whole.
+    // Updates are single steps, so the set is consistent even after a panic.
     held.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Hands a source on and writes what it gives.
+/// A reader that copies everything it reads to `target`.
 struct Copying<'f, R> {
     source: R,
     target: &'f File,
     place: u64,
-    /// Why writing failed: the reader's caller would take it for a fault of the source.
+    /// The write error, kept separately so that it is not mistaken for a read error.
     failed: Option<io::Error>,
 }
 

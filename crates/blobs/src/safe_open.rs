@@ -1,4 +1,4 @@
-//! Opens files below a folder without following links, even if a link is put there meanwhile.
+//! Opens files under a folder without following symlinks, even ones created concurrently.
 
 use std::fs::File;
 use std::os::fd::OwnedFd;
@@ -10,20 +10,19 @@ use unicode_normalization::UnicodeNormalization;
 
 use crate::{DEPTH_MAX, ScanError};
 
-/// What a name stands for.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Kind {
     Folder,
     File { size: u64 },
 }
 
-/// Opens the folder below which everything lies; that itself may be reached through a link.
+/// Opens the root folder. The root itself may be a symlink.
 pub(crate) fn root(path: &Path) -> Result<OwnedFd, ScanError> {
     let flags = OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC;
     open(path, flags, Mode::empty()).map_err(|error| ScanError::at(&path.to_string_lossy(), error))
 }
 
-/// Splits a path and refuses what leads anywhere but down.
+/// Splits a path into components, rejecting empty ones, `.` and `..`.
 pub(crate) fn parts(path: &str) -> Result<Vec<&str>, ScanError> {
     let parts: Vec<&str> = path.split('/').collect();
     if parts
@@ -43,7 +42,7 @@ pub(crate) fn parts(path: &str) -> Result<Vec<&str>, ScanError> {
     }
 }
 
-/// Says what a name in a folder is; `path` is for the error.
+/// Returns the type of a directory entry. `path` is only used in errors.
 pub(crate) fn kind(folder: &OwnedFd, name: &str, path: &str) -> Result<Kind, ScanError> {
     let stat = statat(folder, name, AtFlags::SYMLINK_NOFOLLOW)
         .map_err(|error| ScanError::at(path, error))?;
@@ -58,13 +57,13 @@ pub(crate) fn kind(folder: &OwnedFd, name: &str, path: &str) -> Result<Kind, Sca
     }
 }
 
-/// Returns a name in Unicode form C, as manifests have it.
+/// Normalises a name to NFC, as used in manifests.
 pub(crate) fn composed(name: &str) -> String {
     name.nfc().collect()
 }
 
-/// Returns the name under which something lies on the disk: a Mac, and what was copied from one,
-/// has `ü` as `u` and its dots.
+/// Returns the on-disk spelling of a name. Files from macOS may have decomposed names (`ü` as `u`
+/// plus a combining mark).
 pub(crate) fn on_disk(folder: &OwnedFd, name: &str) -> String {
     let is_there = !matches!(
         statat(folder, name, AtFlags::SYMLINK_NOFOLLOW),
@@ -78,21 +77,20 @@ pub(crate) fn on_disk(folder: &OwnedFd, name: &str) -> String {
         let name = entry.ok()?.file_name().to_str().ok()?.to_owned();
         (composed(&name) == wanted).then_some(name)
     };
-    // What cannot be listed is opened by its name, and the error says why.
+    // If the folder cannot be listed, return the name unchanged. Opening the file will report the
+    // error.
     Dir::read_from(folder)
         .ok()
         .and_then(|entries| entries.into_iter().find_map(same))
         .unwrap_or_else(|| name.to_owned())
 }
 
-/// Says whether a name in a folder is a link.
 pub(crate) fn is_link(folder: &OwnedFd, name: &str) -> bool {
     statat(folder, name, AtFlags::SYMLINK_NOFOLLOW)
         .is_ok_and(|stat| FileType::from_raw_mode(stat.st_mode) == FileType::Symlink)
 }
 
-/// Says whether a folder in a folder holds what a program can make anew, by its mark (Cache
-/// Directory Tagging Specification 0.6).
+/// Whether `name` is a cache directory according to the Cache Directory Tagging Specification 0.6.
 pub(crate) fn is_cache(folder: &OwnedFd, name: &str) -> bool {
     statat(
         folder,
@@ -102,14 +100,13 @@ pub(crate) fn is_cache(folder: &OwnedFd, name: &str) -> bool {
     .is_ok()
 }
 
-/// Opens a folder in a folder.
+/// Opens a subfolder.
 pub(crate) fn folder(parent: &OwnedFd, name: &str, path: &str) -> Result<OwnedFd, ScanError> {
     let flags = OFlags::RDONLY | OFlags::DIRECTORY | OFlags::NOFOLLOW | OFlags::CLOEXEC;
     openat(parent, name, flags, Mode::empty()).map_err(|error| ScanError::at(path, error))
 }
 
-/// Walks down to the folder that holds the last part of a path, and returns that part as it lies on
-/// the disk.
+/// Opens the parent folder of `path` and returns it with the on-disk name of the last component.
 pub(crate) fn parent(root: &OwnedFd, path: &str) -> Result<(OwnedFd, String), ScanError> {
     let mut parts = parts(path)?;
     let name = parts.pop().unwrap_or_default().to_owned();
@@ -118,8 +115,8 @@ pub(crate) fn parent(root: &OwnedFd, path: &str) -> Result<(OwnedFd, String), Sc
         .map_err(|error| ScanError::at(path, error))?;
     for part in parts {
         let part = on_disk(&current, part);
-        // Asked first, for the sake of the message: opening says of a link only that it is no
-        // folder.
+        // Check the type first for a better error: opening a symlink only reports "not a
+        // directory".
         kind(&current, &part, path)?;
         current = folder(&current, &part, path)?;
     }
@@ -130,7 +127,7 @@ pub(crate) fn parent(root: &OwnedFd, path: &str) -> Result<(OwnedFd, String), Sc
 /// Opens a file for reading, and returns its size.
 pub(crate) fn file(root: &OwnedFd, path: &str) -> Result<(File, u64), ScanError> {
     let (folder, name) = parent(root, path)?;
-    // Without NONBLOCK a pipe put in the file's place would hold the scan for ever.
+    // Without NONBLOCK, a pipe swapped in for the file would block the scan forever.
     let flags = OFlags::RDONLY | OFlags::NOFOLLOW | OFlags::NONBLOCK | OFlags::CLOEXEC;
     let file = openat(&folder, name.as_str(), flags, Mode::empty())
         .map_err(|error| ScanError::at(path, error))?;

@@ -1,4 +1,4 @@
-//! Reads the files that a draft names, and computes their sizes and digests.
+//! Computes the sizes and digests of a draft's files.
 
 use std::os::fd::OwnedFd;
 use std::path::Path;
@@ -6,7 +6,7 @@ use std::path::Path;
 use crate::list::Listing;
 use crate::{ScanError, hash, safe_open};
 
-/// A file as it was read.
+/// Path, size and digests of a file.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct ScannedFile {
     path: String,
@@ -15,26 +15,25 @@ pub struct ScannedFile {
     blake3: [u8; 32],
 }
 
-/// How far a scan has come.
+/// Progress of a scan.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Progress {
     /// Bytes read.
     pub done: u64,
-    /// Bytes of all files.
+    /// Total size of all files.
     pub total: u64,
 }
 
-/// Reads the files that a draft names below its folder, and returns them sorted by the bytes of
-/// their paths.
+/// Hashes the files of a draft and returns them sorted bytewise by path.
 ///
-/// A name is a path below `root` with `/` between its parts; of a folder all files below it are
-/// meant, hidden ones too. A file that is named twice comes once; an empty folder brings nothing.
-/// No symbolic link below `root` is followed; those in a folder, and caches, are passed over.
-/// `progress` is told after each 256 KiB at most, on the thread of the caller.
+/// Each element of `named` is a `/`-separated path relative to `root`. Folders are scanned
+/// recursively, including hidden files. Duplicates and empty folders are ignored. Symlinks under
+/// `root` are never followed; symlinks and cache directories inside a folder are skipped.
+/// `progress` is called on the calling thread at least every 256 KiB.
 ///
 /// # Errors
 ///
-/// [`ScanError`] for the first fault; the limits are checked before any file is read.
+/// Returns the first [`ScanError`]. Limits are checked before any file is read.
 pub fn scan(
     root: &Path,
     named: &[&str],
@@ -43,12 +42,12 @@ pub fn scan(
     scan_without(root, named, |_| false, progress).map(|(files, _)| files)
 }
 
-/// Reads files as [`scan`] does, and passes over files and folders below a named folder where
-/// `leaves_out` says so of their name; returns their paths, too.
+/// Like [`scan`], but inside folders skips names that match `leaves_out`. Also returns the skipped
+/// paths.
 ///
 /// # Errors
 ///
-/// As [`scan`].
+/// See [`scan`].
 pub fn scan_without(
     root: &Path,
     named: &[&str],
@@ -101,8 +100,8 @@ fn read(
 }
 
 impl ScannedFile {
-    /// Returns the path below the folder, with `/` between its parts; not yet checked against the
-    /// rules of a manifest.
+    /// Returns the relative, `/`-separated path. It has not been checked against the manifest
+    /// rules.
     #[must_use]
     pub fn path(&self) -> &str {
         &self.path
@@ -114,24 +113,24 @@ impl ScannedFile {
         self.size
     }
 
-    /// Returns the SHA-256 digest (FIPS 180-4), which people check.
+    /// Returns the SHA-256 digest (FIPS 180-4), for users to check.
     #[must_use]
     pub const fn sha256(&self) -> &[u8; 32] {
         &self.sha256
     }
 
-    /// Returns the BLAKE3 digest, which a transfer verifies.
+    /// Returns the BLAKE3 digest, used to verify transfers.
     #[must_use]
     pub const fn blake3(&self) -> &[u8; 32] {
         &self.blake3
     }
 }
 
-/// Opens one file below a folder, as [`scan`] does, without following a link.
+/// Opens a file under `root` without following symlinks, as [`scan`] does.
 ///
 /// # Errors
 ///
-/// [`ScanError`].
+/// Fails if the path is invalid, is not a regular file or cannot be opened.
 pub fn open_beneath(root: &Path, path: &str) -> Result<std::fs::File, ScanError> {
     Ok(safe_open::file(&safe_open::root(root)?, path)?.0)
 }

@@ -32,44 +32,41 @@ use crate::outboard::Hashes;
 use crate::partial::{Known, beside};
 use crate::{Blob, Partial, WriteError};
 
-/// Files up to which each is synced by itself.
+/// Maximum number of files to sync individually. Larger batches use `syncfs`.
 const SYNCED_ONE_BY_ONE: usize = 8;
 
-/// The files of assets that a node holds. One process has a folder at a time: the caller's lock.
+/// Stores the files of assets. The caller must ensure that only one process uses the folder.
 #[derive(Debug)]
 pub struct BlobStore {
     folder: PathBuf,
     limits: Limits,
     kept: Mutex<BTreeMap<Digest, Kept>>,
-    /// Partial files that were looked at since the start.
+    /// State of the partial files opened since startup.
     known: Mutex<BTreeMap<Blob, Arc<Known>>>,
     checksums: checksum::Cache,
-    /// Held while a file moves, so that nobody opens one that is on its way.
+    /// Held during renames, so that a file is not opened while it is being moved.
     moving: Mutex<()>,
 }
 
-/// Why a slice was not read.
+/// Error reading a slice.
 #[derive(Debug, thiserror::Error)]
 pub enum SliceError {
-    /// Not all of the groups are there.
+    /// Some of the requested groups are not stored.
     #[error("not held")]
     NotHeld,
-    /// What is on the disk is no longer what was written. The file counts as partial from now on,
-    /// and its good groups stay.
+    /// The file is corrupt on disk. It becomes a partial file and keeps its valid groups.
     #[error("the file was damaged on the disk")]
     Damaged,
-    /// The operating system refused.
     #[error("reading a file: {0}")]
     Io(#[from] io::Error),
 }
 
-/// Why a file was not taken over from a source.
+/// Error importing a file.
 #[derive(Debug, thiserror::Error)]
 pub enum ImportError {
-    /// The source holds something else than it did when it was hashed.
+    /// The source has changed since it was hashed.
     #[error("the file changed while it was read")]
     Changed,
-    /// It could not be written.
     #[error(transparent)]
     Write(#[from] WriteError),
 }
@@ -91,11 +88,11 @@ pub fn read_whole(folder: &Path, file: &ManifestFile) -> io::Result<Option<Vec<u
 }
 
 impl BlobStore {
-    /// Opens the store in a folder, and makes it where it is not there.
+    /// Opens the store in `folder`, creating it if necessary.
     ///
     /// # Errors
     ///
-    /// [`WriteError`], also where the list of kept assets cannot be read.
+    /// Fails if the folders cannot be created or the records of kept assets cannot be read.
     pub fn open(folder: &Path, limits: Limits) -> Result<Self, WriteError> {
         for part in ["files", "partial", "kept"] {
             let path = folder.join(part);
@@ -112,19 +109,19 @@ impl BlobStore {
         })
     }
 
-    /// Says whether the whole file is there, durable.
+    /// Whether the file is complete and synced to disk.
     #[must_use]
     pub fn is_whole(&self, blob: &Blob) -> bool {
         fs::metadata(self.whole(blob))
             .is_ok_and(|found| found.is_file() && found.len() == blob.size())
     }
 
-    /// Returns the groups of a file that are there. A partial file that was not touched since the
-    /// start is looked through.
+    /// Returns the stored groups of a file. A partial file is rehashed on first access after
+    /// startup.
     ///
     /// # Errors
     ///
-    /// [`WriteError`].
+    /// Fails if the partial file cannot be opened or read.
     pub fn held(&self, blob: &Blob) -> Result<Groups, WriteError> {
         if self.is_whole(blob) {
             return Ok(blob.groups());
@@ -136,12 +133,12 @@ impl BlobStore {
         }
     }
 
-    /// Opens a file to be written to. One that is whole already is opened as it is: what is
-    /// verified can only write the same again.
+    /// Opens a file for writing. A complete file is opened in place, which is safe because verified
+    /// writes cannot change its content.
     ///
     /// # Errors
     ///
-    /// [`WriteError`].
+    /// Fails if the file cannot be created or opened.
     pub fn partial(&self, blob: &Blob) -> Result<Partial, WriteError> {
         let _still = lock(&self.moving);
         if self.is_whole(blob) {
@@ -152,7 +149,7 @@ impl BlobStore {
             );
         }
         let known = Arc::clone(lock(&self.known).entry(*blob).or_default());
-        // A crash between two renames leaves the hashes at their last place already.
+        // A crash between the two renames in `finish` leaves the outboard at its final path.
         let (early, place) = (beside(&self.whole(blob)), beside(&self.growing(blob)));
         if early.exists() && !place.exists() {
             fs::rename(&early, &place).map_err(|error| WriteError::at(&place, error))?;
@@ -160,11 +157,11 @@ impl BlobStore {
         Partial::open(&self.folder.join("partial"), *blob, known)
     }
 
-    /// Makes durable what has come of a file; one that is whole is.
+    /// Syncs a partial file to disk. Complete files are already synced.
     ///
     /// # Errors
     ///
-    /// [`WriteError`].
+    /// Fails on I/O errors.
     pub fn flush(&self, blob: &Blob) -> Result<(), WriteError> {
         if self.is_whole(blob) {
             Ok(())
@@ -173,12 +170,12 @@ impl BlobStore {
         }
     }
 
-    /// Makes files that are complete durable, and whole. Those that are whole already are passed
-    /// over.
+    /// Syncs fully received files and marks them complete. Skips files that are already complete or
+    /// still lack groups.
     ///
     /// # Errors
     ///
-    /// [`WriteError`]; none of the files that are not complete becomes whole.
+    /// Fails on I/O errors.
     pub fn finish(&self, blobs: &[Blob]) -> Result<(), WriteError> {
         let mut finished = Vec::new();
         for blob in blobs.iter().filter(|blob| !self.is_whole(blob)) {
@@ -194,7 +191,7 @@ impl BlobStore {
             self.sync_all()?;
         }
         let _still = lock(&self.moving);
-        // Somebody else may have finished the same file meanwhile.
+        // Another thread may have finished the same file in the meantime.
         for blob in finished.iter().filter(|blob| !self.is_whole(blob)) {
             let (from, to) = (self.growing(blob), self.whole(blob));
             if Hashes::bytes(blob) > 0 {
@@ -210,12 +207,12 @@ impl BlobStore {
         }
     }
 
-    /// Reads some groups of a file as bao-tree encodes them: hashes above each group, then the
-    /// group. Everything is verified once more.
+    /// Reads `groups` in bao-tree encoding, each preceded by its parent hashes. The data is
+    /// verified again while reading.
     ///
     /// # Errors
     ///
-    /// [`SliceError`].
+    /// Fails if a group is missing or corrupt, or on I/O errors.
     pub fn slice(&self, blob: &Blob, groups: &Groups) -> Result<Vec<u8>, SliceError> {
         if !blob.has(groups) {
             return Err(SliceError::NotHeld);
@@ -240,20 +237,19 @@ impl BlobStore {
         encode(blob, groups, data, hashes)
     }
 
-    /// Copies a file into the store, where it is not there yet. It is neither durable nor whole
-    /// before [`finish`](Self::finish).
+    /// Copies a file into the store unless it is already there. Call [`finish`](Self::finish) to
+    /// sync it and mark it complete.
     ///
     /// # Errors
     ///
-    /// [`ImportError`].
+    /// Fails if the source does not match `blob`, or on I/O errors.
     pub fn import(&self, blob: &Blob, source: impl Read) -> Result<(), ImportError> {
         if self.is_whole(blob) {
             return Ok(());
         }
         let filled = self.partial(blob)?.fill(source);
         if !matches!(filled, Ok(true)) {
-            // The source is still there. What came of it must not take the last room on a full
-            // disk.
+            // Delete the partial copy, because the disk may be full. The source still exists.
             self.forget(blob);
         }
         if filled? {
@@ -263,15 +259,15 @@ impl BlobStore {
         }
     }
 
-    /// Makes everything on the file system durable in one call, which reports failed writes since
-    /// Linux 5.8: a file's own sync costs several milliseconds each.
+    /// Syncs the entire file system, since syncing each file costs several milliseconds. `syncfs`
+    /// reports write errors since Linux 5.8.
     fn sync_all(&self) -> Result<(), WriteError> {
         let folder =
             File::open(&self.folder).map_err(|error| WriteError::at(&self.folder, error))?;
         rustix::fs::syncfs(folder).map_err(|error| WriteError::at(&self.folder, error))
     }
 
-    /// Deletes a file, whole or not; one that is not there is no fault.
+    /// Deletes a complete or partial file, if it exists.
     pub(crate) fn forget(&self, blob: &Blob) {
         lock(&self.known).remove(blob);
         for path in [self.whole(blob), self.growing(blob)] {
@@ -280,7 +276,8 @@ impl BlobStore {
         }
     }
 
-    /// A file that was damaged is looked through again, and what is missing can be fetched.
+    /// Turns a corrupt file back into a partial one, so that it is rehashed and can be repaired by
+    /// a fetch.
     fn demote(&self, blob: &Blob) -> io::Result<()> {
         let _still = lock(&self.moving);
         let (from, to) = (self.whole(blob), self.growing(blob));
@@ -354,6 +351,6 @@ fn sync_folder(path: &Path) -> Result<(), WriteError> {
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    // Every change is one step, so that a thread that panicked left a whole map.
+    // Updates are single steps, so the map is consistent even after a panic.
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

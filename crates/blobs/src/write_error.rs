@@ -1,26 +1,20 @@
-//! Errors of writing files.
+//! Write errors.
 
 use std::io;
 use std::path::Path;
 
-/// Why something was not written. What was verified before stays, and counts.
+/// Error writing to the store. Previously verified data remains valid.
 #[derive(Debug, thiserror::Error)]
 pub enum WriteError {
-    /// No space is left on the disk, or less would be left than the settings keep free.
+    /// The disk is full, or free space would drop below the configured reserve.
     #[error("there is no room on the disk")]
     DiskFull,
-    /// The operating system refused.
     #[error("{path}: {source}")]
-    Io {
-        /// Path of the file or folder.
-        path: String,
-        /// The error of the operating system.
-        source: io::Error,
-    },
+    Io { path: String, source: io::Error },
 }
 
 impl WriteError {
-    /// Tells why a step with this file failed.
+    /// Converts an I/O error at `path`.
     pub(crate) fn at(path: &Path, error: impl Into<io::Error>) -> Self {
         let source = error.into();
         if matches!(

@@ -1,38 +1,38 @@
-//! The format of a bundle, version 1.
+//! The bundle format, version 1.
 //!
 //! ```text
 //! file     = "kreisnetz bundle 1\n", record…
-//! record   = length (u32, big-endian, at most 256 KiB), then so many bytes of deterministic CBOR: [type, body]
+//! record   = length (u32, big-endian, up to 256 KiB), then deterministic CBOR: [type, body]
 //!
-//! begin    = [64, network]                                  the first record: whose network this is, 32 bytes
-//! charter  = [66, bytes]*                                    the exporter's charter file, in pieces; optional
-//! catalog  = identity head leaves* entries* end              one after the other, sorted by publisher
-//!   identity = [3, inception]                               the signed inception
-//!   head     = [2, [head, 0]]                               the newest head as signed
-//!   leaves   = [4, [leaf, …]]                               all leaves, sorted by slug over all records
-//!   entries  = [5, [bytes, …]]                              the bytes of the live entries
+//! begin    = [64, network]                               first record; 32-byte network ID
+//! charter  = [66, bytes]*                                exporter's charter in chunks; optional
+//! catalog  = identity head leaves* entries* end          repeated, sorted by publisher
+//!   identity = [3, inception]                            signed inception
+//!   head     = [2, [head, 0]]                            newest signed head
+//!   leaves   = [4, [leaf, …]]                            all leaves, sorted by slug across records
+//!   entries  = [5, [bytes, …]]                           encoded live entries
 //!   end      = [8, []]
-//! trailer  = [65, [catalogs, entries, bytes, sha256]]       the last record
+//! trailer  = [65, [catalogs, entries, bytes, sha256]]    last record
 //! ```
 //!
-//! The records of a catalog are those of an answer on the wire (`kreisnetz_protocol::Response`), so
-//! a bundle is what a peer would have sent. `bytes` and `sha256` of the trailer are over everything
-//! before it. A file without a trailer was cut off; one whose trailer does not fit was altered.
-//! Neither says anything about a catalog that is whole: that one proves itself. The trailer is no
-//! signature and needs none, for whoever could forge it could forge no catalog.
+//! Catalog records use the same encoding as a response from a peer
+//! (`kreisnetz_protocol::Response`). The trailer's `bytes` and `sha256` cover everything before it.
+//! A missing trailer means that the file was truncated, and a mismatch means that it was altered.
+//! Complete catalogs are usable in both cases, because each is verified on its own. For the same
+//! reason the trailer is unsigned: forging it does not help to forge a catalog.
 
 use kreisnetz_protocol::limits::FRAME_BYTES_MAX;
 
-/// What every version begins with.
+/// File signature shared by all versions.
 pub const MAGIC: &[u8] = b"kreisnetz bundle ";
-/// What follows it in the version that is read and written here.
+/// The supported version, which follows the file signature.
 pub const VERSION: &[u8] = b"1\n";
-/// Bytes of one record at most: those of a frame on the wire.
+/// Maximum record size, equal to the maximum frame size on the wire.
 pub const RECORD_BYTES_MAX: usize = FRAME_BYTES_MAX;
-/// Bytes of a whole bundle at most, where somebody takes one over: about a million entries.
+/// Maximum size of an imported bundle, enough for about a million entries.
 pub const BUNDLE_BYTES_MAX: u64 = 8 * 1024 * 1024 * 1024;
 
-/// Says whether a file that begins so is a bundle, of whatever version.
+/// Whether `beginning` is the start of a bundle of any version.
 #[must_use]
 pub fn is_bundle(beginning: &[u8]) -> bool {
     beginning.starts_with(MAGIC)

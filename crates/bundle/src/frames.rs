@@ -1,4 +1,4 @@
-//! Records on a file: their lengths, and the digest over all of them.
+//! Length-prefixed framing of records, with a running digest.
 
 use std::io::{self, ErrorKind, Read, Write};
 
@@ -7,10 +7,10 @@ use sha2::{Digest as _, Sha256};
 
 use crate::format::RECORD_BYTES_MAX;
 
-/// Bytes of the length before each record.
+/// Size of the length prefix.
 const LENGTH_BYTES: usize = 4;
 
-/// Counts and hashes what went by.
+/// Running byte count and SHA-256.
 #[derive(Clone, Default)]
 pub(crate) struct Tally {
     hasher: Sha256,
@@ -32,17 +32,17 @@ impl Tally {
     }
 }
 
-/// What comes next in a file.
+/// Result of reading a frame.
 pub(crate) enum Next {
-    /// A record, which the tally does not count yet.
+    /// A record, not yet added to the tally.
     Record(Vec<u8>),
-    /// The file ends, before a record or within one.
+    /// End of file, possibly in the middle of a record.
     Ended,
-    /// A length that no record has: where the next one begins is not known any more.
+    /// Invalid length prefix. The next record boundary is unknown.
     Lost,
 }
 
-/// Reads the next record. Only a source that fails is an error.
+/// Reads the next record. Fails only on I/O errors.
 pub(crate) fn read(source: &mut impl Read) -> io::Result<Next> {
     let mut length = [0; LENGTH_BYTES];
     if !fill(source, &mut length)? {
@@ -60,7 +60,7 @@ pub(crate) fn read(source: &mut impl Read) -> io::Result<Next> {
     })
 }
 
-/// Fills the buffer, or says that the source ended before.
+/// Fills `buffer`. Returns `false` on end of file.
 pub(crate) fn fill(source: &mut impl Read, buffer: &mut [u8]) -> io::Result<bool> {
     match source.read_exact(buffer) {
         Ok(()) => Ok(true),
@@ -69,13 +69,13 @@ pub(crate) fn fill(source: &mut impl Read, buffer: &mut [u8]) -> io::Result<bool
     }
 }
 
-/// Counts a record with its length.
+/// Adds a record and its length prefix to the tally.
 pub(crate) fn count(tally: &mut Tally, record: &[u8]) {
     tally.add(&(record.len() as u32).to_be_bytes());
     tally.add(record);
 }
 
-/// Writes a record with its length, and counts it.
+/// Writes a length-prefixed record and adds it to the tally.
 pub(crate) fn write(target: &mut impl Write, tally: &mut Tally, record: &[u8]) -> io::Result<()> {
     debug_assert!(
         record.len() <= RECORD_BYTES_MAX,

@@ -1,12 +1,12 @@
-//! A signed snapshot of catalogs in one file: the first sync of a county without a network.
+//! Bundles: snapshots of signed catalogs in one file, for a county's initial sync while offline.
 //!
-//! [`Writer`] puts the bytes into the file as they were signed, [`Reader`] takes them out a catalog
-//! at a time, and every catalog proves itself: through its publisher's identity, its head and the
-//! Merkle root over its entries. Who wrote the file signs nothing and is believed nothing.
-//! [`Bundle::verify`] checks a whole file; [`Reader::find`] extracts one catalog.
+//! [`Writer`] stores the signed bytes unchanged, and [`Reader`] reads them one catalog at a time.
+//! Each catalog is verified through its publisher's identity, its head and its Merkle root, so the
+//! exporter signs nothing and need not be trusted. [`Bundle::verify`] checks an entire file, and
+//! [`Reader::find`] extracts one catalog.
 //!
-//! Memory is that of one catalog at most. The crate reads and writes through [`std::io`] and knows
-//! no store, no clock and no runtime. What the bytes mean stands in [`mod@format`].
+//! Only one catalog is in memory at a time. The crate uses [`std::io`] and needs no store, clock or
+//! runtime. See [`mod@format`] for the file format.
 
 pub mod format;
 mod frames;

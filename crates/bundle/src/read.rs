@@ -1,8 +1,7 @@
-//! Reading a bundle, a catalog at a time; what does not verify is skipped, and the next one is
-//! read.
+//! Reads a bundle one catalog at a time, skipping invalid ones.
 //!
-//! Nothing here is believed: a [`Part`] is what the file says. The reader keeps to the limits of
-//! the wire, so a catalog takes at most the memory that a peer's answer would.
+//! A [`Part`] is unverified. The reader enforces the wire limits, so a catalog uses no more memory
+//! than a response from a peer.
 
 use std::io::{self, Read};
 
@@ -16,11 +15,10 @@ use crate::frames::{self, Next, Tally};
 use crate::record::{self, Trailer, kind};
 use crate::{Refusal, Refused};
 
-/// Parts that are read at most, refused ones too: a catalog of every publisher that a network may
-/// have, and the end.
+/// Maximum number of parts, including refused ones: one per possible publisher, plus the trailer.
 const PARTS_MAX: usize = PUBLISHERS_MAX + 1;
 
-/// Reads a bundle from a file or any other source.
+/// Streaming bundle reader.
 pub struct Reader<R> {
     source: R,
     tally: Tally,
@@ -30,7 +28,7 @@ pub struct Reader<R> {
     catalogs: u64,
     entries: u64,
     place: Place,
-    /// A record that was read and belongs to what comes next.
+    /// One record of lookahead.
     ahead: Option<Vec<u8>>,
     charter: Vec<u8>,
 }
@@ -42,18 +40,17 @@ enum Place {
     Ended(Ending),
 }
 
-/// What a bundle goes on with.
+/// The next part of a bundle.
 #[derive(Debug)]
 pub enum Part {
-    /// A catalog begins; its body is next, or left out.
+    /// The start of a catalog. The caller may read or skip its body.
     Catalog(Opening),
-    /// A catalog that cannot even be begun.
+    /// A catalog with an unreadable inception or head.
     Refused(Refused),
-    /// The bundle is over.
     End(Ending),
 }
 
-/// The beginning of a catalog, unverified.
+/// The unverified start of a catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Opening {
     /// Digest of the inception.
@@ -64,51 +61,50 @@ pub struct Opening {
     pub head: Vec<u8>,
 }
 
-/// What a catalog goes on with, behind its head.
+/// The leaves and entries of a catalog.
 #[derive(Debug)]
 pub enum Body {
-    /// It is whole, and has still to be verified against its head.
+    /// Complete, but not yet verified against the head.
     Whole(Box<Delta>),
-    /// It is not.
+    /// Truncated or malformed.
     Refused(Refusal),
 }
 
-/// How a bundle ends.
+/// Integrity of a bundle, according to its trailer.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Ending {
-    /// With the trailer that fits everything before it.
+    /// The trailer matches the content.
     Whole,
-    /// Without a trailer: it was cut off, or is being copied still.
+    /// The trailer is missing: the file is truncated or still being copied.
     CutOff,
-    /// With other bytes than were written.
+    /// The content differs from what was written.
     Altered,
 }
 
-/// Why a file is not read at all.
+/// Error opening a bundle.
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
-    /// It is something else.
     #[error("the file is no bundle")]
     NotABundle,
-    /// A later version of the format.
+    /// The bundle uses a later format version.
     #[error("the bundle needs a newer kreisnetz")]
     NewerVersion,
-    /// The source fails.
+    /// Reading failed.
     #[error(transparent)]
     Source(#[from] io::Error),
 }
 
-/// The source fails: our own fault, and nothing is said about the bundle.
+/// A local I/O error, which does not imply that the bundle is invalid.
 #[derive(Debug, thiserror::Error)]
 #[error("reading the bundle: {0}")]
 pub struct ReadError(#[from] pub io::Error);
 
 impl<R: Read> Reader<R> {
-    /// Begins to read.
+    /// Reads the bundle's header and charter.
     ///
     /// # Errors
     ///
-    /// [`OpenError`].
+    /// Fails if the source is not a bundle, has a later version or cannot be read.
     pub fn open(mut source: R) -> Result<Self, OpenError> {
         let mut beginning = [0; MAGIC.len() + VERSION.len()];
         if !frames::fill(&mut source, &mut beginning)? || !beginning.starts_with(MAGIC) {
@@ -162,31 +158,31 @@ impl<R: Read> Reader<R> {
         Chain::parse(&self.charter).ok()
     }
 
-    /// Returns the network that the bundle says it is of; every inception and head says so too, and
-    /// signed.
+    /// Returns the network ID that the bundle claims. Each inception and head contains a signed
+    /// copy of its network ID.
     #[must_use]
     pub const fn network(&self) -> NetworkId {
         self.network
     }
 
-    /// Returns how many bytes were read.
+    /// Returns the number of bytes read.
     #[must_use]
     pub const fn bytes(&self) -> u64 {
         self.tally.bytes()
     }
 
-    /// Returns SHA-256 over the bytes that were read; at the end of a whole bundle that of the
-    /// file.
+    /// Returns the SHA-256 of the bytes read. At the end of an intact bundle, this is the file's
+    /// digest.
     #[must_use]
     pub fn sha256(&self) -> Digest {
         self.tally.digest()
     }
 
-    /// Returns the next part; what is left of a catalog is skipped.
+    /// Returns the next part, skipping the rest of the current catalog.
     ///
     /// # Errors
     ///
-    /// [`ReadError`].
+    /// Fails on I/O errors.
     pub fn next_part(&mut self) -> Result<Part, ReadError> {
         if self.place == Place::Inside {
             self.skip()?;
@@ -216,12 +212,12 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Reads leaves and entries of the catalog that was just opened, within what its verified head
-    /// promises.
+    /// Reads the leaves and entries of the current catalog, bounded by the totals in its verified
+    /// head.
     ///
     /// # Errors
     ///
-    /// [`ReadError`].
+    /// Fails on I/O errors.
     pub fn body(&mut self, head: Verified<Head>) -> Result<Body, ReadError> {
         let mut pull = Pull::begin(head, Since::Nothing);
         loop {
@@ -269,7 +265,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Reads past the end of a catalog; the entries are counted, since the trailer counts them.
+    /// Skips the rest of a catalog, still counting its entries for the trailer check.
     fn skip(&mut self) -> Result<(), ReadError> {
         while let Some(record) = self.record_before(kind::INCEPTION)? {
             match record::kind_of(&record) {
@@ -289,8 +285,8 @@ impl<R: Read> Reader<R> {
         self.place = Place::Between;
     }
 
-    /// Returns the next record of a catalog, or nothing where the trailer, a record of this type or
-    /// the end cuts it short.
+    /// Returns the next record, or `None` at the trailer, a record of type `stop` or the end of the
+    /// file.
     fn record_before(&mut self, stop: u64) -> Result<Option<Vec<u8>>, ReadError> {
         match self.record()? {
             Some(record)
@@ -305,7 +301,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Returns the next record of a known type; the trailer is not counted.
+    /// Returns the next record of a known type. The trailer is not added to the tally.
     fn record(&mut self) -> Result<Option<Vec<u8>>, ReadError> {
         if matches!(self.place, Place::Ended(_)) {
             return Ok(None);

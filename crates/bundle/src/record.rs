@@ -1,12 +1,11 @@
-//! The records that a bundle has besides those of the wire, and how records are told apart
-//! without reading them.
+//! Bundle-specific records, and helpers that inspect a record without decoding it.
 
 use kreisnetz_identity::{Digest, NetworkId};
 use serde_bytes::{ByteBuf, Bytes};
 
 use crate::format::RECORD_BYTES_MAX;
 
-/// Types of records; those below 64 are the wire's.
+/// Record types. Values below 64 belong to the wire protocol.
 pub(crate) mod kind {
     pub(crate) const INCEPTION: u64 = 3;
     pub(crate) const ENTRIES: u64 = 5;
@@ -16,7 +15,7 @@ pub(crate) mod kind {
     pub(crate) const CHARTER: u64 = 66;
 }
 
-/// What the last record says of everything before it.
+/// Totals and digest of everything before the trailer.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) struct Trailer {
     pub(crate) catalogs: u64,
@@ -30,8 +29,8 @@ pub(crate) fn kind_of(record: &[u8]) -> Option<u64> {
     kreisnetz_canonical::leading_number(record)
 }
 
-/// Returns how many entries a record of entries has, from the head of its array; at most as many as
-/// the record has bytes.
+/// Reads the number of entries from the array header. 32-bit counts are capped at the record's
+/// length.
 pub(crate) fn entries_in(record: &[u8]) -> u64 {
     match record.get(2..).unwrap_or_default() {
         [few @ 0x80..=0x97, ..] => u64::from(few - 0x80),
@@ -48,7 +47,7 @@ pub(crate) fn begin(network: NetworkId) -> Vec<u8> {
     kreisnetz_canonical::encode(&(kind::BEGIN, network))
 }
 
-/// Reads the first record.
+/// Parses the first record.
 pub(crate) fn parse_begin(record: &[u8]) -> Option<NetworkId> {
     let (kind, network): (u64, NetworkId) =
         kreisnetz_canonical::decode_extensible(record, RECORD_BYTES_MAX).ok()?;
@@ -96,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn entries_are_counted_without_reading_them() {
+    fn counts_entries_from_header() {
         for count in [0, 1, 23, 24, 255, 256, 70_000] {
             let record = Response::Entries(vec![Vec::new(); count]).encode();
             assert_eq!(
@@ -108,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn the_type_of_every_record_is_told_from_its_first_bytes() {
+    fn reads_type_from_prefix() {
         assert_eq!(
             kind_of(&Response::Inception(vec![1]).encode()),
             Some(kind::INCEPTION)

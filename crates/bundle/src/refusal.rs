@@ -3,7 +3,7 @@
 use kreisnetz_catalog::BadCatalog;
 use kreisnetz_identity::PublisherId;
 
-/// Why one catalog is refused. The other catalogs of the bundle are not affected.
+/// Reason for refusing a catalog. Other catalogs in the bundle are unaffected.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Refusal {
     /// The records or the head are malformed or out of order.
@@ -12,7 +12,7 @@ pub enum Refusal {
     /// The inception or the head has a later version.
     #[error("the catalog needs a newer kreisnetz")]
     UnknownVersion,
-    /// The inception or the head names another network than the bundle.
+    /// The inception or the head belongs to a different network than the bundle.
     #[error("the catalog belongs to another network")]
     Network,
     /// The publisher is not a member. Only an importing node checks this.
@@ -37,7 +37,6 @@ pub enum Refusal {
 pub struct Refused {
     /// The claimed publisher, if it can be read.
     pub publisher: Option<PublisherId>,
-    /// The reason.
     pub refusal: Refusal,
 }
 

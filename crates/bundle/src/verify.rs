@@ -1,4 +1,4 @@
-//! Verifying a bundle against nothing but itself: no node, no home, no clock.
+//! Standalone bundle verification, without a node, home or clock.
 
 use std::io::Read;
 
@@ -9,50 +9,41 @@ use kreisnetz_identity::{Digest, Identity, IdentityError, NetworkId, PublisherId
 
 use crate::{Body, Ending, OpenError, Opening, Part, ReadError, Reader, Refusal, Refused};
 
-/// Bundles as a whole.
+/// Namespace for operations on entire bundles.
 pub enum Bundle {}
 
-/// What a bundle proves.
+/// Result of verifying a bundle.
 #[derive(Clone, Debug)]
 pub struct BundleReport {
-    /// The network it is of.
     pub network: NetworkId,
-    /// Catalogs that verify, sorted by publisher.
+    /// Valid catalogs, sorted by publisher.
     pub catalogs: Vec<CatalogReport>,
-    /// Catalogs that do not.
+    /// Invalid catalogs.
     pub refused: Vec<Refused>,
-    /// How it ends.
     pub ending: Ending,
     /// Bytes read.
     pub bytes: u64,
-    /// SHA-256 over them: of a whole bundle what `sha256sum` prints.
+    /// SHA-256 of the bytes read. Matches `sha256sum` for an intact bundle.
     pub sha256: Digest,
 }
 
-/// One catalog that verifies: every byte of it is what its publisher signed.
+/// A verified catalog.
 #[derive(Clone, Debug)]
 pub struct CatalogReport {
-    /// Whose it is.
     pub identity: Identity,
-    /// Its head.
     pub head: Verified<Head>,
-    /// Live entries whose bytes the bundle contains. It lacks those that its writer had blocked.
+    /// Number of live entries in the bundle. Entries that the exporter had blocked are absent.
     pub entries: u64,
 }
 
-/// Why a bundle was not looked at.
+/// Error that prevents verifying a bundle.
 #[derive(Debug, thiserror::Error)]
 pub enum VerifyError {
-    /// It cannot be read.
     #[error(transparent)]
     Open(#[from] OpenError),
-    /// It is of another network than the one asked about.
+    /// The bundle belongs to a different network than expected.
     #[error("the bundle is of the network {found}")]
-    OtherNetwork {
-        /// Its network.
-        found: NetworkId,
-    },
-    /// The source fails.
+    OtherNetwork { found: NetworkId },
     #[error(transparent)]
     Read(#[from] ReadError),
 }
@@ -60,25 +51,24 @@ pub enum VerifyError {
 /// Error extracting one catalog from a bundle.
 #[derive(Debug, thiserror::Error)]
 pub enum FindError {
-    /// The catalog is there, but does not verify.
+    /// The catalog is present but invalid.
     #[error(transparent)]
     Refused(#[from] Refusal),
-    /// The bundle is cut off or altered, so the catalog may have been in it.
+    /// The catalog was not found, but the bundle is truncated or altered.
     #[error("the bundle is cut off or altered")]
     Damaged,
-    /// The source failed.
     #[error(transparent)]
     Read(#[from] ReadError),
 }
 
 impl BundleReport {
-    /// Says whether everything in it verifies and nothing is missing.
+    /// Whether the bundle is intact and all of its catalogs are valid.
     #[must_use]
     pub fn holds(&self) -> bool {
         self.ending == Ending::Whole && self.refused.is_empty()
     }
 
-    /// Returns how many live entries the verified catalogs have.
+    /// Returns the number of live entries in the valid catalogs.
     #[must_use]
     pub fn entries(&self) -> u64 {
         self.catalogs.iter().map(|catalog| catalog.entries).sum()
@@ -86,14 +76,14 @@ impl BundleReport {
 }
 
 impl Bundle {
-    /// Verifies every catalog; where a network is known, only a bundle of that one is looked at.
+    /// Verifies every catalog in a bundle.
     ///
-    /// Membership is not checked, nor whether a higher head exists, nor whether the entries whose
-    /// bytes are absent are really blocked. An import checks all three.
+    /// Does not check membership, whether a higher head exists, or whether absent entries are
+    /// really blocked. An import checks all three.
     ///
     /// # Errors
     ///
-    /// [`VerifyError`].
+    /// Fails if the bundle cannot be read or does not match `known_network`.
     pub fn verify(
         source: impl Read,
         known_network: Option<NetworkId>,
@@ -101,11 +91,12 @@ impl Bundle {
         Self::verify_with(source, known_network, |_| {})
     }
 
-    /// Verifies as [`verify`](Self::verify) does, and tells after each catalog how many there were.
+    /// Like [`verify`](Self::verify), but calls `progress` with the running count after each
+    /// catalog.
     ///
     /// # Errors
     ///
-    /// [`VerifyError`].
+    /// Fails if the bundle cannot be read or does not match `known_network`.
     pub fn verify_with(
         source: impl Read,
         known_network: Option<NetworkId>,
@@ -147,12 +138,12 @@ impl Bundle {
 }
 
 impl<R: Read> Reader<R> {
-    /// Skips to the catalog of `publisher` and verifies it. Returns `None` if an intact bundle does
-    /// not contain it.
+    /// Skips to the catalog of `publisher` and verifies it. Returns `None` if the bundle is intact
+    /// and does not contain it.
     ///
     /// # Errors
     ///
-    /// [`FindError`].
+    /// Fails if the catalog is invalid, or the bundle is damaged or unreadable.
     pub fn find(
         &mut self,
         publisher: &PublisherId,
@@ -194,11 +185,11 @@ impl<R: Read> Reader<R> {
 }
 
 impl Opening {
-    /// Verifies the inception, and that its publisher signed the head.
+    /// Verifies the inception and the head's signature.
     ///
     /// # Errors
     ///
-    /// [`Refusal`].
+    /// Fails if either is invalid or belongs to another network.
     pub fn verify(&self, network: NetworkId) -> Result<(Identity, Verified<Head>), Refusal> {
         let identity = Identity::verify(&self.inception, network).map_err(|error| match error {
             IdentityError::UnknownVersion(_) => Refusal::UnknownVersion,

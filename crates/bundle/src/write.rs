@@ -1,4 +1,4 @@
-//! Writing a bundle: catalogs in the order of their publishers, each from its stored bytes.
+//! Writes catalogs to a bundle, sorted by publisher.
 
 use std::io::{self, Write};
 
@@ -10,7 +10,7 @@ use crate::format::{MAGIC, VERSION};
 use crate::frames::{self, Tally};
 use crate::record::{self, Trailer};
 
-/// Writes a bundle to a file or any other target.
+/// Streaming bundle writer.
 pub struct Writer<W> {
     target: W,
     tally: Tally,
@@ -19,39 +19,38 @@ pub struct Writer<W> {
     entries: u64,
 }
 
-/// What a finished bundle holds.
+/// Totals of a finished bundle.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Totals {
-    /// Catalogs.
     pub catalogs: u64,
     /// Live entries.
     pub entries: u64,
-    /// Bytes of the file.
+    /// Size of the file.
     pub bytes: u64,
     /// SHA-256 of the file, as `sha256sum` prints it.
     pub sha256: Digest,
 }
 
-/// Why a bundle could not be written; `E` is why an entry could not be read.
+/// Error writing a bundle. `E` is the error type for reading entries.
 #[derive(Debug, thiserror::Error)]
 pub enum WriteError<E> {
-    /// The target fails, or nobody takes the bytes any more.
+    /// Writing failed, or the receiver was closed.
     #[error("writing the bundle: {0}")]
     Target(#[from] io::Error),
-    /// An entry could not be read; the bundle is of no use.
+    /// An entry could not be read. The bundle is unusable.
     #[error("reading an entry for the bundle: {0}")]
     Entry(E),
-    /// A catalog came twice, or not in the order of the publishers.
+    /// A catalog was repeated or out of order.
     #[error("the catalogs of a bundle are sorted by publisher")]
     Order,
 }
 
 impl<W: Write> Writer<W> {
-    /// Begins a bundle of a network.
+    /// Writes the bundle header.
     ///
     /// # Errors
     ///
-    /// A target that fails.
+    /// Fails on I/O errors.
     pub fn begin(mut target: W, network: NetworkId) -> io::Result<Self> {
         let mut tally = Tally::default();
         for part in [MAGIC, VERSION] {
@@ -68,20 +67,21 @@ impl<W: Write> Writer<W> {
         })
     }
 
-    /// Writes the charter. Call it before the first catalog.
+    /// Writes the charter. Must be called before the first catalog.
     ///
     /// # Errors
     ///
-    /// A target that fails.
+    /// Fails on I/O errors.
     pub fn charter(&mut self, chain: &Chain) -> io::Result<()> {
         record::charter(&chain.encode()).try_for_each(|record| self.record(&record))
     }
 
-    /// Writes one catalog: inception, head, all leaves, and the entries as they are read.
+    /// Writes a catalog's inception, head and leaves, then streams its entries.
     ///
     /// # Errors
     ///
-    /// [`WriteError`]; the bundle can then not be finished.
+    /// Fails if the catalog is out of order, an entry cannot be read or writing fails. The bundle
+    /// must then be discarded.
     pub fn catalog<E>(
         &mut self,
         identity: &Identity,
@@ -111,11 +111,11 @@ impl<W: Write> Writer<W> {
         Ok(())
     }
 
-    /// Writes the trailer and returns what the bundle comes to.
+    /// Writes the trailer and returns the totals.
     ///
     /// # Errors
     ///
-    /// A target that fails.
+    /// Fails on I/O errors.
     pub fn finish(mut self) -> io::Result<Totals> {
         let (catalogs, entries) = (self.catalogs, self.entries);
         let trailer = Trailer {

@@ -1,4 +1,4 @@
-//! Reading: bytes to a typed value, or the reason why not.
+//! Strict decoding.
 
 use std::io;
 
@@ -7,38 +7,31 @@ use serde::de::DeserializeOwned;
 
 use crate::form::{self, DEPTH_MAX, FormError};
 
-/// Why bytes were not accepted. Each is the fault of whoever made the bytes.
+/// Error decoding CBOR. Always caused by invalid input.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum DecodeError {
-    /// More bytes than the caller allows; nothing was read.
+    /// The input exceeds the size limit and was not parsed.
     #[error("{actual} bytes, at most {limit} are allowed")]
-    TooLarge {
-        /// Bytes allowed.
-        limit: usize,
-        /// Bytes given.
-        actual: usize,
-    },
-    /// Not the deterministic form of RFC 8949 §4.2.1.
+    TooLarge { limit: usize, actual: usize },
+    /// The input is not deterministically encoded (RFC 8949 §4.2.1).
     #[error(transparent)]
     Form(#[from] FormError),
-    /// Well-formed CBOR, but not of the type asked for: a missing, unknown or wrongly typed field.
+    /// The input is well-formed CBOR, but has a missing, unknown or wrongly typed field.
     #[error("not of the expected type: {0}")]
     Type(String),
-    /// The value read would be written with other bytes.
+    /// Re-encoding the value gives different bytes.
     #[error("the value has another encoding than the bytes given")]
     Reencoding,
 }
 
-/// Returns the value that the bytes encode, where they are its one encoding and at most `limit`
-/// bytes long.
+/// Decodes a value from its unique deterministic encoding.
 ///
-/// Checks, cheapest first: the byte limit; the form (shortest, definite, ordered, unique keys,
-/// depth ≤ [`DEPTH_MAX`], nothing behind the end) without allocating; the type; and that encoding
-/// the result gives the same bytes again.
+/// Checks run cheapest first: the size against `limit`, the deterministic form and [`DEPTH_MAX`]
+/// (without allocating), the type, and finally that re-encoding gives the same bytes.
 ///
 /// # Errors
 ///
-/// [`DecodeError`], with the first rule that was broken.
+/// Returns the first check that fails.
 pub fn decode<T: Serialize + DeserializeOwned>(
     bytes: &[u8],
     limit: usize,
@@ -61,7 +54,7 @@ pub fn decode<T: Serialize + DeserializeOwned>(
     }
 }
 
-/// Compares what is written with these bytes. Holds the rest of them, or `None` after a difference.
+/// A writer that compares its input with the remaining expected bytes. `None` after a mismatch.
 struct Expected<'a>(Option<&'a [u8]>);
 
 impl io::Write for Expected<'_> {
@@ -76,15 +69,13 @@ impl io::Write for Expected<'_> {
     }
 }
 
-/// Returns a type that names only some fields of a map, for deciding by them how the whole is to be
-/// read.
+/// Decodes only some fields of a map, so that the caller can choose how to decode the rest.
 ///
-/// The result is no substitute for [`decode`]: fields it does not name are skipped, whatever they
-/// hold.
+/// This does not replace [`decode`]: fields that `T` lacks are skipped regardless of their content.
 ///
 /// # Errors
 ///
-/// [`DecodeError`], but never [`DecodeError::Reencoding`].
+/// Any [`DecodeError`] except [`DecodeError::Reencoding`].
 pub fn peek<T: DeserializeOwned>(bytes: &[u8], limit: usize) -> Result<T, DecodeError> {
     if bytes.len() > limit {
         return Err(DecodeError::TooLarge {
@@ -97,13 +88,12 @@ pub fn peek<T: DeserializeOwned>(bytes: &[u8], limit: usize) -> Result<T, Decode
         .map_err(|error| DecodeError::Type(error.to_string()))
 }
 
-/// Returns the bytes of the values that a map has under these keys, and checks the form of the
-/// whole; nothing else is read or copied.
+/// Checks the form of a map and returns the encoded values for `keys`, without decoding or copying.
 ///
 /// # Errors
 ///
-/// [`DecodeError::TooLarge`], [`DecodeError::Form`], or [`DecodeError::Type`] where the bytes are
-/// no map.
+/// [`DecodeError::TooLarge`], [`DecodeError::Form`], or [`DecodeError::Type`] if the input is not a
+/// map.
 pub fn fields<'a, const N: usize>(
     bytes: &'a [u8],
     limit: usize,
@@ -118,7 +108,7 @@ pub fn fields<'a, const N: usize>(
     form::values(bytes, keys)?.ok_or_else(|| DecodeError::Type("not a map".to_owned()))
 }
 
-/// Returns the text that the bytes encode, if it is a text that they encode.
+/// Decodes a text string without copying. Returns `None` for any other item.
 #[must_use]
 pub fn text(bytes: &[u8]) -> Option<&str> {
     form::text(bytes)
@@ -132,7 +122,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_value_longer_than_its_limit_is_not_read() {
+    fn rejects_oversized_input() {
         assert_eq!(
             decode::<u8>(&[0x18, 0x18], 1),
             Err(DecodeError::TooLarge {
@@ -143,13 +133,13 @@ mod tests {
     }
 
     #[test]
-    fn a_map_that_would_lose_a_key_is_refused() {
+    fn rejects_duplicate_keys() {
         let twice = [0xa2, 0x61, 0x61, 0x01, 0x61, 0x61, 0x02];
         assert!(decode::<BTreeMap<String, u8>>(&twice, 64).is_err());
     }
 
     #[test]
-    fn a_type_that_ignores_a_field_is_caught_by_the_re_encoding() {
+    fn reencoding_detects_ignored_field() {
         #[derive(serde::Serialize, serde::Deserialize, Debug, PartialEq)]
         struct Lenient {
             a: u8,
@@ -159,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn the_fields_of_a_map_are_found_and_the_rest_of_it_is_checked() {
+    fn fields_extracts_values_and_checks_form() {
         let map: BTreeMap<&str, &str> = BTreeMap::from([
             ("kind", "service"),
             ("slug", "kuubu"),
@@ -184,7 +174,7 @@ mod tests {
             fields(&[&bytes[..], &[0]].concat(), 64, ["kind"]),
             Err(DecodeError::Form(FormError::Trailing))
         );
-        // {"a": 1, "a": 2}, and {"a": 24 written too long}
+        // {"a": 1, "a": 2}, then {"a": 24} with an overlong integer
         assert_eq!(
             fields(&[0xa2, 0x61, 0x61, 0x01, 0x61, 0x61, 0x02], 64, ["b"]),
             Err(DecodeError::Form(FormError::KeyOrder))

@@ -1,21 +1,21 @@
-//! Writing: the one encoding of a value.
+//! Deterministic encoding.
 
 use serde::Serialize;
 
 /// Returns the deterministic encoding of a value.
 ///
-/// A type that is encoded declares its fields in the bytewise order of their encoded names, which
-/// for names of fewer than 24 bytes means: shorter first, then by letter. Nothing sorts them later,
-/// so that encoding is one pass without a copy.
+/// Struct fields must be declared in the bytewise order of their encoded names: for names under 24
+/// bytes, by length and then alphabetically. They are not sorted at runtime, so encoding takes one
+/// pass and no copy.
 ///
 /// # Panics
 ///
-/// When the value has no deterministic encoding: fields declared out of order, a map of unknown
-/// length, a float, `None` that is not skipped. That is a mistake in the type's declaration, which
-/// its first test shows.
+/// If the value has no deterministic encoding: fields out of order, a map of unknown length, a
+/// float, or a `None` that is not skipped. This is a bug in the type's declaration and shows up in
+/// its first test.
 #[must_use]
 pub fn encode<T: Serialize + ?Sized>(value: &T) -> Vec<u8> {
-    // Room for a leaf or an item of a frontier, which are encoded by the thousand.
+    // Large enough for leaves and frontier items, which are encoded by the thousand.
     let mut bytes = Vec::with_capacity(128);
     if let Err(error) = ciborium::into_writer(value, &mut bytes) {
         panic!("a plain value serialises into memory: {error}");

@@ -53,7 +53,7 @@ pub fn split_tag(bytes: &[u8]) -> Option<(u64, &[u8])> {
     }
 }
 
-/// An untagged value of unknown meaning, which is encoded as it was decoded.
+/// An uninterpreted, untagged value that re-encodes to the same bytes.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub struct Opaque(Box<[u8]>);
 
@@ -82,7 +82,7 @@ impl Serialize for Opaque {
     }
 }
 
-/// The unread rest of bytes that passed [`form::check`].
+/// The unread input, which has already passed [`form::check`].
 struct Reader<'de>(&'de [u8]);
 
 impl<'de> Reader<'de> {
@@ -116,8 +116,8 @@ impl<'de> Reader<'de> {
         form::header(self.0).is_ok_and(|(header, _)| wanted(header))
     }
 
-    /// Visits the next item if it is `wanted`. Serde's own visitors would convert between text,
-    /// bytes and arrays.
+    /// Visits the next item if its header satisfies `wanted`. Serde's visitors alone would coerce
+    /// between text, bytes and arrays.
     fn expect<V: Visitor<'de>>(
         &mut self,
         visitor: V,
@@ -206,7 +206,7 @@ impl<'de> de::Deserializer<'de> for &mut Reader<'de> {
         visitor.visit_enum(self.text()?.into_deserializer())
     }
 
-    /// Only text names a field. Serde would take an integer key for a field's index.
+    /// Only text keys identify fields. Serde would treat an integer key as a field index.
     fn deserialize_identifier<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         if self.next_is(|header| matches!(header, Header::Text(_))) {
             self.deserialize_str(visitor)

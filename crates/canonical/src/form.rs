@@ -1,17 +1,17 @@
-//! The deterministic form itself, checked on the bytes without building anything from them.
+//! Validates the deterministic form directly on the encoded bytes.
 
 use ciborium_ll::{Decoder, Header, simple};
 
-/// Arrays, maps and tags within each other at most; one more is refused.
+/// Maximum nesting depth of arrays, maps and tags.
 pub const DEPTH_MAX: usize = 16;
 
-/// Which rule of the deterministic form was broken.
+/// A violation of the deterministic form.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum FormError {
-    /// The bytes end within an item, or are no CBOR.
+    /// The input is truncated or not CBOR.
     #[error("not well-formed CBOR")]
     Malformed,
-    /// A number or length is written longer than necessary.
+    /// A number or length does not use its shortest encoding.
     #[error("not the shortest form")]
     NotShortest,
     /// A string, array or map of indefinite length.
@@ -20,29 +20,28 @@ pub enum FormError {
     /// A float, `null`, `undefined` or an unassigned simple value.
     #[error("a value that never occurs here")]
     Value,
-    /// Map keys out of order, or one twice.
+    /// Map keys are unsorted or duplicated.
     #[error("map keys out of order or repeated")]
     KeyOrder,
-    /// Deeper than [`DEPTH_MAX`].
+    /// Nesting exceeds [`DEPTH_MAX`].
     #[error("nested deeper than {DEPTH_MAX}")]
     Depth,
-    /// Text that is not UTF-8.
+    /// A text string is not valid UTF-8.
     #[error("text that is not UTF-8")]
     Utf8,
-    /// Bytes behind the end of the one item.
+    /// Extra bytes follow the item.
     #[error("bytes behind the end")]
     Trailing,
 }
 
-/// Checks that the bytes are exactly one CBOR item in the core deterministic form of RFC 8949
-/// §4.2.1.
+/// Checks that `bytes` is exactly one CBOR item in core deterministic encoding (RFC 8949 §4.2.1).
 ///
-/// Runs in one pass, allocates a constant amount whatever the bytes claim, and recurses at most
-/// [`DEPTH_MAX`] deep.
+/// Runs in one pass and constant memory, regardless of declared lengths. Recursion is limited to
+/// [`DEPTH_MAX`].
 ///
 /// # Errors
 ///
-/// The first rule that was broken.
+/// Returns the first violation.
 pub fn check(bytes: &[u8]) -> Result<(), FormError> {
     let rest = item(bytes, DEPTH_MAX)?;
     if rest.is_empty() {
@@ -52,7 +51,7 @@ pub fn check(bytes: &[u8]) -> Result<(), FormError> {
     }
 }
 
-/// Checks one item and returns what follows it.
+/// Checks one item and returns the remaining input.
 pub(crate) fn item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
     let (header, rest) = header(bytes)?;
     match header {
@@ -77,14 +76,13 @@ pub(crate) fn item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
     }
 }
 
-/// Reads one header and checks that it is the shortest way to write it.
+/// Reads one header and checks that it uses the shortest encoding.
 #[inline]
 pub(crate) fn header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
     common_header(bytes).map_or_else(|| any_header(bytes), Ok)
 }
 
-/// Reads the valid headers that make up nearly all of a catalog (RFC 8949 §3), without the
-/// library's decoder.
+/// Fast path for the most common valid headers (RFC 8949 §3), bypassing the library's decoder.
 #[inline]
 fn common_header(bytes: &[u8]) -> Option<(Header, &[u8])> {
     let (first, rest) = bytes.split_first()?;
@@ -134,7 +132,7 @@ fn any_header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
     }
 }
 
-/// Returns the bytes of the shortest header with this argument: RFC 8949 §3 and §4.2.1.
+/// Returns the length of the shortest header for `argument` (RFC 8949 §3 and §4.2.1).
 const fn length_of(argument: u64) -> usize {
     match argument {
         0..=23 => 1,
@@ -145,7 +143,7 @@ const fn length_of(argument: u64) -> usize {
     }
 }
 
-/// Checks a map as [`check`] does, and returns the bytes of the values of these keys.
+/// Checks a map like [`check`] and returns the encoded values for `keys`.
 pub(crate) fn values<'a, const N: usize>(
     bytes: &'a [u8],
     keys: [&str; N],
@@ -168,7 +166,7 @@ pub(crate) fn values<'a, const N: usize>(
     }
 }
 
-/// Returns the text that the bytes are, if they are one.
+/// Decodes `bytes` as exactly one text string.
 pub(crate) fn text(bytes: &[u8]) -> Option<&str> {
     match header(bytes).ok()? {
         (Header::Text(Some(length)), text) if text.len() == length => {
@@ -185,7 +183,7 @@ fn array(mut rest: &[u8], length: usize, depth: usize) -> Result<&[u8], FormErro
     Ok(rest)
 }
 
-/// Checks the pairs of a map, hands out key and value of each, and returns what follows.
+/// Checks the pairs of a map, calls `each` on them and returns the remaining input.
 fn map<'a>(
     mut rest: &'a [u8],
     length: usize,
@@ -222,7 +220,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn common_headers_are_read_as_the_library_reads_them() {
+    fn fast_path_matches_library() {
         for start in 0..=u16::MAX {
             for last in [0, 24, 255] {
                 let [first, second] = start.to_be_bytes();
@@ -234,9 +232,9 @@ mod tests {
         }
     }
 
-    /// Re-encodings of `{"a": 1}`, `"ab"`, `[1]` and `24` that say the same and must not pass.
+    /// Non-deterministic encodings of `{"a": 1}` and other small values.
     #[test]
-    fn every_other_encoding_of_a_value_is_refused() {
+    fn rejects_non_deterministic_encodings() {
         let cases: [(&str, FormError); 13] = [
             ("a1616118 01", FormError::NotShortest),
             ("a16161190001", FormError::NotShortest),
@@ -259,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn null_undefined_and_floats_never_pass() {
+    fn rejects_null_undefined_and_floats() {
         for text in [
             "f6",
             "f7",
@@ -274,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn sixteen_levels_pass_and_seventeen_do_not() {
+    fn enforces_depth_limit() {
         let nested = |levels: usize| [vec![0x81; levels], vec![0x00]].concat();
         assert_eq!(check(&nested(DEPTH_MAX)), Ok(()));
         assert_eq!(check(&nested(DEPTH_MAX + 1)), Err(FormError::Depth));
@@ -286,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn a_length_that_is_not_there_allocates_nothing() {
+    fn rejects_length_beyond_input() {
         assert_eq!(
             check(&hex::decode("5b7fffffffffffffff00").unwrap()),
             Err(FormError::Malformed)
@@ -308,12 +306,12 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_bytes_end_in_a_verdict(bytes in proptest::collection::vec(any::<u8>(), 0..512)) {
+        fn arbitrary_input_does_not_panic(bytes in proptest::collection::vec(any::<u8>(), 0..512)) {
             let _ = check(&bytes);
         }
 
         #[test]
-        fn whatever_is_encoded_passes(value in proptest::collection::btree_map(0_u64.., "[a-z]{0,30}", 0..20)) {
+        fn encoded_maps_round_trip(value in proptest::collection::btree_map(0_u64.., "[a-z]{0,30}", 0..20)) {
             let bytes = crate::encode(&value);
             prop_assert_eq!(crate::decode::<std::collections::BTreeMap<u64, String>>(&bytes, 65_536), Ok(value));
         }

@@ -1,14 +1,13 @@
-//! Deterministic CBOR: one encoding for one value, and a decoder that accepts no other.
+//! Deterministic CBOR: each value has exactly one encoding, and the decoder rejects all others.
 //!
-//! Everything that kreisnetz signs, hashes or sends is encoded by the core deterministic rules of
-//! RFC 8949 §4.2.1: shortest forms, definite lengths, map keys in bytewise order of their
-//! encodings, no key twice. Beyond them nothing here ever holds a float, `null` or `undefined`:
-//! what is absent is absent.
+//! Everything that kreisnetz signs, hashes or sends follows the core deterministic encoding of RFC
+//! 8949 §4.2.1: shortest forms, definite lengths, and unique map keys sorted by their encoded
+//! bytes. In addition, floats, `null` and `undefined` are forbidden. Absent values are omitted.
 //!
-//! The work of reading and writing CBOR is `ciborium`'s. This crate adds what a signed format
-//! needs: a byte limit that comes first, a recursion limit, and the rule *encode(decode(x)) == x*,
-//! without which one record has many ids. It knows no format. Formats that later versions may extend
-//! are read with [`decode_extensible`].
+//! This crate wraps `ciborium` and adds what signed formats need: an up-front size limit, a
+//! recursion limit, and the check *encode(decode(x)) == x*, without which one record could have
+//! many IDs. It defines no formats itself. Use [`decode_extensible`] for formats that later
+//! versions may extend.
 //!
 //! ```
 //! #[derive(serde::Serialize, serde::Deserialize, PartialEq, Debug)]

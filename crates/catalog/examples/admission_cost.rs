@@ -1,5 +1,5 @@
-//! Measures the computation of membership for as many publishers as Germany has counties and
-//! municipalities: `cargo run --release -p kreisnetz-catalog --example admission_cost`.
+//! Benchmarks admission with one publisher per German county and municipality: `cargo run --release
+//! -p kreisnetz-catalog --example admission_cost`.
 #![allow(clippy::print_stdout, reason = "a measurement, run by hand")]
 
 use std::hint::black_box;
@@ -19,7 +19,7 @@ fn id(number: usize) -> PublisherId {
 }
 
 fn profile(number: usize) -> Profile {
-    // Every 57th, so that neighbours are in different Länder.
+    // A stride of 57 puts consecutive publishers in different Länder.
     let county = county::all()[number * 57 % COUNTIES].ags();
     if number < COUNTIES {
         Profile::new(Class::County, Some(county))

@@ -1,5 +1,4 @@
-//! Proves that a catalog has no entry with a given slug, by the two neighbouring leaves between
-//! which it would stand.
+//! Non-inclusion proofs: a slug is absent if it sorts between two adjacent leaves.
 
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::Digest;
@@ -8,15 +7,15 @@ use serde_bytes::ByteBuf;
 
 use crate::{Head, InclusionPath, LEAF_BYTES_MAX, Leaf};
 
-/// CBOR `[[leaf, path], …]`, sorted: the leaf before and the leaf after, one of them at an end of
-/// the catalog, none where it is empty.
+/// The leaves before and after an absent slug, encoded as CBOR `[[leaf, path], …]`. Contains one
+/// leaf if the slug sorts first or last, and none if the catalog is empty.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(transparent)]
 pub struct Neighbours(Vec<(ByteBuf, InclusionPath)>);
 
 impl Neighbours {
-    /// Returns the neighbours of a name among the sorted leaves of a whole catalog; none where it
-    /// has a leaf.
+    /// Finds the neighbours of `slug` in a catalog's sorted leaves. Returns `None` if the slug is
+    /// present.
     #[must_use]
     pub fn of(leaves: &[Leaf], slug: &Slug) -> Option<Self> {
         let after = leaves
@@ -33,8 +32,8 @@ impl Neighbours {
         Some(Self(places.filter_map(row).collect()))
     }
 
-    /// Says whether they show that the catalog of this head has no leaf of the name: both belong to
-    /// it, nothing stands between them, and the name sorts strictly between theirs.
+    /// Whether this proves that `slug` is absent from the catalog of `head`. The leaves must be in
+    /// the catalog and adjacent, and `slug` must sort strictly between them.
     #[must_use]
     pub fn exclude(&self, slug: &Slug, head: &Head) -> bool {
         let Some(rows) = self
@@ -55,8 +54,8 @@ impl Neighbours {
     }
 }
 
-/// Returns name and place of a leaf that belongs to the head's catalog; the head's signed `count`
-/// settles the place.
+/// Verifies a leaf's inclusion and returns its slug and index. The head's signed `count`
+/// authenticates the index.
 fn proven((bytes, path): &(ByteBuf, InclusionPath), head: &Head) -> Option<(Slug, u64)> {
     let leaf: Leaf = kreisnetz_canonical::decode(bytes, LEAF_BYTES_MAX).ok()?;
     let holds = path.size() == head.count && path.leads_to(&head.root, bytes);

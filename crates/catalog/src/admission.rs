@@ -1,11 +1,11 @@
-//! Membership: a pure function of the charter, the local policy, inceptions and vouches.
+//! Membership as a pure function of the charter, the local policy, inceptions and vouches.
 //!
-//! The members are the least set that contains the starting points and everybody with enough vouches
-//! from members, leaving out whoever is blocked (docs/protocol.md, "Members"). No date and no earlier
-//! result takes part, so nodes that hold the same statements agree.
+//! The members are the smallest set that contains the starting points and every publisher with
+//! enough vouches from members, excluding blocked publishers (docs/protocol.md, "Members"). The
+//! result depends on neither time nor earlier results, so nodes with the same input agree.
 //!
-//! A [`Register`] holds the input, which its caller has verified. [`Register::admit`] computes the
-//! [`Admission`] from scratch.
+//! A [`Register`] stores the input, which the caller must have verified. [`Register::admit`]
+//! computes the [`Admission`] from scratch.
 
 mod graph;
 mod members;

@@ -1,9 +1,9 @@
-//! The charter of a network: a chain of signed versions, like the root file of TUF
+//! The charter of a network: a chain of signed versions, like TUF's root metadata
 //! (docs/protocol.md, "The charter").
 //!
-//! A [`Charter`] is one version. Its [`Terms`] name the trustees, the starting points of membership
-//! and what is blocked. A [`Chain`] holds the version in force with its ancestors, and decides which
-//! further versions to take.
+//! A [`Charter`] is one version. Its [`Terms`] list the trustees, the starting points of
+//! membership, and blocked publishers and entries. A [`Chain`] stores the current version with its
+//! ancestors, and decides which new versions to accept.
 
 mod chain;
 mod terms;

@@ -1,7 +1,7 @@
-//! A conflict: two heads of one publisher with the same epoch and number.
+//! Conflicts: two heads of one publisher with the same epoch and sequence number.
 //!
-//! A restored snapshot or a cloned machine causes one as easily as a thief does. It has no effect on
-//! the catalog, and is kept only to be shown.
+//! The cause may be a restored snapshot, a cloned machine or a stolen key. A conflict does not
+//! affect the catalog and is kept only for display.
 
 use std::cmp::Reverse;
 
@@ -14,7 +14,8 @@ use crate::{HEAD_BYTES_MAX, Head, HeadError, HeadRefused, Position, parse_head, 
 /// Maximum size of an encoded conflict, including one of a later version.
 pub const CONFLICT_BYTES_MAX: usize = 2 * STATEMENT_BYTES_MAX + 1024;
 
-/// CBOR `[head, head]`: two signed heads with one position and different payloads, sorted by digest.
+/// Two signed heads with the same position and different payloads. Encoded as CBOR `[head, head]`,
+/// sorted by digest.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Conflict {
     heads: [Verified<Head>; 2],
@@ -23,7 +24,7 @@ pub struct Conflict {
 /// Error verifying a conflict.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ConflictError {
-    /// Not a sorted pair of heads with one position and different payloads.
+    /// Not a sorted pair of heads with the same position and different payloads.
     #[error("not a pair of conflicting heads")]
     Form,
     /// A head is malformed.
@@ -51,11 +52,11 @@ impl Conflict {
         })
     }
 
-    /// Verifies an encoded conflict of this publisher.
+    /// Verifies an encoded conflict against the publisher's identity.
     ///
     /// # Errors
     ///
-    /// [`ConflictError`].
+    /// Fails if a head is invalid or the heads do not conflict.
     pub fn verify(bytes: &[u8], identity: &Identity) -> Result<Self, ConflictError> {
         let (first, second): (ByteBuf, ByteBuf) =
             kreisnetz_canonical::decode_extensible(bytes, CONFLICT_BYTES_MAX)
@@ -67,8 +68,8 @@ impl Conflict {
             .ok_or(ConflictError::Form)
     }
 
-    /// Whether this conflict replaces `other`. Nodes keep one for each publisher: the one at the
-    /// highest position, and of those the one with the lowest id.
+    /// Whether this conflict supersedes `other`. Nodes keep one conflict per publisher: the highest
+    /// position wins, then the lowest id.
     #[must_use]
     pub fn replaces(&self, other: &Self) -> bool {
         (self.position(), Reverse(self.id())) > (other.position(), Reverse(other.id()))

@@ -1,5 +1,4 @@
-//! Turns a held catalog into the publisher's newer one, and verifies that the result matches the
-//! signed head.
+//! Applies a delta to a stored catalog and verifies the result against the signed head.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,18 +8,18 @@ use kreisnetz_identity::{Digest, Verified};
 
 use crate::{ENTRIES_MAX, Head, LEAVES_MAX, Leaf, LeafTree};
 
-/// What a delta counts from.
+/// The base of a delta.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Since {
-    /// From nothing: the list of leaves is whole, and what is held is not looked at.
+    /// No base: the delta lists all leaves, and the stored leaves are ignored.
     Nothing,
-    /// From the held catalog, whose head has this `seq`: only leaves with a higher `rev` are
-    /// listed.
+    /// The stored catalog, whose head has this `seq`. The delta lists only leaves with a higher
+    /// `rev`.
     Held(u64),
 }
 
 impl Since {
-    /// Returns the `seq` after which leaves are listed; 0 if all are.
+    /// Returns the `seq` of the base, or 0 if there is none.
     #[must_use]
     pub const fn seq(self) -> u64 {
         match self {
@@ -30,47 +29,46 @@ impl Since {
     }
 }
 
-/// A newer head with what changed, as a holder sent it: the head is verified, the rest is not.
+/// A catalog update from a peer. Only the head has been verified.
 #[derive(Clone, Debug)]
 pub struct Delta {
-    /// The newer head.
     pub head: Verified<Head>,
-    /// What the leaves are counted from.
     pub since: Since,
-    /// Leaves that changed, or all.
+    /// The leaves that changed since the base.
     pub leaves: Vec<Leaf>,
-    /// Bytes of the entries of these leaves, in any order; those that are held need not be there.
+    /// Encoded entries for these leaves, in any order. Entries that are already stored may be
+    /// omitted.
     pub entries: Vec<Vec<u8>>,
 }
 
-/// Why a delta does not give the catalog that the head commits to.
+/// Error verifying a delta against its head.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum BadCatalog {
-    /// Two leaves of one slug, or one out of order.
+    /// The leaves are unsorted or contain a duplicate slug.
     #[error("the leaves are not sorted and unique")]
     Order,
-    /// More leaves than a catalog may have.
+    /// The catalog has too many leaves or live entries.
     #[error("more leaves than a catalog may have")]
     TooMany,
-    /// A leaf that is newer than the head, or not newer than what the delta counts from.
+    /// A leaf is newer than the head, or not newer than the base.
     #[error("the entry {0} has a `rev` that does not fit")]
     Rev(Slug),
-    /// The leaves do not give the head's root, count or bytes: ask for the whole list once.
+    /// The leaves do not match the head's root, count or size. Retry once with the full leaf list.
     #[error("the leaves do not give the root of the head")]
     Root,
-    /// Bytes that no listed leaf names.
+    /// The delta contains an entry that none of its leaves references.
     #[error("bytes of an entry that the catalog does not list")]
     Unlisted,
-    /// The bytes of a listed entry were not sent and are not held. This is no offence: the sender's
-    /// charter may block the entry.
+    /// A listed entry was neither sent nor is it stored. This is not misbehaviour, since the
+    /// sender's charter may block the entry.
     #[error("the bytes of the entry {0} are missing")]
     Missing(Slug),
-    /// The bytes of an entry are not well-formed, or name another slug or kind than the leaf.
+    /// An entry is malformed, or its slug or kind differs from its leaf.
     #[error("the bytes of the entry {0} are not those of its leaf")]
     Entry(Slug),
 }
 
-/// A catalog that was verified against its head: the only thing that a store takes.
+/// A catalog verified against its head. The store accepts updates only in this form.
 #[derive(Clone, Debug)]
 pub struct VerifiedUpdate {
     head: Verified<Head>,
@@ -81,16 +79,14 @@ pub struct VerifiedUpdate {
 }
 
 impl Delta {
-    /// Checks that the delta, on top of the sorted leaves held, gives exactly the catalog of its
-    /// head.
+    /// Applies the delta to the sorted leaves `held` and verifies the result against the head.
     ///
-    /// `held_entry` gives the bytes of a digest that are held already; they too must be those of
-    /// the leaf that now names them.
+    /// `held_entry` looks up stored entries by digest. These are checked against their leaves too.
     ///
     /// # Errors
     ///
-    /// [`BadCatalog`]. After [`BadCatalog::Root`] of a delta since a held head the whole list is
-    /// asked for once; any other but [`BadCatalog::Missing`] is the sender's fault.
+    /// If an incremental delta fails with [`BadCatalog::Root`], the caller should request the full
+    /// leaf list once. All other errors except [`BadCatalog::Missing`] are the sender's fault.
     pub fn verify(
         self,
         held: &[Leaf],
@@ -99,11 +95,11 @@ impl Delta {
         self.verify_on(&LeafTree::new(held), held_entry)
     }
 
-    /// Checks as [`Self::verify`] does, and reuses the hashes of the tree.
+    /// Like [`Self::verify`], but reuses the hashes cached in `held`.
     ///
     /// # Errors
     ///
-    /// As [`Self::verify`].
+    /// See [`Self::verify`].
     pub fn verify_on(
         self,
         held: &LeafTree,
@@ -112,12 +108,12 @@ impl Delta {
         self.verify_without(held, &BTreeSet::new(), held_entry)
     }
 
-    /// Checks as [`Self::verify_on`] does, but needs no bytes for the `blocked` slugs, and drops
-    /// those that came.
+    /// Like [`Self::verify_on`], but entries for `blocked` slugs are not required, and are
+    /// discarded if present.
     ///
     /// # Errors
     ///
-    /// As [`Self::verify`].
+    /// See [`Self::verify`].
     pub fn verify_without(
         self,
         held: &LeafTree,
@@ -149,7 +145,7 @@ impl Delta {
         })
     }
 
-    /// Returns the slugs of the live leaves whose bytes did not come with it.
+    /// Returns the slugs of live leaves whose entries are not in the delta.
     #[must_use]
     pub fn absent(&self) -> BTreeSet<Slug> {
         let came: BTreeSet<Digest> = self.entries.iter().map(|entry| Digest::of(entry)).collect();
@@ -161,7 +157,7 @@ impl Delta {
         absent.map(Leaf::slug).cloned().collect()
     }
 
-    /// Returns the bytes of the entries that came with it.
+    /// Returns the total size of the entries in the delta.
     #[must_use]
     pub fn entry_bytes(&self) -> u64 {
         self.entries.iter().map(|entry| entry.len() as u64).sum()
@@ -187,7 +183,7 @@ impl Delta {
 }
 
 impl VerifiedUpdate {
-    /// Returns the update for a head that was just signed over this tree.
+    /// Creates the update for a head that was just signed locally over `tree`.
     pub(crate) fn signed(
         head: Verified<Head>,
         held: &LeafTree,
@@ -215,7 +211,6 @@ impl VerifiedUpdate {
         })
     }
 
-    /// Returns the head.
     #[must_use]
     pub const fn head(&self) -> &Verified<Head> {
         &self.head
@@ -227,25 +222,25 @@ impl VerifiedUpdate {
         self.tree.leaves()
     }
 
-    /// Returns the leaves with their hashes, on which the next update can be verified.
+    /// Returns the leaves with their cached hashes, for verifying the next update.
     #[must_use]
     pub const fn tree(&self) -> &LeafTree {
         &self.tree
     }
 
-    /// Returns the leaves that differ from those held before.
+    /// Returns the leaves that were added or changed.
     #[must_use]
     pub fn changed(&self) -> &[Leaf] {
         &self.changed
     }
 
-    /// Returns the slugs that were held before and are not listed any more.
+    /// Returns the slugs that are no longer listed.
     #[must_use]
     pub fn removed(&self) -> &[Slug] {
         &self.removed
     }
 
-    /// Returns the bytes that came with the delta, by digest.
+    /// Returns the entries from the delta, by digest.
     #[must_use]
     pub const fn entries(&self) -> &BTreeMap<Digest, Vec<u8>> {
         &self.entries
@@ -257,7 +252,7 @@ fn check_entry(leaf: &Leaf, length: u64, bytes: &[u8]) -> Result<(), BadCatalog>
     if bytes.len() as u64 != length {
         return Err(wrong());
     }
-    // An entry has a version, and agrees with its leaf on kind and slug.
+    // An entry must have a version, and the same kind and slug as its leaf.
     let [version, kind, slug] =
         kreisnetz_canonical::fields(bytes, ENTRY_BYTES_MAX, ["v", "kind", "slug"])
             .map_err(|_| wrong())?;
@@ -272,8 +267,8 @@ fn check_entry(leaf: &Leaf, length: u64, bytes: &[u8]) -> Result<(), BadCatalog>
     }
 }
 
-/// Checks the bytes of all listed entries that are not blocked, and returns those that came along;
-/// they are hashed once and not copied.
+/// Checks the entries of all unblocked leaves in `listed`, and returns the received ones by digest.
+/// Each is hashed once and not copied.
 fn check_entries(
     listed: &[Leaf],
     came: Vec<Vec<u8>>,
@@ -305,7 +300,8 @@ fn check_entries(
     }
     named.sort_unstable();
     let is_named = |digest: &Digest| named.binary_search(digest).is_ok();
-    // A blocked leaf is not checked against its bytes, so it may name those of another leaf.
+    // A blocked leaf is not checked against its entry, so it may have the same digest as an
+    // unblocked leaf. In that case, keep the entry.
     for digest in dropped.iter().filter(|digest| !is_named(digest)) {
         came.remove(digest);
     }
@@ -316,8 +312,7 @@ fn check_entries(
     }
 }
 
-/// Returns the leaves that are not held as they are, and the slugs held that are not listed any
-/// more; both lists are sorted.
+/// Returns the added or changed leaves and the removed slugs, both sorted.
 fn difference(held: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
     let (mut changed, mut removed) = (Vec::new(), Vec::new());
     let leaves = tree.unshared(held);
@@ -339,11 +334,11 @@ fn difference(held: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
     (changed, removed)
 }
 
-/// The root is checked first: after a fork, an honest delta can turn the held catalog into anything,
-/// which must not count against the sender.
+/// Checks the root first, and only then the catalog's size limits. After a fork, applying an honest
+/// delta to our catalog can give an arbitrary result, for which the sender must not be blamed.
 fn check_summary(head: &Head, tree: &LeafTree) -> Result<(), BadCatalog> {
     let summary = (tree.root(), tree.count() as u64, tree.bytes());
-    // Leaves held from another epoch can have a `rev` that a peer would refuse in the whole list.
+    // Stored leaves from another epoch may have a `rev` that peers would reject in a full list.
     if summary != (head.root, head.count, head.bytes) || tree.highest_rev() > head.seq {
         return Err(BadCatalog::Root);
     }

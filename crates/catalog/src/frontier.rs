@@ -1,5 +1,4 @@
-//! The frontier of a node: the newest head that it holds of every publisher, and the Merkle root
-//! over them.
+//! A node's frontier (version vector): its newest head of each publisher, and digests over them.
 
 use std::fmt;
 
@@ -8,16 +7,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Head, Rank, Ranked, merkle_root};
 
-/// CBOR `[publisher, epoch, seq, digest of the head, []]`. The last list contains the id of the
-/// publisher's [`Conflict`](crate::Conflict), if one is kept.
+/// One publisher's position in a frontier, encoded as CBOR `[publisher, epoch, seq, head digest,
+/// []]`. The final array contains the id of the publisher's [`Conflict`](crate::Conflict), if any.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(from = "Row", into = "Row")]
 pub struct FrontierItem {
-    /// The publisher of the head.
     pub publisher: PublisherId,
-    /// Epoch, number and digest of the head.
     pub rank: Rank,
-    /// Always `None` under a `seen_root`.
+    /// Always `None` in items hashed into a `seen_root`.
     pub conflict: Option<Digest>,
 }
 
@@ -58,7 +55,8 @@ impl From<FrontierItem> for Row {
     }
 }
 
-/// Sixteen bytes by which two nodes see that they hold the same heads.
+/// A 16-byte digest of a frontier. Nodes compare fingerprints to check whether they have the same
+/// heads.
 #[derive(Clone, Copy, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(try_from = "serde_bytes::ByteBuf", into = "serde_bytes::ByteBuf")]
 pub struct Fingerprint([u8; 16]);
@@ -91,8 +89,8 @@ impl fmt::Debug for Fingerprint {
     }
 }
 
-/// Returns the fingerprint of items sorted by publisher, one's own too: SHA-256 over their
-/// encodings, cut to 16 bytes.
+/// Returns the SHA-256 of the encoded items, truncated to 16 bytes. The items must be sorted by
+/// publisher and include the node's own.
 #[must_use]
 pub fn fingerprint<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Fingerprint {
     let mut bytes = Vec::new();
@@ -102,8 +100,8 @@ pub fn fingerprint<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Fin
     cut(&bytes)
 }
 
-/// Returns the fingerprint of a whole frontier from those of its parts, in their order: SHA-256
-/// over them, cut to 16 bytes. A change costs the part that it lies in, not all publishers.
+/// Combines the ordered fingerprints of a frontier's parts with SHA-256, truncated to 16 bytes.
+/// After a change, only the affected part needs rehashing.
 #[must_use]
 pub fn fingerprint_of(parts: &[Fingerprint]) -> Fingerprint {
     cut(&parts.iter().map(|part| part.0).collect::<Vec<_>>().concat())
@@ -115,8 +113,8 @@ fn cut(bytes: &[u8]) -> Fingerprint {
     Fingerprint(first)
 }
 
-/// Returns the Merkle root over the items of all others, sorted by publisher, which a head states
-/// as `seen_root`.
+/// Computes a head's `seen_root`: the Merkle root over the items of all other publishers, sorted by
+/// publisher.
 #[must_use]
 pub fn seen_root<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Digest {
     merkle_root(items.into_iter().map(kreisnetz_canonical::encode))

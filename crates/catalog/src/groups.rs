@@ -1,36 +1,37 @@
-//! Sets of 16 KiB groups of a file, as transfers name them.
+//! Sets of 16 KiB groups of a file.
 //!
-//! A group is verified, written and requested as a whole. The last group of a file may be shorter.
+//! A group is the unit in which files are requested, verified and written. The last group of a file
+//! may be shorter.
 
 use std::ops::Range;
 
-/// Bytes of one group: 16 chunks of BLAKE3.
+/// Size of a group: 16 BLAKE3 chunks.
 pub const GROUP_BYTES: u64 = 16 * 1024;
 
-/// Returns the number of groups of a file; an empty file has none.
+/// Returns the number of groups in a file of `size` bytes. An empty file has none.
 #[must_use]
 pub const fn group_count(size: u64) -> u64 {
     size.div_ceil(GROUP_BYTES)
 }
 
-/// A set of groups of one file, kept as ascending ranges that neither overlap nor touch.
+/// A set of groups, stored as sorted, disjoint, non-adjacent ranges.
 #[derive(Clone, Debug, Default, Eq, Hash, PartialEq)]
 pub struct Groups(Vec<Range<u64>>);
 
 impl Groups {
-    /// Returns the set of nothing.
+    /// Returns the empty set.
     #[must_use]
     pub const fn none() -> Self {
         Self(Vec::new())
     }
 
-    /// Returns all groups of a file of so many bytes.
+    /// Returns all groups of a file of `size` bytes.
     #[must_use]
     pub fn all(size: u64) -> Self {
         std::iter::once(0..group_count(size)).collect()
     }
 
-    /// Adds a range; an empty one adds nothing.
+    /// Adds a range of groups.
     pub fn insert(&mut self, range: Range<u64>) {
         if range.is_empty() {
             return;
@@ -55,7 +56,6 @@ impl Groups {
         other.ranges().for_each(|range| self.insert(range));
     }
 
-    /// Returns what is in both sets.
     #[must_use]
     pub fn intersection(&self, other: &Self) -> Self {
         let (mut left, mut right) = (self.0.iter().peekable(), other.0.iter().peekable());
@@ -75,7 +75,7 @@ impl Groups {
         Self(both)
     }
 
-    /// Returns what is in this set and not in the other.
+    /// Returns the groups in `self` but not in `other`.
     #[must_use]
     pub fn difference(&self, other: &Self) -> Self {
         let mut rest = Vec::new();
@@ -98,7 +98,7 @@ impl Groups {
         Self(rest)
     }
 
-    /// Returns the first groups of the set, so many at most.
+    /// Returns up to `count` of the lowest groups.
     #[must_use]
     pub fn first(&self, count: u64) -> Self {
         let mut left = count;
@@ -110,18 +110,16 @@ impl Groups {
         Self(self.0.iter().map_while(take).collect())
     }
 
-    /// Returns the ranges, ascending; none is empty, and between two lies a gap.
+    /// Returns the ranges in ascending order. They are non-empty and non-adjacent.
     pub fn ranges(&self) -> impl ExactSizeIterator<Item = Range<u64>> + '_ {
         self.0.iter().cloned()
     }
 
-    /// Says whether the set holds nothing.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Says whether the set holds a group.
     #[must_use]
     pub fn contains(&self, group: u64) -> bool {
         let after = self.0.partition_point(|range| range.start <= group);
@@ -134,13 +132,13 @@ impl Groups {
         self.0.iter().map(|range| range.end - range.start).sum()
     }
 
-    /// Returns the number behind the last group of the set; 0 for nothing.
+    /// Returns the highest group plus one, or 0 if the set is empty.
     #[must_use]
     pub fn end(&self) -> u64 {
         self.0.last().map_or(0, |range| range.end)
     }
 
-    /// Returns the bytes of the groups in a file of this size.
+    /// Returns the total size of these groups in a file of `size` bytes.
     #[must_use]
     pub fn bytes(&self, size: u64) -> u64 {
         let at = |group: u64| group.saturating_mul(GROUP_BYTES).min(size);
@@ -173,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_group_of_a_file_may_be_shorter() {
+    fn last_group_may_be_shorter() {
         assert_eq!(
             [0, 1, GROUP_BYTES, GROUP_BYTES + 1].map(group_count),
             [0, 1, 1, 2]
@@ -187,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn ranges_that_touch_become_one() {
+    fn merges_adjacent_ranges() {
         let groups: Groups = [0..2, 6..8, 2..4, 5..6].into_iter().collect();
         assert_eq!(groups.ranges().collect::<Vec<_>>(), [0..4, 5..8]);
         assert_eq!(groups.first(5).ranges().collect::<Vec<_>>(), [0..4, 5..6]);
@@ -195,7 +193,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn sets_of_ranges_are_as_sets_of_numbers(
+        fn matches_btree_set_model(
             a in proptest::collection::vec((0_u64..60, 0_u64..9), 0..12),
             b in proptest::collection::vec((0_u64..60, 0_u64..9), 0..12),
             count in 0_u64..40,

@@ -6,18 +6,19 @@ use kreisnetz_identity::{
 };
 use serde::{Deserialize, Serialize};
 
-/// Maximum size of a signed head. With one root key it has about 700 bytes; the rest is for later
-/// versions, such as three post-quantum signatures.
+/// Maximum size of a signed head. A head with one root key takes about 700 bytes. The rest is
+/// reserved for later versions, e.g. three post-quantum signatures.
 pub const HEAD_BYTES_MAX: usize = 16 * 1024;
 const VERSION: u64 = 1;
 
-/// Payload of a head: the state of a catalog, and the heads of others that its publisher had seen.
+/// Payload of a head. Commits to the catalog and to the other publishers' heads seen at signing
+/// time.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Head {
     v: u64,
-    /// Number of this head. It starts at 1 in each epoch.
+    /// Sequence number, starting at 1 in each epoch.
     pub seq: u64,
-    /// Digest of the previous head; `None` exactly if `seq` is 1.
+    /// Digest of the previous head. `None` if and only if `seq` is 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub prev: Option<Digest>,
     /// Merkle root over the leaves.
@@ -36,8 +37,8 @@ pub struct Head {
     pub publisher: PublisherId,
     /// Merkle root over the frontier of all other publishers at the time of signing.
     pub seen_root: Digest,
-    /// The delegation to the key that signs this head. Because it is embedded, the inception is
-    /// enough to verify any head.
+    /// The delegation to this head's signing key. Embedded so that any head can be verified with
+    /// just the inception.
     pub delegation: Signed<Delegation>,
     /// Tombstones up to this `rev` are purged, unless they are permanent.
     pub purge_floor: u64,
@@ -48,31 +49,30 @@ impl cose::Payload for Head {
     const BYTES_MAX: usize = HEAD_BYTES_MAX;
 }
 
-/// Epoch and number of a head. After a fork, two heads can have the same position.
+/// Epoch and sequence number of a head. After a fork, two heads can have the same position.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 pub struct Position {
     /// Epoch of the delegation; compared first.
     pub epoch: u64,
-    /// Number of the head within its epoch.
+    /// Sequence number within the epoch.
     pub seq: u64,
 }
 
-/// The total order of a publisher's heads; CBOR `[epoch, seq, digest]`.
+/// The total order of a publisher's heads, encoded as CBOR `[epoch, seq, digest]`.
 ///
-/// Of all validly signed heads whose catalogs verify, the one with the highest rank is the catalog.
+/// The highest-ranked head with a valid signature and a valid catalog is the current one.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, PartialEq, Serialize)]
 #[serde(from = "(u64, u64, Digest)", into = "(u64, u64, Digest)")]
 pub struct Rank {
     /// Epoch of the delegation.
     pub epoch: u64,
-    /// Number of the head within its epoch.
+    /// Sequence number within the epoch.
     pub seq: u64,
     /// Digest of the signed head.
     pub digest: Digest,
 }
 
 impl Ord for Rank {
-    /// The ordering rule.
     fn cmp(&self, other: &Self) -> std::cmp::Ordering {
         (self.epoch, self.seq, self.digest).cmp(&(other.epoch, other.seq, other.digest))
     }
@@ -85,7 +85,6 @@ impl PartialOrd for Rank {
 }
 
 impl Rank {
-    /// Returns epoch and number.
     #[must_use]
     pub const fn position(self) -> Position {
         Position {
@@ -109,7 +108,6 @@ impl From<Rank> for (u64, u64, Digest) {
 
 /// A signed head, verified or not.
 pub trait Ranked {
-    /// Returns the head's rank.
     fn rank(&self) -> Rank;
 }
 
@@ -142,7 +140,7 @@ pub enum HeadError {
 /// Error verifying a well-formed head.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum HeadRefused {
-    /// The head names another network than its publisher's inception.
+    /// The head's network differs from the one in the publisher's inception.
     #[error("the head belongs to another network than its publisher")]
     Network,
     /// The publisher's root keys did not sign the delegation.
@@ -154,9 +152,9 @@ pub enum HeadRefused {
 }
 
 impl Head {
-    /// Returns the unsigned head of an empty catalog, as the first of the signer's epoch.
+    /// Returns the unsigned first head of the signer's epoch, for an empty catalog.
     ///
-    /// [`Revision::sign`](crate::Revision::sign) is the usual way to a head.
+    /// Most callers should use [`Revision::sign`](crate::Revision::sign) instead.
     #[must_use]
     pub fn first(signer: &Signer, issued: Timestamp) -> Self {
         let empty = crate::merkle_root(Vec::<Vec<u8>>::new());
@@ -177,7 +175,6 @@ impl Head {
         }
     }
 
-    /// Returns epoch and number.
     #[must_use]
     pub const fn position(&self) -> Position {
         Position {
@@ -186,8 +183,9 @@ impl Head {
         }
     }
 
-    /// Whether the head names this delegation. Payloads are compared, because a thief of the signing
-    /// key can replace its signature on the delegation with another valid one.
+    /// Whether the head embeds `delegation`. Only the payloads are compared, because an attacker
+    /// who has the signing key can sign the same delegation again with a different, valid
+    /// signature.
     #[must_use]
     pub fn is_under(&self, delegation: &Signed<Delegation>) -> bool {
         self.delegation.claims() == delegation.claims()
@@ -212,11 +210,11 @@ impl Head {
     }
 }
 
-/// Parses a head and checks its version and bounds, but no signature.
+/// Parses a head without verifying any signatures.
 ///
 /// # Errors
 ///
-/// [`HeadError`].
+/// Fails if the head is malformed, has a field out of bounds or uses a later version.
 pub fn parse_head(bytes: &[u8]) -> Result<Signed<Head>, HeadError> {
     cose::check_supported::<Head>(bytes, VERSION)?;
     let head = cose::parse_sign1::<Head>(bytes).map_err(|error| {
@@ -239,11 +237,11 @@ fn unsupported_delegation(head: &[u8]) -> Option<cose::Unsupported> {
 }
 
 /// Verifies that the publisher's root keys signed the delegation, and that the delegated key signed
-/// the head. Whether a higher head exists is a separate question.
+/// the head. Does not check whether a higher head exists.
 ///
 /// # Errors
 ///
-/// [`HeadRefused`].
+/// Fails if a signature is invalid or the network does not match.
 pub fn verify_head(head: Signed<Head>, identity: &Identity) -> Result<Verified<Head>, HeadRefused> {
     let claims = head.claims();
     if claims.network != identity.network() {

@@ -1,18 +1,18 @@
-//! Proves that a leaf belongs to a Merkle root (RFC 9162 §2.1.3).
+//! Merkle inclusion proofs (RFC 9162 §2.1.3).
 //!
-//! The root covers the leaves but not their number. The `index` and `size` of a path are therefore
-//! proven only if the size is signed elsewhere, as a head's `count` is. That the leaf is part of
-//! the tree is proven in any case, because leaves and inner nodes are hashed differently.
+//! The root does not commit to the number of leaves. A path's `index` and `size` are therefore
+//! authentic only if the size is signed elsewhere, for example as a head's `count`. A valid path
+//! proves inclusion either way, because leaves and inner nodes are hashed differently.
 
 use kreisnetz_identity::Digest;
 use serde::{Deserialize, Serialize};
 
 use crate::merkle::{leaf_hash, node};
 
-/// Hashes of one path at most: a tree has fewer than 2⁶⁴ leaves.
+/// Maximum path length. A tree has fewer than 2⁶⁴ leaves.
 const HASHES_MAX: usize = 64;
 
-/// CBOR `[index, size, [hashes]]`: the siblings on the way from a leaf up to the root.
+/// The sibling hashes from a leaf up to the root, encoded as CBOR `[index, size, [hashes]]`.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "Row", into = "Row")]
 pub struct InclusionPath {
@@ -40,14 +40,15 @@ impl From<InclusionPath> for Row {
 }
 
 impl InclusionPath {
-    /// Returns the path of one of the encoded leaves; none where there is no leaf at this index.
+    /// Computes the path for the encoded leaf at `index`. Returns `None` if `index` is out of
+    /// bounds.
     #[must_use]
     pub fn of<L: AsRef<[u8]>>(leaves: &[L], index: usize) -> Option<Self> {
         leaves.get(index)?;
         let mut level: Vec<Digest> = leaves.iter().map(|leaf| leaf_hash(leaf.as_ref())).collect();
         let (mut place, mut hashes) = (index, Vec::new());
         while level.len() > 1 {
-            // The last node of an odd level has no sibling and goes up as it is.
+            // The last node of an odd-sized level has no sibling and is promoted unchanged.
             hashes.extend(level.get(place ^ 1).copied());
             level = level.chunks(2).map(parent).collect();
             place /= 2;
@@ -59,7 +60,7 @@ impl InclusionPath {
         })
     }
 
-    /// Returns the path that these parts state; whether it leads anywhere, [`Self::leads_to`] says.
+    /// Creates an unverified path. Use [`Self::leads_to`] to verify it.
     #[must_use]
     pub const fn new(index: u64, size: u64, hashes: Vec<Digest>) -> Self {
         Self {
@@ -69,7 +70,7 @@ impl InclusionPath {
         }
     }
 
-    /// Returns the place of the leaf, from 0.
+    /// Returns the zero-based index of the leaf.
     #[must_use]
     pub const fn index(&self) -> u64 {
         self.index
@@ -81,20 +82,20 @@ impl InclusionPath {
         self.size
     }
 
-    /// Returns the siblings, the leaf's own first.
+    /// Returns the sibling hashes, from the leaf upwards.
     #[must_use]
     pub fn hashes(&self) -> &[Digest] {
         &self.hashes
     }
 
-    /// Says whether the leaf's bytes and this path give the root.
+    /// Whether this path proves that `leaf` is included under `root`.
     #[must_use]
     pub fn leads_to(&self, root: &Digest, leaf: &[u8]) -> bool {
         self.root(leaf).as_ref() == Some(root)
     }
 
-    /// Follows the path as RFC 9162 §2.1.3.2 says; none where it has too few or too many hashes for
-    /// its place.
+    /// Computes the root as in RFC 9162 §2.1.3.2. Returns `None` if the path length does not match
+    /// the index and size.
     fn root(&self, leaf: &[u8]) -> Option<Digest> {
         if self.index >= self.size || self.hashes.len() > HASHES_MAX {
             return None;
@@ -106,7 +107,7 @@ impl InclusionPath {
             }
             if place % 2 == 1 || place == last {
                 root = node(*hash, root);
-                // Levels on which this node had no sibling added nothing.
+                // Skip the levels at which this node has no sibling.
                 let skipped = place.trailing_zeros().min(63);
                 (place, last) = (place >> skipped, last >> skipped);
             } else {
@@ -133,7 +134,7 @@ mod tests {
     use super::*;
     use crate::merkle_root;
 
-    /// `PATH(m, D_n)` of RFC 9162 §2.1.3.1, word for word.
+    /// Literal implementation of `PATH(m, D_n)` from RFC 9162 §2.1.3.1.
     fn by_definition(index: usize, leaves: &[Vec<u8>]) -> Vec<Digest> {
         if leaves.len() == 1 {
             return Vec::new();
@@ -149,7 +150,7 @@ mod tests {
         path
     }
 
-    /// The leaves of the test vectors of Certificate Transparency's reference implementation.
+    /// Test vector leaves from the Certificate Transparency reference implementation.
     fn vectors() -> Vec<Vec<u8>> {
         let leaves: [&[u8]; 8] = [
             &[],
@@ -168,8 +169,8 @@ mod tests {
     }
 
     #[test]
-    fn the_paths_of_the_known_vectors_are_met() {
-        // (leaf, tree size, path), both counted from 1 as the reference does.
+    fn matches_known_vectors() {
+        // (leaf, tree size, path). Leaves are numbered from 1, as in the reference.
         let known: [(usize, usize, &[&str]); 4] = [
             (1, 1, &[]),
             (
@@ -210,13 +211,13 @@ mod tests {
     }
 
     #[test]
-    fn a_leaf_that_is_not_there_has_no_path() {
+    fn no_path_for_missing_leaf() {
         assert_eq!(InclusionPath::of(&vectors(), 8), None);
         assert_eq!(InclusionPath::of::<Vec<u8>>(&[], 0), None);
     }
 
     #[test]
-    fn an_inner_node_passes_for_no_leaf() {
+    fn rejects_inner_node_as_leaf() {
         let leaves = vectors();
         let pair = [leaf_hash(&leaves[0]), leaf_hash(&leaves[1])]
             .map(|hash| *hash.as_bytes())
@@ -227,7 +228,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn every_path_is_that_of_the_definition_and_leads_to_the_root(
+        fn paths_match_definition_and_verify(
             leaves in proptest::collection::vec(proptest::collection::vec(any::<u8>(), 0..8), 1..70),
             at in any::<proptest::sample::Index>(),
         ) {
@@ -240,7 +241,7 @@ mod tests {
         }
 
         #[test]
-        fn a_forged_path_leads_nowhere(
+        fn rejects_forged_paths(
             count in 1_usize..70,
             at in any::<proptest::sample::Index>(),
             place in any::<proptest::sample::Index>(),

@@ -1,4 +1,4 @@
-//! A leaf: the line of one entry in the catalog, which the Merkle root covers.
+//! Merkle tree leaves, one per catalog entry.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -16,26 +16,27 @@ use crate::merkle::leaf_hash;
 /// Maximum size of an encoded leaf. The known elements take up to 153 bytes.
 pub const LEAF_BYTES_MAX: usize = 256;
 
-/// Maximum number of appended elements. Each takes about 32 bytes of memory, however short it is.
+/// Maximum number of unknown elements that a later version may append to a leaf. Each takes about
+/// 32 bytes of memory regardless of its encoded size.
 const UNKNOWN_ELEMENTS_MAX: usize = 4;
 
-/// Bytes of a kind's or reason's name at most.
+/// Maximum length of a kind or reason, in bytes.
 const NAME_BYTES_MAX: usize = 32;
 
-/// Reasons of withdrawals that are never purged and that win every merge.
+/// Withdrawal reasons whose tombstones are never purged and win every merge.
 const PERMANENT_REASONS: [&str; 3] = ["recall", "legal", "personal-data"];
 
-/// Reasons of withdrawals that erase every version of the entry.
+/// Withdrawal reasons that erase every version of the entry.
 const ERASING_REASONS: [&str; 2] = ["legal", "personal-data"];
 
-/// Reason of the tombstone that readers see in place of a blocked entry.
+/// Withdrawal reason of the tombstone that replaces a blocked entry when the catalog is read.
 pub const BLOCKED_REASON: &str = "blocked";
 
-/// CBOR `[slug, kind, rev, digest, length]`, or `[slug, kind, rev, reason]` for an entry that was
-/// withdrawn. Later versions may append elements, which are kept because the root covers them.
+/// A catalog leaf, encoded as CBOR `[slug, kind, rev, digest, length]`, or `[slug, kind, rev,
+/// reason]` for a tombstone. Later versions may append elements, which are preserved because the
+/// root covers them.
 ///
-/// Clones share the leaf and its hash, so the next state of a catalog hashes only the leaves that
-/// changed.
+/// Clones share the data and its cached hash, so an update only hashes the leaves that changed.
 #[derive(Clone)]
 pub struct Leaf(Arc<Shared>);
 
@@ -48,17 +49,17 @@ struct Shared {
     hash: OnceLock<Digest>,
 }
 
-/// What a leaf says of its entry.
+/// The state of a leaf's entry.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Content {
-    /// The entry's bytes have this digest and length.
+    /// A published entry.
     Live {
         /// SHA-256 of the entry's bytes.
         digest: Digest,
-        /// Their number, at most 32 KiB.
+        /// Size of the entry in bytes, up to 32 KiB.
         length: u64,
     },
-    /// The entry was withdrawn; its bytes are gone.
+    /// A tombstone: the entry was withdrawn and its content removed.
     Withdrawn {
         /// A code for the reason, such as `mistake`.
         reason: String,
@@ -99,31 +100,29 @@ impl Leaf {
         }))
     }
 
-    /// Returns the entry's name in its catalog.
     #[must_use]
     pub fn slug(&self) -> &Slug {
         &self.0.slug
     }
 
-    /// Returns the entry's kind; possibly one that this version does not know.
+    /// Returns the entry's kind, which may be unknown to this version.
     #[must_use]
     pub fn kind(&self) -> &str {
         &self.0.kind
     }
 
-    /// Returns the `seq` of the head with which the entry last changed.
+    /// Returns the `seq` of the head that last changed the entry.
     #[must_use]
     pub fn rev(&self) -> u64 {
         self.0.rev
     }
 
-    /// Returns what the leaf says of its entry.
     #[must_use]
     pub fn content(&self) -> &Content {
         &self.0.content
     }
 
-    /// Returns the entry's digest and length, where it is live.
+    /// Returns the entry's digest and length, or `None` for a tombstone.
     #[must_use]
     pub fn entry(&self) -> Option<(Digest, u64)> {
         match &self.0.content {
@@ -144,13 +143,13 @@ impl Leaf {
         matches!(self.content(), Content::Withdrawn { reason } if ERASING_REASONS.contains(&reason.as_str()))
     }
 
-    /// Whether this is a tombstone that a catalog with this purge floor no longer lists.
+    /// Whether this is a tombstone that `purge_floor` removes from the catalog.
     #[must_use]
     pub fn is_purged(&self, purge_floor: u64) -> bool {
         self.rev() <= purge_floor && self.entry().is_none() && !self.is_permanent()
     }
 
-    /// Returns the same leaf with another `rev`.
+    /// Returns a copy with a different `rev`.
     #[must_use]
     pub fn with_rev(&self, rev: u64) -> Self {
         let Shared {
@@ -315,7 +314,7 @@ impl de::Visitor<'_> for FourthVisitor {
     }
 }
 
-/// Accepts lower-case words with hyphens; that a reader knows the word is not asked.
+/// Validates a kind or reason: lowercase letters, digits and hyphens. Unknown names are accepted.
 fn name<E: de::Error>(text: String) -> Result<String, E> {
     let word = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     if (1..=NAME_BYTES_MAX).contains(&text.len()) && text.bytes().all(word) {
@@ -331,7 +330,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_live_leaf_and_a_tombstone_read_back() {
+    fn live_leaf_and_tombstone_round_trip() {
         let live = Leaf::live("kuubu".parse().unwrap(), "asset".into(), 3, b"entry");
         let gone = Leaf::withdrawn("kuubu".parse().unwrap(), "asset".into(), 4, "recall".into());
         for leaf in [live, gone] {
@@ -361,7 +360,7 @@ mod tests {
     }
 
     #[test]
-    fn a_kind_with_other_letters_is_refused() {
+    fn rejects_invalid_kind() {
         let odd = kreisnetz_canonical::encode(&("kuubu", "As set", 3, "recall"));
         assert!(kreisnetz_canonical::decode::<Leaf>(&odd, 512).is_err());
     }

@@ -1,5 +1,4 @@
-//! The leaves of a catalog with the hashes of their subtrees, so that the root after a change costs
-//! only the subtrees that differ.
+//! Catalog leaves with cached subtree hashes, so that an update only rehashes the changed subtrees.
 
 use std::sync::{Arc, OnceLock};
 
@@ -8,22 +7,23 @@ use kreisnetz_identity::Digest;
 use crate::Leaf;
 use crate::merkle::root_of_hashes;
 
-/// A power of two, so that every block is a subtree of the tree in RFC 9162 §2.1.1.
+/// Number of leaves per block. A power of two, so that every block is a subtree of the Merkle tree
+/// (RFC 9162 §2.1.1).
 const BLOCK_LEAVES: usize = 64;
 
-/// Leaves sorted by slug. Clones and later states share the blocks that stay the same.
+/// Leaves sorted by slug. Clones and updated trees share unchanged blocks.
 #[derive(Clone, Debug, Default)]
 pub struct LeafTree {
-    /// None is empty, and all but the last are full.
+    /// All blocks are non-empty, and all but the last are full.
     blocks: Arc<[Arc<Block>]>,
-    /// All leaves in one piece, once they were needed so.
+    /// Contiguous copy of the leaves, built on demand.
     leaves: OnceLock<Arc<[Leaf]>>,
 }
 
 #[derive(Debug)]
 struct Block {
     leaves: Vec<Leaf>,
-    /// Number and bytes of the live entries.
+    /// Number of live entries. `bytes` is their total size.
     live: usize,
     bytes: u64,
     /// The `rev` of the oldest tombstone that can be purged.
@@ -33,7 +33,7 @@ struct Block {
 }
 
 impl LeafTree {
-    /// Takes sorted leaves. Nothing is hashed yet.
+    /// Builds a tree from sorted leaves. Hashes are computed lazily.
     #[must_use]
     pub fn new(leaves: &[Leaf]) -> Self {
         Self::of(Block::all(leaves).collect())
@@ -46,13 +46,12 @@ impl LeafTree {
         }
     }
 
-    /// Returns the leaves. The first call copies a pointer for each.
+    /// Returns the leaves as a slice. The first call copies one pointer per leaf.
     #[must_use]
     pub fn leaves(&self) -> &[Leaf] {
         self.leaves.get_or_init(|| self.iter().cloned().collect())
     }
 
-    /// Returns the leaves one by one.
     pub fn iter(&self) -> impl Iterator<Item = &Leaf> {
         self.blocks.iter().flat_map(|block| &block.leaves)
     }
@@ -99,7 +98,7 @@ impl LeafTree {
         }))
     }
 
-    /// Returns the leaves of the blocks that the other tree does not share.
+    /// Returns the leaves in blocks that are not shared with `other`.
     pub(crate) fn unshared<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Leaf> {
         let is_shared = |place: usize, block| {
             other
@@ -113,8 +112,8 @@ impl LeafTree {
             .flat_map(|(_, block)| &block.leaves)
     }
 
-    /// Lays sorted leaves over these, and drops the tombstones under the floor. A leaf that is added or
-    /// dropped shifts all later ones, so their blocks are made anew.
+    /// Applies the sorted `changed` leaves and purges tombstones up to `purge_floor`. Adding or
+    /// removing a leaf shifts all later ones, so their blocks are rebuilt.
     pub(crate) fn merge<'a>(
         &self,
         changed: impl Iterator<Item = &'a Leaf>,
@@ -194,7 +193,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn the_root_after_any_changes_is_that_of_the_plain_tree(
+        fn incremental_root_matches_full_rehash(
             count in 0_usize..400,
             rounds in vec(btree_map(0_usize..800, any::<bool>(), 0..4), 1..6),
         ) {

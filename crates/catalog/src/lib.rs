@@ -1,16 +1,16 @@
-//! Signed catalogs, and the rule that decides whose catalogs count.
+//! Signed catalogs and network membership.
 //!
-//! A catalog is a set of [`Leaf`]s, one for each entry, sorted by slug. Their Merkle root is part
-//! of a signed [`Head`]. A node receives another's catalog as a [`Delta`] on top of what it holds;
-//! [`Delta::verify`] is the only way to a [`VerifiedUpdate`], which the store accepts. Proofs for
-//! people who hold no catalog are in `proof.rs`. Which publishers are members is computed by
-//! [`admission::Register`], from the starting points of the [`Charter`].
+//! A catalog is a set of [`Leaf`]s, one per entry, sorted by slug. A signed [`Head`] contains their
+//! Merkle root. A node receives updates as a [`Delta`] against its stored copy. [`Delta::verify`]
+//! turns that into a [`VerifiedUpdate`], the only form that the store accepts. `proof.rs` has
+//! standalone proofs for users without a copy of the catalog. [`admission::Register`] computes the
+//! members from the starting points in the [`Charter`].
 //!
-//! The crate is pure: it has no disk, no network and no clock. It depends on `kreisnetz-canonical`,
+//! The crate does no I/O and reads no clock. It depends on `kreisnetz-canonical`,
 //! `kreisnetz-identity` and `kreisnetz-entries`.
 //!
-//! Begin with `head.rs`, whose [`Rank`] decides which head is the catalog, and `delta.rs`; for the
-//! repair after a fork, with `merge.rs`; for membership, with `admission.rs`.
+//! Start with `head.rs`, where [`Rank`] decides which head wins, and `delta.rs`. See `merge.rs` for
+//! fork repair and `admission.rs` for membership.
 
 mod absence_proof;
 pub mod admission;
@@ -54,13 +54,11 @@ pub use revision::{Change, Revision, RevisionError};
 pub use stewards::{Candidate, SHORTLIST, STEWARD_WEIGHT_MAX, STEWARDS, shortlist, stewards};
 pub use witness::{BadWitness, Sight, VerifiedWitness, WITNESS_BYTES_MAX, Witness};
 
-/// Live entries of one catalog at most.
+/// Maximum number of live entries in a catalog.
 pub const ENTRIES_MAX: usize = 10_000;
-/// Bytes of all entries of one catalog at most: a thousand of the longest, or ten thousand as long
-/// as most are.
+/// Maximum total size of a catalog's entries: 1,000 of maximum size, or 10,000 of typical size.
 pub const CATALOG_BYTES_MAX: u64 = 32 * 1024 * 1024;
-/// Leaves of one catalog at most, tombstones too.
+/// Maximum number of leaves in a catalog, including tombstones.
 pub const LEAVES_MAX: usize = 20_000;
-/// Seconds for which a withdrawn entry leaves a tombstone, unless that is
-/// [permanent](Leaf::is_permanent): 180 days.
+/// Lifetime of a tombstone that is not [permanent](Leaf::is_permanent): 180 days.
 pub const TOMBSTONE_SECONDS: u64 = 180 * 24 * 60 * 60;

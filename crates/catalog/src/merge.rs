@@ -1,5 +1,5 @@
-//! Detects and merges forks: two catalogs that were signed under one delegation, neither with
-//! knowledge of the other (docs/protocol.md, "Two heads with one number").
+//! Detects and merges forks: two catalogs signed concurrently under the same delegation
+//! (docs/protocol.md, "Two heads with one number").
 
 use std::collections::BTreeMap;
 
@@ -8,11 +8,11 @@ use kreisnetz_identity::Verified;
 
 use crate::{Content, Head, Leaf};
 
-/// The slug-by-slug merge of two catalogs. It does not depend on their order.
+/// The per-slug merge of two catalogs. Merging is commutative.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Merge {
-    /// The winning leaves with their original `rev`, sorted by slug. They may exceed the limits of a
-    /// catalog.
+    /// The winning leaves with their original `rev`, sorted by slug. They may exceed the catalog
+    /// limits.
     pub leaves: Vec<Leaf>,
     /// The higher of the two purge floors.
     pub purge_floor: u64,
@@ -29,7 +29,8 @@ impl Merge {
                 pairs.entry(leaf.slug()).or_default()[side] = Some(leaf);
             }
         }
-        // The side that lacks a leaf may have withdrawn it and purged the tombstone.
+        // If a leaf is missing from one catalog, that catalog may have withdrawn the entry and
+        // already purged the tombstone.
         let survives =
             |leaf: &Leaf, other: &Head| leaf.is_permanent() || leaf.rev() > other.purge_floor;
         let winners = pairs.into_values().filter_map(|pair| match pair {
@@ -48,19 +49,22 @@ impl Merge {
     }
 }
 
-/// Of two leaves with one slug, the higher one wins. `Content` sorts tombstones above live entries,
-/// and live entries by digest.
+/// Sort key for leaves with the same slug. The higher one wins. `Content` sorts tombstones above
+/// live entries, and live entries by digest.
 fn precedence(leaf: &Leaf) -> (bool, u64, &Content, &str) {
     (leaf.is_permanent(), leaf.rev(), leaf.content(), leaf.kind())
 }
 
-/// Whether `winner`, the higher of two catalogs, may lack a change of `loser` because it does not
-/// descend from it. Leaves are sorted by slug.
+/// Whether the higher-ranked catalog `winner` may have forked from `loser` and therefore lacks one
+/// of the changes in `loser`. Leaves must be sorted by slug.
 ///
-/// The heads in between are not needed: a descendant has each leaf of its ancestor, or has changed
-/// it since. But a fork can overwrite a leaf just as well, so a change counts as inherited only if the
-/// other leaves look like those of a descendant. When in doubt this returns true; the publisher's
-/// node then recognises the loser as its own.
+/// The intermediate heads are not needed: a descendant contains each leaf of its ancestor, either
+/// unchanged or in a later revision. However, a fork can change a leaf too, so a changed leaf
+/// counts as inherited only if the remaining leaves also suggest that `winner` descends from
+/// `loser`.
+///
+/// Returns `true` if in doubt. After such a false positive, the publisher's node recognises `loser`
+/// as one of its own heads.
 #[must_use]
 pub fn is_fork(
     (loser, loser_leaves): (&Verified<Head>, &[Leaf]),

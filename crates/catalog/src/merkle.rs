@@ -1,24 +1,25 @@
 //! The Merkle tree of RFC 9162 §2.1.1 over SHA-256.
 //!
-//! Its root depends on the leaves and their order alone, not on the way a catalog took. That a leaf
-//! belongs to it is shown by an [`InclusionPath`](crate::InclusionPath), that one does not by
-//! [`Neighbours`](crate::Neighbours).
+//! The root depends only on the leaves and their order, not on the catalog's history. An
+//! [`InclusionPath`](crate::InclusionPath) proves inclusion, and [`Neighbours`](crate::Neighbours)
+//! proves absence.
 
 use kreisnetz_identity::Digest;
 
 const LEAF_PREFIX: &[u8] = &[0x00];
 const NODE_PREFIX: &[u8] = &[0x01];
 
-/// Returns the root over the encoded leaves in their order; over none it is the digest of nothing.
+/// Returns the root over the encoded leaves. The root of an empty tree is the digest of the empty
+/// string.
 #[must_use]
 pub fn merkle_root<L: AsRef<[u8]>>(leaves: impl IntoIterator<Item = L>) -> Digest {
     root_of_hashes(leaves.into_iter().map(|leaf| leaf_hash(leaf.as_ref())))
 }
 
-/// Returns the root over the hashes of leaves.
+/// Returns the root over leaf hashes.
 pub(crate) fn root_of_hashes(hashes: impl Iterator<Item = Digest>) -> Digest {
-    // Perfect subtrees of falling size, as in a binary counter: no recursion, and log n memory
-    // besides the leaves.
+    // A stack of perfect subtrees of decreasing height, like a binary counter. Needs no recursion
+    // and O(log n) memory.
     let mut subtrees: Vec<(u32, Digest)> = Vec::new();
     for mut root in hashes {
         let mut height = 0;
@@ -37,7 +38,7 @@ pub(crate) fn root_of_hashes(hashes: impl Iterator<Item = Digest>) -> Digest {
         .fold(last, |right, (_, left)| node(left, right))
 }
 
-/// Returns the hash of a leaf's bytes; the prefix keeps it apart from every inner node's.
+/// Hashes a leaf. The prefix provides domain separation from inner nodes.
 pub(crate) fn leaf_hash(leaf: &[u8]) -> Digest {
     Digest::of_parts(&[LEAF_PREFIX, leaf])
 }
@@ -53,7 +54,7 @@ mod tests {
 
     use super::*;
 
-    /// The definition of RFC 9162 §2.1.1, word for word: split at the largest power of two below n.
+    /// Literal implementation of RFC 9162 §2.1.1: split at the largest power of two below n.
     fn by_definition(leaves: &[Vec<u8>]) -> Digest {
         match leaves {
             [] => Digest::of(&[]),
@@ -71,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn the_roots_of_the_known_vectors_are_met() {
+    fn matches_known_vectors() {
         // Test vectors of Certificate Transparency's reference implementation.
         let leaves: [&[u8]; 4] = [&[], &[0x00], &[0x10], &[0x20, 0x21]];
         let roots = [
@@ -87,7 +88,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn the_root_is_that_of_the_definition(leaves in proptest::collection::vec(proptest::collection::vec(any::<u8>(), 0..8), 0..70)) {
+        fn root_matches_definition(leaves in proptest::collection::vec(proptest::collection::vec(any::<u8>(), 0..8), 0..70)) {
             prop_assert_eq!(merkle_root(&leaves), by_definition(&leaves));
         }
     }

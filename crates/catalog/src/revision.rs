@@ -1,4 +1,4 @@
-//! Builds and signs the next state of the own catalog.
+//! Builds and signs the next revision of the local catalog.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,29 +10,26 @@ use crate::{
     VerifiedUpdate, parse_head,
 };
 
-/// One change to one's own catalog.
+/// A change to the local catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Change {
-    /// An entry is new or has other bytes.
+    /// Adds or replaces an entry.
     Put {
-        /// The entry's slug.
         slug: Slug,
-        /// Its kind.
         kind: String,
         /// The encoded entry.
         entry: Vec<u8>,
     },
-    /// An entry is withdrawn, or an earlier withdrawal gets a [permanent](Leaf::is_permanent) reason.
+    /// Withdraws an entry, or upgrades an earlier withdrawal to a [permanent](Leaf::is_permanent)
+    /// reason.
     Withdraw {
-        /// The entry's slug.
         slug: Slug,
-        /// Why, as a reason code.
+        /// The reason code.
         reason: String,
     },
 }
 
 impl Change {
-    /// Returns the name of the entry that changes.
     #[must_use]
     pub const fn slug(&self) -> &Slug {
         match self {
@@ -41,24 +38,22 @@ impl Change {
     }
 }
 
-/// Why changes cannot be made.
+/// Error building a revision.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum RevisionError {
-    /// An entry is too long.
     #[error("the entry {slug} has {actual} bytes, at most {ENTRY_BYTES_MAX} are allowed")]
     EntryTooLarge {
-        /// The entry's slug.
         slug: Slug,
-        /// Its length.
+        /// Size in bytes.
         actual: usize,
     },
-    /// There are too many entries, or too much is in them.
+    /// The catalog would exceed its entry, leaf or size limit.
     #[error("the catalog would have more than {ENTRIES_MAX} entries, {LEAVES_MAX} leaves or {} MiB", CATALOG_BYTES_MAX / 1024 / 1024)]
     TooMany,
-    /// What is to be withdrawn is not there.
+    /// The entry to withdraw does not exist or is already withdrawn.
     #[error("there is no entry {0} to withdraw")]
     NotThere(Slug),
-    /// The previous head has the highest possible number. Only a new epoch can follow it.
+    /// The sequence number would overflow. A new epoch is required.
     #[error("no number is left in this epoch")]
     SeqExhausted,
     /// An entry is malformed, does not match its leaf, or is missing.
@@ -66,25 +61,27 @@ pub enum RevisionError {
     Catalog(#[from] BadCatalog),
 }
 
-/// The next state of the own catalog, not signed yet.
+/// The next, unsigned state of the local catalog.
 #[derive(Clone, Debug)]
 pub struct Revision {
     seq: u64,
     prev: Option<Digest>,
     tree: LeafTree,
     purge_floor: u64,
-    /// Bytes of the entries that may not be stored yet.
+    /// Encoded entries that might not be in the store yet.
     entries: Vec<Vec<u8>>,
     blocked: BTreeSet<Slug>,
 }
 
 impl Revision {
-    /// Applies changes to the catalog of the head `prev`, whose leaves are `held`. Without a head,
-    /// `held` is empty. `purge_floor` is at least that of `prev`, and at most its `seq`.
+    /// Applies `changes` to the catalog with head `prev` and leaves `held`. If `prev` is `None`,
+    /// `held` must be empty. `purge_floor` must be between the `purge_floor` and the `seq` of
+    /// `prev`, inclusive.
     ///
     /// # Errors
     ///
-    /// [`RevisionError`].
+    /// Fails if a limit is exceeded, an entry to withdraw does not exist, or the sequence number
+    /// would overflow.
     pub fn after(
         prev: Option<&Verified<Head>>,
         held: &LeafTree,
@@ -129,8 +126,8 @@ impl Revision {
         Self::new(prev, tree, purge_floor, entries)
     }
 
-    /// Continues `winner`, the higher of two merged heads, with the merged leaves. `entries` are the
-    /// bytes that came with the foreign catalog.
+    /// Creates the successor of `winner`, the higher of two merged heads, with the merged leaves.
+    /// `entries` are the entries received with the other catalog.
     ///
     /// # Errors
     ///
@@ -144,8 +141,8 @@ impl Revision {
         Self::new(Some(winner), tree, merge.purge_floor, entries)
     }
 
-    /// Starts an epoch with these leaves, each with `rev` 1. Of two leaves with one slug the later
-    /// one is used. `entries` are the bytes that are not stored yet.
+    /// Starts an epoch with `leaves`, resetting each `rev` to 1. For duplicate slugs, the last leaf
+    /// wins. `entries` are the entries that are not stored yet.
     ///
     /// # Errors
     ///
@@ -180,7 +177,7 @@ impl Revision {
         })
     }
 
-    /// Names the blocked slugs, whose bytes are neither needed nor kept.
+    /// Sets the blocked slugs, whose entries are neither required nor kept.
     #[must_use]
     pub fn without(self, blocked: BTreeSet<Slug>) -> Self {
         Self { blocked, ..self }
@@ -198,13 +195,13 @@ impl Revision {
         self.tree.count()
     }
 
-    /// Signs the head, and checks the changed entries as a peer will.
+    /// Signs the head and runs the same checks on the changed entries as a peer would.
     ///
     /// The update is relative to `held`, the stored leaves. `held_entry` looks up stored entries.
     ///
     /// # Errors
     ///
-    /// [`RevisionError::Catalog`].
+    /// [`RevisionError::Catalog`] if an entry is invalid or missing.
     pub fn sign(
         self,
         signer: &Signer,

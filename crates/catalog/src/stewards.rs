@@ -1,36 +1,33 @@
-//! Chooses the members that keep copies of an asset's files, so that every node finds the same ones
-//! without asking.
+//! Deterministically selects the members that store copies of an asset's files.
 //!
-//! Weighted rendezvous hashing (Thaler and Ravishankar 1998; the weights as in Schindelhauer and
-//! Schomaker 2005): each member draws a number from asset and member, −log₂ of it divided by its
-//! weight is its distance, and the nearest are stewards. A member that comes or goes moves only
-//! what it gains or loses. The logarithm is a whole number of 2⁻³², computed without floating
-//! point: the choice must be the same on every machine.
+//! This is weighted rendezvous hashing (Thaler and Ravishankar 1998, with the weights of
+//! Schindelhauer and Schomaker 2005). Hashing the asset and the member gives a number x in (0, 1).
+//! The members with the lowest −log₂(x) / weight are the stewards. When a member joins or leaves,
+//! only that member's share of the assets is reassigned. The logarithm is computed in fixed point
+//! with 32 fractional bits, so that every machine gets the same result.
 //!
-//! Counties that publish an address come first, because two counties behind firewalls cannot pass
-//! a file through a third one. Within each of the two groups, a Land is used twice only if no other
-//! is left. A county behind a proxy that opens TLS reaches only HTTPS addresses, so every asset gets
-//! such a steward if there is one.
+//! Counties that publish an address rank above those that do not, because two firewalled counties
+//! cannot relay a file through a third. Within each of these two groups, a second county from the
+//! same Land is chosen only if no other Land is left. A county behind a TLS-intercepting proxy can
+//! only reach HTTPS addresses, so every asset gets an HTTPS steward if one exists.
 //!
-//! An address does not prove that its node is reachable or keeps the files. A caller that finds a
-//! steward failing leaves it out and chooses again among the [`shortlist`].
+//! An address does not prove that a node is reachable or stores the files. If a steward fails, the
+//! caller excludes it and selects again from the [`shortlist`].
 
 use std::collections::BTreeSet;
 
 use kreisnetz_identity::{Ags, Digest, PublisherId};
 
-/// Stewards of an asset, if there are as many counties.
+/// Target number of stewards per asset.
 pub const STEWARDS: usize = 5;
-/// The stewards of an asset and their substitutes.
+/// Number of stewards plus substitutes.
 pub const SHORTLIST: usize = 3 * STEWARDS;
-/// Maximum weight, in GiB pledged: no county gets more than this many times the share of the
-/// lightest.
+/// Maximum weight, in pledged GiB. Caps the ratio between the largest and the smallest share.
 pub const STEWARD_WEIGHT_MAX: u64 = 1_024;
 
 /// A member that may become a steward.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Candidate {
-    /// The member.
     pub publisher: PublisherId,
     /// Its AGS if it is a county. Other members are never chosen.
     pub county: Option<Ags>,
@@ -44,13 +41,13 @@ pub struct Candidate {
     pub serves_https: bool,
 }
 
-/// Domain separator of the draws.
+/// Domain separator for the rendezvous hash.
 const DOMAIN: &[u8] = b"kreisnetz/steward/1";
 
-/// Returns up to [`STEWARDS`] stewards of an asset, one per AGS and never its publisher. If none of
-/// them serves HTTPS, the best county that does is added.
+/// Returns up to [`STEWARDS`] stewards for an asset, one per AGS and excluding its publisher. If
+/// none of them serves HTTPS, adds the best-ranked county that does.
 ///
-/// `manifest` is the digest of the asset's list of files.
+/// `manifest` is the digest of the asset's manifest.
 pub fn stewards(
     manifest: &Digest,
     publisher: &PublisherId,
@@ -60,8 +57,8 @@ pub fn stewards(
     chosen.iter().map(|steward| steward.publisher).collect()
 }
 
-/// Returns the [`stewards`] and their substitutes in order of preference: up to [`SHORTLIST`], and
-/// one more for HTTPS.
+/// Returns the [`stewards`] and their substitutes in order of preference. The result has up to
+/// [`SHORTLIST`] candidates, plus one for HTTPS if needed.
 pub fn shortlist(
     manifest: &Digest,
     publisher: &PublisherId,
@@ -82,7 +79,8 @@ fn choose(
         .filter_map(|member| Some((draw(manifest, &member.publisher), member.county?, member)))
         .collect();
     let weight = |member: &Candidate| member.gib.min(STEWARD_WEIGHT_MAX);
-    // a/v < b/w exactly when a·w < b·v; at most 2^38 times 2^10, so nothing overflows.
+    // Cross-multiply: a/v < b/w iff a·w < b·v. Products are at most 2^38 · 2^10, so they cannot
+    // overflow.
     drawn.sort_by(|(a, _, x), (b, _, y)| {
         (y.has_address.cmp(&x.has_address))
             .then_with(|| (a * weight(y)).cmp(&(b * weight(x))))
@@ -105,7 +103,7 @@ fn choose(
         .collect()
 }
 
-/// −log₂ of a number in (0, 1), in steps of 2⁻³²: from 1 to 2³⁸.
+/// Hashes the inputs to x in (0, 1) and returns −log₂(x) in units of 2⁻³², from 1 to 2³⁸.
 fn draw(manifest: &Digest, member: &PublisherId) -> u64 {
     let digest = Digest::of_parts(&[DOMAIN, manifest.as_bytes(), member.as_bytes()]);
     let mut first = [0; 8];
@@ -113,11 +111,11 @@ fn draw(manifest: &Digest, member: &PublisherId) -> u64 {
     minus_log2(u64::from_be_bytes(first).max(1))
 }
 
-/// Returns −log₂(number / 2⁶⁴) in steps of 2⁻³², rounded up.
+/// Returns −log₂(number / 2⁶⁴) in units of 2⁻³², rounded up.
 fn minus_log2(number: u64) -> u64 {
     let zeros = u64::from(number.leading_zeros());
-    // In [1, 2) with 63 bits behind the point; squaring it doubles the logarithm, whose next bit is
-    // then the one before the point.
+    // The mantissa is in [1, 2) with 63 fractional bits. Squaring it doubles the logarithm, which
+    // moves the logarithm's next bit into the integer part.
     let mut mantissa = u128::from(number << zeros);
     let mut fraction = 0;
     for _ in 0..32 {
@@ -168,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn the_logarithm_is_right_to_its_last_step() {
+    fn logarithm_is_exact() {
         assert_eq!(minus_log2(1 << 63), 1 << 32);
         assert_eq!(minus_log2(1), 64 << 32);
         assert_eq!(minus_log2(u64::MAX), 1);
@@ -177,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn the_choice_is_the_same_everywhere_and_for_ever() {
+    fn matches_golden_selection() {
         let choice = |number| numbers(&stewards(&asset(number), &member(0), equal(400)));
         assert_eq!([choice(1), choice(2)], GOLDEN);
         let pledged = (0..400_u16).map(|number| open(number, u64::from(number) % 7 * 100));
@@ -188,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn every_asset_has_a_steward_that_serves_https_and_keeps_its_other_stewards() {
+    fn adds_https_steward_without_displacing_others() {
         let mut members: Vec<_> = equal(7).collect();
         members[1].serves_https = true;
         let mut added = 0;
@@ -202,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn order_of_members_is_no_matter_and_one_named_twice_is_one() {
+    fn ignores_member_order_and_duplicates() {
         let mut members: Vec<_> = equal(50).collect();
         let before = stewards(&asset(9), &member(0), members.clone());
         members.reverse();
@@ -211,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn the_publisher_and_who_pledges_nothing_are_never_chosen() {
+    fn excludes_publisher_and_zero_pledges() {
         for number in 0..200 {
             let chosen = numbers(&stewards(
                 &asset(number),
@@ -225,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn a_member_that_leaves_moves_only_its_own_share() {
+    fn departure_moves_only_own_share() {
         for number in 0..100 {
             let before = stewards(&asset(number), &member(0), equal(60));
             let after = stewards(
@@ -254,7 +252,7 @@ mod tests {
             let all = numbers(&stewards(&asset(number), &member(399), equal(400)));
             let chosen = numbers(&stewards(&asset(number), &member(399), among(20)));
             assert!(chosen.len() == STEWARDS && chosen.iter().all(|steward| *steward < 20));
-            // Nodes that know nothing of this preference find whom they can reach all the same.
+            // Reachable stewards chosen without this preference must still be chosen with it.
             let mut before = all.iter().filter(|steward| **steward < 20);
             assert!(before.all(|steward| chosen.contains(steward)));
             let few = numbers(&stewards(&asset(number), &member(0), among(3)));
@@ -263,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn who_pledges_three_times_as_much_is_nearest_three_times_as_often() {
+    fn share_is_proportional_to_pledge() {
         let members = || (1..=8_u16).map(|number| open(number, if number == 1 { 3 } else { 1 }));
         let nearest = (0..4_000)
             .filter(|number| stewards(&asset(*number), &member(0), members())[0] == member(1))
@@ -275,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn only_live_counties_are_chosen_one_per_ags() {
+    fn picks_one_live_county_per_ags() {
         let mut members: Vec<_> = equal(6).collect();
         members[1].is_silent = true;
         members[2].county = None;
@@ -288,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn stewards_are_of_different_laender_if_possible() {
+    fn prefers_distinct_laender() {
         // Land 03 has 96 counties; each other Land has one.
         let among = |others: u16| {
             (1..=100).map(move |number| {
@@ -311,7 +309,7 @@ mod tests {
         }
     }
 
-    // Computed twice in Python: with this integer logarithm, and with a decimal one of 60 digits.
+    // Computed in Python twice: with this integer logarithm and with a 60-digit decimal one.
     const GOLDEN: [[u16; 5]; 2] = [[328, 162, 377, 112, 255], [167, 387, 18, 72, 211]];
     const GOLDEN_WEIGHTED: [u16; 5] = [328, 377, 255, 162, 110];
 }

@@ -1,9 +1,8 @@
-//! A witness: the signed statement of one county that it had seen a head of another.
+//! Witnesses: signed evidence that one county has seen another publisher's head.
 //!
-//! Every head contains in `seen_root` the Merkle root of the frontier that its county held. One
-//! item of that frontier with its inclusion path says that the county had seen a certain head of
-//! another publisher. It does not say that the county agreed with anything, or when it first saw
-//! the head.
+//! Each head's `seen_root` is the Merkle root of its publisher's frontier. A frontier item with its
+//! inclusion path therefore proves that the publisher had seen a particular head. It does not imply
+//! endorsement or reveal when that head was first seen.
 
 use kreisnetz_identity::{Digest, Identity, PublisherId, Signed, Timestamp, Verified};
 use serde_bytes::{ByteBuf, Bytes};
@@ -15,8 +14,7 @@ use crate::{
 /// Maximum size of a witness in bytes. With 16,384 publishers, a witness takes about 1.3 KiB.
 pub const WITNESS_BYTES_MAX: usize = crate::HEAD_BYTES_MAX + 2 * 1024;
 
-/// CBOR `[head, item, index, size, [hashes]]` as received: whose word it claims to be, and about
-/// whom.
+/// An unverified witness, encoded as CBOR `[head, item, index, size, [hashes]]`.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Witness {
     head: Signed<Head>,
@@ -24,7 +22,7 @@ pub struct Witness {
     path: InclusionPath,
 }
 
-/// A witness whose head its county signed, and whose item stands in that head's frontier.
+/// A witness with a validly signed head and an item that is included in that head's frontier.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct VerifiedWitness {
     head: Verified<Head>,
@@ -32,41 +30,41 @@ pub struct VerifiedWitness {
     path: InclusionPath,
 }
 
-/// Why bytes are nobody's word.
+/// Error parsing or verifying a witness.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum BadWitness {
-    /// Not the CBOR form, or too long.
+    /// The witness is malformed or too large.
     #[error("not a witness of this form")]
     Form,
-    /// A head that cannot be read.
+    /// The head is malformed.
     #[error(transparent)]
     Head(#[from] HeadError),
-    /// A head that its county did not sign, as far as is known here.
+    /// The head does not verify against the given identity.
     #[error(transparent)]
     Refused(#[from] HeadRefused),
-    /// A county's word about itself counts for nothing.
+    /// The author witnesses its own head.
     #[error("a county does not witness itself")]
     Own,
-    /// The item does not stand in the frontier of the head.
+    /// The inclusion path does not match the head's `seen_root`.
     #[error("the item does not stand in the frontier that the head names")]
     Path,
 }
 
-/// What a witness says about one head.
+/// How the head that a witness saw relates to a given head.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Sight {
-    /// It had seen this very head.
+    /// The same head.
     This,
-    /// It had seen a later head of the same epoch.
+    /// A later head in the same epoch.
     Later,
-    /// It had seen another head at the same place.
+    /// A different head at the same position.
     Contradicts,
 }
 
 type Row = (ByteBuf, FrontierItem, u64, u64, Vec<Digest>);
 
 impl Witness {
-    /// Reads the bytes of a witness without believing them.
+    /// Parses a witness without verifying it.
     ///
     /// # Errors
     ///
@@ -86,34 +84,35 @@ impl Witness {
         })
     }
 
-    /// Verifies the bytes of a witness by the identity of the county that speaks.
+    /// Parses a witness and verifies it against its author's identity.
     ///
     /// # Errors
     ///
-    /// [`BadWitness`].
+    /// Fails if the witness is malformed, is about its own author, or has an invalid signature or
+    /// path.
     pub fn verify(bytes: &[u8], identity: &Identity) -> Result<VerifiedWitness, BadWitness> {
         Self::parse(bytes)?.verify_by(identity)
     }
 
-    /// Returns who claims to speak: whose identity [`Self::verify`] needs.
+    /// Returns the claimed author, whose identity [`Self::verify`] needs.
     #[must_use]
     pub const fn witness(&self) -> PublisherId {
         self.head.claims().publisher
     }
 
-    /// Returns the head that it claims to be about.
+    /// Returns the frontier item of the witnessed head.
     #[must_use]
     pub const fn item(&self) -> &FrontierItem {
         &self.item
     }
 
-    /// Returns the epoch of the head with which it claims to speak.
+    /// Returns the claimed epoch of the author's head.
     #[must_use]
     pub const fn epoch(&self) -> u64 {
         self.head.claims().epoch
     }
 
-    /// Returns when the county claims to have signed it.
+    /// Returns the claimed signing time.
     #[must_use]
     pub const fn issued(&self) -> Timestamp {
         self.head.claims().issued
@@ -136,8 +135,8 @@ impl Witness {
 }
 
 impl VerifiedWitness {
-    /// Returns what a head says of one publisher, out of the frontier that it names, sorted by
-    /// publisher; none where the frontier is another one, or does not hold the publisher.
+    /// Builds the witness for `subject` from a head and its frontier, sorted by publisher. Returns
+    /// `None` if the frontier does not match the head's `seen_root` or lacks `subject`.
     #[must_use]
     pub fn of(
         head: Verified<Head>,
@@ -158,7 +157,6 @@ impl VerifiedWitness {
         })
     }
 
-    /// Returns the bytes of the witness.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let Self { head, item, path } = self;
@@ -171,35 +169,36 @@ impl VerifiedWitness {
         ))
     }
 
-    /// Returns who speaks.
+    /// Returns the author.
     #[must_use]
     pub fn witness(&self) -> PublisherId {
         self.head.publisher
     }
 
-    /// Returns when the county signed the head with which it speaks; it had seen the other head by
-    /// then.
+    /// Returns the signing time of the author's head. The witnessed head was seen no later than
+    /// this.
     #[must_use]
     pub fn issued(&self) -> Timestamp {
         self.head.issued
     }
 
-    /// Returns the head that is witnessed.
+    /// Returns the frontier item of the witnessed head.
     #[must_use]
     pub const fn item(&self) -> &FrontierItem {
         &self.item
     }
 
-    /// Returns the head with which the county speaks.
+    /// Returns the author's own head.
     #[must_use]
     pub const fn head(&self) -> &Verified<Head> {
         &self.head
     }
 
-    /// Returns what it says about a head; nothing where it is about another publisher, an earlier
-    /// head or another epoch.
+    /// Compares the witnessed head with `head`. Returns `None` if the witnessed head is earlier, or
+    /// belongs to another publisher or epoch.
     ///
-    /// A later epoch says nothing: the publisher may have recovered from a theft.
+    /// A later epoch does not confirm `head`, because the publisher may have recovered from a key
+    /// theft.
     #[must_use]
     pub fn sight(&self, head: &Verified<Head>) -> Option<Sight> {
         let (item, place) = (&self.item, head.position());

@@ -1,7 +1,7 @@
-//! The grammar of the command line.
+//! Command-line grammar.
 //!
-//! It contains no texts for people. The help is written in two languages under `locales/`, and a
-//! test compares both with this grammar. Flags may stand before or after the command.
+//! Help texts live under `locales/`, in German and English; a test checks both against this
+//! grammar. Flags may come before or after the command.
 
 mod carrying;
 mod network;
@@ -33,9 +33,10 @@ use kreisnetz_node::init::RootKeys;
 
 use crate::render::monitoring::Monitor;
 
-/// The arguments of one call.
+/// Parsed command line.
 ///
-/// German aliases of commands are in lower case, with `ae`, `oe` and `ue`; see [`Call::read`].
+/// German command aliases are lowercase and spell umlauts as `ae`, `oe` and `ue`; see
+/// [`Call::read`].
 #[derive(Debug, Parser)]
 #[command(
     name = "kreisnetz",
@@ -51,8 +52,8 @@ pub(super) struct Call {
 }
 
 impl Call {
-    /// Parses the arguments, without the program's name. A command may be written with capitals and
-    /// umlauts: `Veröffentlichen`.
+    /// Parses the arguments, excluding the program name. Command names may contain capitals and
+    /// umlauts, as in `Veröffentlichen`.
     pub(super) fn read(words: &[String]) -> Result<Self, clap::Error> {
         let program = std::iter::once("kreisnetz");
         Self::try_parse_from(program.chain(words.iter().map(String::as_str))).or_else(|error| {
@@ -72,7 +73,7 @@ impl Call {
     }
 }
 
-/// Flags of every command.
+/// Flags accepted by every command.
 #[derive(Args, Debug)]
 pub(super) struct Global {
     #[arg(long, global = true, value_name = "DIR")]
@@ -262,7 +263,7 @@ pub(super) enum StatusFormat {
 }
 
 impl Command {
-    /// Returns the program for which the status is asked, where one is.
+    /// Returns the monitoring system selected by `status --format`, if any.
     pub(super) const fn monitor(&self) -> Option<Monitor> {
         match self {
             Self::Status(given) => given.monitor(),
@@ -288,7 +289,7 @@ pub(super) struct ConfigArgs {
 }
 
 impl ConfigArgs {
-    /// Says whether the settings of the machine are changed, which are root's.
+    /// Returns whether this changes the system-wide settings, which are owned by root.
     pub(super) const fn is_for_machine(&self) -> bool {
         matches!(self.action, Some(ConfigAction::Set { system: true, .. }))
     }
@@ -346,7 +347,7 @@ pub(super) struct HelpArgs {
     pub(super) topic: Vec<String>,
 }
 
-/// Returns the word of the command line for a value.
+/// Returns the command-line spelling of `value`.
 pub(super) fn word(value: impl ValueEnum) -> String {
     value
         .to_possible_value()

@@ -1,4 +1,4 @@
-//! The trait through which the command line works on a home, so that tests can replace that part.
+//! Abstracts the CLI's access to a home, so that tests can mock it.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
@@ -11,63 +11,62 @@ use kreisnetz_node::daemon::Verbosity;
 use kreisnetz_node::init::{Custodian, InitRequest};
 use kreisnetz_node::service::Reading;
 
-/// Everything that the command line does with a home, besides asking questions.
+/// Operations that the CLI performs directly on a home.
 pub trait Backend {
-    /// Reads the store while no node runs.
+    /// Answers queries from the store when no node is running.
     type Local: Reading;
 
     /// Creates an identity, unless the home already has the same one.
     ///
     /// # Errors
     ///
-    /// Whatever stands in the way; nothing is left half done.
+    /// Fails if the home cannot be initialised. No partial state is left behind.
     fn init(&self, request: &InitRequest, custodian: &mut dyn Custodian) -> Result<Made, Failure>;
 
-    /// Runs the node until it is told to stop; it has the runtime, the signals and the log to
-    /// itself.
+    /// Runs the node until shutdown. The node manages its own runtime, signal handling and logging.
     ///
     /// # Errors
     ///
-    /// Whatever keeps it from starting, or ends it.
+    /// Fails if the node cannot start or hits a fatal error.
     fn run(&self, loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure>;
 
-    /// Looks at the settings as the start of the node does, and at the files that they name.
+    /// Validates the settings and the files they refer to, as the node does at startup.
     ///
     /// # Errors
     ///
-    /// What would keep the node from starting.
+    /// Returns the error that would prevent the node from starting.
     fn check_settings(&self, loaded: &Loaded) -> Result<(), Failure>;
 
     /// Lists the drafts.
     ///
     /// # Errors
     ///
-    /// What keeps it from reading them.
+    /// Fails if the drafts cannot be read.
     fn draft_list(&self, loaded: &Loaded) -> Result<Answer<DraftListData>, Failure>;
 
-    /// Writes the template of a kind.
+    /// Creates a draft from the template for the requested kind.
     ///
     /// # Errors
     ///
-    /// `exists`, or `usage` for a kind that is none.
+    /// `exists` if the draft already exists, `usage` if the kind is unknown.
     fn draft_new(
         &self,
         loaded: &Loaded,
         request: &DraftNewRequest,
     ) -> Result<Answer<DraftData>, Failure>;
 
-    /// Checks drafts; faults are data, not a failure.
+    /// Validates drafts. Problems are reported in the response, not as an error.
     ///
     /// # Errors
     ///
-    /// What keeps it from reading them.
+    /// Fails if the drafts cannot be read.
     fn draft_lint(
         &self,
         loaded: &Loaded,
         request: &LintRequest,
     ) -> Result<Answer<LintData>, Failure>;
 
-    /// Turns a publiccode.yml into a draft.
+    /// Converts a `publiccode.yml` into a draft.
     ///
     /// # Errors
     ///
@@ -78,27 +77,27 @@ pub trait Backend {
         request: &DraftImportRequest,
     ) -> Result<Answer<DraftData>, Failure>;
 
-    /// Writes, verifies or restores a backup.
+    /// Creates, verifies or restores a backup.
     ///
     /// # Errors
     ///
-    /// Whatever stands in the way; a home that was to be restored into is as before then, or counts
-    /// as empty.
+    /// Fails if the operation cannot be completed. After a failed restore, the target home is
+    /// either unchanged or treated as empty.
     fn backup(&self, loaded: &Loaded, request: BackupRequest) -> Result<BackupData, Failure>;
 
     /// Opens the store for reading.
     ///
     /// # Errors
     ///
-    /// `not_initialised`, or what keeps it from opening.
+    /// `not_initialised`, or the error from opening the store.
     fn local(&self, loaded: &Loaded) -> Result<Self::Local, Failure>;
 }
 
 /// The result of `init`.
 #[derive(Debug)]
 pub struct Made {
-    /// The answer; it holds no secret.
+    /// The response. Contains no secrets.
     pub answer: Answer<InitData>,
-    /// Whether it was there already and nothing was changed.
+    /// Whether the identity already existed, so nothing was changed.
     pub unchanged: bool,
 }

@@ -1,4 +1,4 @@
-//! The client of the control API. Each request opens a connection to the Unix socket.
+//! Control API client. Each request opens a new connection to the Unix socket.
 
 mod bundle;
 mod files;
@@ -30,10 +30,10 @@ use tokio::net::UnixStream;
 
 use crate::shell::shell_word;
 
-/// Bytes of an answer at most.
+/// Maximum size of a response body.
 const ANSWER_BYTES_MAX: usize = 64 * 1024 * 1024;
 
-/// A running node, reached through its sockets.
+/// Client for a running node's Unix sockets.
 #[derive(Clone, Debug)]
 pub struct Client {
     read: PathBuf,
@@ -42,7 +42,7 @@ pub struct Client {
 }
 
 impl Client {
-    /// Gives answers more time, or less.
+    /// Overrides the response timeout.
     #[must_use]
     pub fn with_timeout(self, timeout: Duration) -> Self {
         Self {
@@ -51,7 +51,7 @@ impl Client {
         }
     }
 
-    /// Names the sockets of a node; `timeout` is for one answer, none waits for ever.
+    /// Creates a client for the given sockets. `timeout` applies per request; `None` disables it.
     #[must_use]
     pub const fn new(read: PathBuf, control: PathBuf, timeout: Option<Duration>) -> Self {
         Self {
@@ -61,7 +61,7 @@ impl Client {
         }
     }
 
-    /// Says whether a node answers at its reading socket.
+    /// Returns whether the read socket accepts connections.
     pub async fn is_running(&self) -> bool {
         UnixStream::connect(&self.read).await.is_ok()
     }
@@ -70,8 +70,8 @@ impl Client {
     ///
     /// # Errors
     ///
-    /// What the node answers, `node_not_running`, `permission_denied`, and `timeout` or, for a
-    /// request that writes, `outcome_unknown`; so for all calls.
+    /// Like all requests, returns the node's error, `node_not_running`, `permission_denied` or
+    /// `timeout`. A write that gets no response fails with `outcome_unknown`.
     pub async fn publish(&self, request: &PublishRequest) -> Answered<PublishData> {
         let response = self.post("/v1/publish", request).await;
         outcome(response, request.dry_run, "kreisnetz draft list")
@@ -94,7 +94,7 @@ impl Client {
         outcome(response, request.dry_run, &check)
     }
 
-    /// Acknowledges own heads that the node did not sign.
+    /// Acknowledges heads of this publisher that the node did not sign.
     ///
     /// # Errors
     ///
@@ -104,7 +104,7 @@ impl Client {
         outcome(response, request.dry_run, "kreisnetz status")
     }
 
-    /// Examines, proposes or takes a charter.
+    /// Examines, proposes or accepts a charter.
     ///
     /// # Errors
     ///
@@ -125,7 +125,7 @@ impl Client {
         outcome(response, request.dry_run, "kreisnetz adoptions")
     }
 
-    /// Gives a vouch.
+    /// Vouches for a publisher.
     ///
     /// # Errors
     ///
@@ -135,7 +135,7 @@ impl Client {
         outcome(response, request.dry_run, "kreisnetz vouch")
     }
 
-    /// Changes what the local policy says of a publisher.
+    /// Sets the local policy for a publisher.
     ///
     /// # Errors
     ///
@@ -149,7 +149,7 @@ impl Client {
         )
     }
 
-    /// Notes that a message was read.
+    /// Marks a message as read.
     ///
     /// # Errors
     ///
@@ -159,8 +159,8 @@ impl Client {
         outcome(self.post(&path, request).await, false, "kreisnetz inbox")
     }
 
-    /// Asks what changed; the node waits for it where the request says so, which is within the time
-    /// of an answer.
+    /// Polls for changes. If the request asks for a long poll, the wait counts towards the response
+    /// timeout.
     ///
     /// # Errors
     ///
@@ -179,7 +179,7 @@ impl Client {
         self.post("/v1/peers/dial", request).await
     }
 
-    /// Has other nodes say whether they reach this one.
+    /// Asks other nodes to check whether this node is reachable.
     ///
     /// # Errors
     ///
@@ -188,12 +188,12 @@ impl Client {
         self.post("/v1/reach", &()).await
     }
 
-    /// Sends a bundle to be taken over, and counts in `sent` what the node has taken of it. No time
-    /// limit: the caller sees whether it goes on.
+    /// Uploads a bundle for import, counting the uploaded bytes in `sent`. There is no timeout; the
+    /// caller monitors progress instead.
     ///
     /// # Errors
     ///
-    /// As [`Self::publish`], and what reading the file says.
+    /// As [`Self::publish`]. Also fails if the file cannot be read.
     pub async fn import(
         &self,
         request: &ImportRequest,
@@ -231,7 +231,7 @@ impl Client {
             .map_err(|error| Failure::internal(format!("reading the node's answer: {error}")))
     }
 
-    /// Returns the body of a successful answer; a failure is a document in any case.
+    /// Returns the body of a successful response. Error responses are always parsed as JSON.
     async fn exchange(
         &self,
         socket: &Path,
@@ -278,7 +278,7 @@ async fn exchange(
         "application/json",
         Full::new(Bytes::from(body)),
     )?;
-    // The connection moves the bytes; it ends with the answer.
+    // The connection future drives the I/O and completes with the response.
     let (answer, _) = tokio::join!(
         async {
             let answer = sender.send_request(request).await.map_err(broken)?;
@@ -323,8 +323,8 @@ fn request<B: Body>(method: Method, uri: &str, kind: &str, body: B) -> Result<Re
     request.map_err(|error| Failure::internal(format!("writing a request: {error}")))
 }
 
-/// Turns a missing response to a writing request into `outcome_unknown`. `check` is the command
-/// that shows whether the node carried it out.
+/// Returns `outcome_unknown` if a write request got no response. `check` is the command that shows
+/// whether the write took effect.
 pub(crate) fn outcome<T>(
     response: Result<T, Failure>,
     dry_run: bool,
@@ -343,7 +343,7 @@ pub(crate) fn outcome<T>(
     })
 }
 
-/// The node ended while it answered.
+/// Error for a connection that closed before the response was complete.
 fn broken_off() -> Failure {
     Failure::new(ErrorCode::NodeNotRunning)
         .detail("broken_off")

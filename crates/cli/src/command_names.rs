@@ -1,10 +1,10 @@
-//! Translates the commands that the node suggests, which it always writes in English.
+//! Translates the commands suggested by the node, which are always in English.
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::wording::text::joined;
 
-/// The commands for county staff, each action before its command. Those for the IT department keep
-/// the English names under which the manuals describe them.
+/// German names of the commands used by county staff. Subcommands must precede their parent
+/// command. Administrative commands keep their English names, as used in the manuals.
 const GERMAN: &[(&str, &str)] = &[
     ("draft lint", "entwurf prüfen"),
     ("draft list", "entwurf liste"),
@@ -25,7 +25,7 @@ const GERMAN: &[(&str, &str)] = &[
     ("help", "hilfe"),
 ];
 
-/// Translates a command line, with or without the program's name; its arguments stay as they are.
+/// Translates a command line, which may start with the program name. Arguments are unchanged.
 pub(crate) fn translated(language: Language, line: &str) -> String {
     if let Some((first, rest)) = line.split_once(" && ") {
         return [first, rest]
@@ -47,7 +47,7 @@ pub(crate) fn translated(language: Language, line: &str) -> String {
         .unwrap_or_else(|| line.to_owned())
 }
 
-/// Translates several command lines and puts them in a row.
+/// Translates several command lines and joins them on one line.
 pub(crate) fn in_a_row(language: Language, lines: &[String]) -> String {
     joined(lines.iter().map(|line| translated(language, line)), " · ")
 }
@@ -66,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn a_translated_command_means_the_same() {
+    fn translated_commands_parse_identically() {
         let read = |line: &str| {
             let words: Vec<_> = line.split(' ').map(str::to_owned).collect();
             format!("{:?}", Call::read(&words).map_err(|error| error.kind()))

@@ -1,8 +1,8 @@
-//! One module for each command, named after it.
+//! One module per command.
 //!
-//! Most commands have one function, `run`, which asks the node or its store, prints the answer and
-//! returns the exit code. Commands that ask a person need standard input, which is gone once the
-//! output is open. They have a second function that is called before: `perform`, `confirm` or
+//! Most commands have a single `run` function, which queries the node or its store, prints the
+//! response and returns the exit code. Interactive commands need stdin, which is unavailable once
+//! the output is open, so they have a second function that runs first: `perform`, `confirm` or
 //! `read`.
 
 pub(crate) mod acknowledge;

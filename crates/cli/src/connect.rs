@@ -1,4 +1,4 @@
-//! Connects a command to the running node, or to the store if no node runs.
+//! Connects a command to the running node, or to the store if no node is running.
 
 use std::time::{Duration, Instant};
 
@@ -14,7 +14,7 @@ use super::backend::Backend;
 use super::session::{Session, client};
 use crate::client::Client;
 
-/// How often a command looks whether the node has started.
+/// Polling interval while waiting for the node to start.
 const START_LOOK_EVERY: Duration = Duration::from_millis(200);
 
 /// The running node, or the store of a stopped one.
@@ -24,7 +24,6 @@ pub(super) enum Access<L> {
 }
 
 impl<L> Access<L> {
-    /// Returns who answers.
     pub(super) const fn source(&self) -> Source {
         match self {
             Self::Node(_) => Source::Node,
@@ -70,7 +69,7 @@ impl<L: Reading> Reading for Access<L> {
     }
 }
 
-/// Opens the node, or the store where no node runs.
+/// Connects to the node, or opens the store if no node is running.
 pub(super) async fn open<B: Backend>(
     session: &Session<'_, B>,
 ) -> Result<Access<B::Local>, Failure> {
@@ -82,13 +81,13 @@ pub(super) async fn open<B: Backend>(
     store
         .map(Access::Store)
         .map_err(|failure| match failure.slug() {
-            // Somebody works on the store, but does not answer yet.
+            // Another process has locked the store but is not serving requests yet.
             ErrorCode::HomeInUse => Failure::new(ErrorCode::NodeStarting),
             _ => failure,
         })
 }
 
-/// Like [`open`], but waits for a node that is starting, for as long as `--timeout` allows.
+/// Like [`open`], but waits up to `--timeout` for a node that is still starting.
 pub(super) async fn open_after_start<B: Backend>(
     session: &Session<'_, B>,
 ) -> Result<Access<B::Local>, Failure> {
@@ -107,12 +106,12 @@ pub(super) async fn open_after_start<B: Backend>(
     }
 }
 
-/// Returns the node, which has to run.
+/// Connects to the node. Fails if it is not running.
 pub(super) async fn node<B: Backend>(session: &Session<'_, B>) -> Result<Client, Failure> {
     node_of(session.backend, session.loaded, session.global).await
 }
 
-/// Returns the node of a home, which has to run.
+/// Connects to the node without a session. Fails if it is not running.
 pub(super) async fn node_of<B: Backend>(
     backend: &B,
     loaded: &Loaded,
@@ -122,7 +121,7 @@ pub(super) async fn node_of<B: Backend>(
     if client.is_running().await {
         return Ok(client);
     }
-    // Without an identity there is nothing that could run.
+    // Report a more specific cause if there is one, such as an uninitialised home.
     match backend.local(loaded) {
         Err(failure)
             if matches!(

@@ -1,7 +1,7 @@
-//! Reads the settings and passes a call to the module of its command.
+//! Loads the settings and dispatches to the command's module.
 //!
-//! A call has two phases. First, a person can be asked and standard input can be read. Then the
-//! output is open, and the command prints its answer.
+//! A command runs in two phases. In the first, it may prompt the user and read stdin. In the
+//! second, the output is open and it prints its result.
 
 use std::io::ErrorKind;
 use std::os::unix::net::UnixStream;
@@ -31,11 +31,11 @@ use crate::runtime::runtime;
 use crate::session::Session;
 use crate::{Verbosity, interrupt, style};
 
-/// Bytes of a list of counties at most; the embedded one has 60,000.
+/// Maximum size of a county list. The embedded one is about 60,000 bytes.
 const COUNTIES_BYTES_MAX: u64 = 1024 * 1024;
 
-/// A command after a person was asked: what it has done or read by then, or the command itself
-/// where everything is still to be done.
+/// Result of the interactive phase. Depending on the command, this is its outcome, the input it has
+/// read, or the command itself if it has not run yet.
 enum Prepared {
     Init(Made),
     Draft(DraftInput),
@@ -49,15 +49,15 @@ enum Prepared {
     Command(Command),
 }
 
-/// Returns what it takes to ask a running node how it is. It goes on with its settings whatever the
-/// files say by now, and tells what is wrong with them.
+/// Returns minimal settings for querying a running node when the settings files are invalid. The
+/// node keeps using the settings it has loaded, and reports the errors in its status.
 fn settings_of_running(sources: Sources) -> Option<Loaded> {
     let loaded = load_without_files(sources).ok()?;
     let answers = |socket: PathBuf| UnixStream::connect(socket).is_ok();
     (answers(loaded.read_socket()) || loaded.group_socket().is_some_and(answers)).then_some(loaded)
 }
 
-/// Runs a command that has settings.
+/// Runs a command that needs settings.
 pub(super) fn run<B: Backend>(
     backend: &B,
     process: &mut Process<'_>,
@@ -68,7 +68,8 @@ pub(super) fn run<B: Backend>(
     let home = Home::new(&sources.place.home);
     reject_ignored_flags(&global, &command)?;
     match &command {
-        // `run` refuses root; the others need root's access and write nothing to the home.
+        // Don't drop root for these commands. `run` refuses to run as root. `verify` and `config
+        // set --system` need root's access and do not write to the home.
         Command::Run(_) | Command::Verify(_) => {}
         Command::Config(config) if config.is_for_machine() => {}
         Command::Version => home.become_owner(&[])?,
@@ -103,8 +104,8 @@ pub(super) fn run<B: Backend>(
         let started = backend.run(loaded.clone(), verbosity(&global, given));
         return started.map(|()| 0).map_err(|failure| home.explain(failure));
     }
-    // Only now, so that the thread begins with the rights of the home's owner. Without the handler,
-    // the command works all the same.
+    // Install the handler after dropping root, so that its thread runs as the home's owner. The
+    // command still works if this fails.
     let _ = interrupt::handle(
         process,
         &global,
@@ -144,8 +145,8 @@ fn reject_ignored_flags(global: &Global, command: &Command) -> Result<(), Failur
         .with("other", other))
 }
 
-/// Takes the list of counties that lies in the home in the place of the program's own: reforms do
-/// not wait for a release.
+/// Replaces the embedded county list with the one in the home, if any, so that a change of county
+/// boundaries does not require a new release.
 fn take_counties(home: &Home) -> Result<(), Failure> {
     if home.is_used_by_root() {
         return Ok(());
@@ -154,7 +155,7 @@ fn take_counties(home: &Home) -> Result<(), Failure> {
     let text = match read_text(&path, COUNTIES_BYTES_MAX) {
         Ok(text) => text,
         Err(error) if is_absent(&path, &error) => return Ok(()),
-        // The node's group may ask it, and not read in its home.
+        // Members of the node's group can query the node but not read its home.
         Err(error) if error.kind() == ErrorKind::PermissionDenied && !home.is_own() => {
             return Ok(());
         }
@@ -169,7 +170,7 @@ fn take_counties(home: &Home) -> Result<(), Failure> {
     county::use_list(&text).map_err(faulty)
 }
 
-/// Does what needs a person or standard input: both are gone once the output is open.
+/// Runs the steps that need prompts or stdin, which are unavailable once the output is open.
 fn prepare<B: Backend>(
     backend: &B,
     process: &mut Process<'_>,
@@ -225,7 +226,7 @@ fn prepare<B: Backend>(
     })
 }
 
-/// Does the rest and prints it; returns the exit code.
+/// Finishes the command, prints the result and returns the exit code.
 fn perform<B: Backend>(session: &mut Session<'_, B>, prepared: Prepared) -> Result<u8, Failure> {
     match prepared {
         Prepared::Init(made) => init::print(session, &made),
@@ -244,7 +245,7 @@ fn perform<B: Backend>(session: &mut Session<'_, B>, prepared: Prepared) -> Resu
     }
 }
 
-/// Runs a command that asks the node, or its store.
+/// Runs a command that queries the node or its store.
 async fn ask<B: Backend>(session: &mut Session<'_, B>, command: Command) -> Result<u8, Failure> {
     match command {
         Command::Status(given) => status::run(session, &given).await,

@@ -1,4 +1,4 @@
-//! Gives people the full paths of drafts. JSON documents keep them relative to the home.
+//! Makes draft paths absolute in text output. In JSON they stay relative to the home.
 
 use std::path::{Path, absolute};
 
@@ -8,7 +8,7 @@ use kreisnetz_node::config::Loaded;
 
 use crate::args::Global;
 
-/// Completes the paths in an answer if it is written as text.
+/// Expands the draft paths in a response if the output is text.
 pub(crate) struct DraftPaths<'a> {
     loaded: &'a Loaded,
     is_text: bool,
@@ -38,7 +38,7 @@ impl<'a> DraftPaths<'a> {
 
     pub(crate) fn complete_problems(&self, problems: &mut [Problem]) {
         for problem in problems {
-            // A problem may be in a file that was named relative to the working directory.
+            // The path may be relative to the working directory instead of the home.
             if self.loaded.home().join(&problem.file).exists() {
                 self.complete(&mut problem.file);
             }

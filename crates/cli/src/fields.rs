@@ -1,10 +1,10 @@
-//! `--fields`: reduces the items of an answer to the fields that were asked for.
+//! `--fields`: restricts a response to the requested fields.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::terminal;
 use serde_json::{Map, Value};
 
-/// Leaves only the named fields of each item, or of the data where there are no items.
+/// Keeps only `fields` in each item, or in `data` itself if it has no `items`.
 pub(super) fn only(mut document: Value, fields: &[String]) -> Result<Value, Failure> {
     if fields.is_empty() {
         return Ok(document);
@@ -21,7 +21,7 @@ pub(super) fn only(mut document: Value, fields: &[String]) -> Result<Value, Fail
     Ok(document)
 }
 
-/// Returns the named fields as text: a line an item, columns apart by tabs.
+/// Formats `fields` as tab-separated columns, one line per item.
 pub(super) fn columns(data: &Value, fields: &[String]) -> String {
     let line = |item: &Value| {
         let cells: Vec<String> = fields
@@ -47,7 +47,7 @@ fn picked(item: &Value, fields: &[String]) -> Result<Value, Failure> {
 
 fn at<'a>(item: &'a Value, field: &str) -> Option<&'a Value> {
     field.split('.').try_fold(item, |value, name| match value {
-        // A field of what is absent is absent too.
+        // Any field of `null` is `null`.
         Value::Null => Some(value),
         value => value.get(name),
     })
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_named_fields_of_each_item_stay() {
+    fn keeps_only_named_fields() {
         let document = json!({"data": {"total": 1, "items": [{"ref": "uelzen/kuubu", "publisher": {"ags": "03360", "slug": "uelzen"}}]}});
         let fields = names(&["ref", "publisher.ags"]);
         let left = only(document, &fields).unwrap();
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_field_is_refused_with_the_list() {
+    fn unknown_field_error_lists_known_fields() {
         let document = json!({"data": {"items": [{"ref": "x", "title": "y"}]}});
         let failure = only(document, &names(&["titel"])).unwrap_err();
         assert_eq!(failure.slug(), ErrorCode::UnknownField);

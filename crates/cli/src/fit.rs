@@ -1,23 +1,24 @@
-//! Breaks finished text to the width of a window.
+//! Wraps rendered text to the terminal width.
 //!
-//! Commands in the text stay on one line, however long, so that they can be copied.
+//! Commands are never wrapped, so that they can be copied.
 
 use unicode_width::UnicodeWidthStr;
 
-/// What separates the columns of a line.
+/// Column separator.
 const GAP: &str = "  ";
-/// The narrowest column in which a description is still set beside its name.
+/// Minimum width for placing a description next to its name.
 const COLUMN_MIN: usize = 30;
-/// A line of help that is shorter than this was ended on purpose.
+/// A help line shorter than this is assumed to end in an intentional line break.
 const FULL_LINE: usize = 60;
 
-/// Breaks each line that is wider than `width`; all others stay as they are.
+/// Wraps each line that is wider than `width`.
 pub(crate) fn lines(text: &str, width: usize) -> String {
     let lines: Vec<String> = text.split('\n').map(|line| broken(line, width)).collect();
     lines.join("\n")
 }
 
-/// Returns the rows that a text fills in a window, which wraps what [`lines`] leaves whole.
+/// Returns the number of terminal rows that `text` occupies. Lines that [`lines`] does not wrap
+/// count as several rows if the terminal has to wrap them.
 pub(crate) fn rows(text: &str, width: usize) -> usize {
     lines(text, width)
         .lines()
@@ -25,8 +26,8 @@ pub(crate) fn rows(text: &str, width: usize) -> usize {
         .sum()
 }
 
-/// As [`lines`], for help that was broken by hand: a paragraph or description that is too wide is
-/// joined first.
+/// Like [`lines`], but for manually wrapped help text: paragraphs and descriptions that are too
+/// wide are reflowed.
 pub(crate) fn paragraphs(text: &str, width: usize) -> String {
     let all: Vec<&str> = text.split('\n').collect();
     let fitted = |paragraph: &[&str]| {
@@ -55,7 +56,7 @@ fn continues(line: &str, next: &str) -> bool {
     is_prose || is_description
 }
 
-/// Returns the width of a text without its colour codes.
+/// Returns the display width of `text`, ignoring colour codes.
 fn columns(text: &str) -> usize {
     let mut parts = text.split('\u{1b}');
     let first = parts.next();
@@ -90,7 +91,7 @@ fn broken(line: &str, width: usize) -> String {
     )
 }
 
-/// Sets a text behind `begin`, with further lines indented as far.
+/// Wraps `text` after the prefix `begin`, with a hanging indent of the same width.
 fn filled(begin: &str, text: &str, width: usize) -> String {
     let mut lines: Vec<String> = Vec::new();
     for piece in pieces(text) {
@@ -108,7 +109,7 @@ fn filled(begin: &str, text: &str, width: usize) -> String {
     )
 }
 
-/// Splits a text into words and whole commands.
+/// Splits `text` into words, keeping each command in one piece.
 fn pieces(mut text: &str) -> Vec<&str> {
     let mut pieces = Vec::new();
     while !text.is_empty() {
@@ -127,7 +128,7 @@ fn pieces(mut text: &str) -> Vec<&str> {
     pieces
 }
 
-/// Finds the space at which the sentence around a command goes on: after punctuation outside quotes.
+/// Finds the end of a command within a sentence: the first unquoted space that follows punctuation.
 fn command_end(text: &str) -> Option<usize> {
     let mut quote = None;
     for (place, c) in text.char_indices() {
@@ -148,7 +149,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_sentence_is_broken_between_words_and_a_command_never() {
+    fn wraps_words_but_not_commands() {
         let command = "kreisnetz suche --topic 'Kinder, Jugend und Familie'";
         assert_eq!(
             lines(&format!("  Dazu können Sie weiter suchen: {command}\n"), 20),
@@ -157,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn colours_take_no_room() {
+    fn colour_codes_have_no_width() {
         assert_eq!(
             lines("\x1b[1mbereit\x1b[0m seit heute", 11),
             "\x1b[1mbereit\x1b[0m seit\nheute"
@@ -165,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn in_a_narrow_window_a_description_moves_below_its_flag() {
+    fn narrow_window_puts_description_below_flag() {
         let help =
             "  --all              auch veraltete\n                     Einträge\n  -n  nur planen";
         assert_eq!(paragraphs(help, 80), help);

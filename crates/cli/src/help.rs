@@ -9,7 +9,7 @@ use kreisnetz_api::i18n::{Language, args};
 use crate::fit;
 use crate::parse_errors::{command_of, commands};
 
-/// Topics beside commands and failures.
+/// Help topics other than commands and errors.
 pub(super) const TOPICS: &[&str] = &[
     "environment",
     "exit-codes",
@@ -21,8 +21,8 @@ pub(super) const TOPICS: &[&str] = &[
     "recovery",
 ];
 
-/// Returns the text of a topic for a window. The flags of all commands are left to their own page
-/// if they would push the command's own out of sight.
+/// Formats a help page for the terminal. If it is too long for `height`, the global flags are
+/// replaced by a pointer to their own page.
 pub(super) fn page(
     topic: Option<&str>,
     language: Language,
@@ -40,7 +40,7 @@ pub(super) fn page(
     })
 }
 
-/// Returns the text of a topic; of everything, where none is named.
+/// Returns the help text for `topic`, or the overview for `None`.
 pub(super) fn text(topic: Option<&str>, language: Language) -> Result<String, Failure> {
     let Some(topic) = topic else {
         return Ok(language.say("help-top"));
@@ -144,7 +144,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_flag_of_every_command_stands_in_its_help_in_both_languages() {
+    fn documents_every_flag_in_both_languages() {
         let mut grammar = Call::command();
         grammar.build();
         for language in Language::ALL {
@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_page_fits_a_screen_and_names_every_command() {
+    fn overview_fits_screen_and_lists_all_commands() {
         for language in Language::ALL {
             let top = text(None, language).unwrap();
             assert!(top.lines().count() < 24, "{} lines", top.lines().count());
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn every_topic_every_slug_and_every_check_has_a_text() {
+    fn all_topics_errors_and_checks_have_help() {
         for language in Language::ALL {
             let checks = CheckId::ALL.iter().map(|check| check.as_str());
             for topic in TOPICS
@@ -205,14 +205,14 @@ mod tests {
     }
 
     #[test]
-    fn in_a_small_window_the_help_of_a_command_stays_in_sight() {
+    fn command_help_fits_small_window() {
         let page = |height| page(Some("adopt"), Language::German, 80, Some(height)).unwrap();
         assert!(page(24).lines().count() < 24, "{}", page(24));
         assert!(page(60).contains("--jsonl"));
     }
 
     #[test]
-    fn an_unknown_topic_is_refused_with_the_nearest() {
+    fn unknown_topic_suggests_nearest() {
         let failure = text(Some("admision"), Language::English).unwrap_err();
         assert_eq!(
             (failure.slug(), failure.hints(Language::English)),

@@ -1,7 +1,7 @@
-//! Handles Ctrl-C: restores the terminal, removes temporary files, and says that the command ended.
+//! Ctrl-C handling: restores the terminal, removes temporary files and reports the interruption.
 //!
-//! The process then dies of the signal, so that a shell reports 130 and leaves its loop. That is
-//! safe at any moment, because whatever the commands write survives a crash.
+//! The signal is then re-raised, so that the shell reports 130 and aborts any enclosing loop. This
+//! is safe at any point, because all writes are crash-safe.
 
 use std::fs::File;
 use std::io::{self, Write};
@@ -21,12 +21,12 @@ use signal_hook::low_level;
 use crate::args::Global;
 use crate::process::Process;
 
-/// How long tidying up may take: writing to a full pipe would never end.
+/// Deadline for the cleanup, since a write to a full pipe could block forever.
 const PATIENCE: Duration = Duration::from_secs(1);
 
 static SHOWS_SECRET: AtomicBool = AtomicBool::new(false);
 
-/// Handles Ctrl-C from now on, in a thread of its own.
+/// Spawns a thread that handles Ctrl-C.
 pub(crate) fn handle(process: &Process<'_>, global: &Global, language: Language) -> io::Result<()> {
     if !process.owns_signals || is_ignored() {
         return Ok(());
@@ -50,7 +50,7 @@ pub(crate) fn handle(process: &Process<'_>, global: &Global, language: Language)
             std::thread::sleep(PATIENCE);
             die();
         });
-        // A job in the background would be stopped for touching the terminal.
+        // A background job would be stopped if it accessed the terminal.
         if let Some(mut file) = terminal
             && SHOWS_SECRET.load(Ordering::SeqCst)
             && tcgetpgrp(&file) == Ok(rustix::process::getpgrp())
@@ -67,12 +67,13 @@ pub(crate) fn handle(process: &Process<'_>, global: &Global, language: Language)
     Ok(())
 }
 
-/// Notes whether a secret is on the alternate screen, which Ctrl-C must then erase and leave.
+/// Records whether the alternate screen shows a secret. If so, Ctrl-C clears and leaves that
+/// screen.
 pub(crate) fn shows_secret(shows: bool) {
     SHOWS_SECRET.store(shows, Ordering::SeqCst);
 }
 
-/// Says whether the signal is ignored, as in a job that a script started in the background.
+/// Returns whether SIGINT is ignored, as it is for a script's background jobs.
 fn is_ignored() -> bool {
     let status = read_text(Path::new("/proc/self/status"), 64 * 1024).unwrap_or_default();
     status

@@ -1,16 +1,17 @@
-//! The `kreisnetz` command line: parses the arguments, asks the node or its store, and prints the
-//! answer.
+//! The `kreisnetz` command line: parses arguments, queries the node or its store, and prints the
+//! response.
 //!
-//! A command asks the running node through the control API ([`client`]). If no node runs, commands
-//! that only read open the store instead. Work on the home itself, such as making an identity, goes
-//! through the [`Backend`] trait: [`node_backend::NodeBackend`] implements it, and tests use their own.
+//! Commands reach the running node through the control API ([`client`]). If no node is running,
+//! read-only commands open the store instead. Operations on the home itself, such as creating an
+//! identity, go through the [`Backend`] trait, which is implemented by
+//! [`node_backend::NodeBackend`] and mocked in tests.
 //!
-//! The crate may depend on every other crate of the workspace. Only tests and tools depend on it.
+//! This crate may depend on any other crate in the workspace. Only tests and tools depend on it.
 //!
-//! Where to begin: `args` is the grammar, `dispatch` passes a call to the module of its command,
-//! `commands` has one module for each command, and [`render`] turns answers into text.
+//! `args` defines the grammar, `dispatch` routes to the modules in `commands`, and [`render`]
+//! formats responses as text.
 
-// Tests read what they have written.
+// Tests read back files that they wrote themselves.
 #![cfg_attr(test, allow(clippy::disallowed_methods))]
 
 mod args;
@@ -61,15 +62,15 @@ use crate::render::monitoring;
 use args::{Call, Command, Shell};
 use output::{Output, OutputFormat, Written};
 
-/// Runs the program with this process's words, environment and streams.
+/// Runs the program with this process's arguments, environment and streams.
 pub fn main(backend: &impl Backend, now: Moment) -> ExitCode {
     kreisnetz_node::system::panics::mute_caught();
     let sources = kreisnetz_node::config::Sources::of_process(None);
     let (mut input, mut out, mut err) = (BufReader::new(stdin()), stdout(), stderr());
     let window = tcgetwinsize(&out).or_else(|_| tcgetwinsize(&err)).ok();
     let mut process = Process {
-        // An argument that is not UTF-8 names nothing we know; it is shown with a mark in its
-        // place.
+        // A non-UTF-8 argument cannot match anything, so a lossy conversion is enough for error
+        // messages.
         words: std::env::args_os()
             .skip(1)
             .map(|word| word.to_string_lossy().into_owned())
@@ -89,7 +90,7 @@ pub fn main(backend: &impl Backend, now: Moment) -> ExitCode {
     ExitCode::from(call(backend, &mut process))
 }
 
-/// Runs one call and returns its exit code.
+/// Runs one invocation and returns its exit code.
 pub fn call(backend: &impl Backend, process: &mut Process<'_>) -> u8 {
     match attempt(backend, process) {
         Ok(exit) => exit,
@@ -144,7 +145,7 @@ fn attempt(backend: &impl Backend, process: &mut Process<'_>) -> Result<u8, Fail
             let monitor = command.monitor();
             let done = dispatch::run(backend, process, global, command);
             match (monitor, done) {
-                // Settings that cannot be read, too, are told in the form that is read.
+                // Report early errors, such as unreadable settings, in the monitoring format too.
                 (Some(monitor), Err(failure)) if !output::is_closed(&failure) => {
                     let language = style::language_of_words(process);
                     let (line, exit) = monitoring::line(monitor, Err(&failure), language);
@@ -156,8 +157,8 @@ fn attempt(backend: &impl Backend, process: &mut Process<'_>) -> Result<u8, Fail
     }
 }
 
-/// Continues as the owner of the home, whose settings name the language and which root does not
-/// read. If that fails, the text is still printed, in the language of the environment.
+/// Re-executes as the home's owner to get the configured language, since root does not read the
+/// home's settings. On failure, the language comes from the environment.
 fn drop_root(process: &Process<'_>) {
     let sources = process.sources(style::value_of("--home", process).map(Path::new));
     let _ = Home::new(sources.place.home).become_owner(&[]);
@@ -183,7 +184,7 @@ fn completions(process: &mut Process<'_>, shell: Shell) -> Written {
     plain(process, Language::English).text(&String::from_utf8_lossy(&script))
 }
 
-/// Output before flags and settings are known, or where they could not be read.
+/// Creates an output for use before the flags and settings are parsed, or if they are invalid.
 fn plain<'a>(process: &'a mut Process<'_>, language: Language) -> Output<'a> {
     let form = match (
         process.has_word(&["--json"]),

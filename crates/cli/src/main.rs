@@ -7,15 +7,15 @@ use kreisnetz_cli::node_backend::NodeBackend;
 use kreisnetz_node::system::clock::{Clock, moment_of};
 use kreisnetz_node::system::hardening::protect_memory;
 
-/// Gives back what a burst of catalogs needed: the pools of the C library's allocator, one a
-/// thread, keep it.
+/// jemalloc returns memory to the OS after a burst of catalogs, whereas the system allocator's
+/// per-thread arenas retain it.
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
 fn main() -> ExitCode {
-    // Where a sandbox forbids even this, the program works all the same.
+    // Best effort: a sandbox may forbid this.
     let _ = protect_memory();
-    // A test may name the moment; where it misnames it, the command that signs something says so.
+    // Tests can override the clock. An invalid override is reported by the commands that sign.
     let now =
         Clock::of_environment().map_or_else(|_| Moment::now(), |clock| moment_of(clock.now()));
     kreisnetz_cli::main(&NodeBackend, now)

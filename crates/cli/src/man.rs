@@ -1,4 +1,4 @@
-//! `man`: writes manual pages in the format of man(7), from the grammar and the texts of `help`.
+//! `man`: generates man(7) pages from the grammar and the help texts.
 
 use std::path::Path;
 
@@ -77,7 +77,7 @@ fn synopsis(command: &mut clap::Command) -> String {
     forms.join("\n\n")
 }
 
-/// Has no date, so that one version always gives the same bytes.
+/// Formats the page header. Omits the date to keep the output reproducible.
 fn title(name: &str, summary: &str, language: Language) -> String {
     let version = env!("CARGO_PKG_VERSION");
     format!(
@@ -88,7 +88,8 @@ fn title(name: &str, summary: &str, language: Language) -> String {
     )
 }
 
-/// Prose is filled to the reader's window; paragraphs with columns or commands keep their lines.
+/// Formats a section. Prose is reflowed, while paragraphs with columns or commands keep their line
+/// breaks.
 fn section(heading: &str, text: &str) -> String {
     let paragraphs: Vec<_> = text
         .split("\n\n")
@@ -101,11 +102,12 @@ fn section(heading: &str, text: &str) -> String {
             }
         })
         .collect();
-    // The help is laid out for 80 columns and has no room for the usual indentation.
+    // The help is laid out for 80 columns, so reduce the default indentation.
     format!(".SH {heading}\n.RS -5\n{}.RE\n", paragraphs.join(".PP\n"))
 }
 
-/// Keeps roff from reading a line as a request, and from changing characters that readers copy.
+/// Escapes a line for roff, so that it is not treated as a roff request and its characters stay
+/// unchanged for copying and pasting.
 fn escaped(line: &str) -> String {
     let guard = if line.starts_with('.') { "\\&" } else { "" };
     let line = line
@@ -122,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_command_has_a_page_with_its_forms_and_flags_in_both_languages() {
+    fn every_command_has_man_page() {
         for language in Language::ALL {
             let pages = std::collections::BTreeMap::from_iter(pages(language).unwrap());
             assert_eq!(pages.len(), commands().len() + 1);
@@ -134,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn text_is_never_taken_for_roff() {
+    fn escapes_roff_syntax() {
         assert_eq!(escaped(r".csv 'a' \"), r"\&.csv \(aqa\(aq \e");
     }
 }

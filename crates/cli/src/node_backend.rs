@@ -1,4 +1,4 @@
-//! Implements [`Backend`] with the functions of the node.
+//! Implements [`Backend`] on top of the node crate.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
@@ -18,7 +18,7 @@ use kreisnetz_node::system::clock::{Clock, moment_of};
 
 use crate::{Backend, Made, Verbosity};
 
-/// The real implementation of [`Backend`].
+/// The production [`Backend`].
 #[derive(Clone, Copy, Debug, Default)]
 pub struct NodeBackend;
 

@@ -17,7 +17,6 @@ use crate::fit;
 use crate::parse_errors::command_named;
 use crate::style::Widths;
 
-/// The format of the output.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) enum OutputFormat {
     Text,
@@ -25,27 +24,25 @@ pub(super) enum OutputFormat {
     Events,
 }
 
-/// Writes to stdout and stderr.
 pub(super) struct Output<'a> {
     pub(super) stdout: &'a mut dyn Write,
     pub(super) stderr: &'a mut dyn Write,
     pub(super) form: OutputFormat,
     pub(super) language: Language,
-    /// A person reads stdout: JSON is indented.
+    /// Whether stdout is a terminal. If so, JSON is pretty-printed.
     pub(super) is_terminal: bool,
-    /// The home that `--home` named, as a shell takes it: commands that are told to people go
-    /// there, too.
+    /// Shell-quoted value of `--home`, which is added to suggested commands.
     pub(super) home: Option<String>,
     pub(super) quiet: bool,
     pub(super) widths: Widths,
     pub(super) accessible: bool,
-    /// A bar may be drawn on stderr.
+    /// Whether progress bars may be drawn on stderr.
     pub(super) draws_bars: bool,
     pub(super) now: Moment,
 }
 
 impl Output<'_> {
-    /// Writes an answer; `text` is its form for people.
+    /// Writes a response in the selected format. `text` renders the human-readable form.
     pub(super) fn answer<T: Document + Serialize>(
         &mut self,
         answer: &Answer<T>,
@@ -62,7 +59,7 @@ impl Output<'_> {
                 only,
             ));
         }
-        // A document keeps the order of its fields where nothing is left out of it.
+        // Serialise directly to preserve the field order.
         if self.form == OutputFormat::Json && only.is_empty() {
             return self.json(answer);
         }
@@ -74,8 +71,8 @@ impl Output<'_> {
         }
     }
 
-    /// Writes what an answer holds, as people and programs take it: to a file or a program byte for
-    /// byte, to a terminal without what could steer it, for others wrote it.
+    /// Writes untrusted content. Files and pipes get it verbatim; for a terminal, control sequences
+    /// are removed.
     pub(super) fn content<T: Document>(&mut self, answer: &Answer<T>, content: &str) -> Written {
         self.notes(answer.source, answer.as_of, &answer.warnings);
         if self.is_terminal {
@@ -85,7 +82,7 @@ impl Output<'_> {
         }
     }
 
-    /// Writes a file as it is; a terminal gets none, for it would obey what stands in it.
+    /// Writes raw bytes. Fails if stdout is a terminal, which would interpret control sequences.
     pub(super) fn bytes(&mut self, mut content: impl io::Read) -> Written {
         if self.is_terminal {
             return Err(Failure::new(ErrorCode::Usage).detail("terminal"));
@@ -95,7 +92,7 @@ impl Output<'_> {
             .map_err(|error| not_written(&error))
     }
 
-    /// Begins a stream of events.
+    /// Starts an event stream.
     pub(super) fn start(&mut self, command: &str) -> Written {
         let schema = format!("kreisnetz.{command}.events/1");
         self.event(&Event::Start {
@@ -105,12 +102,12 @@ impl Output<'_> {
         })
     }
 
-    /// Writes text for people, broken to the width of their window; it ends with a line break.
+    /// Writes text wrapped to the terminal width, ensuring a trailing newline.
     pub(super) fn prose(&mut self, text: &str) -> Written {
         self.lines(&fit::lines(&self.addressed(text), self.widths.stdout))
     }
 
-    /// Writes text whose lines stay whole; it ends with a line break.
+    /// Writes text without wrapping, ensuring a trailing newline.
     pub(super) fn text(&mut self, text: &str) -> Written {
         self.lines(&self.addressed(text))
     }
@@ -124,14 +121,14 @@ impl Output<'_> {
         write_out(self.stdout, &format!("{text}{line_break}"))
     }
 
-    /// Returns a text whose commands can be pasted: where a home was named, they name it.
+    /// Adds `--home`, if given, to the commands in `text` so that they can be pasted.
     fn addressed<'t>(&self, text: &'t str) -> Cow<'t, str> {
         self.home.as_deref().map_or(Cow::Borrowed(text), |home| {
             Cow::Owned(commands_for(text, home))
         })
     }
 
-    /// Writes a document that is no answer, such as a schema.
+    /// Writes a JSON document, such as a schema.
     pub(super) fn json(&mut self, value: &impl Serialize) -> Written {
         let text = if self.is_terminal {
             serde_json::to_string_pretty(value)
@@ -143,16 +140,16 @@ impl Output<'_> {
         write_out(self.stdout, &format!("{}\n", terminal::escape_json(&text)))
     }
 
-    /// Writes a line to stderr, unless only errors are wanted.
+    /// Writes a line to stderr, unless `--quiet` is set.
     pub(super) fn say(&mut self, text: &str) {
         if !self.quiet {
             let text = fit::lines(&self.addressed(text), self.widths.stderr);
-            // Nobody is left to be told where stderr is closed.
+            // If stderr is closed, there is nowhere to report the error.
             let _ = writeln!(self.stderr, "{text}");
         }
     }
 
-    /// Writes a failure in the form of the call.
+    /// Writes an error in the selected format.
     pub(super) fn failure(&mut self, failure: &Failure) {
         let written = match self.form {
             OutputFormat::Text => {
@@ -184,7 +181,7 @@ impl Output<'_> {
         })
     }
 
-    /// Writes one line of a stream.
+    /// Writes one event as a JSON line.
     pub(super) fn event(&mut self, event: &Event) -> Written {
         let text = serde_json::to_string(event)
             .map_err(|error| Failure::internal(format!("writing an event: {error}")))?;
@@ -206,7 +203,7 @@ impl Output<'_> {
     }
 }
 
-/// Names a home in all commands of a text.
+/// Inserts `--home` into each `kreisnetz` command in `text`, except `help`.
 fn commands_for(text: &str, home: &str) -> String {
     const PROGRAM: &str = "kreisnetz ";
     let mut addressed = String::with_capacity(text.len());
@@ -226,13 +223,13 @@ fn commands_for(text: &str, home: &str) -> String {
     addressed + rest
 }
 
-/// The result of writing output. A closed pipe is a failure that ends the program quietly.
+/// Result of writing output. A broken pipe is an error that makes the program exit silently.
 pub(super) type Written = Result<(), Failure>;
 
-/// Name in the context of the failure that stands for a closed pipe.
+/// Context key that marks a broken-pipe error.
 const CLOSED: &str = "closed_pipe";
 
-/// Says whether a failure only means that nobody reads any more.
+/// Returns whether `failure` is a broken pipe.
 pub(super) fn is_closed(failure: &Failure) -> bool {
     failure.slug() == ErrorCode::Internal && failure.context().contains_key(CLOSED)
 }
@@ -257,7 +254,7 @@ fn write_out(stdout: &mut dyn Write, text: &str) -> Written {
         .map_err(|error| not_written(&error))
 }
 
-/// Returns a failure as people read it.
+/// Formats an error as human-readable text.
 pub(super) fn failure_text(failure: &Failure, language: Language, accessible: bool) -> String {
     let mut text = String::new();
     for (index, line) in failure.message(language).lines().enumerate() {
@@ -293,7 +290,7 @@ pub(super) fn failure_text(failure: &Failure, language: Language, accessible: bo
     text
 }
 
-/// Returns a problem as `! file:line:column: key: sentence`.
+/// Formats a problem as `! file:line:column: key: sentence`.
 pub(crate) fn problem_line(problem: &Problem, language: Language, accessible: bool) -> String {
     let (sign, word) = match problem.level {
         ProblemLevel::Error => ("✗", "mark-error"),
@@ -329,7 +326,7 @@ mod tests {
     use super::commands_for;
 
     #[test]
-    fn a_command_that_is_told_goes_to_the_home_that_was_named() {
+    fn adds_home_to_suggested_commands() {
         let told = commands_for(
             "hint: kreisnetz peers, kreisnetz help reachability\n  sudo -u kreisnetz kreisnetz run",
             "/srv/u",

@@ -1,4 +1,4 @@
-//! Explains wrong arguments in the reader's language. clap has no translations.
+//! Localised messages for argument errors, since clap has no translations.
 
 use std::error::Error as _;
 use std::sync::LazyLock;
@@ -13,8 +13,7 @@ use super::args::Call;
 
 static GRAMMAR: LazyLock<clap::Command> = LazyLock::new(Call::command);
 
-/// Turns a complaint of the grammar into a failure; `words` are the arguments without the program's
-/// name.
+/// Converts a clap error into a `Failure`. `words` are the arguments without the program name.
 pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
     let command = command_of(words);
     let failure = match error.kind() {
@@ -44,7 +43,7 @@ pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
     }
 }
 
-/// Says whether the only complaint is that no command was given at all.
+/// Returns whether `error` only means that no command was given.
 pub(super) fn lacks_command(error: &clap::Error, words: &[String]) -> bool {
     matches!(
         error.kind(),
@@ -52,7 +51,7 @@ pub(super) fn lacks_command(error: &clap::Error, words: &[String]) -> bool {
     ) && command_of(words).is_none()
 }
 
-/// Returns the command of a call, under its English name.
+/// Returns the English name of the command in `words`.
 pub(super) fn command_of(words: &[String]) -> Option<&'static str> {
     let mut words = words.iter().take_while(|word| *word != "--");
     while let Some(word) = words.next() {
@@ -69,12 +68,12 @@ pub(super) fn command_of(words: &[String]) -> Option<&'static str> {
     None
 }
 
-/// Returns the English name of the command that has this name or alias.
+/// Resolves a command name or alias to its English name.
 pub(super) fn command_named(name: &str) -> Option<&'static str> {
     GRAMMAR.find_subcommand(name).map(clap::Command::get_name)
 }
 
-/// Returns the names of all commands of this version.
+/// Returns the names of all commands.
 pub(super) fn commands() -> Vec<&'static str> {
     GRAMMAR
         .get_subcommands()
@@ -86,7 +85,7 @@ fn usage(detail: &str) -> Failure {
     Failure::new(ErrorCode::Usage).detail(detail)
 }
 
-/// Names what is missing without its brackets, so that the translations know it.
+/// Error for a missing argument. Strips the brackets so that the translations can match the name.
 fn missing(what: &str) -> Failure {
     usage("missing").with("missing", what.trim_matches(['<', '>', '[', ']', '.', ',']))
 }
@@ -112,7 +111,7 @@ fn unknown_argument(argument: &str, command: Option<&str>) -> Failure {
     let name = argument.split('=').next().unwrap_or(argument);
     if !argument.starts_with('-') {
         return match command {
-            // A word after a command that has subcommands was meant as one of these.
+            // If the command has subcommands, treat the extra word as an unknown subcommand.
             Some(command) if !actions(command).is_empty() => {
                 unknown_command(argument, Some(command))
             }
@@ -174,7 +173,7 @@ fn conflict(error: &clap::Error) -> Failure {
     usage("conflict").with("flag", flag).with("other", other)
 }
 
-/// The flag or argument of a complaint, without its value.
+/// Returns the flag or argument that `error` refers to, without its value.
 fn flag(error: &clap::Error) -> String {
     let text = text(error, ContextKind::InvalidArg);
     text.split_whitespace()

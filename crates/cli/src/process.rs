@@ -1,4 +1,4 @@
-//! The surroundings of a call: its arguments, environment and streams.
+//! The arguments, environment and streams of an invocation.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, IsTerminal, Read, Write};
@@ -9,47 +9,42 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_node::config::{HomeLocation, Sources, find_home};
 use kreisnetz_node::home::{DASH, io_failure, read_beginning};
 
-/// Everything that a call gets from its surroundings. Tests make their own.
+/// Process state used by an invocation. Tests construct their own.
 pub struct Process<'a> {
-    /// The arguments, without the program's name.
+    /// Arguments, excluding the program name.
     pub words: Vec<String>,
     /// Environment variables.
     pub variables: BTreeMap<String, String>,
-    /// The folder of the machine's settings.
+    /// Folder containing the system-wide settings.
     pub system: PathBuf,
-    /// Standard input: answers to questions, and files named `-`.
+    /// Used for prompts and for the file name `-`.
     pub stdin: &'a mut dyn BufRead,
-    /// Standard output, for data.
+    /// Used for data.
     pub stdout: &'a mut dyn Write,
-    /// Standard error, for messages to people.
+    /// Used for messages to the user.
     pub stderr: &'a mut dyn Write,
-    /// Which of the three are terminals.
     pub terminals: Terminals,
-    /// The device of the terminal that the process belongs to, whatever its streams are (tty(4)).
+    /// Path of the controlling terminal, which is unaffected by redirection. See tty(4).
     pub terminal: PathBuf,
-    /// Columns of the terminal, if it says so.
+    /// Terminal width, if known.
     pub columns: Option<u16>,
-    /// Rows of the terminal, if it says so.
+    /// Terminal height, if known.
     pub rows: Option<u16>,
-    /// Whether the call has the process to itself, and so may handle Ctrl-C.
+    /// Whether the invocation owns the process and may install a Ctrl-C handler.
     pub owns_signals: bool,
-    /// Current time.
     pub now: Moment,
 }
 
-/// The standard streams that are connected to a terminal.
+/// Whether each standard stream is a terminal.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub struct Terminals {
-    /// Answers come from a person.
     pub stdin: bool,
-    /// Data go to a person.
     pub stdout: bool,
-    /// Talk goes to a person.
     pub stderr: bool,
 }
 
 impl Terminals {
-    /// Looks at this process's streams.
+    /// Inspects the streams of the current process.
     #[must_use]
     pub fn of_process() -> Self {
         Self {
@@ -70,7 +65,7 @@ impl Process<'_> {
         }
     }
 
-    /// Returns a variable that is set and not empty.
+    /// Returns an environment variable, treating an empty value as unset.
     pub(super) fn variable(&self, name: &str) -> Option<&str> {
         self.variables
             .get(name)
@@ -78,7 +73,7 @@ impl Process<'_> {
             .filter(|value| !value.is_empty())
     }
 
-    /// Says whether a word stands among the arguments, before `--`.
+    /// Returns whether any of `wanted` appears in the arguments before `--`.
     pub(super) fn has_word(&self, wanted: &[&str]) -> bool {
         self.words
             .iter()
@@ -86,8 +81,8 @@ impl Process<'_> {
             .any(|word| wanted.contains(&word.as_str()))
     }
 
-    /// Returns the bytes of a file, or of standard input for `-`: one more than the limit where it
-    /// has more.
+    /// Reads a file, or stdin for `-`. Reads up to `limit + 1` bytes, so that the caller can detect
+    /// oversized input.
     pub(super) fn read(&mut self, path: &Path, limit: u64) -> Result<Vec<u8>, Failure> {
         let read = if path == Path::new(DASH) {
             let mut bytes = Vec::new();

@@ -1,7 +1,6 @@
-//! Shows the progress of long work: a bar on a terminal, a line from time to time elsewhere, or
-//! events with `--jsonl`.
+//! Progress reporting: a bar on a terminal, periodic lines otherwise, or events with `--jsonl`.
 //!
-//! Work that finishes quickly shows nothing.
+//! Operations that finish quickly print nothing.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
@@ -13,18 +12,18 @@ use kreisnetz_api::{Event, Moment, Unit};
 
 use super::output::{Output, OutputFormat, Written};
 
-/// How often is looked how far work has come.
+/// Interval for polling the progress counter.
 const LOOK_EVERY: Duration = Duration::from_millis(100);
-/// Work that is done sooner gets no bar.
+/// Delay before any progress is shown.
 const PATIENCE: Duration = Duration::from_millis(300);
-/// Between two events at least.
+/// Minimum interval between progress events.
 const EVENTS_EVERY: Duration = Duration::from_millis(500);
-/// Between two lines at least, where no bar can be drawn.
+/// Minimum interval between progress lines, which are used if no bar can be drawn.
 const LINES_EVERY: Duration = Duration::from_secs(10);
 
 /// The progress of one phase of a command.
 pub(super) struct Progress {
-    /// Name of the phase in events; its words are the message `progress-<phase>`.
+    /// Phase name used in events. Its label is the message `progress-<phase>`.
     phase: &'static str,
     unit: Unit,
     total: Option<u64>,
@@ -34,7 +33,7 @@ pub(super) struct Progress {
     tenth: u64,
 }
 
-/// Where the work stands at a moment.
+/// Progress snapshot.
 struct Figures {
     done: u64,
     total: Option<u64>,
@@ -43,7 +42,7 @@ struct Figures {
 }
 
 impl Progress {
-    /// Begins a phase, of which `total` units are to be done, where that is known.
+    /// Starts a phase. `total` is the amount of work, if known.
     pub(super) fn begin(phase: &'static str, unit: Unit, total: Option<u64>) -> Self {
         Self {
             phase,
@@ -56,7 +55,7 @@ impl Progress {
         }
     }
 
-    /// Shows that so much is done.
+    /// Reports that `done` units are complete.
     pub(super) fn show(&mut self, output: &mut Output<'_>, done: u64) -> Written {
         if self.started.elapsed() < PATIENCE {
             return Ok(());
@@ -76,7 +75,7 @@ impl Progress {
         }
     }
 
-    /// Ends the phase and takes the bar away; work that failed is not called done.
+    /// Ends the phase and clears the bar. Reports completion only if `is_done` is set.
     pub(super) fn end(self, output: &mut Output<'_>, is_done: bool) {
         if let Some(bar) = self.bar {
             bar.finish_and_clear();
@@ -86,12 +85,12 @@ impl Progress {
         }
     }
 
-    /// Waits for work and shows how far it has come, as the counter says; gives up where it stands
-    /// still for longer than it may.
+    /// Awaits `work` while displaying the progress in `counter`.
     ///
     /// # Errors
     ///
-    /// That of the work, `timeout`, or output that is closed.
+    /// The error from `work`, `timeout` if `counter` stalls for longer than `idle_max`, or an
+    /// output error.
     pub(super) async fn follow<T>(
         mut self,
         work: impl Future<Output = Result<T, Failure>>,
@@ -163,7 +162,7 @@ impl Progress {
         bar.set_message(figures(language, self.unit, standing));
     }
 
-    /// One line at the start, then at each tenth.
+    /// Prints a line at the start, then at most one per 10% of progress.
     fn line(&mut self, output: &mut Output<'_>, standing: &Figures) {
         let tenth = standing
             .total
@@ -225,7 +224,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_figures_say_share_done_rate_and_time_left_in_both_languages() {
+    fn formats_figures_in_both_languages() {
         let standing = Figures {
             done: 120_000_000,
             total: Some(148_000_000),
@@ -244,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn more_than_was_announced_is_no_more_than_all() {
+    fn total_grows_when_exceeded() {
         let progress = Progress::begin("import", Unit::Bytes, Some(10));
         assert_eq!(progress.standing(12).total, Some(12));
     }

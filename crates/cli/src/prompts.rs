@@ -1,5 +1,4 @@
-//! Asks a person: the questions of `init`, each of which can be answered by a flag too, and
-//! confirmations.
+//! Interactive prompts: confirmations and the `init` questions, each of which also has a flag.
 
 use std::path::PathBuf;
 
@@ -13,11 +12,11 @@ use super::args::{Global, InitArgs};
 use super::process::Process;
 use crate::{fit, style};
 
-/// Answers that are refused before it gives up.
+/// Maximum number of attempts at a prompt.
 pub(super) const TRIES_MAX: usize = 3;
 
-/// Collects what `init` needs: from flags, else by asking; nothing is written before the last
-/// answer.
+/// Builds the `init` request from the flags, prompting for missing values. Does not write any
+/// files.
 pub(super) fn ask(
     process: &mut Process<'_>,
     global: &Global,
@@ -51,7 +50,7 @@ pub(super) fn ask(
     } else {
         given.name.clone()
     };
-    // Mailboxes are written in small letters, in whatever way people type them.
+    // Mailboxes are stored in lowercase.
     let contact = asker
         .text(given.contact.clone(), "--contact", "init-contact")?
         .trim()
@@ -80,7 +79,8 @@ pub(super) fn ask(
     Ok(request)
 }
 
-/// Asks whether to go on; without anybody to ask, `--yes` has to have said so.
+/// Asks for confirmation, defaulting to yes. In non-interactive use, fails with a hint to pass
+/// `--yes`.
 pub(super) fn confirm(
     process: &mut Process<'_>,
     global: &Global,
@@ -101,7 +101,7 @@ pub(super) fn confirm(
     .confirm(question)
 }
 
-/// As [`confirm`], where an empty answer is no: what is signed speaks for the county to everybody.
+/// Like [`confirm`], but defaults to no, because signatures are public statements by the county.
 pub(super) fn confirm_deliberately(
     process: &mut Process<'_>,
     global: &Global,
@@ -122,7 +122,7 @@ pub(super) fn confirm_deliberately(
     .confirm_deliberately(question)
 }
 
-/// Shows what is about to be signed, then asks as [`confirm_deliberately`] does.
+/// Shows the data to be signed, then calls [`confirm_deliberately`].
 pub(super) fn confirm_shown(
     process: &mut Process<'_>,
     global: &Global,
@@ -130,7 +130,7 @@ pub(super) fn confirm_shown(
     shown: &str,
     question: &str,
 ) -> Result<(), Failure> {
-    // Also without a terminal: the caller has to know what `--yes` would agree to.
+    // Print the plan even without a terminal, so that the caller sees what `--yes` would confirm.
     if (!global.no_input && process.terminals.stdin) || !(global.json || global.jsonl) {
         let _ = write!(process.stderr, "{shown}");
     }
@@ -170,7 +170,8 @@ impl Asker<'_, '_> {
             .hint("flag"))
     }
 
-    /// The way out has an answer of its own, so it is asked only among other questions.
+    /// Returns the proxy setting. Since it has a default, the user is only prompted for it if other
+    /// values need a prompt too.
     fn proxy(&mut self, given: Option<String>, asking: bool) -> Result<String, Failure> {
         match given {
             Some(given) => return Ok(given),

@@ -1,8 +1,7 @@
-//! Turns answers into text for terminals, pipes and screen readers.
+//! Renders responses as text for terminals, pipes and screen readers.
 //!
-//! There is one function for each answer, which gets the answer and the [`screen::Screen`] and
-//! returns text. It asks nothing and prints nothing. Text that others wrote is cleaned by
-//! [`kreisnetz_api::terminal`] first.
+//! Each response has a function that takes it and a [`screen::Screen`] and returns text, without
+//! doing any I/O. Untrusted text is sanitised by [`kreisnetz_api::terminal`] first.
 
 pub mod acknowledge;
 pub mod admission;

@@ -1,5 +1,5 @@
-//! Remembers the rows of the last list, so that `show 1` means its first entry. This works for ten
-//! minutes in the terminal session that printed the list.
+//! Remembers the rows of the last list, so that `show 1` refers to its first entry. Row numbers are
+//! valid for ten minutes, in the terminal session that printed the list.
 
 use std::path::{Path, PathBuf};
 
@@ -9,18 +9,18 @@ use kreisnetz_entries::county;
 use kreisnetz_node::home::{SECRET_MODE, read_text, replace};
 use serde::{Deserialize, Serialize};
 
-/// Seconds for which rows are remembered.
+/// Lifetime of remembered rows, in seconds.
 const KEPT_S: i64 = 600;
-/// Bytes of the file that are read: a list has at most a thousand rows.
+/// Read limit for the rows file, which has up to `ROWS_MAX` rows.
 const BYTES_MAX: u64 = 1024 * 1024;
-/// Rows of a list at most.
+/// Maximum number of rows in a list.
 const ROWS_MAX: usize = 1000;
-/// Programs that run another one as somebody else, often in a session of its own.
+/// Programs that run a command as another user, often in a new session.
 const GO_BETWEENS: [&str; 3] = ["sudo", "doas", "su"];
-/// Go-betweens that are looked through at most.
+/// Maximum number of such wrapper processes to skip when looking up the session.
 const GO_BETWEENS_MAX: usize = 8;
 
-/// Words that people put between the entries that they list.
+/// Words that users may type between references.
 const CONJUNCTIONS: [&str; 6] = ["und", "mit", "and", "with", "vs", "+"];
 
 #[derive(Deserialize, Serialize)]
@@ -31,7 +31,7 @@ struct Rows {
     refs: Vec<String>,
 }
 
-/// Remembers the references of a list; where that is not possible, only the convenience is lost.
+/// Saves the references of a list. Errors are ignored, since row numbers are only a convenience.
 pub(super) fn remember(home: &Path, now: Moment, list: String, refs: Vec<String>) {
     let Ok(text) = serde_json::to_string(&Rows {
         at: now,
@@ -44,15 +44,15 @@ pub(super) fn remember(home: &Path, now: Moment, list: String, refs: Vec<String>
     let _ = replace(&path(home), SECRET_MODE, text.as_bytes());
 }
 
-/// A reference, given directly or by the number of a row.
+/// A reference, given directly or as a row number.
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Meant {
     pub(super) reference: String,
-    /// The command that printed the row.
+    /// The command that printed the list, if a row number was used.
     pub(super) list: Option<String>,
 }
 
-/// Returns the numbers and names in arguments such as `1,2` or `1 und 2`.
+/// Splits arguments such as `1,2` or `1 und 2` into row numbers and names.
 pub(super) fn listed(words: &[String]) -> impl Iterator<Item = &str> {
     words
         .iter()
@@ -66,15 +66,15 @@ pub(super) fn listed(words: &[String]) -> impl Iterator<Item = &str> {
         .filter(|name| !name.is_empty() && !CONJUNCTIONS.contains(&name.to_lowercase().as_str()))
 }
 
-/// Returns the reference that is meant: the row of the last list where a number is given on a
-/// terminal.
+/// Resolves a row number against the last list, and returns any other text unchanged. Row numbers
+/// are only allowed on a terminal.
 pub(super) fn resolve(
     home: &Path,
     now: Moment,
     is_terminal: bool,
     text: &str,
 ) -> Result<Meant, Failure> {
-    // `03360` and `3360` are keys of a county; a list has at most a thousand rows.
+    // `03360` and `3360` are county keys (AGS), not row numbers.
     let row = text
         .parse::<usize>()
         .ok()
@@ -110,12 +110,12 @@ pub(super) fn resolve(
     })
 }
 
-/// Each terminal session has rows of its own: two people may search on one node.
+/// Uses one file per terminal session, since several users may share a node.
 fn path(home: &Path) -> PathBuf {
     home.join(format!("run/rows-{}.json", session().unwrap_or_default()))
 }
 
-/// Returns the session (credentials(7)) from which the program was called, also through `sudo`.
+/// Returns the caller's session ID (credentials(7)), skipping wrappers such as `sudo`.
 fn session() -> Option<u32> {
     let mut process = std::os::unix::process::parent_id();
     for _ in 0..GO_BETWEENS_MAX {
@@ -135,7 +135,7 @@ fn session() -> Option<u32> {
     None
 }
 
-/// Removes the rows of sessions that have ended or may not use them any more.
+/// Deletes expired row files.
 fn forget_old(home: &Path) {
     let Ok(files) = std::fs::read_dir(home.join("run")) else {
         return;
@@ -160,7 +160,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rows_may_be_listed_with_commas_and_conjunctions() {
+    fn accepts_commas_and_conjunctions() {
         for typed in ["1 2", "1,2", "1, 2", "1 , 2", "1 und 2", "1 MIT 2"] {
             let words: Vec<_> = typed.split(' ').map(str::to_owned).collect();
             assert_eq!(listed(&words).collect::<Vec<_>>(), ["1", "2"], "{typed}");
@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_is_a_row_of_the_last_list_for_ten_minutes() {
+    fn row_numbers_resolve_for_ten_minutes() {
         let home = tempfile::tempdir().unwrap();
         std::fs::create_dir(home.path().join("run")).unwrap();
         let now = Moment::from_unix(1_000_000).unwrap();
@@ -209,7 +209,8 @@ mod tests {
             resolve(home.path(), now, false, "1").is_err(),
             "a script says what it means"
         );
-        // Zero is a session that began outside the process namespace, as in many containers.
+        // The session ID is zero if the session began outside the PID namespace, as in many
+        // containers.
         assert!(session().is_some() && path(home.path()).exists());
     }
 }

@@ -1,9 +1,8 @@
-//! The async runtime of a command, on one thread.
+//! Single-threaded async runtime for commands.
 
 use kreisnetz_api::failure::Failure;
 use tokio::runtime::{Builder, Runtime};
 
-/// Makes the runtime of a command.
 pub(super) fn runtime() -> Result<Runtime, Failure> {
     Builder::new_current_thread()
         .enable_all()

@@ -1,6 +1,6 @@
 //! Shows and reads recovery keys on the alternate screen of `/dev/tty`.
 //!
-//! The standard streams may go into a log, and the normal screen keeps a scrollback.
+//! This keeps them out of the standard streams, which may be logged, and out of the scrollback.
 
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Write};
@@ -21,11 +21,12 @@ use crate::process::Process;
 use crate::prompts::TRIES_MAX;
 use crate::render::screen::Screen;
 
-/// Input during this time is discarded, so that a second Enter does not dismiss the sheet.
+/// Time after showing the sheet during which input is discarded, so that pressing Enter twice does
+/// not dismiss it.
 const PAUSE: Duration = Duration::from_millis(500);
 
 pub(crate) struct SecretScreen {
-    /// `None` if nobody may be asked.
+    /// `None` in non-interactive use.
     device: Option<PathBuf>,
     has_alternate_screen: bool,
     language: Language,
@@ -41,7 +42,7 @@ impl SecretScreen {
         }
     }
 
-    /// Asks for the key of the sheet with this number, and again after a typing error.
+    /// Prompts for the key on sheet `number`, retrying after a typo.
     pub(crate) fn read_key(&self, number: usize) -> Result<RecoveryKey, Failure> {
         let question = self
             .language

@@ -1,4 +1,4 @@
-//! The session of a command: its settings, global flags, client and output.
+//! Per-command state: settings, global flags, client and output.
 
 use std::path::Path;
 use std::time::Duration;
@@ -15,10 +15,10 @@ use crate::render::screen::Screen;
 use crate::shell::shell_word;
 use crate::{command_names, row_numbers, style};
 
-/// How long one answer of the node may take, unless `--timeout` says otherwise.
+/// Default response timeout, overridden by `--timeout`.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Everything that a command works with.
+/// Context passed to every command.
 pub(super) struct Session<'a, B> {
     pub(super) backend: &'a B,
     pub(super) loaded: &'a Loaded,
@@ -62,12 +62,12 @@ impl<B> Session<'_, B> {
         client(self.loaded, self.global)
     }
 
-    /// The tag under which titles are wanted.
+    /// Preferred language tag for titles.
     pub(super) fn lang(&self) -> Option<String> {
         Some(self.output.language.tag().to_owned())
     }
 
-    /// Begins a stream of events, where one is wanted.
+    /// Starts the event stream if `--jsonl` is set.
     pub(super) fn start(&mut self, command: &str) -> Result<(), Failure> {
         if self.global.jsonl {
             self.output.start(command)
@@ -89,7 +89,7 @@ impl<B> Session<'_, B> {
         Ok(meant.reference)
     }
 
-    /// Resolves several references, which may be written as people list them: `1,2 und 3`.
+    /// Resolves a list of references, which may contain commas and conjunctions: `1,2 und 3`.
     pub(super) fn references(&mut self, words: &[String]) -> Result<Vec<String>, Failure> {
         row_numbers::listed(words)
             .map(|name| self.reference(name))
@@ -114,10 +114,10 @@ fn timeout(global: &Global) -> Option<Duration> {
     (!chosen.is_zero()).then_some(chosen)
 }
 
-/// Returns the client of a home's node, whether or not it runs.
+/// Creates a client for the home's node, without checking that it is running.
 pub(super) fn client(loaded: &Loaded, global: &Global) -> Client {
     let own = loaded.read_socket();
-    // The node's group cannot look into its home.
+    // Members of the node's group cannot access its home, so fall back to the group socket.
     let read = loaded
         .group_socket()
         .filter(|group| !own.exists() && group.exists())

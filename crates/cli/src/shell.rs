@@ -1,7 +1,6 @@
-//! Quotes words in commands that people copy into a shell.
+//! Shell quoting for suggested commands.
 
-/// Returns a word as a shell takes it, in quotes where it needs them (POSIX.1-2017, Shell Command
-/// Language, 2.2.2).
+/// Quotes `text` as a single shell word if necessary (POSIX.1-2017, Shell Command Language, 2.2.2).
 pub(super) fn shell_word(text: &str) -> String {
     let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "-_./:@%+=,".contains(letter);
     if !text.is_empty() && text.chars().all(is_plain) {
@@ -16,7 +15,7 @@ mod tests {
     use super::shell_word;
 
     #[test]
-    fn a_word_of_several_is_one_to_a_shell() {
+    fn quotes_only_when_needed() {
         assert_eq!(shell_word("127.0.0.1:8480"), "127.0.0.1:8480");
         assert_eq!(shell_word(""), "''");
         assert_eq!(

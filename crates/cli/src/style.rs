@@ -1,4 +1,4 @@
-//! Chooses language, format and colours of the output, from flags, settings and environment.
+//! Selects the output language, format and colours from flags, settings and environment.
 
 use std::path::Path;
 
@@ -9,17 +9,18 @@ use super::args::{Color, Global};
 use super::process::Process;
 use crate::render::screen::Screen;
 
-/// Columns where nobody says how many there are.
+/// Default terminal width.
 const COLUMNS: u16 = 80;
 
-/// The columns that text may fill on each stream; `usize::MAX` if lines are not broken.
+/// Wrap width of each stream. `usize::MAX` disables wrapping.
 #[derive(Clone, Copy)]
 pub(super) struct Widths {
     pub(super) stdout: usize,
     pub(super) stderr: usize,
 }
 
-/// Chooses the language: flag, setting, `LC_ALL`, `LC_MESSAGES`, `LANG`, else English.
+/// Selects the language from the flag, the setting, `LC_ALL`, `LC_MESSAGES` or `LANG`, in that
+/// order. Defaults to English.
 pub(super) fn language(
     process: &Process<'_>,
     flag: Option<Language>,
@@ -35,8 +36,7 @@ pub(super) fn language(
     flag.or_else(setting).or_else(locale).unwrap_or_default()
 }
 
-/// Chooses the language where the command line or the settings could not be read: by what can be
-/// read of them.
+/// Selects the language on a best-effort basis, for when the arguments or settings fail to parse.
 pub(super) fn language_of_words(process: &Process<'_>) -> Language {
     let flag = value_of("--lang", process).and_then(|value| value.parse().ok());
     let setting = || config::language(&process.sources(value_of("--home", process).map(Path::new)));
@@ -44,7 +44,7 @@ pub(super) fn language_of_words(process: &Process<'_>) -> Language {
         .unwrap_or_else(|| language(process, None, None))
 }
 
-/// Returns what stands behind a flag, the last time that it is given.
+/// Returns the value of the last occurrence of `flag`.
 pub(super) fn value_of<'a>(flag: &str, process: &'a Process<'_>) -> Option<&'a str> {
     let next = process.words.iter().skip(1).map(Some).chain([None]);
     let values = process.words.iter().zip(next).filter_map(|(word, next)| {
@@ -56,7 +56,7 @@ pub(super) fn value_of<'a>(flag: &str, process: &'a Process<'_>) -> Option<&'a s
     values.last()
 }
 
-/// Describes stdout to what renders answers.
+/// Builds the `Screen` for stdout.
 pub(super) fn screen(process: &Process<'_>, global: &Global, config: &Config) -> Screen {
     let accessible = config.ui.accessible || is_on(process.variable("ACCESSIBLE"));
     let is_terminal = process.terminals.stdout;
@@ -71,7 +71,8 @@ pub(super) fn screen(process: &Process<'_>, global: &Global, config: &Config) ->
     }
 }
 
-/// Returns the widths of stdout and stderr. Programs and screen readers break lines themselves.
+/// Returns the wrap widths of stdout and stderr. Output for pipes and screen readers is not
+/// wrapped.
 pub(super) fn widths(process: &Process<'_>, accessible: bool) -> Widths {
     let of = |is_terminal: bool| {
         if is_terminal && !accessible {
@@ -86,7 +87,7 @@ pub(super) fn widths(process: &Process<'_>, accessible: bool) -> Widths {
     }
 }
 
-/// Returns the rows of the window that shows stdout.
+/// Returns the terminal height, or `None` if it is unknown or stdout is not a terminal.
 pub(super) fn height(process: &Process<'_>) -> Option<usize> {
     let named = process.variable("LINES").and_then(|rows| rows.parse().ok());
     named

@@ -1,5 +1,5 @@
 #![allow(clippy::unwrap_used)]
-//! Whole calls, with a backend that has a store but no node.
+//! Tests of complete invocations against a mock backend with a store but no node.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -18,7 +18,7 @@ use serde_json::json;
 
 use super::{Backend, Made, Process, Terminals, Verbosity, call};
 
-/// A home of Uelzen whose node is switched off.
+/// Mock backend for a home whose node is stopped.
 struct Uelzen;
 
 struct Store;
@@ -211,7 +211,7 @@ impl Backend for Uelzen {
     }
 }
 
-/// What a call left behind.
+/// Exit code and output of an invocation.
 #[derive(Debug)]
 struct Called {
     exit: u8,
@@ -282,7 +282,7 @@ fn slug_of(words: &[&str]) -> (String, u8) {
 }
 
 #[test]
-fn an_unknown_command_is_refused_as_the_interface_shows_it() {
+fn rejects_unknown_command() {
     let english = piped(&["pubish"]);
     assert_eq!((english.exit, english.out.as_str()), (2, ""));
     assert_eq!(
@@ -297,7 +297,7 @@ fn an_unknown_command_is_refused_as_the_interface_shows_it() {
 }
 
 #[test]
-fn a_call_that_needs_the_node_says_that_none_runs() {
+fn reports_node_not_running() {
     let home = tempfile::tempdir().unwrap();
     for language in ["en", "de"] {
         let called = called_in(home.path(), &["--lang", language, "peers"], &[], "", false);
@@ -314,7 +314,7 @@ fn a_call_that_needs_the_node_says_that_none_runs() {
 }
 
 #[test]
-fn reading_goes_on_from_the_store_and_says_how_old_it_is() {
+fn falls_back_to_store_and_reports_age() {
     let called = called(
         &["suche", "ehrenamt"],
         &[("LC_ALL", "de_DE.UTF-8")],
@@ -332,7 +332,7 @@ fn reading_goes_on_from_the_store_and_says_how_old_it_is() {
 }
 
 #[test]
-fn images_of_an_imported_file_come_along_only_if_the_person_at_the_terminal_agrees() {
+fn import_asks_before_including_images() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("publiccode.yml");
     std::fs::write(&file, "name: Kuubu\n").unwrap();
@@ -363,7 +363,7 @@ fn images_of_an_imported_file_come_along_only_if_the_person_at_the_terminal_agre
 }
 
 #[test]
-fn flags_without_effect_are_refused() {
+fn rejects_ineffective_flags() {
     for line in [
         "search bus --offline",
         "search bus --no-pager",
@@ -381,14 +381,14 @@ fn flags_without_effect_are_refused() {
 }
 
 #[test]
-fn no_command_is_announced_for_later() {
+fn unimplemented_commands_are_unknown() {
     for words in [&["evaluate", "uelzen/kuubu"][..], &["peers", "ban", "x"]] {
         assert_eq!(slug_of(words), ("unknown_command".to_owned(), 2));
     }
 }
 
 #[test]
-fn a_monitoring_gets_its_line_and_its_code_also_where_there_is_no_status() {
+fn monitoring_format_applies_to_errors() {
     let nagios = piped(&["status", "--format", "nagios"]);
     assert_eq!(
         (nagios.exit, nagios.out.as_str(), nagios.err.as_str()),
@@ -414,7 +414,7 @@ fn a_monitoring_gets_its_line_and_its_code_also_where_there_is_no_status() {
 }
 
 #[test]
-fn what_nobody_knows_is_refused_with_the_nearest_name() {
+fn suggests_nearest_name() {
     let near: &[(&[&str], &str, &str)] = &[
         (&["serch", "x"], "unknown_command", "search"),
         (&["draft", "lnit"], "unknown_command", "lint"),
@@ -440,7 +440,7 @@ fn what_nobody_knows_is_refused_with_the_nearest_name() {
 }
 
 #[test]
-fn wrong_values_are_refused_as_usage() {
+fn invalid_values_are_usage_errors() {
     let wrong: &[&[&str]] = &[
         &["search", "--limit", "0"],
         &["search", "--min-adopters", "many"],
@@ -473,7 +473,7 @@ fn wrong_values_are_refused_as_usage() {
 }
 
 #[test]
-fn flags_stand_before_or_after_the_command() {
+fn accepts_flags_before_or_after_command() {
     for words in [["--json", "version"], ["version", "--json"]] {
         let called = piped(&words);
         assert_eq!(called.exit, 0);
@@ -497,7 +497,7 @@ fn flags_stand_before_or_after_the_command() {
 }
 
 #[test]
-fn events_begin_with_start_and_end_with_summary_or_error() {
+fn event_stream_has_start_and_end() {
     let lines = |words: &[&str]| -> Vec<serde_json::Value> {
         piped(words)
             .out
@@ -518,8 +518,7 @@ fn events_begin_with_start_and_end_with_summary_or_error() {
 }
 
 #[test]
-fn what_others_wrote_goes_to_a_program_byte_for_byte_and_to_a_terminal_without_what_could_steer_it()
-{
+fn sanitises_content_only_for_terminals() {
     assert_eq!(
         piped(&["export", "dcat"]).out,
         "<urn:x> a <urn:self> . # \x1b[31mred"
@@ -531,7 +530,7 @@ fn what_others_wrote_goes_to_a_program_byte_for_byte_and_to_a_terminal_without_w
 }
 
 #[test]
-fn a_county_exports_its_own_catalog_to_its_portal_and_others_only_by_their_name_or_all() {
+fn dcat_export_defaults_to_own_catalog() {
     let exported = |more: &[&str]| piped(&[&["export", "dcat"], more].concat());
     assert!(exported(&[]).out.contains("urn:self") && exported(&["--all"]).out.contains("urn:all"));
     assert!(
@@ -543,7 +542,7 @@ fn a_county_exports_its_own_catalog_to_its_portal_and_others_only_by_their_name_
 }
 
 #[test]
-fn who_exports_files_without_an_address_is_told_what_brings_them_along() {
+fn dcat_export_warns_without_export_url() {
     let told = piped(&["export", "dcat"]).err;
     assert!(
         told.contains("export_url") && told.contains(": 1;"),
@@ -557,7 +556,7 @@ fn who_exports_files_without_an_address_is_told_what_brings_them_along() {
 }
 
 #[test]
-fn a_publisher_is_asked_for_by_name_and_an_unknown_one_is_not_found() {
+fn unknown_publisher_is_not_found() {
     assert_eq!(
         slug_of(&["publisher", "show", "uelzn"]),
         ("not_found".to_owned(), 4)
@@ -571,7 +570,7 @@ fn a_publisher_is_asked_for_by_name_and_an_unknown_one_is_not_found() {
 }
 
 #[test]
-fn nothing_found_is_no_failure_unless_asked() {
+fn no_hits_fails_only_with_fail_empty() {
     assert_eq!(piped(&["search", "gibtesnicht"]).exit, 0);
     assert_eq!(
         slug_of(&["search", "gibtesnicht", "--fail-empty"]),
@@ -584,7 +583,7 @@ fn nothing_found_is_no_failure_unless_asked() {
 }
 
 #[test]
-fn a_missing_answer_is_named_by_its_flag() {
+fn missing_input_names_its_flag() {
     for (words, flag) in [
         (vec!["init"], "--county"),
         (vec!["init", "--county", "03360"], "--contact"),
@@ -628,14 +627,14 @@ fn recover_needs_a_valid_sheet() {
 }
 
 #[test]
-fn faults_of_drafts_are_data_with_exit_code_seven() {
+fn lint_errors_exit_with_code_seven() {
     let called = piped(&["draft", "lint", "--json"]);
     assert_eq!(called.exit, 7);
     assert!(called.out.contains("\"schema\":\"kreisnetz.lint/1\""));
 }
 
 #[test]
-fn a_fault_in_the_settings_names_file_line_and_the_nearest_key() {
+fn config_error_shows_location_and_nearest_key() {
     let home = tempfile::tempdir().unwrap();
     std::fs::write(home.path().join("config.toml"), "[network]\nlisen = []\n").unwrap();
     let called = called_in(home.path(), &["config", "check"], &[], "", false);
@@ -650,7 +649,7 @@ fn a_fault_in_the_settings_names_file_line_and_the_nearest_key() {
 }
 
 #[test]
-fn a_setting_is_read_and_changed() {
+fn config_set_and_get() {
     let home = tempfile::tempdir().unwrap();
     let set = called_in(
         home.path(),
@@ -689,7 +688,7 @@ fn a_setting_is_read_and_changed() {
 }
 
 #[test]
-fn help_is_there_in_both_languages_without_any_setting() {
+fn help_works_without_settings() {
     assert!(piped(&["--help"]).out.starts_with("Usage: kreisnetz"));
     assert!(
         piped(&["search", "-h", "--lang", "de"])
@@ -708,7 +707,7 @@ fn help_is_there_in_both_languages_without_any_setting() {
 }
 
 #[test]
-fn help_and_complaints_are_in_the_language_of_the_settings_even_where_these_have_a_fault() {
+fn uses_configured_language_despite_invalid_settings() {
     let home = tempfile::tempdir().unwrap();
     std::fs::write(
         home.path().join("config.toml"),
@@ -747,7 +746,7 @@ fn help_and_complaints_are_in_the_language_of_the_settings_even_where_these_have
 }
 
 #[test]
-fn what_is_missing_is_named_as_the_help_of_the_language_names_it() {
+fn missing_argument_names_are_localised() {
     let german = |words: &[&str]| called(words, &[("LANG", "de_DE.UTF-8")], "", false).err;
     for (command, missing) in [
         ("export", "Ein Befehl"),
@@ -763,7 +762,7 @@ fn what_is_missing_is_named_as_the_help_of_the_language_names_it() {
 }
 
 #[test]
-fn a_closed_pipe_ends_quietly() {
+fn closed_pipe_exits_silently() {
     struct Gone;
     impl std::io::Write for Gone {
         fn write(&mut self, _: &[u8]) -> std::io::Result<usize> {
@@ -797,7 +796,7 @@ fn a_closed_pipe_ends_quietly() {
 }
 
 #[test]
-fn a_comparison_goes_into_a_spreadsheet_and_no_cell_becomes_a_formula() {
+fn comparison_csv_escapes_formulas() {
     let called = piped(&["compare", "uelzen/kuubu", "coesfeld/hilfe", "--csv"]);
     assert_eq!(
         (called.exit, called.out.as_str()),
@@ -819,7 +818,7 @@ fn a_comparison_goes_into_a_spreadsheet_and_no_cell_becomes_a_formula() {
 }
 
 #[test]
-fn a_comparison_becomes_a_workbook_where_its_file_is_named_so() {
+fn xlsx_extension_writes_workbook() {
     let folder = tempfile::tempdir().unwrap();
     let named = |name: &str| {
         piped(&[
@@ -843,7 +842,7 @@ fn a_comparison_becomes_a_workbook_where_its_file_is_named_so() {
 }
 
 #[test]
-fn an_empty_inbox_says_how_much_was_read_and_reading_needs_the_node() {
+fn only_inbox_listing_works_without_node() {
     let typed =
         |words: &[&str]| called_in(tempfile::tempdir().unwrap().path(), words, &[], "", true);
     assert!(
@@ -860,9 +859,9 @@ fn an_empty_inbox_says_how_much_was_read_and_reading_needs_the_node() {
     assert_eq!(piped(&["watch"]).exit, 11);
 }
 
-/// `packaging/trial/run` also runs them, but needs root and several minutes.
+/// `packaging/trial/run` also executes these commands, but needs root and takes several minutes.
 #[test]
-fn every_command_in_the_operating_manual_parses() {
+fn operating_manual_commands_parse() {
     let manual = include_str!("../../../docs/operating.md").replace("\\\n", " ");
     let command = regex::Regex::new(r"(?m)(?:^ *|`)(?:sudo )?kreisnetz ([^`#|>\n]+)").unwrap();
     let word = regex::Regex::new(r#"'([^']*)'|"([^"]*)"|(\S+)"#).unwrap();

@@ -1,21 +1,22 @@
-//! A network of its own for the run, where the system allows it: then the counters of the loopback
-//! count this run and nothing else.
+//! Runs the benchmark in its own network namespace if the system allows that, so that the loopback
+//! counters exclude unrelated traffic.
 
 use std::env;
 use std::process::{Command, ExitCode, Stdio};
 
-/// Set for the inner run.
+/// Environment variable that is set for the process inside the namespace.
 pub(crate) const MARK: &str = "KREISNETZ_COMPARE_ALONE";
-/// Brings the loopback up and becomes the program that follows.
+/// Brings up the loopback interface, then executes the given program.
 const SCRIPT: &str = r#"ip link set lo up && exec "$0" "$@""#;
 
-/// Says whether this run has a network of its own.
+/// Returns whether this process runs in its own network namespace.
 pub(crate) fn is_alone() -> bool {
     env::var_os(MARK).is_some()
 }
 
-/// Runs the whole program again within a new network namespace. Returns its end, or nothing where
-/// this run is to go on.
+/// Reruns the program in a new network namespace and returns its exit code.
+///
+/// Returns `None` if the benchmark should continue in the current process.
 pub(crate) fn rerun() -> Option<ExitCode> {
     if is_alone() || !is_possible() {
         return None;

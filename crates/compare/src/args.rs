@@ -1,11 +1,11 @@
-//! The command line.
+//! Command-line arguments.
 
 use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use kreisnetz_protocol::limits::HEADS_BURST;
 
-/// Benchmarks of kreisnetz beside named peers.
+/// Benchmarks that compare kreisnetz with other implementations.
 #[derive(Debug, Parser)]
 #[command(name = "cargo compare", version)]
 pub(crate) struct Arguments {
@@ -15,107 +15,111 @@ pub(crate) struct Arguments {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// First sync and the sync of one change between two nodes with durable stores, beside
-    /// iroh-docs.
+    /// Measures the initial sync and the sync of one change between two nodes with durable stores.
+    /// Compares with iroh-docs.
     Sync(Sync),
-    /// Cost of a change of one entry, by the number of entries held.
+    /// Measures the cost of changing one entry as the number of stored entries grows.
     Growth(Growth),
-    /// Files of an asset from one process to another, beside iroh-blobs.
+    /// Measures the transfer of an asset's files between two processes. Compares with iroh-blobs.
     Blobs(Blobs),
-    /// Recall, precision and latency of search, beside SQLite FTS5.
+    /// Measures search recall, precision and latency. Compares with SQLite FTS5.
     Search(crate::search::Search),
-    /// How long commands of a running node take that holds many catalogs.
+    /// Measures command latency on a running node that stores many catalogs.
     Commands(crate::commands::Commands),
-    /// What this program calls itself for.
+    /// Internal subcommands that this program runs in child processes.
     #[command(hide = true, subcommand)]
     Beside(crate::beside::Beside),
 }
 
-/// What `sync` measures.
+/// Options for `sync`.
 #[derive(Args, Debug)]
 pub(crate) struct Sync {
-    /// Numbers of entries, separated by commas.
+    /// Comma-separated entry counts to benchmark.
     #[arg(long, value_delimiter = ',', default_values_t = [1_000, 10_000, 40_000, 100_000])]
     pub(crate) entries: Vec<usize>,
-    /// Number of catalogs that hold them; by default as few as possible, at 10,000 entries each.
+    /// Number of catalogs to spread the entries over. Defaults to as few as possible, with up to
+    /// 10,000 entries each.
     #[arg(long)]
     pub(crate) catalogs: Option<usize>,
-    /// Runs of each; the one with the median rate is reported. A second run of iroh-docs beside the
-    /// same first node was seen not to end: more than one is for `--only-kreisnetz`.
+    /// Number of runs per implementation. The median rate is reported.
+    ///
+    /// Use more than one run only with `--only-kreisnetz`: iroh-docs has been seen to hang on a
+    /// second run against the same source node.
     #[arg(long, default_value_t = 1)]
     pub(crate) runs: usize,
-    /// Transport between the two kreisnetz nodes; by default what a node takes by itself when it
-    /// knows both.
+    /// Transport between the two kreisnetz nodes. By default, both transports are available and the
+    /// node chooses.
     #[arg(long, value_enum, default_value_t = Transport::Both)]
     pub(crate) transport: Transport,
-    /// Repeats each run with the index of the second node at rest, to see what the index costs a
-    /// first sync.
+    /// Repeats each run with indexing paused on the second node, to measure how much indexing slows
+    /// the initial sync.
     #[arg(long)]
     pub(crate) beside_index: bool,
-    /// Leaves out iroh-docs.
+    /// Skips iroh-docs.
     #[arg(long)]
     pub(crate) only_kreisnetz: bool,
     #[command(flatten)]
     pub(crate) common: Common,
 }
 
-/// Changes of one entry after a first sync, of which the median is reported.
+/// Number of single-entry changes measured after the initial sync. The median is reported.
 pub(crate) const CHANGES: u64 = 9;
-/// Heads that a node takes from a publisher at once, but for the first one and those signed while
-/// the index is filled.
+/// Maximum number of measured changes: a node's burst limit for heads from one publisher, minus the
+/// first head and the heads signed while the index is being built.
 const CHANGES_MAX: u64 = HEADS_BURST as u64 - 1 - CHANGES_BEFORE;
-/// Changes of one entry while the index is still being filled.
+/// Number of single-entry changes made while the index is still being built.
 pub(crate) const CHANGES_BEFORE: u64 = 2;
 
-/// What `growth` measures.
+/// Options for `growth`.
 #[derive(Args, Debug)]
 pub(crate) struct Growth {
-    /// Numbers of entries held, separated by commas.
+    /// Comma-separated numbers of stored entries to benchmark.
     #[arg(long, value_delimiter = ',', default_values_t = [1_000, 10_000, 100_000, 1_000_000])]
     pub(crate) held: Vec<usize>,
-    /// Changes of one entry, one after the other; with more heads at once the second node lets the
-    /// first wait.
+    /// Number of consecutive single-entry changes. Above the maximum, the second node would
+    /// rate-limit the first.
     #[arg(long, default_value_t = CHANGES_MAX, value_parser = clap::value_parser!(u64).range(1..=CHANGES_MAX))]
     pub(crate) changes: u64,
     #[command(flatten)]
     pub(crate) common: Common,
 }
 
-/// What `blobs` measures.
+/// Options for `blobs`.
 #[derive(Args, Debug)]
 pub(crate) struct Blobs {
-    /// Bytes of all files together.
+    /// Total size of all files, in bytes.
     #[arg(long, default_value_t = 1 << 30)]
     pub(crate) bytes: u64,
-    /// Numbers of files, separated by commas.
+    /// Comma-separated file counts to benchmark.
     #[arg(long, value_delimiter = ',', default_values_t = [1, 2_000])]
     pub(crate) files: Vec<usize>,
-    /// Runs of each side, in turns; the medians are reported.
+    /// Number of runs per implementation. The implementations alternate, and medians are reported.
     #[arg(long, default_value_t = 3)]
     pub(crate) runs: usize,
     #[command(flatten)]
     pub(crate) common: Common,
 }
 
-/// What all print and where they work.
+/// Options shared by the benchmarks.
 #[derive(Args, Debug)]
 pub(crate) struct Common {
     /// Prints one JSON document instead of a table.
     #[arg(long)]
     pub(crate) json: bool,
-    /// Folder for the stores; a temporary one by default. It should lie on the disk that is meant.
+    /// Directory for the stores, on the disk that you want to measure. Defaults to a temporary
+    /// directory.
     #[arg(long)]
     pub(crate) folder: Option<PathBuf>,
 }
 
-/// What the second node knows of the first.
+/// Transports on which the second node can reach the first.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, ValueEnum)]
 pub(crate) enum Transport {
-    /// QUIC alone.
+    /// QUIC only.
     Quic,
-    /// TCP with TLS and yamux alone.
+    /// TCP only, with TLS and yamux.
     Tcp,
-    /// Both; the node chooses.
+    /// QUIC and TCP. The node chooses.
     Both,
 }
 
@@ -131,7 +135,7 @@ impl Transport {
 }
 
 impl Common {
-    /// Makes a folder that is removed at the end.
+    /// Creates a temporary directory that is removed on drop.
     pub(crate) fn folder(&self) -> anyhow::Result<tempfile::TempDir> {
         let mut builder = tempfile::Builder::new();
         builder.prefix("kreisnetz-compare-");

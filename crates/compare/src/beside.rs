@@ -1,5 +1,7 @@
-//! Work in a process of its own: what it leaves in memory would count against the nodes that are
-//! measured, and against their limits.
+//! Runs auxiliary work in child processes.
+//!
+//! In the main process, leftover allocations would count towards the memory usage and limits of the
+//! nodes being measured.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -16,21 +18,22 @@ use crate::home;
 use crate::line::{self, Line};
 use crate::store_cost::{self, StoreCost};
 
-/// This program, as what it calls itself for.
+/// Builds commands that run the current executable as a child process.
 pub(crate) struct Own;
-/// This program.
 pub(crate) const PROGRAM: Own = Own;
-/// Set where it is to be the command line of a node.
+/// Environment variable that makes this executable act as the `kreisnetz` CLI.
 const NODE: &str = "COMPARE_IS_NODE";
 
 impl Own {
-    /// Says whether this process is a node's command line.
+    /// Returns whether this process should act as the `kreisnetz` CLI.
     pub(crate) fn is_node(&self) -> bool {
         std::env::var_os(NODE).is_some()
     }
 
-    /// Returns it as the command line of a node, without variables of ours that a node does not
-    /// know.
+    /// Returns a command that runs this executable as the `kreisnetz` CLI.
+    ///
+    /// Removes the benchmark's namespace variable from the environment, because a node does not
+    /// recognize that variable.
     pub(crate) fn command(&self) -> Command {
         let mut command = Command::new("/proc/self/exe");
         command
@@ -40,7 +43,7 @@ impl Own {
         command
     }
 
-    /// Returns it as one of the things that are done beside.
+    /// Returns a command that runs the internal subcommand `what`.
     pub(crate) fn beside(&self, what: &str) -> anyhow::Result<Command> {
         let mut command = Command::new(std::env::current_exe()?);
         command.args(["beside", what]);
@@ -48,20 +51,20 @@ impl Own {
     }
 }
 
-/// What is done beside; only this program calls it.
+/// Internal subcommands, only invoked by this program.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Beside {
-    /// Measures database and hash.
+    /// Measures the redb and SHA-256 baselines.
     Line(Material),
-    /// Puts all catalogs but the first into homes.
+    /// Stores every catalog except the first in the given homes.
     Fill(Filling),
-    /// Gives out files with iroh-blobs.
+    /// Serves files with iroh-blobs.
     Give(iroh_blobs::Give),
-    /// Takes files with iroh-blobs.
+    /// Downloads files with iroh-blobs.
     Take(iroh_blobs::Take),
 }
 
-/// Which entries, and where.
+/// Working directory and catalog sizes.
 #[derive(Args, Debug)]
 pub(crate) struct Material {
     #[arg(long)]
@@ -74,16 +77,16 @@ pub(crate) struct Material {
 pub(crate) struct Filling {
     #[command(flatten)]
     material: Material,
-    /// Names of the homes below the folder.
+    /// Names of the home directories inside `--folder`.
     #[arg(long, value_delimiter = ',')]
     homes: Vec<String>,
-    /// Changes of one entry that are stored and measured in the last home.
+    /// Number of single-entry changes to store and measure in the last home.
     #[arg(long, default_value_t = 0)]
     changes: usize,
 }
 
 impl Beside {
-    /// Does the work and prints what came of it as one JSON document.
+    /// Runs the subcommand. `Line` and `Fill` print their result as JSON.
     pub(crate) fn run(self) -> anyhow::Result<()> {
         let told = match self {
             Self::Line(material) => serde_json::to_string(&line::measure(
@@ -116,13 +119,15 @@ fn fill(filling: Filling) -> anyhow::Result<StoreCost> {
     }
 }
 
-/// Measures database and hash on the entries of these catalogs.
+/// Measures the redb and SHA-256 baselines on the entries of the given catalogs.
 pub(crate) fn line(folder: &Path, sizes: &Sizes) -> anyhow::Result<Line> {
     Ok(serde_json::from_str(&call("line", folder, sizes, &[])?)?)
 }
 
-/// Puts all catalogs but the first into homes. Returns whose they are, and what changes of one
-/// entry cost the last home's store.
+/// Stores every catalog except the first in `homes`.
+///
+/// Returns the publishers of those catalogs and the cost of storing a single-entry change in the
+/// last home.
 pub(crate) fn filled(
     folder: &Path,
     sizes: &Sizes,

@@ -1,10 +1,10 @@
-//! `cargo compare blobs`: files from one process to another over the loopback, verified and written
-//! to disk, beside iroh-blobs.
+//! `cargo compare blobs`: compares file transfer over loopback with iroh-blobs, including
+//! verification and disk writes.
 //!
-//! Each side is a process of its own, so that its memory is its own. kreisnetz is measured as a
-//! person meets it: from the call of `adopt` to its end, with every file flushed to disk and the
-//! adoption signed and stored; iroh-blobs from the request to the moment at which its store has
-//! everything.
+//! Sender and receiver are separate processes, so their memory usage can be measured separately.
+//! For kreisnetz, the time covers the entire `adopt` command, which includes flushing every file to
+//! disk and signing and storing the adoption. For iroh-blobs, the time runs from the request until
+//! the store contains all data.
 
 mod content;
 pub(crate) mod iroh_blobs;
@@ -22,20 +22,20 @@ use crate::memory::{self, Watch};
 use crate::report::{BlobsDocument, BlobsRow, Memory};
 use crate::{args, table};
 
-/// After this time without work a process is at rest.
+/// Time allowed for the processes to become idle before a measurement.
 const REST: Duration = Duration::from_secs(2);
 
-/// What one way of carrying cost.
+/// Cost of one transfer.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Carried {
     pub(crate) time: Duration,
-    /// Of both processes.
+    /// Combined CPU time of both processes.
     pub(crate) cpu: Duration,
-    /// Of the one that gives, and the one that takes.
+    /// Memory usage of the sender and the receiver, in that order.
     pub(crate) memory: [Memory; 2],
 }
 
-/// Measures all numbers of files and prints them.
+/// Runs the benchmark for each file count and prints the results.
 pub(crate) fn run(arguments: &args::Blobs) -> anyhow::Result<()> {
     let machine = Machine::look();
     let mut rows = Vec::new();
@@ -60,7 +60,7 @@ fn row(arguments: &args::Blobs, files: usize) -> anyhow::Result<BlobsRow> {
     let folder = arguments.common.folder()?;
     let (mut ours, mut theirs) = (Vec::new(), Vec::new());
     for run in 0..arguments.runs {
-        // Each side comes first in every second run.
+        // Alternate which implementation runs first.
         let order = if run % 2 == 0 {
             [Side::IrohBlobs, Side::Kreisnetz]
         } else {
@@ -88,7 +88,7 @@ fn row(arguments: &args::Blobs, files: usize) -> anyhow::Result<BlobsRow> {
     Ok(BlobsRow::of(arguments.bytes, files, &ours, &theirs))
 }
 
-/// Where a side keeps its files, and how many bytes are carried there.
+/// Working directory and size of a transfer.
 #[derive(Debug)]
 pub(crate) struct Room {
     folder: PathBuf,
@@ -96,9 +96,11 @@ pub(crate) struct Room {
 }
 
 impl Room {
-    /// Writes as many bytes as will come, and deletes them. On a virtual machine memory that was
-    /// free for some seconds is given back to the host and costs ten times as much when it is
-    /// written to next; without this, whoever took longer to prepare would pay for it.
+    /// Warms up memory by writing and deleting a file as large as the transfer.
+    ///
+    /// A virtual machine returns memory to the host after a few seconds of disuse, and the next
+    /// write to that memory costs ten times as much. Without a warm-up, the implementation with the
+    /// slower setup would be penalized.
     fn warm(&self) -> anyhow::Result<()> {
         let path = self.folder.join("warm");
         let mut file = File::create(&path)?;
@@ -114,15 +116,17 @@ impl Room {
     }
 }
 
-/// Who carries.
+/// The implementation being measured.
 #[derive(Clone, Copy, Debug)]
 enum Side {
     IrohBlobs,
     Kreisnetz,
 }
 
-/// Waits for rest, does something, and returns what it cost the giving and the taking process.
-/// `room` is where the bytes will lie.
+/// Runs `work` after an idle period and measures its cost.
+///
+/// `processes` contains the PIDs of the sender and the receiver. `room` is where the transfer
+/// writes its files.
 pub(crate) fn watched<T>(
     processes: [u32; 2],
     room: &Room,

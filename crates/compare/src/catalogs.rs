@@ -1,15 +1,15 @@
-//! How many entries lie in which catalog.
+//! Distribution of entries across catalogs.
 
 use kreisnetz_catalog::{Change, ENTRIES_MAX};
 
 use crate::entries;
 
-/// The sizes of all catalogs of a run; the first is the own one of the publishing node.
+/// Number of entries in each catalog of a run. The first catalog belongs to the publishing node.
 #[derive(Clone, Debug)]
 pub(crate) struct Sizes(Vec<usize>);
 
 impl Sizes {
-    /// Spreads entries evenly over as few catalogs as may hold them, or over a given number.
+    /// Spreads `entries` evenly across `catalogs` catalogs, or across as few as possible if `None`.
     pub(crate) fn of(entries: usize, catalogs: Option<usize>) -> anyhow::Result<Self> {
         let catalogs = catalogs.unwrap_or(entries.div_ceil(ENTRIES_MAX)).max(1);
         anyhow::ensure!(
@@ -20,7 +20,8 @@ impl Sizes {
         Ok(Self((0..catalogs).map(size).collect()))
     }
 
-    /// Lays catalogs of 1,000 to 10,000 entries beside an own one of a given size, `held` in all.
+    /// Puts `own` entries in the first catalog and spreads the rest evenly across further catalogs,
+    /// for a total of `held` entries.
     pub(crate) fn beside(own: usize, held: usize) -> anyhow::Result<Self> {
         let rest = held.saturating_sub(own);
         let others = if rest == 0 {
@@ -31,7 +32,6 @@ impl Sizes {
         Ok(Self([own].into_iter().chain(others).collect()))
     }
 
-    /// Takes sizes that were computed already.
     pub(crate) const fn given(sizes: Vec<usize>) -> Self {
         Self(sizes)
     }
@@ -40,20 +40,20 @@ impl Sizes {
         self.0.len()
     }
 
-    /// Returns the number and size of each catalog.
+    /// Returns the index and size of each catalog.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (usize, usize)> + '_ {
         self.0.iter().copied().enumerate()
     }
 }
 
-/// Returns what puts all entries into an empty catalog.
+/// Returns the changes that fill an empty catalog with `size` entries.
 pub(crate) fn filling(catalog: usize, size: usize) -> Vec<Change> {
     (0..size)
         .filter_map(|number| change(catalog, number, 0))
         .collect()
 }
 
-/// Returns what puts one entry, in one of its versions.
+/// Returns a change that writes the given version of one entry.
 pub(crate) fn change(catalog: usize, number: usize, version: u64) -> Option<Change> {
     let slug = entries::slug(number).parse().ok()?;
     Some(Change::Put {
@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_few_catalogs_as_possible_hold_all_entries() {
+    fn uses_fewest_catalogs() {
         let sizes = Sizes::of(40_001, None).unwrap();
         assert_eq!(sizes.count(), 5);
         assert_eq!(sizes.iter().map(|(_, size)| size).sum::<usize>(), 40_001);

@@ -1,5 +1,7 @@
-//! How long a person waits for a running node that holds the catalogs of a whole country: for a
-//! command from the start of its process to the end, for a page from connecting to the last byte.
+//! Measures user-visible latency on a running node that stores the catalogs of an entire country.
+//!
+//! Commands are timed from process start to exit. Web pages are timed from connecting to the last
+//! byte.
 
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -14,29 +16,29 @@ use crate::catalogs::Sizes;
 use crate::node::{Node, free_port};
 use crate::{beside, home};
 
-/// Whose node is asked.
+/// AGS of the county whose node is queried.
 const COUNTY: &str = "03360";
 
-/// What `commands` measures.
+/// Options for `commands`.
 #[derive(Args, Debug)]
 pub(crate) struct Commands {
-    /// Catalogs beside the own one.
+    /// Number of catalogs in addition to the node's own.
     #[arg(long, default_value_t = 400)]
     catalogs: usize,
-    /// Entries of the largest catalog.
+    /// Number of entries in the largest catalog.
     #[arg(long, default_value_t = 10_000)]
     largest: usize,
-    /// Entries of each of the others.
+    /// Number of entries in each of the other catalogs.
     #[arg(long, default_value_t = 50)]
     others: usize,
-    /// Times that each command is run.
+    /// Number of times to run each command.
     #[arg(long, default_value_t = 100)]
     times: usize,
     #[command(flatten)]
     common: Common,
 }
 
-/// How long one command took.
+/// Latency percentiles of one command.
 #[derive(Debug, Serialize)]
 struct Row {
     command: String,
@@ -44,7 +46,7 @@ struct Row {
     p99_ms: f64,
 }
 
-/// Measures, and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
     ensure!(
         given.catalogs > 0 && given.times > 0,
@@ -74,8 +76,8 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
     node.call(&["config", "set", "web.enabled", "true"])?;
     let begun = Instant::now();
     node.start()?;
-    // A search of a node that does not answer yet would read the store itself, and keep the node
-    // from it.
+    // Wait for the node first. Otherwise `search` would open the store directly and lock the node
+    // out.
     node.ask_until(&["status"], |data| {
         matches!(data["state"].as_str(), Some("ready" | "degraded"))
     })?;

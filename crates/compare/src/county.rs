@@ -1,7 +1,7 @@
-//! One kreisnetz node: storage thread, network task and engine as the daemon puts them together, in
-//! a runtime of its own.
+//! An in-process kreisnetz node with its own runtime.
 //!
-//! What is left out of a daemon answers people: control sockets, drafts, the address book.
+//! The storage thread, network task and engine are wired up as in the daemon. The user-facing parts
+//! are omitted: control sockets, drafts and the address book.
 
 use std::sync::Arc;
 use std::thread::JoinHandle;
@@ -33,19 +33,19 @@ use tokio_util::sync::CancellationToken;
 
 use crate::args::Transport;
 
-/// Nothing is waited for longer.
+/// Timeout for events and search results.
 const PATIENCE: Duration = Duration::from_secs(600);
 
-/// The network task, to be waited for: connections that are not closed count for their peer until
-/// they time out.
+/// Handle of the network task. Shutdown must await the task, because unclosed connections count
+/// against their peer until they time out.
 type JoinDriver = tokio::task::JoinHandle<Result<NetworkMemory, driver::DriverEnded>>;
 
-/// What the thread of the index does while the node runs.
+/// Whether the search index is updated while the node runs.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Index {
-    /// It follows what is stored, as in a daemon.
+    /// The index is updated as entries are stored, as in the daemon.
     Follows,
-    /// It does not.
+    /// Indexing is paused.
     Paused,
 }
 
@@ -63,7 +63,7 @@ pub(crate) struct County {
 }
 
 impl County {
-    /// Starts the node of a home.
+    /// Starts a node on `home` with indexing enabled.
     pub(crate) fn start(
         home: &Home,
         network: &Chain,
@@ -72,7 +72,7 @@ impl County {
         Self::start_with(home, network, transport, Index::Follows)
     }
 
-    /// Starts the node of a home, with an index that follows or that does not.
+    /// Starts a node on `home` with the given indexing mode.
     pub(crate) fn start_with(
         home: &Home,
         network: &Chain,
@@ -119,7 +119,8 @@ impl County {
                 inbound: true,
                 connections_in: 128,
                 connections_out: 48,
-                // Both nodes, what they are filled with and the other side share one process.
+                // The limit is high because both nodes, their test data and the implementation
+                // being compared share one process.
                 memory_bytes_max: 16 * 1024 * 1024 * 1024,
                 topic: gossip::topic(&network.network()),
             },
@@ -175,7 +176,7 @@ impl County {
         self.publisher
     }
 
-    /// Returns where the node is to be reached.
+    /// Returns the node's peer ID and listen addresses.
     pub(crate) fn contact(&self) -> anyhow::Result<Contact> {
         let listening = self.status()?.listening;
         let addresses: Vec<String> = listening.iter().map(ToString::to_string).collect();
@@ -193,14 +194,14 @@ impl County {
         Ok(self.network.events()?)
     }
 
-    /// Begins to dial.
+    /// Starts dialing `contact` without waiting for the connection.
     pub(crate) fn dial(&self, contact: Contact) -> anyhow::Result<()> {
         self.runtime
             .block_on(self.network.dial(contact))?
             .map_err(|why| anyhow!("not dialled: {}", why.as_str()))
     }
 
-    /// Signs, stores and announces changes to the own catalog.
+    /// Signs, stores and announces changes to this node's catalog.
     pub(crate) fn publish(&self, changes: Vec<Change>) -> anyhow::Result<Signed> {
         let slugs = changes.iter().map(Change::slug).cloned().collect();
         let based_on = self
@@ -216,14 +217,14 @@ impl County {
             self.network
                 .published(signed.head.clone(), signed.change.clone())
                 .await?;
-            // A daemon answers the person after this, while the head travels.
+            // Like the daemon, wait for the index while the head propagates.
             let (index, own) = (self.shelf.index(), self.publisher);
             tokio::spawn(async move { index.indexed(own, slugs).await });
             Ok(signed)
         })
     }
 
-    /// Waits for an event.
+    /// Waits for the first event for which `found` returns `Some`.
     pub(crate) fn until<T>(
         &self,
         events: &mut Receiver<NetworkEvent>,
@@ -249,7 +250,7 @@ impl County {
             .context("nothing came within ten minutes")?
     }
 
-    /// Searches until the words find an entry, and returns when they did.
+    /// Repeats a search for `words` until the hits include `slug`, and returns that instant.
     pub(crate) fn found(&self, words: &str, slug: &str) -> anyhow::Result<Instant> {
         let query = Query {
             text: words.to_owned(),
@@ -271,12 +272,12 @@ impl County {
         Ok(Instant::now())
     }
 
-    /// Waits until everything stored can be found.
+    /// Waits until all stored entries are searchable.
     pub(crate) fn settle(&self) -> anyhow::Result<()> {
         Ok(self.runtime.block_on(self.storage.settled())?)
     }
 
-    /// Ends the node in order.
+    /// Shuts the node down gracefully.
     pub(crate) fn stop(self) -> anyhow::Result<()> {
         self.stop.cancel();
         let Self {

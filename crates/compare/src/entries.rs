@@ -1,23 +1,22 @@
-//! The entries of all runs: assets that keep the rules of their kind, 1,200 bytes each, of words in
-//! random order.
+//! Generates the entries for the benchmarks: valid assets of 1,200 bytes each, filled with random
+//! words.
 
 use serde::Serialize;
 
-/// Bytes of one entry.
+/// Encoded size of each entry.
 pub(crate) const ENTRY_BYTES: usize = 1_200;
-/// Different words of all texts: as many as a language uses, for an index costs what its vocabulary
-/// costs.
+/// Number of distinct words. Comparable to a natural language, because the cost of an index depends
+/// on the size of its vocabulary.
 const VOCABULARY: u64 = 20_000;
-/// Words between two full stops.
 const SENTENCE_WORDS: u64 = 12;
 
-/// One text in German, as entries hold it.
+/// A localized text that only has a German version.
 #[derive(Serialize)]
 struct German {
     de: String,
 }
 
-/// Fields in the deterministic order of their names: shorter first, then by letter.
+/// Fields are declared in canonical order: by the length of the name, then alphabetically.
 #[derive(Serialize)]
 struct Asset {
     v: u64,
@@ -47,12 +46,11 @@ struct Maintenance {
     r#type: &'static str,
 }
 
-/// Returns the slug of an entry.
 pub(crate) fn slug(number: usize) -> String {
     format!("baustein-{number:07}")
 }
 
-/// Returns the bytes of an entry; another `version` gives another text of the same length.
+/// Returns an encoded entry. Each `version` has a different text of the same length.
 pub(crate) fn entry(catalog: usize, number: usize, version: u64) -> Vec<u8> {
     let seed = seed(catalog, number, version);
     let short = kreisnetz_canonical::encode(&asset(number, seed, 200));
@@ -61,7 +59,7 @@ pub(crate) fn entry(catalog: usize, number: usize, version: u64) -> Vec<u8> {
     entry
 }
 
-/// Returns the first three words of an entry's title, which no other entry or version has.
+/// Returns the first three words of an entry's title, which are unique to that entry and version.
 pub(crate) fn title_words(catalog: usize, number: usize, version: u64) -> String {
     let title = asset(number, seed(catalog, number, version), 200).title.de;
     title.split(' ').take(3).collect::<Vec<_>>().join(" ")
@@ -98,8 +96,8 @@ fn asset(number: usize, seed: u64, description_bytes: usize) -> Asset {
     }
 }
 
-/// Random words of a made-up vocabulary. A stream of its own for each seed (SplitMix64, Steele et
-/// al. 2014).
+/// Generates random words from a synthetic vocabulary. Each seed yields a different sequence
+/// (SplitMix64, Steele et al. 2014).
 struct Words(u64);
 
 impl Words {
@@ -111,7 +109,7 @@ impl Words {
         mixed ^ (mixed >> 31)
     }
 
-    /// Returns exactly so many bytes of text.
+    /// Returns a text of exactly `bytes` bytes.
     fn text(&mut self, bytes: usize) -> String {
         let mut text = String::with_capacity(bytes + 16);
         let mut words = 0;
@@ -135,7 +133,7 @@ impl Words {
     }
 }
 
-/// Adds a word of the vocabulary: three to ten letters.
+/// Appends word `number` of the vocabulary, which has three to ten letters.
 fn push_word(text: &mut String, number: u64) {
     let mut letters = Words(number).next();
     for _ in 0..3 + letters % 8 {
@@ -154,7 +152,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_entry_has_its_length_and_keeps_the_rules_of_its_kind() {
+    fn entries_conform_and_have_fixed_size() {
         for number in 0..200 {
             let bytes = entry(3, number, 0);
             assert_eq!(bytes.len(), ENTRY_BYTES);

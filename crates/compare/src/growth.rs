@@ -1,5 +1,5 @@
-//! `cargo compare growth`: what a change of one entry costs, by the number of entries that both
-//! nodes hold already.
+//! `cargo compare growth`: measures how the cost of changing one entry depends on the number of
+//! entries that both nodes already store.
 
 use std::time::{Duration, Instant};
 
@@ -14,11 +14,11 @@ use crate::report::{Document, GrowthRow};
 use crate::sync::Pair;
 use crate::{beside, home, quiet, table};
 
-/// Entries of the own catalog whose entry changes: the same at every size, so that only what is
-/// held besides differs.
+/// Number of entries in the catalog being changed. Kept constant so that only the other catalogs
+/// vary between runs.
 const OWN: usize = 500;
 
-/// Measures all sizes and prints them.
+/// Runs the benchmark for each size and prints the results.
 pub(crate) fn run(arguments: &args::Growth) -> anyhow::Result<()> {
     let machine = Machine::look();
     let mut rows = Vec::new();

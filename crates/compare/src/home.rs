@@ -1,4 +1,4 @@
-//! Homes on disk for the nodes of a run, made by `init` as a county's own.
+//! Creates home directories for the benchmark nodes, using the regular `init` code.
 
 use std::path::Path;
 
@@ -15,10 +15,10 @@ use crate::catalogs::{Sizes, filling};
 use crate::publisher::Publisher;
 
 const NETWORK: &str = "compare";
-/// Catalogs that are stored in one transaction while a home is filled.
+/// Number of catalogs stored per transaction when filling a home.
 const CATALOGS_AT_ONCE: usize = 8;
 
-/// Makes the home of a county, as `kreisnetz init` does; its keys follow from its name.
+/// Creates a county's home like `kreisnetz init`, but derives the keys from the county's name.
 pub(crate) fn make(folder: &Path, county: &str) -> anyhow::Result<Home> {
     let root = folder.join(county);
     std::fs::create_dir_all(folder)?;
@@ -50,7 +50,7 @@ pub(crate) fn network_id() -> NetworkId {
     NetworkId::derive(NETWORK, &[7; 16])
 }
 
-/// Returns a charter with these starting points.
+/// Returns a charter in which admission starts from `founders`.
 pub(crate) fn charter(founders: impl IntoIterator<Item = PublisherId>) -> anyhow::Result<Chain> {
     let terms = Terms {
         name: NETWORK.to_owned(),
@@ -60,7 +60,7 @@ pub(crate) fn charter(founders: impl IntoIterator<Item = PublisherId>) -> anyhow
     Ok(Chain::found(network_id(), terms)?)
 }
 
-/// Makes the publishers of all catalogs but the first.
+/// Creates a publisher for every catalog except the first.
 pub(crate) fn publishers(sizes: &Sizes) -> anyhow::Result<Vec<Publisher>> {
     let network = network_id();
     (1..sizes.count())
@@ -68,8 +68,8 @@ pub(crate) fn publishers(sizes: &Sizes) -> anyhow::Result<Vec<Publisher>> {
         .collect()
 }
 
-/// Puts all catalogs but the first into the stores of homes, as if they had been pulled: the same
-/// heads into each.
+/// Stores every catalog except the first in each home, as if pulled from a peer. All homes get the
+/// same heads.
 pub(crate) fn fill(
     homes: &[Home],
     publishers: &mut [Publisher],
@@ -103,7 +103,7 @@ fn put(stores: &mut [Store], waiting: &mut Vec<VerifiedUpdate>) -> anyhow::Resul
     Ok(())
 }
 
-/// Reads whose home it is, while its node does not run.
+/// Reads the ID of the publisher that owns `home`. The node must not be running.
 pub(crate) fn own(home: &Home) -> anyhow::Result<PublisherId> {
     Ok(kreisnetz_node::home::own_identity(home)?.publisher())
 }

@@ -1,9 +1,9 @@
-//! The same entries as one document of iroh-docs: entries with content, both stores on disk, direct
-//! addresses, no relay, no discovery.
+//! Syncs the benchmark entries and their contents as one iroh-docs document. Uses on-disk stores
+//! and direct addresses, without relay or discovery.
 //!
-//! One document is its best case: it reconciles once, whatever the number of entries. Its stores
-//! acknowledge nothing to wait for, so its time ends when it holds the content of every entry,
-//! which is no later than when it is durable.
+//! A single document is the best case for iroh-docs, because one reconciliation covers all entries.
+//! The iroh stores do not signal durability, so timing stops when the content of every entry is
+//! present. The data may not be durable yet at that point.
 
 use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -29,17 +29,17 @@ use crate::catalogs::Sizes;
 use crate::metering::{Cost, Mark};
 use crate::{entries, quiet};
 
-/// Threads of a node's runtime, as a kreisnetz node has them; its blob store starts more of its
-/// own.
+/// Number of runtime threads, the same as in a kreisnetz node. The blob store spawns additional
+/// threads.
 const WORKERS: usize = 2;
-/// Entries written at the same time while the first node is filled.
+/// Number of concurrent writes when filling the first node.
 const WRITERS: usize = 64;
-/// Nothing is waited for longer.
+/// Timeout for a sync.
 const PATIENCE: Duration = Duration::from_secs(1_200);
-/// Time between two looks at whether a content is there.
+/// Interval for polling whether a blob has arrived.
 const LOOK_EVERY: Duration = Duration::from_millis(5);
 
-/// A node with documents, blobs and gossip.
+/// An iroh node running the docs, blobs and gossip protocols.
 struct Node {
     runtime: Runtime,
     router: Router,
@@ -47,14 +47,14 @@ struct Node {
     docs: Docs,
 }
 
-/// What one run came to.
+/// Results of one run.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Measured {
     pub(crate) first: Cost,
     pub(crate) change: Cost,
 }
 
-/// The filled first node, which serves every run.
+/// The source node, which is filled once and reused for every run.
 pub(crate) struct Filled {
     node: Node,
     doc: Doc,
@@ -111,7 +111,7 @@ impl Node {
             docs,
         } = self;
         drop(docs);
-        // The router ends what it routes to, the blob store too.
+        // Shutting down the router also stops its protocols and the blob store.
         runtime
             .block_on(async { router.shutdown().await })
             .map_err(|error| anyhow!("{error}"))?;
@@ -164,8 +164,8 @@ impl Filled {
         })
     }
 
-    /// Lets a new, empty node sync from the filled one, then one change, and takes the second node
-    /// away again.
+    /// Starts an empty node, measures its initial sync and several single-entry changes, then
+    /// removes the node.
     pub(crate) fn measure(&mut self, folder: &Path) -> anyhow::Result<Measured> {
         quiet::wait();
         let second = Node::start(folder)?;
@@ -179,8 +179,8 @@ impl Filled {
         let change = changes[changes.len() / 2];
         drop((doc, heard));
         second.stop()?;
-        // Its blob store may still write a file for a moment; the folder of the run is removed in
-        // the end.
+        // Ignore errors: the blob store may still be writing a file. The parent directory is
+        // removed at the end anyway.
         let _ = std::fs::remove_dir_all(folder);
         Ok(Measured { first, change })
     }
@@ -200,7 +200,8 @@ impl Filled {
             let heard = Heard::of(doc.subscribe().await?);
             let mark = Mark::now()?;
             doc.start_sync(vec![address]).await?;
-            // It stops telling of contents after some thousands: what counts is what it holds.
+            // iroh-docs stops emitting content events after a few thousand entries, so poll the
+            // blob store instead.
             for hash in hashes {
                 while !second
                     .blobs
@@ -251,7 +252,7 @@ impl Filled {
         mark.cost_at(end)
     }
 
-    /// Ends the filled node.
+    /// Shuts down the source node.
     pub(crate) fn stop(self) -> anyhow::Result<()> {
         drop(self.doc);
         self.node.stop()
@@ -262,12 +263,12 @@ fn key(catalog: usize, number: usize) -> String {
     format!("{catalog:04}/{}", entries::slug(number))
 }
 
-/// What a node has said of the contents of its entries; a task of its own listens, so that nothing
-/// waits for us.
+/// Records when a node reports the arrival of a blob. A separate task consumes the events, so the
+/// benchmark never blocks the node.
 struct Heard(Arc<Mutex<Word>>);
 
 struct Word {
-    /// The one that is waited for, and when it came.
+    /// Hash of the awaited blob.
     wanted: Option<Hash>,
     came: Option<Instant>,
 }
@@ -311,7 +312,7 @@ impl Heard {
     }
 }
 
-/// Returns the content that an event tells is there.
+/// Returns the hash of the blob that `event` reports as available, if any.
 fn content_of(event: &LiveEvent) -> Option<Hash> {
     match event {
         LiveEvent::ContentReady { hash } => Some(*hash),

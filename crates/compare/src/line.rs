@@ -1,6 +1,6 @@
-//! The physical line: what the database and the hash manage on the very same bytes, with nothing
-//! else around them. The database has its default page cache of a gigabyte, where the store of a
-//! node has 8 MiB.
+//! Baseline throughput of plain redb and SHA-256 on the benchmark entries.
+//!
+//! Here redb uses its default page cache of one gigabyte, whereas a node's store uses 8 MiB.
 
 use std::path::Path;
 use std::time::Instant;
@@ -14,14 +14,14 @@ use crate::entries;
 
 const TABLE: TableDefinition<'_, &[u8; 32], &[u8]> = TableDefinition::new("entries");
 
-/// Rates, in entries a second.
+/// Baseline rates, in entries per second.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 pub(crate) struct Line {
-    /// redb, one transaction, keys in random order.
+    /// Rate of inserting into redb in one transaction, with keys in random order.
     pub(crate) redb_bulk_entries_per_s: f64,
-    /// redb, one transaction, keys sorted.
+    /// Rate of inserting into redb in one transaction, with sorted keys.
     pub(crate) redb_bulk_sorted_entries_per_s: f64,
-    /// SHA-256 on one core.
+    /// Rate of hashing with SHA-256 on one core.
     pub(crate) sha256_entries_per_s: f64,
 }
 
@@ -37,7 +37,8 @@ impl Line {
     }
 }
 
-/// Measures all three. The database is durable as the store is: flushed, in two phases.
+/// Measures all three rates. Like the node's store, the database uses two-phase commits that are
+/// flushed to disk.
 pub(crate) fn measure(folder: &Path, sizes: &Sizes) -> anyhow::Result<Line> {
     let all: Vec<Vec<u8>> = sizes
         .iter()

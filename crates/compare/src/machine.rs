@@ -1,17 +1,18 @@
-//! On what it ran.
+//! Information about the machine running the benchmark.
 
 use serde::Serialize;
 
-/// The machine, as far as figures depend on it.
+/// Properties of the machine that affect the results.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct Machine {
     pub(crate) cpu: String,
     pub(crate) cores: usize,
     pub(crate) kernel: String,
-    /// Load of the last minute before the run: above about 0.5 the machine was not quiet.
+    /// One-minute load average before the run. A value above about 0.5 means that the machine was
+    /// not idle.
     pub(crate) load_before: f64,
-    /// Whether the run had a network of its own; otherwise the bytes on the wire are those of the
-    /// whole machine.
+    /// Whether the run had its own network namespace. If not, wire bytes include all loopback
+    /// traffic on the machine.
     pub(crate) own_network: bool,
 }
 

@@ -1,10 +1,11 @@
-//! `cargo compare`: kreisnetz beside named peers, on the same data, in the same run, on the same
-//! machine.
+//! `cargo compare`: benchmarks kreisnetz against other implementations, with the same data in the
+//! same run on the same machine.
 //!
-//! It measures and prints; it judges nothing and is no test. Each figure says what it is a figure
-//! of, and the physical line below both (the database's own bulk insert, the hash) is measured on
-//! the very same bytes. A crate outside the workspace, so that neither the build nor the tests of
-//! kreisnetz pay for its peers.
+//! The program only prints labeled measurements and has no pass or fail criteria. As a baseline,
+//! plain bulk inserts and hashing are measured on the same bytes.
+//!
+//! This crate is outside the workspace so that the other implementations do not slow down the build
+//! and tests of kreisnetz.
 
 mod alone;
 mod args;
@@ -36,7 +37,7 @@ use clap::Parser;
 use kreisnetz_api::Moment;
 use kreisnetz_cli::node_backend::NodeBackend;
 
-/// The allocator of a node, for both sides.
+/// All implementations use the same allocator as a kreisnetz node.
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 

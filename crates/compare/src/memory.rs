@@ -1,5 +1,4 @@
-//! Memory of processes while something happens: what is theirs alone, without the pages of files
-//! that the system may drop.
+//! Samples the memory usage of processes. Excludes file-backed pages, which the kernel can evict.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,10 +8,10 @@ use std::time::Duration;
 
 use anyhow::{Context, anyhow};
 
-/// Between two looks.
+/// Sampling interval.
 const LOOK_EVERY: Duration = Duration::from_millis(10);
 
-/// The most that each process held since the watch began.
+/// Tracks the peak memory usage of each process.
 pub(crate) struct Watch {
     end: Arc<AtomicBool>,
     thread: JoinHandle<BTreeMap<u32, u64>>,
@@ -38,15 +37,15 @@ impl Watch {
         Self { end, thread }
     }
 
-    /// Ends the watch and returns the bytes by process.
+    /// Stops sampling and returns the peak usage in bytes for each PID.
     pub(crate) fn end(self) -> anyhow::Result<BTreeMap<u32, u64>> {
         self.end.store(true, Ordering::Relaxed);
         self.thread.join().map_err(|_| anyhow!("the watch failed"))
     }
 }
 
-/// Returns the resident bytes of a process that belong to no file: `RssAnon` and `RssShmem` of
-/// proc_pid_status(5).
+/// Returns the resident memory of a process in bytes, excluding file-backed pages. This is the sum
+/// of `RssAnon` and `RssShmem` in proc_pid_status(5).
 pub(crate) fn resident(process: u32) -> anyhow::Result<u64> {
     let text = std::fs::read_to_string(format!("/proc/{process}/status"))
         .context("the memory of a process")?;
@@ -65,12 +64,13 @@ fn parse(text: &str) -> Option<u64> {
     Some(of("RssAnon:")? + of("RssShmem:")?)
 }
 
-/// Returns the CPU time of a process, its ended threads included: fields 14 and 15 of
-/// proc_pid_stat(5), in hundredths of a second.
+/// Returns the CPU time of a process, including threads that have exited.
+///
+/// Reads fields 14 and 15 of proc_pid_stat(5), which are in hundredths of a second.
 pub(crate) fn cpu(process: u32) -> anyhow::Result<Duration> {
     let text = std::fs::read_to_string(format!("/proc/{process}/stat"))
         .context("the CPU time of a process")?;
-    // The name before may hold spaces and brackets.
+    // Skip the process name, which may contain spaces and parentheses.
     let fields = text
         .rsplit_once(") ")
         .map(|(_, fields)| fields)
@@ -88,13 +88,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pages_of_files_are_not_counted() {
+    fn excludes_file_backed_pages() {
         let text = "Name:\tnode\nVmRSS:\t 900 kB\nRssAnon:\t 100 kB\nRssFile:\t 795 kB\nRssShmem:\t 5 kB\n";
         assert_eq!(parse(text), Some(105 * 1024));
     }
 
     #[test]
-    fn this_process_has_memory_and_time() {
+    fn reads_own_memory_and_cpu_time() {
         assert!(resident(std::process::id()).is_ok_and(|bytes| bytes > 0));
         assert!(cpu(std::process::id()).is_ok());
     }

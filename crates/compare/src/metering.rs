@@ -1,4 +1,4 @@
-//! What a stretch of a run cost: time, CPU time of the whole process, bytes on the loopback.
+//! Measures elapsed time, process CPU time and loopback traffic over part of a run.
 
 use std::time::{Duration, Instant};
 
@@ -6,10 +6,10 @@ use anyhow::Context;
 use rustix::time::{ClockId, clock_gettime};
 use serde::Serialize;
 
-/// Where the system counts what passed the loopback.
+/// Path of the kernel's traffic counters for each interface.
 const COUNTERS: &str = "/proc/self/net/dev";
 
-/// The state of all counters at one moment.
+/// A snapshot of all counters.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Mark {
     at: Instant,
@@ -17,16 +17,17 @@ pub(crate) struct Mark {
     wire: Wire,
 }
 
-/// What passed the loopback, each packet once, with the headers of IP, UDP and TCP as the system
-/// counts them there: a packet that leaves in one piece and would be cut by a real network has its
-/// headers once.
+/// Loopback traffic as counted by the kernel, including IP, UDP and TCP headers.
+///
+/// Each packet is counted once. A large packet that a real network would split contributes only one
+/// set of headers.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub(crate) struct Wire {
     pub(crate) bytes: u64,
     pub(crate) packets: u64,
 }
 
-/// What lies between two marks.
+/// The difference between two marks.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Cost {
     pub(crate) time: Duration,
@@ -51,7 +52,8 @@ impl Mark {
         self.cost_at(Instant::now())
     }
 
-    /// Takes the time up to a moment that the caller noted, and the counters now.
+    /// Returns the cost since this mark. Elapsed time is measured up to `end`, but CPU time and
+    /// traffic are measured up to now.
     pub(crate) fn cost_at(&self, end: Instant) -> anyhow::Result<Cost> {
         let now = Self::now()?;
         let wire = Wire {
@@ -89,7 +91,8 @@ fn wire() -> anyhow::Result<Wire> {
     parse(&text).context("no loopback among the network interfaces")
 }
 
-/// Reads the received bytes and packets of `lo`; what is sent there is what is received.
+/// Parses the received bytes and packets of `lo`. On loopback, the sent and received counts are
+/// equal.
 fn parse(text: &str) -> Option<Wire> {
     let line = text
         .lines()
@@ -107,7 +110,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_loopback_is_found_among_other_interfaces() {
+    fn parses_loopback_counters() {
         let text = "Inter-| Receive\n face |bytes packets\n  eth0: 9 9 0\n    lo: 1234 5 0 0 0 0 0 0 1234 5 0\n";
         let wire = parse(text).unwrap();
         assert_eq!((wire.bytes, wire.packets), (1234, 5));

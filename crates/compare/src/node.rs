@@ -1,4 +1,4 @@
-//! A kreisnetz node as a process, of this program, on a home of its own.
+//! Runs a kreisnetz node as a child process with its own home.
 
 use std::fs::File;
 use std::net::{TcpListener, UdpSocket};
@@ -11,12 +11,12 @@ use serde_json::Value;
 
 use crate::beside::PROGRAM;
 
-/// Nothing is waited for longer.
+/// Timeout for `ask_until`.
 const PATIENCE: Duration = Duration::from_secs(300);
-/// Between two questions to a node.
+/// Polling interval for `ask_until`.
 const ASK_EVERY: Duration = Duration::from_millis(100);
 
-/// A node on its home; it ends with this value.
+/// A node process and its home. The process is killed on drop.
 pub(crate) struct Node {
     pub(crate) home: PathBuf,
     pub(crate) port: u16,
@@ -24,7 +24,7 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    /// Returns the node of a home, with a free port; it does not run yet.
+    /// Picks a free port for the node in `home`, without starting the node.
     pub(crate) fn at(home: PathBuf) -> anyhow::Result<Self> {
         Ok(Self {
             home,
@@ -33,7 +33,7 @@ impl Node {
         })
     }
 
-    /// Returns the command line of the node, still to be run.
+    /// Builds a CLI command for this node's home.
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
         let mut command = PROGRAM.command();
         command
@@ -44,7 +44,7 @@ impl Node {
         command
     }
 
-    /// Starts it; it ends with this value.
+    /// Spawns the node process.
     pub(crate) fn start(&mut self) -> anyhow::Result<()> {
         let log = File::create(self.home.join("node.log"))?;
         let mut command = self.command(&["run"]);
@@ -52,7 +52,7 @@ impl Node {
         Ok(())
     }
 
-    /// Returns the id of its process.
+    /// Returns the PID of the node.
     pub(crate) fn id(&self) -> anyhow::Result<u32> {
         self.process
             .as_ref()
@@ -60,12 +60,12 @@ impl Node {
             .context("the node does not run")
     }
 
-    /// Runs a command and returns the data of its answer.
+    /// Runs a CLI command and returns the `data` field of its JSON output.
     pub(crate) fn call(&self, arguments: &[&str]) -> anyhow::Result<Value> {
         answer(self.command(arguments))
     }
 
-    /// Asks again and again until an answer is as it should be.
+    /// Repeats a CLI command until its output satisfies `holds`.
     pub(crate) fn ask_until(
         &self,
         arguments: &[&str],
@@ -94,7 +94,7 @@ impl Drop for Node {
     }
 }
 
-/// Runs a command and returns the data of its answer.
+/// Runs `command` with `--json` and returns the `data` field of its output.
 pub(crate) fn answer(mut command: Command) -> anyhow::Result<Value> {
     let output = command
         .arg("--json")
@@ -102,14 +102,14 @@ pub(crate) fn answer(mut command: Command) -> anyhow::Result<Value> {
         .context("a command of the node")?;
     let told: Value = serde_json::from_slice(&output.stdout)
         .with_context(|| String::from_utf8_lossy(&output.stderr).into_owned())?;
-    // `status` ends with 1 while it has something to warn of.
+    // Ignore the exit code, because `status` exits with 1 if there are warnings.
     match told.get("data") {
         Some(data) => Ok(data.clone()),
         None => bail!("{told}"),
     }
 }
 
-/// Returns a port that is free for TCP and UDP now.
+/// Returns a port that is currently free for both TCP and UDP.
 pub(crate) fn free_port() -> anyhow::Result<u16> {
     loop {
         let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();

@@ -1,4 +1,4 @@
-//! Publishers made up for a run: an identity with its delegation, and catalogs that it signs.
+//! Synthetic publishers that sign the benchmark catalogs.
 
 use std::sync::Arc;
 
@@ -9,14 +9,14 @@ use kreisnetz_identity::{
     Class, FIRST_EPOCH, Identity, NetworkId, SecretKey, Signer, Timestamp, Verified,
 };
 
-/// An identity with the key that signs its heads, and the newest of these.
+/// A publisher's signer and latest head.
 pub(crate) struct Publisher {
     pub(crate) signer: Signer,
     head: Option<Verified<Head>>,
 }
 
 impl Publisher {
-    /// Makes the publisher of a number; its keys follow from it.
+    /// Creates a publisher whose keys are derived from `number`.
     pub(crate) fn new(number: usize, network: NetworkId) -> anyhow::Result<Self> {
         let key = |purpose: u8| {
             let mut seed = [purpose; 32];
@@ -29,7 +29,7 @@ impl Publisher {
         Ok(Self { signer, head: None })
     }
 
-    /// Signs the next head over the leaves held and the changes to them.
+    /// Applies `changes` to the leaves in `held` and signs the resulting head.
     pub(crate) fn sign(
         &mut self,
         held: &LeafTree,
@@ -43,7 +43,7 @@ impl Publisher {
     }
 }
 
-/// Returns an update as a peer that holds the previous head receives it.
+/// Converts `update` into the delta that a peer with the previous head would receive.
 pub(crate) fn delta(update: &VerifiedUpdate) -> Delta {
     Delta {
         head: update.head().clone(),

@@ -1,21 +1,20 @@
-//! Waits until a node has done what it does in the background, so that the next measurement begins
-//! from rest.
+//! Waits for background work to finish, so that each measurement starts with an idle process.
 
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use crate::metering::cpu;
 
-/// One look at the CPU time.
+/// Interval for sampling CPU time.
 const LOOK: Duration = Duration::from_millis(250);
-/// Looks without work that count as rest.
+/// Number of consecutive idle intervals required.
 const LOOKS: u32 = 4;
-/// CPU time within one look that keep-alives and timers may take.
+/// Maximum CPU time in an idle interval. Allows for keep-alives and timers.
 const IDLE: Duration = Duration::from_millis(8);
-/// After this the measurement begins all the same, and says so.
+/// After this timeout, `wait` prints a warning and returns.
 const PATIENCE: Duration = Duration::from_secs(300);
 
-/// Waits for rest.
+/// Blocks until this process is idle.
 pub(crate) fn wait() {
     let end = Instant::now() + PATIENCE;
     let mut quiet = 0;

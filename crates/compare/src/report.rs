@@ -1,4 +1,4 @@
-//! The documents that a run prints: rates, bytes and ratios by name.
+//! JSON reports of the benchmark results.
 
 use serde::Serialize;
 
@@ -10,15 +10,15 @@ use crate::machine::Machine;
 use crate::metering::Cost;
 use crate::sync::{Measured, Runs};
 
-/// Schema of what `sync` prints.
+/// Schema of the `sync` report.
 const SYNC: &str = "kreisnetz.compare.sync/1";
-/// Schema of what `growth` prints.
+/// Schema of the `growth` report.
 const GROWTH: &str = "kreisnetz.compare.growth/1";
 
-/// Schema of what `blobs` prints.
+/// Schema of the `blobs` report.
 const BLOBS: &str = "kreisnetz.compare.blobs/1";
 
-/// A whole document.
+/// Report of the `sync` or `growth` benchmark.
 #[derive(Debug, Serialize)]
 pub(crate) struct Document<R> {
     pub(crate) schema: &'static str,
@@ -49,7 +49,7 @@ impl Document<GrowthRow> {
     }
 }
 
-/// What `blobs` prints.
+/// Report of the `blobs` benchmark.
 #[derive(Debug, Serialize)]
 pub(crate) struct BlobsDocument {
     pub(crate) schema: &'static str,
@@ -67,7 +67,8 @@ impl BlobsDocument {
     }
 }
 
-/// One number of files: medians over the runs, and the most memory of any.
+/// Results for one file count. Rates and CPU times are medians. Memory figures come from the run
+/// with the largest increase.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct BlobsRow {
     pub(crate) bytes: u64,
@@ -75,7 +76,7 @@ pub(crate) struct BlobsRow {
     pub(crate) runs: usize,
     pub(crate) kreisnetz_bytes_per_s: f64,
     pub(crate) kreisnetz_seconds: Vec<f64>,
-    /// CPU time of both nodes together.
+    /// Combined CPU time of both nodes.
     pub(crate) kreisnetz_cpu_seconds: f64,
     pub(crate) kreisnetz_giving: Memory,
     pub(crate) kreisnetz_taking: Memory,
@@ -87,24 +88,24 @@ pub(crate) struct BlobsRow {
     pub(crate) ratio_to_iroh_blobs: f64,
 }
 
-/// Resident bytes of a process that belong to no file.
+/// Resident memory of a process in bytes, excluding file-backed pages.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub(crate) struct Memory {
-    /// Before.
+    /// Usage before the transfer.
     pub(crate) idle: u64,
-    /// The most meanwhile.
+    /// Peak usage during the transfer.
     pub(crate) most: u64,
 }
 
 impl Memory {
-    /// Returns how many bytes more than idle there were.
+    /// Returns the increase from idle to peak usage, in bytes.
     pub(crate) const fn over_idle(self) -> u64 {
         self.most.saturating_sub(self.idle)
     }
 }
 
 impl BlobsRow {
-    /// Puts the runs of kreisnetz and iroh-blobs together.
+    /// Aggregates the runs of kreisnetz (`ours`) and iroh-blobs (`theirs`).
     pub(crate) fn of(bytes: u64, files: usize, ours: &[Carried], theirs: &[Carried]) -> Self {
         let seconds = |side: &[Carried]| {
             side.iter()
@@ -139,32 +140,33 @@ impl BlobsRow {
     }
 }
 
-/// One number of entries: medians over the runs.
+/// Results for one entry count, as medians over the runs.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct Row {
     pub(crate) entries: usize,
     pub(crate) catalogs: usize,
     pub(crate) runs: usize,
-    /// First sync, from the dial until every catalog is durable in the second store.
+    /// Rate of the initial sync, timed from dialing until the second node has durably stored every
+    /// catalog.
     pub(crate) kreisnetz_entries_per_s: f64,
     pub(crate) kreisnetz_seconds: Vec<f64>,
-    /// CPU time of both nodes together.
+    /// Combined CPU time of both nodes.
     pub(crate) kreisnetz_cpu_seconds: f64,
     pub(crate) kreisnetz_wire_bytes: u64,
     pub(crate) kreisnetz_payload_bytes: u64,
     #[serde(flatten)]
     pub(crate) line: Line,
-    /// Of redb's rate with keys in random order.
+    /// Sync rate as a fraction of redb's insert rate with keys in random order.
     pub(crate) share_of_redb_bulk: f64,
     pub(crate) one_change_kreisnetz_ms: f64,
-    /// From then until a search on the second node finds it.
+    /// Delay between storing the change on the second node and finding the entry in a search there.
     pub(crate) one_change_kreisnetz_found_ms: f64,
     pub(crate) one_change_kreisnetz_wire_bytes: u64,
-    /// Bytes of our streams, requests and answers.
+    /// Bytes of requests and responses on kreisnetz streams.
     pub(crate) one_change_kreisnetz_payload_bytes: u64,
     pub(crate) one_change_kreisnetz_gossip_bytes: u64,
     pub(crate) one_change_kreisnetz_pulls: u64,
-    /// The announcement, and one for each pull.
+    /// Half a round trip for the announcement, plus one for each pull.
     pub(crate) one_change_kreisnetz_round_trips: f64,
     #[serde(flatten)]
     pub(crate) unindexed: Option<Unindexed>,
@@ -172,17 +174,17 @@ pub(crate) struct Row {
     pub(crate) iroh_docs: Option<IrohDocs>,
 }
 
-/// What the same first sync came to with the index at rest.
+/// Results of the initial sync with indexing paused.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct Unindexed {
     pub(crate) unindexed_entries_per_s: f64,
     pub(crate) unindexed_seconds: Vec<f64>,
     pub(crate) unindexed_cpu_seconds: f64,
-    /// Seconds with the index by seconds without.
+    /// Sync time with indexing, divided by sync time without indexing.
     pub(crate) indexed_of_unindexed_seconds: f64,
 }
 
-/// What iroh-docs did with the same entries.
+/// Results of iroh-docs for the same entries.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct IrohDocs {
     pub(crate) iroh_docs_entries_per_s: f64,
@@ -195,23 +197,24 @@ pub(crate) struct IrohDocs {
     pub(crate) one_change_iroh_docs_wire_bytes: u64,
 }
 
-/// One number of entries held: means over the changes.
+/// Results for one number of stored entries, averaged over the changes.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct GrowthRow {
     pub(crate) held: usize,
     pub(crate) catalogs: usize,
     pub(crate) changes: u64,
-    /// The slowest change while both nodes still filled their indices from the store.
+    /// Latency of the slowest change while both nodes were still building their indexes.
     pub(crate) filling_ms: f64,
-    /// From the order to publish to the second store.
+    /// Time from the publish request until the second node has stored the change.
     pub(crate) latency_ms: f64,
-    /// CPU time of both nodes for one change, publishing included.
+    /// Combined CPU time of both nodes per change, including publishing.
     pub(crate) cpu_ms: f64,
     pub(crate) payload_bytes: f64,
     pub(crate) gossip_bytes: f64,
     pub(crate) wire_bytes: f64,
     pub(crate) pulls: f64,
-    /// Of the storing thread alone: verifying the delta, and the transaction.
+    /// CPU time that the storage thread spends verifying the delta. The transaction fields below
+    /// also cover only that thread.
     pub(crate) verify_cpu_ms: f64,
     pub(crate) transaction_cpu_ms: f64,
     pub(crate) transaction_ms: f64,
@@ -303,7 +306,7 @@ impl IrohDocs {
     }
 }
 
-/// Returns the middle one, or the mean of the two middle ones; zero of none.
+/// Returns the median, or zero if `values` is empty.
 pub(crate) fn median(values: impl Iterator<Item = f64>) -> f64 {
     let mut values: Vec<f64> = values.collect();
     values.sort_unstable_by(f64::total_cmp);
@@ -319,7 +322,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_median_of_an_even_number_lies_between_the_middle_two() {
+    fn median_of_even_and_odd_counts() {
         assert!((median([4.0, 1.0, 2.0, 3.0].into_iter()) - 2.5).abs() < 1e-9);
         assert!((median([3.0, 1.0, 2.0].into_iter()) - 2.0).abs() < 1e-9);
     }

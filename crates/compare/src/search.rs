@@ -1,5 +1,8 @@
-//! Search beside SQLite FTS5, with its default tokenizer and with trigrams: the same judged queries
-//! on the same titles, and how long an answer takes among many entries.
+//! Compares search quality and latency with SQLite FTS5, using both its default and its trigram
+//! tokenizer.
+//!
+//! All engines run the same queries on the same titles. Latency is measured on a larger, generated
+//! corpus.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -11,39 +14,38 @@ use kreisnetz_search::{Document, Index, LocalText, Query, Searcher};
 use rusqlite::Connection;
 use serde::Serialize;
 
-/// The judged set: titles, and queries with what they should find.
+/// The evaluation set consists of these titles and of queries with their expected hits.
 const TITLES: &str = include_str!("../../search/tests/data/titles.tsv");
 const QUERIES: &str = include_str!("../../search/tests/data/queries.tsv");
-/// Hits that a reader looks at.
+/// Number of top hits that a user is assumed to read.
 const LOOKED_AT: usize = 10;
-/// Hits that are asked for where recall is counted.
+/// Number of hits requested when measuring recall.
 const ALL_HITS: usize = 1000;
-/// Documents between two commits while the index is filled.
+/// Number of documents per commit when building the index.
 const COMMIT_EVERY: usize = 20_000;
 
-/// What `search` measures.
+/// Options for `search`.
 #[derive(Args, Debug)]
 pub(crate) struct Search {
-    /// Entries of about a kilobyte among which the time of an answer is measured; none leaves that
-    /// out.
+    /// Number of entries, about 1 kB each, for measuring latency. 0 skips that measurement.
     #[arg(long, default_value_t = 100_000)]
     entries: usize,
-    /// Judged queries in place of the committed ones: what it tries, the query, the slugs, apart by
-    /// tabs.
+    /// File of queries that replaces the built-in set. Each line has three tab-separated columns:
+    /// category, query and expected slugs.
     #[arg(long)]
     queries: Option<PathBuf>,
-    /// Prints one JSON document instead of lines.
+    /// Prints one JSON document instead of text.
     #[arg(long)]
     json: bool,
 }
 
-/// How well the judged queries are answered.
+/// Search quality of one engine on the evaluation set.
 #[derive(Clone, Debug, Default, Serialize)]
 struct Quality {
     name: &'static str,
     recall: f64,
     precision_at_10: f64,
-    /// Of the queries that had any hit.
+    /// Mean precision of the queries that returned at least one hit.
     precision_of_answers: f64,
     nonsense_with_hits: usize,
 }
@@ -54,16 +56,16 @@ struct Speed {
     entries: usize,
     p50_ms: f64,
     p99_ms: f64,
-    /// Of the first round, in which every query is new.
+    /// 99th percentile of the first round, in which every query is new.
     first_p99_ms: f64,
     build_seconds: f64,
     index_bytes: u64,
     text_bytes: u64,
-    /// The queries that take longest after the first round.
+    /// The slowest queries, excluding the first round.
     slowest: Vec<Slow>,
 }
 
-/// A query and the mean of its times.
+/// A query and its mean latency.
 #[derive(Clone, Debug, Serialize)]
 struct Slow {
     query: String,
@@ -84,7 +86,7 @@ struct Judged {
     wanted: BTreeSet<String>,
 }
 
-/// Measures, and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) fn run(given: &Search) -> anyhow::Result<()> {
     let titles: Vec<[String; 3]> = rows(TITLES);
     let given_queries = given
@@ -214,9 +216,11 @@ fn document(slug: &str, title: &str, summary: &str, description: &str, publisher
     }
 }
 
-/// Recall over all hits, precision of the first ten: a query that should find something and finds
-/// nothing has none, one that should find nothing and does not has all of it. Beside it the
-/// precision of the answers alone, which an engine raises that seldom answers.
+/// Computes recall over all hits and precision over the top ten.
+///
+/// A query without hits has precision 1 if no hits were expected, and 0 otherwise.
+/// `precision_of_answers` ignores queries without hits, which favors engines that rarely return
+/// any.
 fn measured(
     name: &'static str,
     queries: &[Judged],
@@ -305,7 +309,8 @@ fn fts5(path: &Path, tokenizer: &str, documents: &[Document]) -> anyhow::Result<
     Ok(connection)
 }
 
-/// Every word must be there, the best first, titles weighing as much more as with us.
+/// Runs an FTS5 query that requires every word. Ranks hits by BM25, with the same title boost as
+/// kreisnetz.
 fn asked(connection: &Connection, text: &str, limit: usize) -> anyhow::Result<Vec<String>> {
     let words = text
         .split(|sign: char| !sign.is_alphanumeric())
@@ -324,9 +329,10 @@ fn asked(connection: &Connection, text: &str, limit: usize) -> anyhow::Result<Ve
     Ok(found.collect::<Result<_, _>>()?)
 }
 
-/// Entries of about a kilobyte: every title in turn with the words of some others behind it, so
-/// that words are as common as they are there; and two compounds of two titles' words each, so that
-/// the vocabulary grows with the entries, as that of a language does.
+/// Generates documents of about 1 kB each by cycling through `titles`.
+///
+/// Each description is built from other titles, which preserves word frequencies. Two compound
+/// words are appended, so that the vocabulary grows with the corpus as in a natural language.
 fn many(titles: &[[String; 3]], entries: usize) -> Vec<Document> {
     let title = |number: usize| &titles[number % titles.len()];
     let sentence = |number: usize| format!("{}. {} ", title(number)[1], title(number)[2]);
@@ -401,18 +407,18 @@ fn speeds(
     Ok(speeds)
 }
 
-/// How long answers took.
+/// Query latencies.
 struct Times {
-    /// In the first round, which warms the caches, as a running node's are.
+    /// Latencies in the first round, which warms the caches to match a running node.
     first: Vec<Duration>,
-    /// In the rounds after it.
+    /// Latencies in the remaining rounds.
     later: Vec<Duration>,
     slowest: Vec<Slow>,
 }
 
-/// Rounds after the first.
+/// Number of rounds after the warm-up round.
 const ROUNDS: u32 = 3;
-/// Queries that are told of as the slowest.
+/// Number of slowest queries to report.
 const SLOWEST: usize = 5;
 
 fn timed(

@@ -1,5 +1,5 @@
-//! What storing a change of one entry costs the storing thread alone: verifying the delta, and the
-//! transaction.
+//! Measures the storage thread's work for a single-entry change: verifying the delta and running
+//! the transaction.
 
 use std::time::{Duration, Instant};
 
@@ -14,7 +14,7 @@ use crate::catalogs::change;
 use crate::metering::thread_cpu;
 use crate::publisher::{Publisher, delta};
 
-/// Means over the changes.
+/// Mean cost per change.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Serialize)]
 pub(crate) struct StoreCost {
     pub(crate) verify_cpu: Duration,
@@ -22,7 +22,8 @@ pub(crate) struct StoreCost {
     pub(crate) transaction: Duration,
 }
 
-/// Stores changes of one entry each of a publisher that the store of a home holds.
+/// Stores `changes` single-entry changes and returns their mean cost. `home` must already contain
+/// the publisher's catalog.
 pub(crate) fn measure(
     home: &Home,
     publisher: &mut Publisher,

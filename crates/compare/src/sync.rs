@@ -1,4 +1,4 @@
-//! `cargo compare sync`: first sync and the sync of one change.
+//! `cargo compare sync`: measures the initial sync and the sync of one change.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -19,35 +19,34 @@ use crate::metering::{Cost, Mark};
 use crate::report::{Document, Row};
 use crate::{beside, entries, home, iroh_docs, quiet, table};
 
-/// After this time the first node serves its peer, which has the same name in every run, as many
-/// catalogs as at the first time: it gives out so many within ten seconds
-/// (`DELTAS_PER_TEN_SECONDS`), and lets a run that begins earlier wait.
+/// Pause between runs that lets the first node's rate limit (`DELTAS_PER_TEN_SECONDS`) reset. The
+/// second node has the same peer ID in every run and would otherwise be throttled.
 const QUOTAS_FULL: Duration = Duration::from_secs(10);
 
-/// What one run of two kreisnetz nodes came to.
+/// Results of one run between two kreisnetz nodes.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Measured {
     pub(crate) first: Cost,
     pub(crate) first_traffic: Pair,
-    /// The change with the median time.
+    /// Cost of the change with the median duration.
     pub(crate) change: Cost,
     pub(crate) change_traffic: Pair,
-    /// Median time from a change being stored until a search finds it.
+    /// Median delay between storing a change and finding the entry in a search.
     pub(crate) found: Duration,
 }
 
-/// What both nodes counted between two moments: payload of streams and gossip.
+/// Stream and gossip traffic between the two nodes during an interval.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Pair {
-    /// Streams that the pulling node opened.
+    /// Number of streams opened by the pulling node.
     pub(crate) asked: u64,
-    /// Bytes of streams, both directions.
+    /// Stream payload in both directions.
     pub(crate) stream_bytes: u64,
-    /// Bytes of gossip that the pulling node heard.
+    /// Gossip payload received by the pulling node.
     pub(crate) gossip_bytes: u64,
 }
 
-/// Measures all sizes and prints them.
+/// Runs the benchmark for each size and prints the results.
 pub(crate) fn run(arguments: &args::Sync) -> anyhow::Result<()> {
     let machine = Machine::look();
     let mut rows = Vec::new();
@@ -98,14 +97,14 @@ fn iroh(folder: &Path, sizes: &Sizes, runs: usize) -> anyhow::Result<Vec<iroh_do
     Ok(measured)
 }
 
-/// The runs of two kreisnetz nodes.
+/// Results of all kreisnetz runs for one size.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Runs {
-    /// With an index that follows.
+    /// Runs with indexing enabled.
     pub(crate) indexed: Vec<Measured>,
-    /// With an index at rest, each after the run of the same number that had one.
+    /// Runs with indexing paused. Each ran directly after the corresponding run in `indexed`.
     pub(crate) unindexed: Vec<Measured>,
-    /// What redb and SHA-256 managed just before each run.
+    /// The redb and SHA-256 baselines, measured just before each run.
     pub(crate) lines: Vec<Line>,
 }
 
@@ -155,16 +154,16 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
             Index::Follows => runs.indexed.push(now),
             Index::Paused => runs.unindexed.push(now),
         }
-        // Segments of the index may still be merged for a moment; the folder of the run is removed
-        // in the end.
+        // Ignore errors: the index may still be merging segments. The parent directory is removed
+        // at the end anyway.
         let _ = std::fs::remove_dir_all(home.root());
     }
     uelzen.stop()?;
     Ok(runs)
 }
 
-/// Lets a new, empty node sync from the filled one, then one change, and takes the second node away
-/// again.
+/// Starts an empty node, measures its initial sync from `uelzen` and several single-entry changes,
+/// then stops the node.
 fn measure(
     uelzen: &County,
     home: &Home,
@@ -210,8 +209,10 @@ fn measure(
     })
 }
 
-/// Changes one entry. Returns what it cost until both nodes held it durably, and how much later a
-/// search found it on the second one.
+/// Changes one entry and waits until both nodes have stored the change durably.
+///
+/// Returns the cost, the traffic, and the additional delay until the entry is searchable on the
+/// second node.
 fn one_change(
     uelzen: &County,
     coesfeld: &County,
@@ -238,8 +239,7 @@ fn one_change(
         }
         Index::Paused => end,
     };
-    // What is still on its way then (acknowledgements, the end of the stream) belongs to the
-    // change.
+    // Include traffic that is still in flight, such as acknowledgements and the end of the stream.
     std::thread::sleep(Duration::from_millis(200));
     let cost = mark.cost_at(end)?;
     let after = [uelzen.status()?, coesfeld.status()?];
@@ -247,7 +247,7 @@ fn one_change(
 }
 
 impl Pair {
-    /// Counts what lies between the states of both nodes; the pulling one is the second.
+    /// Computes the traffic between two status snapshots. The pulling node must be at index 1.
     pub(crate) fn between(before: &[NetworkStatus; 2], after: &[NetworkStatus; 2]) -> Self {
         let of =
             |read: fn(&TrafficFigures) -> u64| read(&after[1].traffic) - read(&before[1].traffic);

@@ -1,4 +1,4 @@
-//! The same documents as tables.
+//! Renders the reports as tables.
 
 use comfy_table::Table;
 use comfy_table::presets::UTF8_FULL_CONDENSED;
@@ -6,7 +6,6 @@ use comfy_table::presets::UTF8_FULL_CONDENSED;
 use crate::machine::Machine;
 use crate::report::{BlobsDocument, Document, GrowthRow, Memory, Row};
 
-/// Returns the tables of `sync`.
 pub(crate) fn sync(document: &Document<Row>) -> String {
     let mut rates = table(&[
         "entries",
@@ -86,7 +85,6 @@ pub(crate) fn sync(document: &Document<Row>) -> String {
     )
 }
 
-/// Returns the table of `growth`.
 pub(crate) fn growth(document: &Document<GrowthRow>) -> String {
     let mut growth = table(&[
         "held",
@@ -124,7 +122,6 @@ pub(crate) fn growth(document: &Document<GrowthRow>) -> String {
     )
 }
 
-/// Returns the table of `blobs`.
 pub(crate) fn blobs(document: &BlobsDocument) -> String {
     let mut blobs = table(&[
         "files",

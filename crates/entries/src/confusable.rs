@@ -1,8 +1,8 @@
-//! Finds names that could be mistaken for a county's (Unicode Technical Standard 39, section 4,
-//! extended by German spellings).
+//! Detects names that are confusable with a county's name (Unicode Technical Standard 39, section
+//! 4, extended with German spellings).
 //!
-//! Counties are shown under their official name, whatever they call themselves. Municipalities and
-//! partners choose their own names, and one that looks like a county must not be mistaken for it.
+//! Counties are always shown under their official name. Municipalities and partners choose their
+//! own names, and must not be able to pass for a county.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;
@@ -13,7 +13,7 @@ use unicode_security::confusable_detection::skeleton;
 use crate::county::{self, County};
 use crate::text::is_latin;
 
-/// The counties by what their names, slugs and designations with names look like.
+/// Counties, indexed by the skeletons of their slug, name and full name.
 static LOOKS: LazyLock<HashMap<String, &'static County>> = LazyLock::new(|| {
     let mut looks = HashMap::new();
     for county in county::all() {
@@ -30,9 +30,9 @@ static LOOKS: LazyLock<HashMap<String, &'static County>> = LazyLock::new(|| {
     looks
 });
 
-/// Returns the county of the official list that a reader could take a name for.
+/// Returns the county that `name` could be mistaken for, if any.
 ///
-/// Compared are skeletons, without case, accents, spaces and signs; `ä` and `ae` are one.
+/// Compares skeletons, ignoring case, accents, spaces and punctuation. `ä` equals `ae`.
 #[must_use]
 pub fn county_alike(name: &str) -> Option<&'static County> {
     [look(name), look(&german(name))]
@@ -40,8 +40,7 @@ pub fn county_alike(name: &str) -> Option<&'static County> {
         .find_map(|look| LOOKS.get(look).copied())
 }
 
-/// Returns a name with every character spelled out that belongs to another script than the Latin
-/// one: `Mün⟨U+0441⟩hen`.
+/// Replaces every non-Latin character with its code point: `Mün⟨U+0441⟩hen`.
 #[must_use]
 pub fn spelled_out(name: &str) -> String {
     if is_latin(name) {
@@ -58,16 +57,16 @@ pub fn spelled_out(name: &str) -> String {
     spelled
 }
 
-/// What is left of a name for the eye: its skeleton in lower case, letters and digits only.
+/// Returns the lowercase skeleton of `name`, keeping only letters and digits.
 fn look(name: &str) -> String {
-    // Twice: a capital may look like another letter than its small one does, and what looks like it
-    // may be a capital again.
+    // Two passes, because the skeleton of a lowercase letter can be an uppercase letter, whose
+    // lowercase form has a different skeleton.
     let once: String = skeleton(&name.to_lowercase()).collect();
     let twice: String = skeleton(&once.to_lowercase()).collect();
     twice.nfd().filter(|c| c.is_alphanumeric()).collect()
 }
 
-/// The spelling without umlauts.
+/// Lowercases `name` and transliterates umlauts and `ß`.
 fn german(name: &str) -> String {
     let mut spelled = String::with_capacity(name.len());
     for c in name.nfc().flat_map(char::to_lowercase) {
@@ -88,8 +87,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_thousand_names_with_a_letter_from_another_script_are_told_from_the_county_they_imitate() {
-        // Cyrillic and Greek letters, and those of mathematics, that look like Latin ones.
+    fn detects_homoglyphs() {
+        // Cyrillic, Greek and mathematical homoglyphs of Latin letters.
         let twins = [
             ('a', 'а'),
             ('c', 'с'),
@@ -131,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn other_spellings_of_a_county_look_like_it() {
+    fn detects_alternative_spellings() {
         for (name, slug) in [
             ("UELZEN", "uelzen"),
             ("U e l z e n", "uelzen"),
@@ -143,14 +142,14 @@ mod tests {
             ("l\u{0075}\u{0308}chow-dannenberg", "luechow-dannenberg"),
             ("Ueỉzen", "uelzen"),
         ] {
-            // The last one has an i with a hook for an l: near, but another name.
+            // The last name has `ỉ` in place of `l`, which is not close enough to match.
             let found = county_alike(name).map(County::slug);
             assert_eq!(found, Some(slug).filter(|_| name != "Ueỉzen"), "{name}");
         }
     }
 
     #[test]
-    fn names_of_others_are_nobody_s_double() {
+    fn unrelated_names_do_not_match() {
         for name in [
             "Bad Bevensen",
             "Zweckverband Veterinäramt JadeWeser",

@@ -1,8 +1,8 @@
 //! The official list of the 401 German counties and independent cities.
 //!
 //! Names, keys and sizes come from the embedded list (`data/counties.csv`, described in
-//! `data/SOURCE.md`) or from a newer one ([`use_list`]), never from what a publisher says about
-//! itself. Which county runs a node is not known here.
+//! `data/SOURCE.md`) or from a newer one ([`use_list`]), never from a publisher's own claims. This
+//! module does not know which counties run a node.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -13,18 +13,17 @@ use serde::Deserialize;
 use crate::scalar;
 use crate::text::slug_of;
 
-/// The embedded list.
 const COUNTIES_CSV: &str = include_str!("../data/counties.csv");
 
-/// Of when the embedded list is (`data/SOURCE.md`).
+/// Date of the embedded list (see `data/SOURCE.md`).
 const EMBEDDED_DATE: &str = "2026-01-01";
 
-/// The line that is shown with every table or map of the counties: names, keys, outlines.
+/// Attribution to show with any table or map of county names, keys or outlines.
 pub const SOURCE_BKG: &str = "© BKG (2025) dl-de/by-2-0 (Daten verändert)";
-/// The line that is shown with population and area.
+/// Attribution to show with population and area figures.
 pub const SOURCE_DESTATIS: &str = "© Statistisches Bundesamt (Destatis), 2019";
 
-/// A rural county, or a city that is its own county.
+/// Distinguishes rural counties from independent cities.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum CountyType {
     /// Landkreis, Kreis.
@@ -59,7 +58,7 @@ struct Row {
     smarte_land_regionen: String,
 }
 
-/// All counties at one time.
+/// A dated version of the county list.
 struct List {
     counties: Vec<County>,
     date: String,
@@ -67,53 +66,53 @@ struct List {
 
 static LIST: OnceLock<List> = OnceLock::new();
 
-/// Why a text is no list of counties.
+/// Error parsing a county list.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ListError {
-    /// The first line is not `#` and the day of the list.
+    /// The first line is not `#` followed by the date of the list.
     #[error("the first line is not `# ` and the day of the list, such as `# 2026-07-01`")]
     NoDate,
-    /// A line that cannot be read.
+    /// A line is malformed.
     #[error("line {line}: {why}")]
     Line {
-        /// The line, from 1.
+        /// Line number, starting at 1.
         line: u64,
-        /// What is wrong with it.
+        /// Description of the error.
         why: String,
     },
-    /// Two rows have this key.
+    /// The AGS appears in more than one row.
     #[error("the key {0} stands there twice")]
     Twice(Ags),
-    /// Not one county.
+    /// The list has no rows.
     #[error("no county stands there")]
     Empty,
 }
 
-/// Why a text names no county of the list.
+/// Error looking up a county.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum CountyError {
-    /// None is called so; the slug nearest to it, where one is near.
+    /// No county matches.
     #[error("no county is called so")]
     NotFound {
-        /// The slug that looks most like it.
+        /// The most similar slug, if any is close.
         nearest: Option<&'static str>,
     },
-    /// Several are meant: their slugs.
+    /// More than one county matches.
     #[error("several counties are called so: {}", slugs.join(", "))]
     Ambiguous {
-        /// Slugs of all that are meant, by letter.
+        /// Slugs of the matching counties, sorted alphabetically.
         slugs: Vec<&'static str>,
     },
 }
 
 impl County {
-    /// Returns the county's AGS, five digits.
+    /// Returns the five-digit AGS.
     #[must_use]
     pub const fn ags(&self) -> Ags {
         self.ags
     }
 
-    /// Returns what people type, unique over the list: `uelzen`, `muenchen-land`, `muenchen-stadt`.
+    /// Returns the unique slug, such as `uelzen`, `muenchen-land` or `muenchen-stadt`.
     #[must_use]
     pub fn slug(&self) -> &str {
         &self.slug
@@ -137,7 +136,6 @@ impl County {
         format!("{} {}", self.row.designation, self.row.name)
     }
 
-    /// Returns whether this is a rural county or a city.
     #[must_use]
     pub fn county_type(&self) -> CountyType {
         if self.row.kind == "kreisfreie_stadt" {
@@ -153,7 +151,7 @@ impl County {
         &self.row.state
     }
 
-    /// Returns the short sign of the Land: `NI`.
+    /// Returns the abbreviation of the Land: `NI`.
     #[must_use]
     pub fn land_code(&self) -> &str {
         &self.row.state_code
@@ -165,46 +163,46 @@ impl County {
         self.row.population
     }
 
-    /// Returns the day the inhabitants were counted, `2018-12-31`.
+    /// Returns the date of the population figure: `2018-12-31`.
     #[must_use]
     pub fn population_date(&self) -> &str {
         &self.row.population_date
     }
 
-    /// Returns the area in km², as decimal text of at most two places.
+    /// Returns the area in km², as a decimal string with up to two fractional digits.
     #[must_use]
     pub fn area_km2(&self) -> &str {
         &self.row.area_km2
     }
 
-    /// Returns the NUTS 3 code of the version of 2024.
+    /// Returns the NUTS 3 code (2024 version).
     #[must_use]
     pub fn nuts3(&self) -> &str {
         &self.row.nuts3
     }
 
-    /// Returns latitude and longitude of a point in the county, degrees as decimal text.
+    /// Returns the latitude and longitude of a point inside the county, in decimal degrees.
     #[must_use]
     pub fn position(&self) -> (&str, &str) {
         (&self.row.lat, &self.row.lon)
     }
 
-    /// Says how the county took part in the programme Smarte.Land.Regionen; empty where it did not.
+    /// Returns the county's role in the Smarte.Land.Regionen programme, or an empty string if it
+    /// did not take part.
     #[must_use]
     pub fn programme(&self) -> &str {
         &self.row.smarte_land_regionen
     }
 }
 
-/// Takes a later list in the place of the embedded one: the same columns, and before them a line `#
-/// ` with the day of the list.
+/// Replaces the embedded list with a newer one.
 ///
-/// Whoever has asked for a county before goes on with the list that was used then: this is called
-/// first.
+/// `text` has the same columns as the embedded list, preceded by a line such as `# 2026-07-01` with
+/// its date. Call this before any lookup: it has no effect once a list is in use.
 ///
 /// # Errors
 ///
-/// [`ListError`]; the list in use stays.
+/// Returns [`ListError`] if `text` is malformed. The current list is kept.
 pub fn use_list(text: &str) -> Result<(), ListError> {
     let day = text
         .lines()
@@ -230,19 +228,19 @@ fn list() -> &'static List {
     })
 }
 
-/// Returns all counties, by AGS.
+/// Returns all counties, sorted by AGS.
 #[must_use]
 pub fn all() -> &'static [County] {
     &list().counties
 }
 
-/// Returns of when the list is: a day, or a year.
+/// Returns the date of the list in use.
 #[must_use]
 pub fn list_date() -> &'static str {
     &list().date
 }
 
-/// Returns the county of an AGS; that of a municipality is the county it lies in.
+/// Looks up a county by AGS. A municipality's AGS yields the county that contains it.
 #[must_use]
 pub fn by_ags(ags: Ags) -> Option<&'static County> {
     let wanted = ags.county();
@@ -252,14 +250,14 @@ pub fn by_ags(ags: Ags) -> Option<&'static County> {
         .map(|place| &all()[place])
 }
 
-/// Returns the county of a slug.
 #[must_use]
 pub fn by_slug(slug: &str) -> Option<&'static County> {
     all().iter().find(|county| county.slug == slug)
 }
 
-/// Reads an official key as people and spreadsheets write it: `03360`, `03360000` and `3360` are
-/// one county, `3360025` is a municipality in it.
+/// Parses an AGS leniently, as users and spreadsheets write it.
+///
+/// `03360`, `03360000` and `3360` are the same county; `3360025` is one of its municipalities.
 #[must_use]
 pub fn official_key(text: &str) -> Option<Ags> {
     let text = text.trim();
@@ -275,13 +273,12 @@ pub fn official_key(text: &str) -> Option<Ags> {
     county.unwrap_or(&whole).parse().ok()
 }
 
-/// Returns the county that a text names: its slug, AGS, name, or designation and name. The key of a
-/// municipality names none.
+/// Looks up a county by slug, AGS, name or full name. A municipality's AGS does not match.
 ///
 /// # Errors
 ///
-/// [`CountyError::Ambiguous`] for a name that a rural county and a city share, else
-/// [`CountyError::NotFound`].
+/// Returns [`CountyError::Ambiguous`] if a rural county and a city share the name, and
+/// [`CountyError::NotFound`] if nothing matches.
 pub fn find(text: &str) -> Result<&'static County, CountyError> {
     if let Some(ags) = official_key(text) {
         return by_ags(ags)
@@ -307,13 +304,14 @@ pub fn find(text: &str) -> Result<&'static County, CountyError> {
     one_of(named, &wanted)
 }
 
-/// Returns the county that somebody means who speaks for it: as [`find`], but a name that another
-/// county or city is called by in short is ambiguous. `Oldenburg` is a rural county, and the city
-/// of Oldenburg (Oldb).
+/// Like [`find`], but also reports a name as ambiguous if it is the short form of another name.
+///
+/// Intended for users who identify their own county. For example, `Oldenburg` is a rural county,
+/// but also short for the city of Oldenburg (Oldb).
 ///
 /// # Errors
 ///
-/// As [`find`].
+/// Same as [`find`].
 pub fn find_without_doubt(text: &str) -> Result<&'static County, CountyError> {
     let wanted = slug_of(text);
     match alike(&wanted) {
@@ -322,7 +320,7 @@ pub fn find_without_doubt(text: &str) -> Result<&'static County, CountyError> {
     }
 }
 
-/// Returns all that are called so in short.
+/// Returns all counties whose short name has the slug `wanted`.
 fn alike(wanted: &str) -> Vec<&'static County> {
     all()
         .iter()
@@ -330,8 +328,8 @@ fn alike(wanted: &str) -> Vec<&'static County> {
         .collect()
 }
 
-/// Returns a name without what tells it from others of its kind: `Region Hannover`, `Halle
-/// (Saale)`, `Frankfurt am Main`.
+/// Strips the qualifier from names such as `Region Hannover`, `Halle (Saale)` or `Frankfurt am
+/// Main`.
 fn short_name(name: &str) -> &str {
     let name = ["Region ", "Städteregion ", "Regionalverband "]
         .iter()
@@ -346,12 +344,12 @@ fn short_name(name: &str) -> &str {
         .map_or(name, |end| &name[..end])
 }
 
-/// Returns the county that a text names or whose slug or AGS alone begins so; for people at a
-/// terminal, not for scripts.
+/// Looks up a county, also accepting a unique prefix of its slug or AGS. Intended for interactive
+/// use, not for scripts.
 ///
 /// # Errors
 ///
-/// As [`find`]; several that begin so are [`CountyError::Ambiguous`].
+/// Same as [`find`]. A prefix that matches several counties yields [`CountyError::Ambiguous`].
 pub fn find_by_beginning(text: &str) -> Result<&'static County, CountyError> {
     match find(text) {
         Err(CountyError::NotFound { .. }) => {}
@@ -387,8 +385,8 @@ fn nearest(wanted: &str) -> Option<&'static str> {
         .or_else(|| crate::vocabulary::nearest(wanted, all().iter().map(County::slug)))
 }
 
-/// Reads a list. Each county gets its slug; a name that a county and a city share gets `-land` and
-/// `-stadt`.
+/// Parses a county list and assigns slugs. If a county and a city share a name, their slugs get the
+/// suffixes `-land` and `-stadt`.
 fn read(text: &str) -> Result<Vec<County>, ListError> {
     let mut reader = csv::ReaderBuilder::new()
         .comment(Some(b'#'))
@@ -462,7 +460,7 @@ mod tests {
     }
 
     #[test]
-    fn a_later_list_is_read_with_its_day_and_a_faulty_one_is_refused_with_its_line() {
+    fn parses_and_validates_newer_list() {
         let [head, flensburg, kiel] =
             [0, 1, 2].map(|place| COUNTIES_CSV.lines().nth(place).unwrap());
         let list = |rows: &[&str]| read(&format!("# 2026-07-01\n{head}\n{}\n", rows.join("\n")));
@@ -495,7 +493,7 @@ mod tests {
     }
 
     #[test]
-    fn a_county_is_found_by_slug_key_and_name() {
+    fn finds_by_slug_ags_and_name() {
         for text in [
             "uelzen",
             "03360",
@@ -518,7 +516,7 @@ mod tests {
     }
 
     #[test]
-    fn the_key_of_a_municipality_is_not_its_countys() {
+    fn municipality_ags_does_not_match() {
         for text in ["03360025", "3360025", "03360002", "99999"] {
             assert_eq!(
                 find(text),
@@ -529,7 +527,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_shared_by_county_and_city_is_ambiguous() {
+    fn shared_name_is_ambiguous() {
         assert_eq!(
             find("München"),
             Err(CountyError::Ambiguous {
@@ -542,7 +540,7 @@ mod tests {
     }
 
     #[test]
-    fn one_key_has_several_spellings() {
+    fn parses_ags_spellings() {
         for text in ["03360", "03360000", "3360", " 3360000 "] {
             assert_eq!(
                 official_key(text).map(|ags| ags.to_string()).as_deref(),
@@ -560,7 +558,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_speaks_for_a_county_names_it_without_doubt() {
+    fn strict_lookup_rejects_short_names() {
         assert_eq!(find("Oldenburg").unwrap().ags().as_str(), "03458");
         assert_eq!(
             find_without_doubt("Oldenburg"),
@@ -596,7 +594,7 @@ mod tests {
     }
 
     #[test]
-    fn a_misspelt_name_gets_the_nearest_and_a_beginning_counts_only_on_request() {
+    fn typo_suggestions_and_prefix_lookup() {
         assert_eq!(
             find("uelsen"),
             Err(CountyError::NotFound {
@@ -616,7 +614,7 @@ mod tests {
     }
 
     #[test]
-    fn every_row_can_be_read() {
+    fn embedded_rows_are_plausible() {
         for county in all() {
             assert!(
                 county

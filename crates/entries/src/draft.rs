@@ -1,8 +1,8 @@
-//! Drafts: the TOML files that people write, one for each entry, and their conversion into entries.
+//! Drafts: hand-written TOML files, one per entry, and their conversion into entries.
 //!
-//! A draft is parsed and then resolved into the bytes of an entry. Whatever only the caller knows
-//! comes through [`Context`]: references, files, the previous version and the date. One run reports
-//! every problem with its line and column. This module opens no file.
+//! A draft is first parsed and then resolved into the bytes of an entry. The caller supplies
+//! references, files, the previous version and the date through [`Context`]. A single run reports
+//! all problems, each with its line and column. This module does no I/O.
 
 mod context;
 mod files;
@@ -30,36 +30,36 @@ use crate::{
 };
 use lower::{Lowered, Lowering};
 
-/// Bytes of a draft at most.
+/// Maximum size of a draft in bytes.
 pub const DRAFT_BYTES_MAX: usize = 256 * 1024;
 
-/// One thing that is wrong with a draft: where, what, and the words a sentence about it needs.
+/// A diagnostic for a draft, with its location and message arguments.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Problem {
-    /// How much it matters.
+    /// Severity.
     pub level: Level,
-    /// The file, as the caller named it.
+    /// File name, as passed by the caller.
     pub file: String,
-    /// The line, from 1.
+    /// Line number, starting at 1.
     pub line: usize,
-    /// The column, from 1, in characters.
+    /// Column in characters, starting at 1.
     pub column: usize,
-    /// The key, such as `channels[0].url`; empty for the file as a whole.
+    /// The affected key, such as `channels[0].url`. Empty if the problem concerns the entire file.
     pub key: String,
-    /// Which of [`schema::PROBLEM_SLUGS`] it is.
+    /// Problem identifier, one of [`schema::PROBLEM_SLUGS`].
     pub slug: &'static str,
-    /// The words of the sentence; which, [`schema::problem_args`] says.
+    /// Message arguments, as listed by [`schema::problem_args`].
     pub args: BTreeMap<&'static str, String>,
 }
 
-/// A draft that is TOML and whose file name is a slug; nothing else about it is known.
+/// A parsed draft. Only its TOML syntax and its file name have been validated.
 #[derive(Clone, Debug)]
 pub struct Draft {
     slug: Slug,
     source: Source,
 }
 
-/// What a draft became.
+/// The result of resolving a draft.
 #[derive(Clone, Debug)]
 pub struct Resolved {
     entry: Entry,
@@ -69,34 +69,33 @@ pub struct Resolved {
 }
 
 impl Resolved {
-    /// Returns the entry. Its bytes are those of the version before, where the draft says nothing
-    /// new.
+    /// Returns the entry. If the draft changes nothing, its bytes equal those of the previous
+    /// version.
     #[must_use]
     pub const fn entry(&self) -> &Entry {
         &self.entry
     }
 
-    /// Returns the list of the files, for an asset that has some.
+    /// Returns the manifest, if the entry is an asset with files.
     #[must_use]
     pub const fn manifest(&self) -> Option<&Manifest> {
         self.manifest.as_ref()
     }
 
-    /// Says whether the bytes differ from those of the version before, or there is none.
+    /// Returns whether the entry is new or differs from its previous version.
     #[must_use]
     pub const fn is_changed(&self) -> bool {
         self.changed
     }
 
-    /// Returns what is allowed but probably not meant.
+    /// Returns the problems that do not prevent publishing.
     #[must_use]
     pub fn warnings(&self) -> &[Problem] {
         &self.warnings
     }
 }
 
-/// What one look at a draft gave: the entry's tree, as far as it could be made, and everything that
-/// is wrong.
+/// The result of checking a draft: the possibly incomplete entry tree and all problems found.
 struct Judged {
     root: TreeMap,
     manifest: Option<Manifest>,
@@ -105,12 +104,15 @@ struct Judged {
 }
 
 impl Draft {
-    /// Reads a draft. `file` is how problems name it; its last part without `.toml` is the entry's
-    /// slug.
+    /// Parses a draft.
+    ///
+    /// `file` is the name used in diagnostics. Its last component, without `.toml`, becomes the
+    /// entry's slug.
     ///
     /// # Errors
     ///
-    /// Every syntax error found, a file name that is no slug, or more than [`DRAFT_BYTES_MAX`].
+    /// Returns all syntax errors. Also fails if the file name is not a valid slug or if `text`
+    /// exceeds [`DRAFT_BYTES_MAX`].
     pub fn parse(file: &str, text: &str) -> Result<Self, Vec<Problem>> {
         let (source, mut problems) = Source::parse(file, text);
         let name = file.rsplit(['/', '\\']).next().unwrap_or(file);
@@ -129,25 +131,24 @@ impl Draft {
         }
     }
 
-    /// Returns the entry's slug.
     #[must_use]
     pub const fn slug(&self) -> &Slug {
         &self.slug
     }
 
-    /// Returns the file, as the caller named it.
+    /// Returns the file name, as passed by the caller.
     #[must_use]
     pub fn file(&self) -> &str {
         self.source.file()
     }
 
-    /// Returns the kind, where the draft names one of this version.
+    /// Returns the kind, or `None` if it is missing or unknown.
     #[must_use]
     pub fn kind(&self) -> Option<Kind> {
         Kind::by_label(self.source.text("kind")?).ok()
     }
 
-    /// Returns the German title as it stands there, whatever is wrong with the rest.
+    /// Returns the German title without validating the draft.
     #[must_use]
     pub fn title(&self) -> Option<&str> {
         self.source
@@ -155,7 +156,7 @@ impl Draft {
             .filter(|title| !title.is_empty())
     }
 
-    /// Returns the references to other entries, each with its place.
+    /// Returns the references to other entries, each with its key path.
     #[must_use]
     pub fn references(&self) -> Vec<(Path, Reference)> {
         let mut found = Vec::new();
@@ -169,21 +170,21 @@ impl Draft {
         found
     }
 
-    /// Returns everything that is wrong, by line. What cannot be looked up here is a note.
+    /// Returns all problems, sorted by line. References and files that `context` cannot check are
+    /// reported as notes.
     #[must_use]
     pub fn lint(&self, context: &dyn Context) -> Vec<Problem> {
         self.judge(context, false).problems
     }
 
-    /// Makes the entry.
+    /// Converts the draft into an entry.
     ///
-    /// `modified` becomes today, unless nothing else changed: then the bytes are those of the
-    /// version before. A reference without a version that now leads to a newer version of the same
-    /// entry is no change by itself.
+    /// Sets `modified` to today. If nothing else changed, returns the previous version instead. An
+    /// unpinned reference whose target has a newer version does not count as a change.
     ///
     /// # Errors
     ///
-    /// Everything that is wrong, warnings among them, where at least one is an error.
+    /// If any problem is an error, returns all problems, including warnings.
     pub fn resolve(&self, context: &dyn Context) -> Result<Resolved, Vec<Problem>> {
         let judged = self.judge(context, true);
         if judged
@@ -201,8 +202,8 @@ impl Draft {
             Some(previous) => Ok(previous),
             None => Entry::parse(&Tree::Map(judged.root).encode()),
         };
-        // The check has found nothing wrong, so the bytes are an entry; if not, it is told rather
-        // than signed.
+        // The check passed, so parsing should succeed. If it does not, report that instead of
+        // signing invalid bytes.
         let not_an_entry = |error: crate::entry::NotWellFormed| {
             vec![self.source.problem(&Fault::new(
                 Path::default(),
@@ -234,8 +235,9 @@ impl Draft {
             let found = context.resolve_ref(reference, kinds);
             let is_adopted = kind == Kind::Adoption && *path == Path::of("about");
             match (found, reference.pin()) {
-                // A county may run a version that is no longer offered. As with `adopt`, the
-                // reference then leads to the present entry, and `version` says what is in use.
+                // A county may run a version that is no longer offered. In that case, do the same
+                // as `adopt`: refer to the current entry, and store the older version in the
+                // `version` field.
                 (Err(RefError::Version), Some(pin))
                     if is_adopted
                         && pin.seq().is_none()
@@ -251,7 +253,8 @@ impl Draft {
                     );
                     context.resolve_ref(&present, kinds)
                 }
-                // The continued entry may be withdrawn or deleted by now.
+                // The target of `continues` may have been withdrawn or deleted. Fall back to the
+                // reference in this entry's previous version.
                 (Err(error), _) if *path == Path::of("continues") => context
                     .previous(&self.slug)
                     .and_then(|previous| previous.continues())
@@ -353,7 +356,7 @@ fn kind_fault(given: Option<&str>, error: Option<KindError>) -> Fault {
     }
 }
 
-/// Sets the fields that publishing sets.
+/// Fills in the fields that are set automatically on publication.
 fn set_envelope(
     root: &mut TreeMap,
     kind: Kind,
@@ -362,7 +365,7 @@ fn set_envelope(
     today: Date,
 ) {
     let first = previous.and_then(Entry::issued);
-    // A clock that once ran ahead must not block later changes.
+    // Clamp to today, so that a date written by a fast clock cannot block later changes.
     let issued = first.map_or(today, |first| first.min(today));
     root.insert("v", Tree::Uint(schema::VERSION));
     root.insert("kind", Tree::from(kind.name()));
@@ -371,8 +374,8 @@ fn set_envelope(
     root.insert("modified", Tree::from(today.to_string()));
 }
 
-/// Puts the present peer id and addresses of the node that publishes into its entry. Addresses in
-/// the draft that are others are told.
+/// Writes the local node's current peer id and addresses into the entry. Returns a diagnostic if
+/// the draft lists different addresses.
 fn add_this_node(root: &mut TreeMap, node: &ThisNode) -> Option<Fault> {
     if root.get("body").is_none() {
         root.insert("body", Tree::Map(TreeMap::default()));
@@ -395,8 +398,8 @@ fn add_this_node(root: &mut TreeMap, node: &ThisNode) -> Option<Fault> {
     })
 }
 
-/// Says whether an entry's tree says what the version before said, whatever the day, and wherever
-/// unpinned references now lead.
+/// Returns whether `root` equals the previous version, ignoring `issued`, `modified` and the target
+/// versions of unpinned references.
 fn says_the_same(root: &TreeMap, floating: &[Path], previous: &Entry) -> bool {
     let mut root = root.clone();
     for day in ["issued", "modified"] {
@@ -422,7 +425,7 @@ fn says_the_same(root: &TreeMap, floating: &[Path], previous: &Entry) -> bool {
     tree == before
 }
 
-/// The state follows the one before, and a slug keeps its kind.
+/// Checks that the kind is unchanged and that the state transition is allowed.
 fn transition(schema: &Schema, root: &TreeMap, previous: &Entry) -> Option<Fault> {
     if previous.kind_name() != schema.kind.name() {
         return Some(Fault::new(
@@ -431,7 +434,7 @@ fn transition(schema: &Schema, root: &TreeMap, previous: &Entry) -> Option<Fault
             [("before", previous.kind_name().to_owned())],
         ));
     }
-    // A mirror follows its source, whichever way that goes.
+    // A mirror follows its source, so any transition is allowed.
     if schema::mirror::is_mirrored(root) && previous.mirror().is_some() {
         return None;
     }
@@ -455,7 +458,7 @@ fn transition(schema: &Schema, root: &TreeMap, previous: &Entry) -> Option<Fault
     Some(Fault::new(Path::of(life.key), slug::BAD_TRANSITION, args))
 }
 
-/// An entry over its limit names its three largest fields.
+/// Checks the size limit. The error lists the three largest fields.
 fn too_large(root: &TreeMap) -> Option<Fault> {
     let actual = Tree::Map(root.clone()).encode().len();
     if actual <= ENTRY_BYTES_MAX {

@@ -1,12 +1,13 @@
-//! An entry: the bytes that a publisher signed as part of its catalog, and access to what they say.
+//! Entries: the records that a publisher signs as part of its catalog.
 //!
-//! An entry is deterministic CBOR `{v, kind, slug, title, …, body}`: the fields that all kinds
-//! share are at the top, those of its own kind under `body`. It has no signature and no author;
-//! both come from the catalog.
+//! An entry is deterministic CBOR of the form `{v, kind, slug, title, …, body}`. Fields common to
+//! all kinds are at the top level; kind-specific fields are under `body`. An entry has no signature
+//! or author of its own; both come from the catalog.
 //!
 //! A *well-formed* entry ([`Entry::parse`]) may be part of a catalog, and is stored and relayed
 //! because the Merkle root covers it. Authors publish only *conforming* entries
-//! ([`Entry::conformance`]). Readers accept more, and see only what [`Entry::read`] leaves.
+//! ([`Entry::conformance`]). Readers are more tolerant: [`Entry::read`] removes the fields they
+//! cannot use.
 
 mod judgement;
 mod prose;
@@ -38,7 +39,7 @@ use crate::{
     tree::{Tree, TreeMap},
 };
 
-/// The bytes of an entry with what they say.
+/// A parsed entry together with its original bytes.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Entry {
     bytes: Vec<u8>,
@@ -48,39 +49,39 @@ pub struct Entry {
     slug: Slug,
 }
 
-/// Why bytes are no entry at all; a catalog with such an entry is refused.
+/// Error parsing an entry. A catalog that contains such an entry is rejected.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum NotWellFormed {
-    /// More than [`ENTRY_BYTES_MAX`], or not deterministic.
+    /// The input exceeds [`ENTRY_BYTES_MAX`] or is not deterministic CBOR.
     #[error("no entry: {0}")]
     Encoding(#[from] DecodeError),
-    /// Something else than a map.
+    /// The top-level value is not a map.
     #[error("no entry: not a map")]
     NotAMap,
-    /// `v`, `kind` or `slug` is missing or has another form.
+    /// `v`, `kind` or `slug` is missing or malformed.
     #[error("no entry: `{0}` is missing or of another form")]
     Envelope(&'static str),
 }
 
-/// Whether an author of this version may publish an entry. Readers use [`Status`].
+/// The result of the strict check applied before publishing. Readers use [`Status`] instead.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Conformance {
-    /// It keeps all rules. Warnings do not count against it.
+    /// The entry satisfies all rules, possibly with warnings.
     Conforming,
-    /// A kind this version does not know.
+    /// The kind is unknown to this version.
     UnknownKind,
-    /// A newer version of the format.
+    /// The entry uses a newer format version.
     NewerVersion,
-    /// It breaks rules.
+    /// The entry violates at least one rule.
     Broken(Vec<Fault>),
 }
 
 impl Entry {
-    /// Reads an entry from its bytes.
+    /// Parses an entry without checking it against the schema of its kind.
     ///
     /// # Errors
     ///
-    /// [`NotWellFormed`]. Whether the entry keeps the rules of its kind is not asked here.
+    /// Returns [`NotWellFormed`] if the encoding or the envelope is invalid.
     pub fn parse(bytes: &[u8]) -> Result<Self, NotWellFormed> {
         let Some(Tree::Map(root)) = Tree::decode_lossy(bytes, ENTRY_BYTES_MAX)? else {
             return Err(NotWellFormed::NotAMap);
@@ -89,7 +90,7 @@ impl Entry {
             .uint("v")
             .filter(|version| *version > 0)
             .ok_or(NotWellFormed::Envelope("v"))?;
-        // A kind has the form of a slug, in newer versions too: it stands in leaves and file names.
+        // Even future kinds must be valid slugs, because the kind appears in leaves and file names.
         let kind: Slug = root
             .text("kind")
             .and_then(|kind| kind.parse().ok())
@@ -107,28 +108,27 @@ impl Entry {
         })
     }
 
-    /// Returns the bytes as they were received or made.
+    /// Returns the original encoding.
     #[must_use]
     pub fn bytes(&self) -> &[u8] {
         &self.bytes
     }
 
-    /// Returns the digest of the bytes, as it stands in the leaf.
+    /// Returns the digest of the encoding, as stored in the entry's leaf.
     #[must_use]
     pub fn digest(&self) -> Digest {
         Digest::of(&self.bytes)
     }
 
-    /// Returns whether the entry keeps the rules of its kind, as far as it tells by itself.
+    /// Checks the entry against its schema, skipping rules that need external context.
     #[must_use]
     pub fn conformance(&self) -> Conformance {
         self.conformance_given(Known::default())
     }
 
-    /// Returns whether the entry keeps the rules of its kind, with what else is known: whose it is,
-    /// which counties were merged.
+    /// Checks the entry against its schema, using the author and merged counties in `known`.
     ///
-    /// The verdict depends on nothing else, not on the day it is asked.
+    /// The result depends only on the entry and `known`, not on the current date.
     #[must_use]
     pub fn conformance_given(&self, known: Known<'_>) -> Conformance {
         if self.version > schema::VERSION {
@@ -146,19 +146,19 @@ impl Entry {
         }
     }
 
-    /// Returns the version of the format, from 1.
+    /// Returns the format version, starting at 1.
     #[must_use]
     pub const fn version(&self) -> u64 {
         self.version
     }
 
-    /// Returns the kind, where this version knows it.
+    /// Returns the kind, or `None` if it is unknown to this version.
     #[must_use]
     pub fn kind(&self) -> Option<Kind> {
         self.kind.parse().ok()
     }
 
-    /// Returns the kind as it is written, also one this version does not know.
+    /// Returns the name of the kind, even if it is unknown to this version.
     #[must_use]
     pub fn kind_name(&self) -> &str {
         &self.kind
@@ -179,29 +179,28 @@ impl Entry {
         self.root.get("title").and_then(LangMap::of)
     }
 
-    /// Returns what it is, in one sentence.
+    /// Returns the one-sentence summary.
     #[must_use]
     pub fn summary(&self) -> Option<LangMap<'_>> {
         self.root.get("summary").and_then(LangMap::of)
     }
 
-    /// Returns the description, paragraphs and lists in Markdown.
+    /// Returns the description, in Markdown limited to paragraphs and lists.
     #[must_use]
     pub fn description(&self) -> Option<LangMap<'_>> {
         self.root.get("description").and_then(LangMap::of)
     }
 
-    /// Returns the values of the vocabulary `topic`.
+    /// Returns the topics (vocabulary `topic`).
     pub fn topics(&self) -> impl Iterator<Item = &str> {
         self.root.texts("topics")
     }
 
-    /// Returns the keywords.
     pub fn keywords(&self) -> impl Iterator<Item = &str> {
         self.root.texts("keywords")
     }
 
-    /// Returns the state; for an adoption its stage.
+    /// Returns the lifecycle state, or the stage of an adoption.
     #[must_use]
     pub fn state(&self) -> Option<&str> {
         let key = self
@@ -215,7 +214,7 @@ impl Entry {
         }
     }
 
-    /// Returns the version of what is described, such as `2.1.0`; only assets have one.
+    /// Returns the version of an asset, such as `2.1.0`, or `None` for other kinds.
     #[must_use]
     pub fn content_version(&self) -> Option<&str> {
         if self.kind() == Some(Kind::Asset) {
@@ -225,30 +224,28 @@ impl Entry {
         }
     }
 
-    /// Returns the links.
     pub fn links(&self) -> impl Iterator<Item = Link<'_>> {
         self.root.items("links").iter().filter_map(Link::of)
     }
 
-    /// Returns where the entry came from, if its publisher only mirrors it.
+    /// Returns the origin of a mirrored entry.
     #[must_use]
     pub fn mirror(&self) -> Option<MirrorView<'_>> {
         self.body()?.map(schema::mirror::KEY).map(MirrorView)
     }
 
-    /// Returns the summary of the entry's files, whatever its kind and version.
+    /// Returns the manifest summary, regardless of the entry's kind and format version.
     #[must_use]
     pub fn manifest(&self) -> Option<ManifestSummary> {
         ManifestSummary::of(self.body()?)
     }
 
-    /// Returns the contact.
     #[must_use]
     pub fn contact(&self) -> Option<Contact<'_>> {
         self.root.get("contact").and_then(Contact::of)
     }
 
-    /// Returns the programmes that fund it.
+    /// Returns references to the funding programmes.
     pub fn funding(&self) -> impl Iterator<Item = EntryRef> {
         self.root
             .items("funding")
@@ -268,73 +265,73 @@ impl Entry {
         self.state() == Some("discontinued")
     }
 
-    /// Returns the day the slug was first published.
+    /// Returns the date on which the slug was first published.
     #[must_use]
     pub fn issued(&self) -> Option<Date> {
         self.root.text("issued").and_then(scalar::date)
     }
 
-    /// Returns the day of the last change.
+    /// Returns the date of the last change.
     #[must_use]
     pub fn modified(&self) -> Option<Date> {
         self.root.text("modified").and_then(scalar::date)
     }
 
-    /// Returns the fields of all kinds, with `body`, as they stand in the bytes.
+    /// Returns the top-level map, including `body`.
     #[must_use]
     pub const fn root(&self) -> &TreeMap {
         &self.root
     }
 
-    /// Returns the kind's own fields as they stand in the bytes.
+    /// Returns the kind-specific fields.
     #[must_use]
     pub fn body(&self) -> Option<&TreeMap> {
         self.root.map("body")
     }
 
-    /// Returns what an adoption says; nothing for another kind, or one that breaks rules here.
+    /// Returns a typed view if this is an adoption with a valid target and a stage.
     #[must_use]
     pub fn adoption(&self) -> Option<AdoptionView<'_>> {
         AdoptionView::of(self.body_of(Kind::Adoption)?)
     }
 
-    /// Returns what an asset says; nothing for another kind.
+    /// Returns a typed view if this is an asset.
     #[must_use]
     pub fn asset(&self) -> Option<AssetView<'_>> {
         AssetView::of(self.body_of(Kind::Asset)?)
     }
 
-    /// Returns what a county says of itself; nothing for another kind.
+    /// Returns a typed view if this is a county profile.
     #[must_use]
     pub fn county(&self) -> Option<CountyView<'_>> {
         CountyView::of(self.body_of(Kind::County)?)
     }
 
-    /// Returns the nodes; nothing for another kind.
+    /// Returns a typed view if this is a `node` entry.
     #[must_use]
     pub fn node(&self) -> Option<NodeView<'_>> {
         NodeView::of(self.body_of(Kind::Node)?)
     }
 
-    /// Returns what was found about other entries; nothing for another kind.
+    /// Returns a typed view if this is an evaluation.
     #[must_use]
     pub fn evaluation(&self) -> Option<EvaluationView<'_>> {
         EvaluationView::of(self.body_of(Kind::Evaluation)?)
     }
 
-    /// Returns what users said in sum, or a reply; nothing for another kind.
+    /// Returns a typed view if this is a feedback entry.
     #[must_use]
     pub fn feedback(&self) -> Option<FeedbackView<'_>> {
         FeedbackView::of(self.body_of(Kind::Feedback)?)
     }
 
-    /// Returns what a test showed; nothing for another kind.
+    /// Returns a typed view if this is a pilot.
     #[must_use]
     pub fn pilot(&self) -> Option<PilotView<'_>> {
         PilotView::of(self.body_of(Kind::Pilot)?)
     }
 
-    /// Returns what a service says; nothing for another kind.
+    /// Returns a typed view if this is a service.
     #[must_use]
     pub fn service(&self) -> Option<ServiceView<'_>> {
         ServiceView::of(self.body_of(Kind::Service)?)

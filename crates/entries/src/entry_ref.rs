@@ -5,10 +5,11 @@ use kreisnetz_identity::{Ags, Digest, PublisherId};
 use crate::Slug;
 use crate::tree::{Tree, TreeMap};
 
-/// Bytes of a part at most, as of a file path.
+/// Maximum length of `part` in bytes, the same as for a file path.
 const PART_BYTES_MAX: usize = 800;
 
-/// `{publisher, ags?, slug, seq, digest, part?}`: an entry of a publisher, pinned to one version.
+/// A reference to one version of an entry, encoded as `{publisher, ags?, slug, seq, digest,
+/// part?}`.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct EntryRef {
     publisher: PublisherId,
@@ -20,7 +21,7 @@ pub struct EntryRef {
 }
 
 impl EntryRef {
-    /// Returns the reference to an entry whose leaf has this `rev` and digest.
+    /// Creates a reference. `seq` and `digest` are the `rev` and digest of the target's leaf.
     #[must_use]
     pub const fn new(publisher: PublisherId, slug: Slug, seq: u64, digest: Digest) -> Self {
         Self {
@@ -33,7 +34,7 @@ impl EntryRef {
         }
     }
 
-    /// Returns the reference to a part of the entry: a file, a goal, a measure.
+    /// Narrows the reference to a part of the entry, such as a file, goal or measure.
     #[must_use]
     pub fn with_part(self, part: Option<String>) -> Self {
         Self { part, ..self }
@@ -45,26 +46,26 @@ impl EntryRef {
         Self { ags, ..self }
     }
 
-    /// The publisher's AGS, as the author of the reference claims it. It lets a reader who does not
-    /// hold the publisher's inception find the county's new identity.
+    /// The publisher's AGS, as claimed by the author of the reference.
+    ///
+    /// If a reader does not have the publisher's inception, it can use the AGS to find the county's
+    /// new identity.
     #[must_use]
     pub const fn ags(&self) -> Option<Ags> {
         self.ags
     }
 
-    /// Returns whose entry it is.
     #[must_use]
     pub const fn publisher(&self) -> PublisherId {
         self.publisher
     }
 
-    /// Returns the entry's slug.
     #[must_use]
     pub const fn slug(&self) -> &Slug {
         &self.slug
     }
 
-    /// Returns the `seq` of the head at which the entry had these bytes.
+    /// Returns the `seq` of the head that published this version.
     #[must_use]
     pub const fn seq(&self) -> u64 {
         self.seq
@@ -76,13 +77,13 @@ impl EntryRef {
         self.digest
     }
 
-    /// Returns the part that is meant.
+    /// Returns the referenced part of the entry, if any.
     #[must_use]
     pub fn part(&self) -> Option<&str> {
         self.part.as_deref()
     }
 
-    /// Reads a reference from a map of an entry; nothing where it is none.
+    /// Parses a reference, returning `None` if the map is malformed.
     #[must_use]
     pub fn of(map: &TreeMap) -> Option<Self> {
         let is_part = |part: &str| {
@@ -102,7 +103,7 @@ impl EntryRef {
         })
     }
 
-    /// Returns the map that stands in an entry.
+    /// Encodes the reference as a map.
     #[must_use]
     pub fn to_tree(&self) -> Tree {
         let mut map: TreeMap = [
@@ -129,7 +130,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_reference_is_read_back_from_its_map() {
+    fn roundtrip() {
         let reference = EntryRef::new(
             PublisherId::from_bytes([1; 32]),
             "kuubu".parse().unwrap(),
@@ -149,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reference_without_digest_or_with_seq_0_is_none() {
+    fn rejects_short_digest_and_zero_seq() {
         let reference = EntryRef::new(
             PublisherId::from_bytes([1; 32]),
             "kuubu".parse().unwrap(),

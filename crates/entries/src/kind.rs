@@ -1,6 +1,7 @@
 //! The kinds of entry that this version knows.
 //!
-//! Readers find entries of unknown kinds by their shared fields. Authors cannot write them.
+//! Entries of unknown kinds can still be found through the fields common to all kinds, but authors
+//! cannot write such entries.
 
 use std::fmt;
 use std::str::FromStr;
@@ -11,53 +12,53 @@ use crate::vocabulary::nearest;
 /// A kind of entry that this version can write and check.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub enum Kind {
-    /// Who the publisher is; the first entry of every catalog.
+    /// The publisher's profile, and the first entry of every catalog.
     County,
-    /// Where the publisher's nodes are reached and what they pledge.
+    /// Addresses and storage pledges of the publisher's nodes.
     Node,
-    /// Something people or offices can use today.
+    /// A service available to residents or offices.
     Service,
-    /// Something another county can take over.
+    /// Software, a document or another resource that other counties can reuse.
     Asset,
     /// Goals and measures, with their state.
     Strategy,
-    /// A course, and the material to hold it again.
+    /// A course and the material needed to repeat it.
     Training,
-    /// An organisation taking part in a county.
+    /// An organisation active in a county.
     Actor,
-    /// A question asked, the answers, what came of them.
+    /// A public consultation with its results and outcome.
     Participation,
-    /// What users of somebody's entry say, in sum; or a reply.
+    /// Aggregated user feedback on another publisher's entry, or a reply.
     Feedback,
-    /// A test, with numbers before and after.
+    /// A trial with measurements before and after.
     Pilot,
     /// Findings about one or more entries.
     Evaluation,
-    /// "We use what they made", said by the adopter.
+    /// A publisher's statement that it uses another publisher's entry.
     Adoption,
-    /// Help a county or partner gives.
+    /// Support offered by a county or partner.
     SupportOffer,
-    /// Help a county looks for.
+    /// Support sought by a county.
     SupportRequest,
     /// A funding scheme and its terms.
     Programme,
-    /// "This identity is who it says."
+    /// An attestation that another publisher's identity is genuine.
     Vouch,
 }
 
-/// Why a text is no kind of this version.
+/// Error parsing a kind.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum KindError {
-    /// There is no such kind; the nearest one, where one is near.
+    /// The kind is unknown to this version.
     #[error("there is no such kind")]
     Unknown {
-        /// The kind that is written most like it.
+        /// The most similar kind, if any is close.
         nearest: Option<&'static str>,
     },
 }
 
 impl Kind {
-    /// Every kind of this version, in the order of the format's description.
+    /// All kinds known to this version, in the order of the format specification.
     pub const ALL: &'static [Self] = &[
         Self::County,
         Self::Node,
@@ -77,7 +78,7 @@ impl Kind {
         Self::Vouch,
     ];
 
-    /// Returns what stands in drafts and bytes.
+    /// Returns the identifier used in drafts and encoded entries.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -100,7 +101,7 @@ impl Kind {
         }
     }
 
-    /// Returns what people read: German for `de`, else English.
+    /// Returns the display name, in German if `language` is `de` and in English otherwise.
     #[must_use]
     pub fn label(self, language: &str) -> &'static str {
         let (de, en) = match self {
@@ -124,11 +125,11 @@ impl Kind {
         if language == "de" { de } else { en }
     }
 
-    /// Reads a kind as people type it: its name, or its German or English label in any case.
+    /// Parses a kind from its name or its German or English label, ignoring case.
     ///
     /// # Errors
     ///
-    /// [`KindError`], with the nearest name or label.
+    /// Returns [`KindError`] with the most similar name or label if nothing matches.
     pub fn by_label(text: &str) -> Result<Self, KindError> {
         let words = |kind: &Self| [kind.name(), kind.label("de"), kind.label("en")];
         let wanted = slug_of(text);
@@ -141,7 +142,7 @@ impl Kind {
             })
     }
 
-    /// Returns the slug that every entry of this kind has, for kinds of which a catalog has one.
+    /// Returns the mandatory slug of a kind that occurs only once per catalog.
     #[must_use]
     pub const fn fixed_slug(self) -> Option<&'static str> {
         match self {
@@ -176,7 +177,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_kind_of_this_version_and_a_wrong_one_are_told_apart() {
+    fn parses_names_and_suggests_nearest() {
         for kind in Kind::ALL {
             assert_eq!(kind.name().parse(), Ok(*kind));
         }

@@ -1,10 +1,11 @@
-//! Texts in several languages.
+//! Multilingual text.
 //!
-//! A language map is `{de: "…", en: "…"}`. Nothing here guesses a language or translates.
+//! A language map has the form `{de: "…", en: "…"}`. This module neither detects languages nor
+//! translates.
 
 use crate::tree::{Tree, TreeMap};
 
-/// The languages an entry may use: German and English first, then the others by letter.
+/// Languages allowed in entries: German and English, then the rest in alphabetical order.
 pub const LANGUAGES: &[&str] = &[
     "de",
     "en",
@@ -20,13 +21,13 @@ pub const LANGUAGES: &[&str] = &[
     "pl",
 ];
 
-/// Further languages of Europe, which only mirrored entries may use.
+/// Additional European languages, allowed only in mirrored entries.
 pub const MIRRORED_LANGUAGES: &[&str] = &[
     "bg", "ca", "el", "es", "et", "eu", "fi", "ga", "gl", "hr", "hu", "is", "it", "lb", "lt", "lv",
     "mt", "nb", "nn", "no", "pt", "rm", "ro", "sk", "sl", "sv", "uk",
 ];
 
-/// Says whether some entries may use a language tag.
+/// Returns whether `tag` is allowed in regular or mirrored entries.
 fn is_known(tag: &str) -> bool {
     LANGUAGES.contains(&tag) || MIRRORED_LANGUAGES.contains(&tag)
 }
@@ -40,25 +41,25 @@ pub(crate) fn is_token(text: &str) -> bool {
             .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
 }
 
-/// A text in the languages its author gave it in.
+/// A map from language tags to translations of one text.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct LangMap<'a>(&'a TreeMap);
 
 impl<'a> LangMap<'a> {
-    /// Takes a table as a text in several languages; nothing for another value.
+    /// Wraps `tree`, or returns `None` if it is not a map.
     #[must_use]
     pub fn of(tree: &'a Tree) -> Option<Self> {
         tree.as_map().map(Self)
     }
 
-    /// Returns the text in exactly this language.
+    /// Returns the text in `language`, without fallback.
     #[must_use]
     pub fn get(&self, language: &str) -> Option<&'a str> {
         self.0.text(language)
     }
 
-    /// Returns the text for a reader of this language with the language it is in: his own, else
-    /// German, else English, else any other.
+    /// Returns the best available `(language, text)` pair. Prefers `language`, then German, then
+    /// English, then any other.
     #[must_use]
     pub fn best(&self, language: &str) -> Option<(&'a str, &'a str)> {
         let given = |wanted: &str| self.iter().find(|(language, _)| *language == wanted);
@@ -83,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_reader_gets_his_language_or_the_authors() {
+    fn falls_back_to_german() {
         let tree = Tree::Map(
             [("de", Tree::from("Karte")), ("fr", Tree::from("Carte"))]
                 .into_iter()

@@ -1,14 +1,14 @@
-//! The kinds of entry that a county can publish, and the drafts from which entries are made.
+//! The kinds of entry that a county can publish, and the drafts they are created from.
 //!
-//! [`schema`] has a table for each kind, and everything else follows it: [`draft`] checks what a
-//! person wrote and encodes it, [`entry`] reads received bytes by the same rules, and [`template`]
-//! writes an empty draft. Permitted values come from [`vocabulary`] and from the official list of
-//! counties in [`county`].
+//! [`schema`] defines each kind as a table of fields, which drives the other modules: [`draft`]
+//! validates and encodes user input, [`entry`] parses received bytes by the same rules, and
+//! [`template`] generates empty drafts. Permitted values come from [`vocabulary`] and from the
+//! official list of counties in [`county`].
 //!
-//! The crate is pure: it has no disk, no network and no clock. It depends on `kreisnetz-canonical`
-//! and `kreisnetz-identity` only.
+//! The crate does no I/O and never reads the clock. Within the workspace, it depends only on
+//! `kreisnetz-canonical` and `kreisnetz-identity`.
 //!
-//! Begin with `schema/asset.rs` to see how a kind is defined.
+//! Start with `schema/asset.rs` to see how a kind is defined.
 
 pub mod confusable;
 pub mod county;
@@ -41,5 +41,5 @@ pub use slug::{Slug, SlugError};
 pub use this_node::ThisNode;
 pub use vouch::Vouch;
 
-/// Bytes of one entry at most; anything larger is a file of an asset.
+/// Maximum size of an encoded entry in bytes. Larger content belongs in the files of an asset.
 pub const ENTRY_BYTES_MAX: usize = 32 * 1024;

@@ -5,21 +5,22 @@
 
 use crate::vocabulary::{STAGE, STATE, Vocabulary};
 
-/// The life of a kind: which states it has and how one follows another.
+/// The state machine of a kind.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Life {
-    /// The key the state stands under: `state`, or `stage` for an adoption.
+    /// Name of the field that stores the state: `state`, or `stage` for adoptions.
     pub key: &'static str,
-    /// States in the order of the way forward; steps may be skipped.
+    /// The regular sequence of states. Transitions may skip states.
     pub forward: &'static [&'static str],
-    /// Single steps that may also be taken back, or that lead on from an end.
+    /// Additional `(from, to)` transitions, such as a step back or a restart.
     pub extra: &'static [(&'static str, &'static str)],
     /// States that can be reached from any other.
     pub from_any: &'static [&'static str],
 }
 
 impl Life {
-    /// Returns the labels of the states: stages have their own, all other kinds share a vocabulary.
+    /// Returns the vocabulary that labels the states. Adoption stages have their own; all other
+    /// kinds share one.
     pub(crate) fn labels(&self) -> &'static Vocabulary {
         if self.key == "stage" { &STAGE } else { &STATE }
     }
@@ -29,13 +30,13 @@ impl Life {
         self.forward.iter().chain(self.from_any).copied()
     }
 
-    /// Says whether the kind has this state.
+    /// Returns whether `state` belongs to this lifecycle.
     #[must_use]
     pub fn has(&self, state: &str) -> bool {
         self.states().any(|known| known == state)
     }
 
-    /// Says whether a state may follow another; staying is always allowed.
+    /// Returns whether the transition is allowed. Staying in the same state always is.
     #[must_use]
     pub fn permits(&self, from: &str, to: &str) -> bool {
         let place = |state: &str| self.forward.iter().position(|known| *known == state);
@@ -50,7 +51,7 @@ impl Life {
                 || self.extra.contains(&(from, to)))
     }
 
-    /// Returns the states that may follow this one, itself not among them.
+    /// Returns the states reachable from `from` in one transition, excluding `from` itself.
     #[must_use]
     pub fn next(&self, from: &str) -> Vec<&'static str> {
         self.states()
@@ -159,7 +160,7 @@ pub const PROGRAMME: Life = Life {
 mod tests {
     use super::*;
 
-    /// Every pair of states that may follow each other, written out; all other pairs must fail.
+    /// Asserts that `allowed` lists exactly the permitted transitions.
     fn assert_exactly(life: &Life, allowed: &[(&str, &[&str])]) {
         for (from, next) in allowed {
             assert_eq!(life.next(from), *next, "after {from}");
@@ -170,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_service_lives_as_described() {
+    fn service_transitions() {
         assert_exactly(
             &SERVICE,
             &[
@@ -187,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn an_asset_lives_as_described() {
+    fn asset_transitions() {
         assert_exactly(
             &ASSET,
             &[
@@ -204,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pilot_and_an_evaluation_live_as_described() {
+    fn pilot_and_evaluation_transitions() {
         assert_exactly(
             &PILOT,
             &[
@@ -225,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn a_strategy_a_training_and_an_actor_live_as_described() {
+    fn strategy_training_and_actor_transitions() {
         assert_exactly(
             &STRATEGY,
             &[
@@ -255,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn a_participation_and_a_programme_live_as_described() {
+    fn participation_and_programme_transitions() {
         assert_exactly(
             &PARTICIPATION,
             &[
@@ -278,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn support_is_offered_and_looked_for_as_described() {
+    fn support_transitions() {
         assert_exactly(
             &SUPPORT_OFFER,
             &[
@@ -299,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn an_adoption_lives_as_described() {
+    fn adoption_transitions() {
         assert_exactly(
             &ADOPTION,
             &[

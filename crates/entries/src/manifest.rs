@@ -13,21 +13,21 @@ use serde::{Deserialize, Serialize};
 use crate::path::SafePath;
 use crate::tree::{Tree, TreeMap};
 
-/// Files of an asset at most.
+/// Maximum number of files in an asset.
 pub const FILES_MAX: usize = 10_000;
-/// Bytes of the document at most.
+/// Maximum size of an encoded manifest in bytes.
 pub const MANIFEST_BYTES_MAX: usize = 2 * 1024 * 1024;
-/// Bytes of one file at most.
+/// Maximum size of a single file in bytes.
 pub const FILE_BYTES_MAX: u64 = 4 * 1024 * 1024 * 1024;
-/// Bytes of all files of an asset at most.
+/// Maximum total size of an asset's files in bytes.
 pub const ASSET_BYTES_MAX: u64 = 16 * 1024 * 1024 * 1024;
-/// Bytes of a picture (roles `screenshot` and `logo`) at most.
+/// Maximum size of an image (roles `screenshot` and `logo`) in bytes.
 pub const IMAGE_BYTES_MAX: u64 = 512 * 1024;
 
-/// The version of the document.
+/// Version of the manifest format.
 const VERSION: u64 = 1;
 
-/// One file: where it belongs, its size and its two digests.
+/// Path, size and digests of one file.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct ManifestFile {
     path: SafePath,
@@ -37,7 +37,7 @@ pub struct ManifestFile {
 }
 
 impl ManifestFile {
-    /// Returns the line of a file. SHA-256 is what people check, BLAKE3 what the transfer verifies.
+    /// Creates a file record. SHA-256 is for manual checks; transfers are verified with BLAKE3.
     #[must_use]
     pub const fn new(path: SafePath, size: u64, sha256: [u8; 32], blake3: [u8; 32]) -> Self {
         Self {
@@ -48,7 +48,7 @@ impl ManifestFile {
         }
     }
 
-    /// Returns the path below the asset's folder.
+    /// Returns the path relative to the asset's folder.
     #[must_use]
     pub const fn path(&self) -> &SafePath {
         &self.path
@@ -66,7 +66,6 @@ impl ManifestFile {
         &self.sha256
     }
 
-    /// Returns the BLAKE3 digest.
     #[must_use]
     pub const fn blake3(&self) -> &[u8; 32] {
         &self.blake3
@@ -78,54 +77,55 @@ impl ManifestFile {
 pub struct Manifest {
     files: Vec<ManifestFile>,
     bytes: u64,
-    /// The received document, if it has unknown fields. The digest covers them.
+    /// The original encoding, if it has unknown fields. It must be kept because the digest covers
+    /// those fields too.
     extended: Option<Vec<u8>>,
 }
 
-/// Why files cannot stand in one manifest.
+/// Error building a manifest.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ManifestError {
-    /// No file at all.
+    /// There are no files.
     #[error("no file")]
     Empty,
-    /// More than [`FILES_MAX`].
+    /// There are more than [`FILES_MAX`] files.
     #[error("{0} files, at most {FILES_MAX} are allowed")]
     TooMany(usize),
-    /// Two paths that a file system may take for one, or a file where another path needs a folder.
+    /// Two paths collide on a case-insensitive file system, or one path is both a file and a
+    /// folder.
     #[error("{0} is there twice, or a file and a folder")]
     Twice(SafePath),
-    /// One file over [`FILE_BYTES_MAX`].
+    /// A file exceeds [`FILE_BYTES_MAX`].
     #[error("{path} has {size} bytes, at most {FILE_BYTES_MAX} are allowed")]
     FileTooLarge {
-        /// The file.
         path: SafePath,
         /// Size of the file in bytes.
         size: u64,
     },
-    /// All files together over [`ASSET_BYTES_MAX`].
+    /// The total size exceeds [`ASSET_BYTES_MAX`].
     #[error("{0} bytes in all, at most {ASSET_BYTES_MAX} are allowed")]
     TooLarge(u64),
-    /// The document over [`MANIFEST_BYTES_MAX`].
+    /// The encoded manifest exceeds [`MANIFEST_BYTES_MAX`].
     #[error("a list of {0} bytes, at most {MANIFEST_BYTES_MAX} are allowed")]
     DocumentTooLarge(usize),
 }
 
-/// Why bytes are no manifest.
+/// Error decoding a manifest.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ManifestDecodeError {
-    /// Too long, not deterministic, or of another shape.
+    /// The input is too long, is not deterministic CBOR, or has the wrong structure.
     #[error("no manifest: {0}")]
     Encoding(#[from] DecodeError),
-    /// Another version than the one this crate writes.
+    /// The format version is not supported.
     #[error("a manifest of version {0}")]
     Version(u64),
-    /// A path that is not safe to write.
+    /// A path is not safe to write to disk.
     #[error("no manifest: {0}")]
     Path(#[from] crate::path::SafePathError),
-    /// Lines out of order.
+    /// The files are not sorted by path.
     #[error("no manifest: not sorted by path")]
     Order,
-    /// A rule about the files as a whole.
+    /// The file list exceeds a limit, is empty, or has colliding paths.
     #[error("no manifest: {0}")]
     Files(#[from] ManifestError),
 }
@@ -140,12 +140,11 @@ struct Document {
 struct Line(String, u64, Digest, Digest);
 
 impl Manifest {
-    /// Returns the manifest of some files, in whatever order they come; a file given twice with the
-    /// same digests counts once.
+    /// Creates a manifest from files in any order. Exact duplicates are removed.
     ///
     /// # Errors
     ///
-    /// [`ManifestError`], the first rule that is broken.
+    /// Returns a [`ManifestError`] for the first rule violated.
     pub fn new(mut files: Vec<ManifestFile>) -> Result<Self, ManifestError> {
         files.sort_by(|a, b| a.path.cmp(&b.path));
         files.dedup();
@@ -161,11 +160,11 @@ impl Manifest {
         }
     }
 
-    /// Reads a manifest from its document.
+    /// Decodes and validates a manifest.
     ///
     /// # Errors
     ///
-    /// [`ManifestDecodeError`].
+    /// Returns [`ManifestDecodeError`] if the manifest is malformed or invalid.
     pub fn decode(bytes: &[u8]) -> Result<Self, ManifestDecodeError> {
         #[derive(Deserialize)]
         struct Version {
@@ -199,7 +198,7 @@ impl Manifest {
         })
     }
 
-    /// Returns the document.
+    /// Encodes the manifest as deterministic CBOR.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         if let Some(document) = &self.extended {
@@ -219,7 +218,7 @@ impl Manifest {
         })
     }
 
-    /// Returns the digest of the document, by which it is fetched.
+    /// Returns the digest of the encoding, which peers use to request the manifest.
     #[must_use]
     pub fn digest(&self) -> Digest {
         Digest::of(&self.encode())
@@ -231,13 +230,13 @@ impl Manifest {
         &self.files
     }
 
-    /// Returns the bytes of all files together.
+    /// Returns the total size of all files in bytes.
     #[must_use]
     pub const fn bytes(&self) -> u64 {
         self.bytes
     }
 
-    /// Returns what stands in the entry: `{digest, bytes, files}`.
+    /// Returns the summary stored in the entry: `{digest, bytes, files}`.
     #[must_use]
     pub fn summary(&self) -> Tree {
         let map: TreeMap = [
@@ -251,7 +250,7 @@ impl Manifest {
     }
 }
 
-/// Checks sorted files as a whole and returns their size.
+/// Validates a sorted file list and returns the total size.
 fn check(files: &[ManifestFile]) -> Result<u64, ManifestError> {
     if files.is_empty() {
         return Err(ManifestError::Empty);
@@ -274,7 +273,8 @@ fn check(files: &[ManifestFile]) -> Result<u64, ManifestError> {
     }
 }
 
-/// No two files fold to one name, and no file has the name of a folder.
+/// Checks that no two paths are equal after case folding, and that no path is both a file and a
+/// folder.
 fn check_names(files: &[ManifestFile]) -> Result<(), ManifestError> {
     let mut names = BTreeSet::new();
     let mut folders = BTreeSet::new();
@@ -305,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn a_manifest_is_read_back_sorted_by_path() {
+    fn roundtrip_sorts_by_path() {
         let manifest = Manifest::new(vec![file("b", 2), file("a/x", 1), file("b", 2)]).unwrap();
         assert_eq!(
             manifest
@@ -322,7 +322,7 @@ mod tests {
     }
 
     #[test]
-    fn unknown_fields_stay_under_the_digest() {
+    fn digest_covers_unknown_fields() {
         #[derive(Serialize)]
         struct Later {
             v: u64,
@@ -343,7 +343,7 @@ mod tests {
     }
 
     #[test]
-    fn names_that_collide_are_refused() {
+    fn rejects_colliding_paths() {
         for [a, b] in [
             ["README", "readme"],
             ["a", "a/b"],
@@ -369,7 +369,7 @@ mod tests {
     }
 
     #[test]
-    fn sizes_and_numbers_are_bounded() {
+    fn enforces_limits() {
         assert_eq!(Manifest::new(Vec::new()), Err(ManifestError::Empty));
         assert!(matches!(
             Manifest::new(vec![file("a", FILE_BYTES_MAX + 1)]),
@@ -402,7 +402,7 @@ mod tests {
     }
 
     #[test]
-    fn a_document_out_of_order_or_with_an_unsafe_path_is_refused() {
+    fn rejects_invalid_documents() {
         let line = |path: &str| Line(path.to_owned(), 1, Digest::default(), Digest::default());
         let document = |lines| kreisnetz_canonical::encode(&Document { v: 1, files: lines });
         assert_eq!(

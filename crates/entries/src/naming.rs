@@ -1,8 +1,10 @@
 //! Names and slugs of publishers.
 //!
-//! A county's name follows from its AGS. Municipalities and partners choose their names, so theirs
-//! appear in quotes after the class, and their slugs begin with the class and end with the AGS or
-//! the id. Nothing here depends on which other publishers a node knows.
+//! A county's name follows from its AGS. Municipalities and partners choose their own names, so
+//! these are shown in quotes after the publisher's class. Their slugs begin with the class and end
+//! with the AGS or the publisher id.
+//!
+//! Names and slugs do not depend on which other publishers a node knows.
 
 use std::fmt::Write as _;
 
@@ -11,26 +13,24 @@ use kreisnetz_identity::{Ags, Class, Identity, PublisherId};
 use crate::county::{self, County};
 use crate::{confusable, text};
 
-/// Hex digits of a publisher id in a slug.
+/// Number of hex digits of a publisher id that appear in a slug.
 const ID_DIGITS: usize = 8;
 /// Maximum length of the part of a slug that comes from a chosen name.
 const SLUG_NAME_MAX: usize = 36;
 /// Characters that could be read as the end of a quoted name.
 const QUOTES: &str = "\"„“”‟«»″‶〝〞〟＂ʺ˝ˮ❝❞";
 
-/// What an inception claims about its publisher.
+/// The class, AGS and name claimed in a publisher's inception.
 #[derive(Clone, Copy, Debug)]
 pub struct Claim<'a> {
-    /// The claimed class.
     pub class: Class,
-    /// The claimed AGS. A partner has none.
+    /// `None` for a partner.
     pub ags: Option<Ags>,
     /// The chosen name. It is untrusted, and ignored for a county.
     pub name: &'a str,
 }
 
 impl<'a> Claim<'a> {
-    /// Returns the claim of an identity.
     #[must_use]
     pub fn of(identity: &'a Identity) -> Self {
         Self {
@@ -40,8 +40,8 @@ impl<'a> Claim<'a> {
         }
     }
 
-    /// Returns the name to display: `Uelzen`, `Gemeinde „Bad Bevensen“ (Landkreis Uelzen)` or
-    /// `Partner „TU Ilmenau“`. The class comes first, so that shortening cannot remove it.
+    /// Returns the display name: `Uelzen`, `Gemeinde „Bad Bevensen“ (Landkreis Uelzen)` or `Partner
+    /// „TU Ilmenau“`. The class comes first so that truncation cannot remove it.
     #[must_use]
     pub fn name(&self) -> String {
         match (self.class, self.ags) {
@@ -56,7 +56,7 @@ impl<'a> Claim<'a> {
         }
     }
 
-    /// Like [`name`](Self::name), but a county has its designation: `Landkreis Uelzen`.
+    /// Like [`name`](Self::name), but includes a county's designation: `Landkreis Uelzen`.
     #[must_use]
     pub fn full_name(&self) -> String {
         match (self.class, self.ags) {
@@ -82,8 +82,8 @@ impl<'a> Claim<'a> {
         text::slug_of(&format!("{class} {name} {end}"))
     }
 
-    /// Whether people may type `typed` for a municipality or partner instead of its slug. A name
-    /// that looks like a county's or like an AGS is never accepted.
+    /// Whether `typed` is accepted in place of the slug of this municipality or partner. Names that
+    /// resemble a county name or an AGS are never accepted.
     #[must_use]
     pub fn is_short_name(&self, typed: &str) -> bool {
         let slug = text::slug_of(typed);
@@ -102,7 +102,7 @@ impl<'a> Claim<'a> {
     }
 }
 
-/// Returns the first digits of an id, which tell publishers of one name apart.
+/// Returns a short prefix of `id` to distinguish publishers with the same name.
 #[must_use]
 pub fn short_id(id: &PublisherId) -> String {
     id.to_string().chars().take(ID_DIGITS).collect()

@@ -1,35 +1,34 @@
-//! Relative file paths that are safe to write on every system.
+//! Relative file paths that are safe to write on every platform.
 //!
-//! The paths of a manifest become files on the disk of whoever adopts the asset. Only paths that
-//! mean the same on every system are therefore accepted (docs/protocol.md, "Files"). This module
-//! opens no files.
+//! Paths in a manifest become files on the adopter's disk, so only paths with the same meaning on
+//! every platform are accepted (docs/protocol.md, "Files"). This module does no I/O.
 
 use std::fmt;
 use std::str::FromStr;
 
 use unicode_normalization::{UnicodeNormalization, is_nfc};
 
-/// Bytes of a whole path at most.
+/// Maximum length of a path in bytes.
 pub const PATH_BYTES_MAX: usize = 800;
-/// Bytes of one part of a path at most.
+/// Maximum length of a path component in bytes.
 pub const PATH_PART_BYTES_MAX: usize = 255;
-/// Parts of a path at most.
+/// Maximum number of path components.
 pub const PATH_PARTS_MAX: usize = 16;
 
-/// A relative path with `/` between its parts, safe to create below a new folder.
+/// A relative, `/`-separated path that is safe to create inside a new folder.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct SafePath(String);
 
-/// Which rule a path broke.
+/// Error parsing a path.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum SafePathError {
-    /// Empty, or an empty part: a leading, trailing or doubled `/`.
+    /// The path is empty or has a leading, trailing or doubled `/`.
     #[error("a path is relative and has no empty part")]
     EmptyPart,
-    /// A part `.` or `..`.
+    /// A component is `.` or `..`.
     #[error("a path has no part `.` or `..`")]
     Dots,
-    /// `\`, `:`, `*` or a control character, or another character that no text may have.
+    /// The path contains `\`, `:`, `*`, a control character or another forbidden character.
     #[error("a path has none of \\ : * and no control characters")]
     Character,
     /// A name that Windows reserves for a device, such as `con` or `com1.txt`.
@@ -38,7 +37,7 @@ pub enum SafePathError {
     /// Not in Unicode normalisation form C.
     #[error("a path is in Unicode form NFC")]
     NotNormalised,
-    /// More than [`PATH_BYTES_MAX`], [`PATH_PART_BYTES_MAX`] or [`PATH_PARTS_MAX`].
+    /// The path exceeds [`PATH_BYTES_MAX`], [`PATH_PART_BYTES_MAX`] or [`PATH_PARTS_MAX`].
     #[error(
         "a path has at most {PATH_PARTS_MAX} parts of {PATH_PART_BYTES_MAX} bytes, {PATH_BYTES_MAX} bytes in all"
     )]
@@ -46,29 +45,28 @@ pub enum SafePathError {
 }
 
 impl SafePath {
-    /// Reads a path as a person or another program writes it: in any Unicode form, with white space
-    /// around it or `./` before it.
+    /// Parses a path leniently: normalises it to NFC and strips surrounding whitespace and a
+    /// leading `./`.
     ///
     /// # Errors
     ///
-    /// The first rule that the path breaks all the same.
+    /// Fails if the cleaned path is still invalid.
     pub fn written(text: &str) -> Result<Self, SafePathError> {
         let path: String = text.trim().nfc().collect();
         path.strip_prefix("./").unwrap_or(&path).parse()
     }
 
-    /// Returns the path as text.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
     }
 
-    /// Returns the parts between the slashes.
+    /// Iterates over the path components.
     pub fn parts(&self) -> impl Iterator<Item = &str> {
         self.0.split('/')
     }
 
-    /// Says whether this path is the folder `folder` or lies below it.
+    /// Returns whether this path equals `folder` or is inside it.
     #[must_use]
     pub fn is_within(&self, folder: &Self) -> bool {
         self.0
@@ -76,12 +74,11 @@ impl SafePath {
             .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     }
 
-    /// Returns the form that two paths share when a file system that ignores case could not tell
-    /// them apart.
+    /// Returns the case-folded path, for detecting collisions on case-insensitive file systems.
     #[must_use]
     pub fn folded(&self) -> String {
-        // Upper case first: it maps ß and ẞ, ſ and s, final and other sigma together, as full case
-        // folding does.
+        // Uppercasing first approximates full case folding: it unifies ß and ẞ, ſ and s, and both
+        // forms of sigma.
         self.0.to_uppercase().to_lowercase().nfc().collect()
     }
 }
@@ -130,8 +127,7 @@ fn check_part(part: &str) -> Result<(), SafePathError> {
     }
 }
 
-/// Says whether Windows takes a file of this name for a device, whatever stands behind the first
-/// point.
+/// Returns whether Windows treats `part` as a device name. Any extension is ignored.
 fn is_device_name(part: &str) -> bool {
     let stem = part
         .split('.')
@@ -173,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn paths_that_leave_the_folder_or_mean_a_device_are_refused() {
+    fn rejects_unsafe_paths() {
         use SafePathError as E;
         for (path, why) in [
             ("", E::EmptyPart),
@@ -197,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn a_path_as_a_mac_or_a_person_writes_it_is_read() {
+    fn lenient_parsing_normalises() {
         let written = |path: &str| SafePath::written(path).map(|path| path.as_str().to_owned());
         assert_eq!(
             written("./bildschirm/menu\u{308}.png").as_deref(),
@@ -208,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn lengths_are_bounded_exactly() {
+    fn enforces_length_limits() {
         let ok = |path: String| path.parse::<SafePath>().is_ok();
         assert!(ok("a".repeat(255)) && !ok("a".repeat(256)));
         assert!(ok(["a"; 16].join("/")) && !ok(["a"; 17].join("/")));
@@ -222,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn case_folding_finds_names_that_collide() {
+    fn case_folding_detects_collisions() {
         let folded = |path: &str| path.parse::<SafePath>().unwrap().folded();
         assert_eq!(folded("README.md"), folded("readme.MD"));
         assert_eq!(folded("Straße"), folded("STRASSE"));

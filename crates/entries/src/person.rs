@@ -1,8 +1,7 @@
-//! Recognises names, mail addresses and telephone numbers of persons, which entries must not
-//! contain.
+//! Detects personal names, email addresses and phone numbers, which entries must not contain.
 //!
-//! The rules (R6) catch mistakes, not intent: they recognise the usual forms of names, addresses
-//! and numbers. Mailboxes of offices are permitted.
+//! These heuristics (rule R6) recognise the common forms. They catch accidents, not deliberate
+//! evasion. Office mailboxes are allowed.
 
 mod in_text;
 mod mailbox;
@@ -17,25 +16,25 @@ pub use self::{
     telephone::{is_phone, numbers, significant_digits, telephone_numbers},
 };
 
-/// Why an address or a role means a person.
+/// The reason an email address or role was classified as personal.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum PersonFound {
-    /// A mailbox `first.last` without a word for an office.
+    /// The local part has the form `first.last` and contains no office keyword.
     #[error("the mailbox {0} looks like a person's")]
     Mailbox(String),
-    /// A mailbox at a provider that people use privately.
+    /// The domain belongs to a consumer email provider.
     #[error("{0} is a provider of private mailboxes")]
     ConsumerDomain(String),
-    /// `Herr`, `Frau`, `Dr.` or `Prof.`.
+    /// The role contains an honorific, such as `Herr`, `Frau`, `Dr.` or `Prof.`.
     #[error("{0} means a person, a role is asked for")]
     Address(String),
 }
 
-/// Checks that a mail address is no person's, as far as its form tells.
+/// Checks that an email address does not look personal.
 ///
 /// # Errors
 ///
-/// [`PersonFound`], where it looks like a person's.
+/// Returns [`PersonFound`] if it does.
 pub fn check_mailbox(address: &str) -> Result<(), PersonFound> {
     match owner(address) {
         Owner::Person => Err(PersonFound::Mailbox(address.to_owned())),
@@ -46,11 +45,11 @@ pub fn check_mailbox(address: &str) -> Result<(), PersonFound> {
     }
 }
 
-/// Checks that a role names an office and nobody in it.
+/// Checks that a role names an office rather than a person.
 ///
 /// # Errors
 ///
-/// [`PersonFound::Address`], with the word that means a person.
+/// Returns [`PersonFound::Address`] if the role contains an honorific.
 pub fn check_role(role: &str) -> Result<(), PersonFound> {
     name::honorific(role).map_or(Ok(()), |word| Err(PersonFound::Address(word.to_owned())))
 }
@@ -60,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_mailbox_is_refused_with_what_means_a_person() {
+    fn rejects_personal_mailboxes() {
         let mailbox = "max.muster@kreis.example";
         assert_eq!(
             check_mailbox(mailbox),
@@ -74,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn a_role_names_nobody() {
+    fn rejects_honorifics_in_roles() {
         assert!(check_role("Dr. Muster").is_err());
         assert!(check_role("Frau Muster, Amt 61").is_err());
         assert!(check_role("Prof.Muster").is_err());

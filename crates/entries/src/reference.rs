@@ -1,7 +1,7 @@
-//! References as people type them: `[county/]slug[@version or @seq][#part]`.
+//! User-written references of the form `[county/]slug[@version or @seq][#part]`.
 //!
-//! A [`Reference`] is only parsed text. With access to the catalogs it can be resolved to an
-//! [`EntryRef`](crate::entry::EntryRef).
+//! A [`Reference`] is only parsed text. Resolving it to an [`EntryRef`](crate::entry::EntryRef)
+//! requires access to the catalogs.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,12 +9,12 @@ use std::str::FromStr;
 use crate::Slug;
 use crate::entry::Version;
 
-/// Characters of the publisher's part at most: names of the official list have at most 40.
+/// Maximum length of the publisher name in characters. Official county names have up to 40.
 pub const PUBLISHER_CHARS_MAX: usize = 100;
-/// Bytes of the part behind `#` at most, as of a file path.
+/// Maximum length of the part after `#` in bytes, the same as for a file path.
 const PART_BYTES_MAX: usize = 800;
 
-/// A reference as it was typed.
+/// An unresolved reference to an entry.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Reference {
     publisher: Option<String>,
@@ -23,18 +23,18 @@ pub struct Reference {
     part: Option<String>,
 }
 
-/// What stands behind `@`: a version, or the `seq` of a head.
+/// The text after `@`: a version or the `seq` of a head.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Pin(Version);
 
 impl Pin {
-    /// Returns the version it may name; this reading comes first.
+    /// Returns the pin as a version. This interpretation takes precedence.
     #[must_use]
     pub fn version(&self) -> &str {
         self.0.as_str()
     }
 
-    /// Returns the `seq` it may name, where no version is called so.
+    /// Returns the pin as a `seq` if it is a positive integer. Applies only if no version matches.
     #[must_use]
     pub fn seq(&self) -> Option<u64> {
         let digits = self.0.as_str();
@@ -46,26 +46,25 @@ impl Pin {
     }
 }
 
-/// Why a text is no reference.
+/// Error parsing a reference.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ReferenceError {
-    /// The part before `/` is empty, too long or has characters no name has.
+    /// The text before `/` is empty, too long or contains forbidden characters.
     #[error("the part before `/` names no publisher")]
     Publisher,
-    /// The slug is none.
+    /// The slug is invalid.
     #[error("a slug has 1 to 64 of a to z, 0 to 9 and single hyphens between them")]
     Slug,
-    /// What stands behind `@` is no version and no number.
+    /// The text after `@` is neither a version nor a number.
     #[error("what stands behind `@` is no version")]
     Pin,
-    /// What stands behind `#` is empty or too long.
+    /// The text after `#` is empty, too long or contains forbidden characters.
     #[error("what stands behind `#` names no part")]
     Part,
 }
 
 impl Reference {
-    /// Returns the reference to the entry of a slug in a publisher's catalog; without one, in one's
-    /// own.
+    /// Creates an unpinned reference. A `publisher` of `None` means the local catalog.
     #[must_use]
     pub const fn new(publisher: Option<String>, slug: Slug) -> Self {
         Self {
@@ -76,25 +75,24 @@ impl Reference {
         }
     }
 
-    /// Returns the publisher as typed (slug, AGS, name or id); nothing for one's own catalog.
+    /// Returns the publisher as typed (slug, AGS, name or id), or `None` for the local catalog.
     #[must_use]
     pub fn publisher(&self) -> Option<&str> {
         self.publisher.as_deref()
     }
 
-    /// Returns the slug of the entry.
     #[must_use]
     pub const fn slug(&self) -> &Slug {
         &self.slug
     }
 
-    /// Returns the version or `seq` asked for.
+    /// Returns the requested version or `seq`.
     #[must_use]
     pub const fn pin(&self) -> Option<&Pin> {
         self.pin.as_ref()
     }
 
-    /// Returns the part asked for: a file path, or the id of a goal or measure.
+    /// Returns the requested part: a file path, or the id of a goal or measure.
     #[must_use]
     pub fn part(&self) -> Option<&str> {
         self.part.as_deref()
@@ -166,7 +164,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_part_of_a_reference_is_read_and_written_back() {
+    fn roundtrip() {
         for text in [
             "kuubu",
             "uelzen/kuubu",
@@ -196,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn what_names_nothing_is_refused_with_its_part() {
+    fn rejects_malformed_references() {
         use ReferenceError as E;
         for (text, why) in [
             ("", E::Slug),

@@ -1,15 +1,15 @@
-//! Parses and checks single values: dates, decimals, amounts, web addresses and official keys.
+//! Parses and validates scalar values: dates, decimals, amounts, URLs and official keys.
 
 use std::net::{Ipv4Addr, Ipv6Addr};
 
 use jiff::civil::Date;
 
-/// Bytes of an address on the web at most.
+/// Maximum length of a URL in bytes.
 pub(crate) const URL_BYTES_MAX: usize = 300;
-/// Cents of an amount at most: ten thousand million euros.
+/// Maximum amount in cents (ten billion euros).
 pub(crate) const CENTS_MAX: u64 = 1_000_000_000_000;
 
-/// Returns the day of a text `2026-03-01` between 1990 and 2099; nothing for any other text.
+/// Parses a date of the form `2026-03-01`. The year must be between 1990 and 2099.
 #[must_use]
 pub fn date(text: &str) -> Option<Date> {
     let shaped = text.len() == 10
@@ -24,7 +24,8 @@ pub fn date(text: &str) -> Option<Date> {
     (1990..=2099).contains(&date.year()).then_some(date)
 }
 
-/// Returns the one text of a decimal of at most 12 and 4 places, whatever its zeros.
+/// Canonicalises a decimal by stripping redundant zeros. Accepts up to 12 integer and 4 fractional
+/// digits.
 pub(crate) fn decimal(text: &str) -> Option<String> {
     let (sign, digits) = text
         .strip_prefix('-')
@@ -52,7 +53,7 @@ pub(crate) fn decimal(text: &str) -> Option<String> {
     Some(format!("{sign}{whole}{point}{places}"))
 }
 
-/// Returns the cents of an amount in euros with at most two places.
+/// Converts a euro amount with up to two fractional digits to cents.
 pub(crate) fn cents(text: &str) -> Option<u64> {
     let decimal = decimal(text)?;
     let (euros, places) = decimal.split_once('.').unwrap_or((&decimal, ""));
@@ -65,7 +66,7 @@ pub(crate) fn cents(text: &str) -> Option<u64> {
     (cents <= CENTS_MAX).then_some(cents)
 }
 
-/// Says whether a text is an http or https address: ASCII, at most 300 bytes, no user part.
+/// Returns whether `text` is an ASCII HTTP or HTTPS URL of up to 300 bytes, without userinfo.
 #[must_use]
 pub fn is_url(text: &str) -> bool {
     let rest = text
@@ -103,7 +104,7 @@ fn is_host(host: &str) -> bool {
     host.split('.').all(is_label)
 }
 
-/// Says whether a text is a NUTS 3 code of Germany: `^DE[1-9A-G]\d[0-9A-Z]$`.
+/// Returns whether `text` is a German NUTS 3 code: `^DE[1-9A-G]\d[0-9A-Z]$`.
 pub(crate) fn is_nuts3(text: &str) -> bool {
     let rest = text.strip_prefix("DE").map(str::as_bytes);
     matches!(
@@ -118,23 +119,24 @@ pub(crate) fn is_nuts3(text: &str) -> bool {
     )
 }
 
-/// Says whether a text has exactly this many digits and nothing else: LeiKa keys have 14, OZG
-/// keys 5.
+/// Returns whether `text` consists of exactly `count` digits. LeiKa keys have 14, OZG keys 5.
 pub(crate) fn is_digits(text: &str, count: usize) -> bool {
     text.len() == count && text.bytes().all(|b| b.is_ascii_digit())
 }
 
-/// Says whether a text has the form of a peer's id: base58, 40 to 60 characters.
+/// Returns whether `text` looks like a peer id: 40 to 60 base58 characters.
 pub(crate) fn is_peer_id(text: &str) -> bool {
     let is_base58 = |b: u8| b.is_ascii_alphanumeric() && !b"0OIl".contains(&b);
     (40..=60).contains(&text.len()) && text.bytes().all(is_base58)
 }
 
-/// Bytes of a peer's address at most.
+/// Maximum length of a peer address in bytes.
 const ADDRESS_BYTES_MAX: usize = 128;
 
-/// Says whether a text is a literal multiaddress, `/ip4/…` or `/ip6/…`, `/tcp/PORT` or `/udp/PORT`,
-/// then plain words; or a node behind a web server, `/dns/NAME/tcp/443/https`.
+/// Returns whether `text` is an accepted multiaddress.
+///
+/// It must either start with `/ip4/…` or `/ip6/…` followed by `/tcp/PORT` or `/udp/PORT`, or be
+/// `/dns/NAME/tcp/443/https` for a node behind a web server.
 pub(crate) fn is_address(text: &str) -> bool {
     let web = text.strip_prefix("/dns/");
     if let Some(name) = web.and_then(|rest| rest.strip_suffix("/tcp/443/https")) {
@@ -167,7 +169,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn days_are_real_and_of_our_time() {
+    fn validates_dates() {
         for text in ["1990-01-01", "2099-12-31", "2024-02-29"] {
             assert!(date(text).is_some(), "{text}");
         }
@@ -186,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn decimals_have_one_text() {
+    fn canonicalises_decimals() {
         for (given, text) in [
             ("1462.59", "1462.59"),
             ("1462.5900", "1462.59"),
@@ -215,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn euros_become_cents_without_a_float() {
+    fn converts_euros_to_cents() {
         for (text, amount) in [
             ("4800", 480_000),
             ("0.07", 7),
@@ -231,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn addresses_on_the_web_are_plain() {
+    fn validates_urls() {
         for text in [
             "https://www.bmel.de/",
             "http://a.example:8080/x?y=1#z",
@@ -258,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_have_their_exact_form() {
+    fn validates_official_keys() {
         assert!(is_nuts3("DE93A") && is_nuts3("DEG0R") && is_nuts3("DE111"));
         assert!(
             !is_nuts3("DE03A")
@@ -276,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn peers_are_at_literal_addresses_or_behind_web_servers() {
+    fn validates_peer_ids_and_addresses() {
         assert!(is_peer_id(
             "12D3KooWM148GCQ9UVYvzSvYDPUxFBwGZMARkydt74BKdRbsZCRN"
         ));

@@ -1,9 +1,9 @@
-//! The schema of each kind of entry, and the check that authors and readers share.
+//! The schema of each kind of entry, and the validation shared by authors and readers.
 //!
-//! A kind is a table of fields with the shapes of their values, its lifecycle, who may write it,
-//! and the rules between its fields. To add a kind, add a table. The check works on the generic
-//! [`crate::tree`], so drafts and received entries are checked by the same code. It resolves no
-//! references and reads no clock.
+//! A schema lists a kind's fields and their types, its lifecycle, the publisher classes allowed to
+//! write it, and its cross-field rules. To add a kind, add a schema. Validation works on the
+//! generic [`crate::tree`], so drafts and received entries use the same code. It does not resolve
+//! references or read the clock.
 
 mod actor;
 mod adoption;
@@ -44,28 +44,27 @@ pub use slugs::{Level, PROBLEM_SLUGS, problem_args};
 
 use crate::{kind::Kind, lifecycle::Life, writer::Writer};
 
-/// Everything the format says of one kind.
+/// The definition of one kind of entry.
 #[derive(Debug)]
 pub struct Schema {
-    /// The kind.
     pub kind: Kind,
-    /// Classes of publishers that may write it.
+    /// Publisher classes allowed to write this kind.
     pub writers: &'static [Class],
-    /// Its states, where it has any.
+    /// The lifecycle, if the kind has states.
     pub life: Option<&'static Life>,
-    /// Whether the envelope's `summary` is needed.
+    /// Whether the envelope's `summary` is required.
     pub summary: Need,
-    /// Whether the envelope's `description` is needed.
+    /// Whether the envelope's `description` is required.
     pub description: Need,
-    /// Whether the envelope's `topics` are needed.
+    /// Whether the envelope's `topics` are required.
     pub topics: Need,
-    /// Whether the envelope's `contact` is needed.
+    /// Whether the envelope's `contact` is required.
     pub contact: Need,
-    /// The fields of its own, in the order people read them; in the bytes they stand under `body`.
+    /// Kind-specific fields in display order. They are encoded under `body`.
     pub body: &'static [Field],
-    /// Facets that search offers for this kind beside those of every kind.
+    /// Search facets for this kind, in addition to the common ones.
     pub facets: &'static [&'static str],
-    /// The rules between fields.
+    /// Checks the cross-field rules.
     pub(crate) rules: fn(&mut check::Check<'_>),
 }
 
@@ -97,8 +96,7 @@ const EVERYONE: &[Class] = &[Class::County, Class::Municipality, Class::Partner]
 /// Publishers with an AGS.
 const WITH_AGS: &[Class] = &[Class::County, Class::Municipality];
 
-/// What a check may know beyond the entry itself. Nothing known means the rules that need it are
-/// not applied.
+/// Optional context for validation. Rules that need missing context are skipped.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Known<'a> {
     author: Option<&'a Writer>,
@@ -108,7 +106,7 @@ pub struct Known<'a> {
 }
 
 impl<'a> Known<'a> {
-    /// Adds whose catalog the entry stands in.
+    /// Sets the publisher of the entry.
     #[must_use]
     pub const fn with_author(self, author: &'a Writer) -> Self {
         Self {
@@ -117,7 +115,7 @@ impl<'a> Known<'a> {
         }
     }
 
-    /// Adds the former keys of counties that county entries declare, five digits each.
+    /// Sets the five-digit AGS of all former counties that county entries declare as predecessors.
     #[must_use]
     pub const fn with_predecessors(self, predecessors: &'a BTreeSet<Ags>) -> Self {
         Self {

@@ -1,18 +1,18 @@
 //! Measures how similar two counties are in size, density, Land and rural type.
 //!
-//! `d = |ln(p₁/p₂)| + |ln(ρ₁/ρ₂)| + 0.25·[other Land] + 0.5·[other rural type]`, with p population
-//! and ρ = p / area in km². The rural type counts only where both declare one scheme. Only counties
-//! of one level are compared.
+//! `d = |ln(p₁/p₂)| + |ln(ρ₁/ρ₂)| + 0.25·[other Land] + 0.5·[other rural type]`, where p is the
+//! population and ρ = p / area in km². The rural type counts only if both counties use the same
+//! classification scheme. Only counties of the same level are compared.
 
 use crate::county::{County, CountyType};
 use crate::entry::CountyView;
 
-/// What another Land adds.
+/// Distance added if the Länder differ.
 const OTHER_LAND: f64 = 0.25;
-/// What another rural type adds.
+/// Distance added if the rural types differ.
 const OTHER_RURAL_TYPE: f64 = 0.5;
 
-/// What is known of a county to compare it.
+/// The attributes by which counties are compared.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Profile {
     level: String,
@@ -22,22 +22,23 @@ pub struct Profile {
     rural: Option<(String, String)>,
 }
 
-/// In what two counties differ; each part is 0 where they are alike, and grows with the difference.
+/// The components of the distance between two counties. Each is 0 if they are equal in that
+/// attribute.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Distance {
     /// `|ln(p₁/p₂)|`.
     pub population: f64,
     /// `|ln(ρ₁/ρ₂)|`.
     pub density: f64,
-    /// 0.25 for another Land.
+    /// 0.25 if the Länder differ.
     pub land: f64,
-    /// 0.5 for another rural type of one scheme; none where they cannot be compared.
+    /// 0.5 if the rural types differ. `None` unless both counties use the same scheme.
     pub rural_type: Option<f64>,
 }
 
 impl Profile {
-    /// Returns the profile that a county's own entry gives; nothing where population or area is
-    /// missing or not above 0.
+    /// Builds a profile from a county's own entry. Returns `None` if population or area is missing
+    /// or not positive.
     #[must_use]
     pub fn of_entry(view: &CountyView<'_>) -> Option<Self> {
         let population = view.population()?.0;
@@ -49,7 +50,7 @@ impl Profile {
         Self::of(view.level()?.to_owned(), land, population, area, rural)
     }
 
-    /// Returns the profile that the official list gives, which knows no rural types.
+    /// Builds a profile from the official list, which has no rural types.
     #[must_use]
     pub fn of_list(county: &County) -> Option<Self> {
         let level = match county.county_type() {
@@ -88,19 +89,18 @@ impl Profile {
         })
     }
 
-    /// Returns the inhabitants per km².
+    /// Returns the population per km².
     #[must_use]
     pub const fn density(&self) -> f64 {
         self.density
     }
 
-    /// Returns the inhabitants.
     #[must_use]
     pub const fn population(&self) -> f64 {
         self.population
     }
 
-    /// Returns in what another county differs; nothing for one of another level.
+    /// Returns the distance to `other`, or `None` if their levels differ.
     #[must_use]
     pub fn distance(&self, other: &Self) -> Option<Distance> {
         if self.level != other.level {
@@ -130,14 +130,14 @@ impl Profile {
 }
 
 impl Distance {
-    /// Returns the sum of the parts.
+    /// Returns the total distance.
     #[must_use]
     pub fn sum(&self) -> f64 {
         self.population + self.density + self.land + self.rural_type.unwrap_or_default()
     }
 
-    /// Returns how much a county at this distance weighs: 1 for one that is the same, less the less
-    /// it is alike.
+    /// Returns a similarity weight that is 1 for identical counties and decays exponentially with
+    /// the distance.
     #[must_use]
     pub fn weight(&self) -> f64 {
         (-self.sum()).exp()
@@ -150,8 +150,7 @@ mod tests {
     use super::*;
     use crate::county;
 
-    /// The five counties of the official list that are most like one, with their distances; ties by
-    /// AGS.
+    /// Returns the five counties closest to `slug` with their distances. Ties are broken by AGS.
     fn nearest(slug: &str) -> Vec<(String, String)> {
         let own = county::by_slug(slug).unwrap();
         let profile = Profile::of_list(own).unwrap();
@@ -179,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn the_counties_most_like_uelzen_and_luechow_are_those_of_the_format() {
+    fn nearest_counties_match_specification() {
         let uelzen = [
             ("09374", "0.312"),
             ("07232", "0.356"),
@@ -199,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rural_type_counts_where_both_declare_one_scheme() {
+    fn rural_type_needs_same_scheme() {
         let of = |scheme: &str, code: &str| Profile {
             rural: Some((scheme.to_owned(), code.to_owned())),
             ..Profile::of_list(county::by_slug("uelzen").unwrap()).unwrap()
@@ -220,7 +219,7 @@ mod tests {
     }
 
     #[test]
-    fn a_county_and_a_city_are_not_compared() {
+    fn different_levels_are_incomparable() {
         let of = |slug: &str| Profile::of_list(county::by_slug(slug).unwrap()).unwrap();
         assert_eq!(of("muenchen-land").distance(&of("muenchen-stadt")), None);
     }

@@ -5,29 +5,31 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, de};
 
-/// Characters of a slug at most.
+/// Maximum length of a slug in characters.
 const SLUG_LENGTH_MAX: usize = 64;
 
-/// One to 64 lower-case letters, digits and single hyphens between them: `nachnutzung-kuubu`.
+/// An identifier such as `nachnutzung-kuubu`: 1 to 64 lowercase letters, digits and single inner
+/// hyphens.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(transparent)]
 pub struct Slug(String);
 
-/// Why a text is no slug.
+/// Error parsing a slug.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum SlugError {
     /// Empty, or longer than 64 characters.
     #[error("a slug has 1 to {SLUG_LENGTH_MAX} characters")]
     Length,
-    /// A character other than a-z, 0-9 and hyphens between them.
+    /// Contains a character other than a-z, 0-9 and single inner hyphens.
     #[error("a slug has lower-case letters, digits and single hyphens between them")]
     Character,
 }
 
 impl Slug {
-    /// Makes a slug of a name, as [`crate::text::slug_of`] does, cut at its bound.
+    /// Derives a slug from `name` with [`crate::text::slug_of`] and truncates it to the maximum
+    /// length.
     ///
-    /// Nothing where the name has neither a letter of the Latin alphabet nor a digit.
+    /// Returns `None` if `name` contains no Latin letter or digit.
     #[must_use]
     pub fn of_name(name: &str) -> Option<Self> {
         let mut slug = crate::text::slug_of(name);
@@ -35,7 +37,6 @@ impl Slug {
         slug.trim_end_matches('-').parse().ok()
     }
 
-    /// Returns the text.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -82,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_becomes_a_slug_within_the_bound_and_without_a_hyphen_at_its_end() {
+    fn of_name_truncates_cleanly() {
         let slug = |name: &str| Slug::of_name(name).map(|slug| slug.to_string());
         assert_eq!(slug("aitema|Rats RIS").as_deref(), Some("aitema-rats-ris"));
         assert_eq!(
@@ -93,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn words_with_single_hyphens_are_slugs_and_nothing_else() {
+    fn validates_syntax() {
         for good in ["a", "nachnutzung-kuubu", "vouch-03354", &"a".repeat(64)] {
             assert!(good.parse::<Slug>().is_ok(), "{good}");
         }

@@ -1,8 +1,8 @@
 //! Generates the text of a new draft from the schema.
 //!
-//! Required fields are active with an empty placeholder, all others are commented out. Each line
-//! explains in German and English what belongs there. A new template cannot be published as it is;
-//! `lint` names what is missing.
+//! Required fields get an empty placeholder; all others are commented out. Each field has a German
+//! and an English description. A template must be filled in before it can be published; `lint`
+//! reports the missing values.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -12,7 +12,7 @@ use crate::kind::Kind;
 use crate::schema::{self, Condition, Field, GivenBy, Need, Shape};
 use crate::vocabulary::Vocabulary;
 
-/// A draft about to be written.
+/// Builder for the text of a new draft.
 #[derive(Clone, Debug)]
 pub struct Template {
     kind: Kind,
@@ -20,7 +20,7 @@ pub struct Template {
 }
 
 impl Template {
-    /// Returns the template of a kind.
+    /// Creates a template with no values set.
     #[must_use]
     pub const fn new(kind: Kind) -> Self {
         Self {
@@ -29,22 +29,22 @@ impl Template {
         }
     }
 
-    /// Gives a field its value: TOML, such as `"03360"` or `{ value = 1 }`.
+    /// Sets a field to a TOML literal, such as `"03360"` or `{ value = 1 }`.
     #[must_use]
     pub fn with(mut self, key: &str, toml: &str) -> Self {
         self.values.insert(key.to_owned(), toml.to_owned());
         self
     }
 
-    /// Gives a field a text as its value.
+    /// Sets a field to a string.
     #[must_use]
     pub fn with_text(self, key: &str, text: &str) -> Self {
         let toml = toml::Value::String(text.to_owned()).to_string();
         self.with(key, &toml)
     }
 
-    /// Makes the line of a field of the kind active, with its placeholder unless it has a value.
-    /// Any other key changes nothing.
+    /// Uncomments a body field, using its placeholder unless a value is set. Other keys are
+    /// ignored.
     #[must_use]
     pub fn requiring(mut self, key: &str) -> Self {
         if let Some(field) = schema::of(self.kind)
@@ -59,13 +59,13 @@ impl Template {
         self
     }
 
-    /// Returns the text of the draft for an entry with this slug.
+    /// Renders the draft for the entry `slug`.
     #[must_use]
     pub fn render(&self, slug: &Slug) -> String {
         let schema = schema::of(self.kind);
         let mut text = String::new();
         let (de, en) = (self.kind.label("de"), self.kind.label("en"));
-        // Writing into a text cannot fail.
+        // Writing to a `String` cannot fail.
         let _ = writeln!(
             text,
             "# {de} „{slug}“: ! = Pflichtangabe; Zeilen mit # am Anfang gelten nicht. Prüfen: kreisnetz entwurf prüfen"
@@ -105,7 +105,7 @@ impl Template {
     }
 }
 
-/// Returns the German words that can be written in place of the values of a field.
+/// Returns the German labels that are accepted in place of a field's values.
 fn german_labels(shape: &Shape) -> Option<Vec<&'static str>> {
     match shape {
         Shape::Term(vocabulary) => Some(vocabulary.terms.iter().map(|term| term.de).collect()),
@@ -151,7 +151,7 @@ fn placeholder(shape: &Shape) -> String {
     }
 }
 
-/// Says in the format's own words what a value looks like; they are the same in both languages.
+/// Describes the syntax of a value in language-neutral notation.
 fn describe(shape: &Shape) -> String {
     match shape {
         Shape::Line { max } | Shape::Role { max } => format!("1..{max}"),
@@ -219,7 +219,7 @@ mod tests {
     use crate::draft::Draft;
 
     #[test]
-    fn every_template_is_a_draft_of_its_kind_with_a_field_a_line() {
+    fn templates_list_every_field() {
         for kind in Kind::ALL {
             let text = Template::new(*kind).render(&"neu".parse().unwrap());
             let draft = Draft::parse("drafts/neu.toml", &text).unwrap();
@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn a_commented_line_is_valid_as_soon_as_it_is_uncommented() {
+    fn commented_lines_are_valid_toml() {
         for kind in Kind::ALL {
             let text = Template::new(*kind).render(&"neu".parse().unwrap());
             let field = |line: &str| {
@@ -264,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn given_values_stand_in_place_of_the_placeholder() {
+    fn values_replace_placeholders() {
         let text = Template::new(Kind::County)
             .with("ags", "\"03360\"")
             .with_text("title", "Kreis \"A\"")

@@ -1,14 +1,12 @@
-//! Rules for texts: permitted characters, permitted Markdown, and length.
+//! Rules for text: permitted characters, permitted Markdown, and length.
 //!
-//! The checks return which rule is broken. Names and addresses of persons are recognised in
-//! [`crate::person`].
+//! Personal names and addresses are detected in [`crate::person`].
 
 use unicode_normalization::{UnicodeNormalization, is_nfc};
 use unicode_security::mixed_script::AugmentedScriptSet;
 use unicode_segmentation::UnicodeSegmentation;
 
-/// Bytes that one grapheme cluster of a bound may take: a text of at most n clusters has at most
-/// 4·n bytes.
+/// Byte budget per grapheme cluster: a text limited to n clusters is also limited to 4·n bytes.
 pub const BYTES_PER_CLUSTER: usize = 4;
 
 /// Whether a text is one line or has paragraphs and lists.
@@ -20,13 +18,13 @@ pub enum Form {
     Markdown,
 }
 
-/// Which rule a text broke.
+/// Error validating a text.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum TextError {
-    /// A line break where one line is asked for.
+    /// A line break in a single-line text.
     #[error("a line break in a text of one line")]
     LineBreak,
-    /// White space at its beginning or end.
+    /// Leading or trailing whitespace.
     #[error("white space at the beginning or end")]
     NotTrimmed,
     /// Not in Unicode normalisation form C.
@@ -38,28 +36,28 @@ pub enum TextError {
     /// Something that looks like an HTML element.
     #[error("HTML is not allowed")]
     Html,
-    /// An image of Markdown.
+    /// A Markdown image.
     #[error("images are not allowed")]
     Image,
 }
 
-/// Returns the text as an author's draft is taken: in form C, trimmed, with plain line breaks.
+/// Normalises draft text: converts it to NFC, trims it, and replaces CRLF with LF.
 #[must_use]
 pub fn normalise(text: &str) -> String {
     let text = text.replace("\r\n", "\n");
     text.nfc().collect::<String>().trim().to_owned()
 }
 
-/// A text from elsewhere without the characters that no text may have.
+/// Imported text with forbidden characters removed.
 #[derive(Debug, Eq, PartialEq)]
 pub struct Cleaned {
-    /// The text; [`check`] accepts its characters.
+    /// The cleaned text. It contains only characters that [`check`] accepts.
     pub text: String,
-    /// Number of characters that had to go.
+    /// Number of characters removed.
     pub removed: usize,
 }
 
-/// Makes one line of a text from elsewhere: every run of white space becomes one space.
+/// Cleans imported text and collapses each run of whitespace into one space.
 #[must_use]
 pub fn clean_line(text: &str) -> Cleaned {
     let mut cleaned = clean(text);
@@ -71,8 +69,8 @@ pub fn clean_line(text: &str) -> Cleaned {
     cleaned
 }
 
-/// Cleans paragraphs from elsewhere: line ends are `\n`, never more than one empty line in a row,
-/// no space at the end of a line.
+/// Cleans imported multi-line text. Normalises line endings to `\n`, collapses consecutive empty
+/// lines and strips trailing whitespace.
 #[must_use]
 pub fn clean_paragraphs(text: &str) -> Cleaned {
     let mut cleaned = clean(text);
@@ -93,7 +91,7 @@ fn clean(text: &str) -> Cleaned {
         match c {
             '\n' | '\r' | '\u{85}' | '\u{2028}' | '\u{2029}' => kept.push('\n'),
             '\t' => kept.push(' '),
-            // The replacement character stands for one that was lost before.
+            // U+FFFD is left over from an earlier decoding error.
             c if is_forbidden(c) || c == char::REPLACEMENT_CHARACTER => removed += 1,
             c => kept.push(c),
         }
@@ -104,8 +102,8 @@ fn clean(text: &str) -> Cleaned {
     }
 }
 
-/// Cuts a text at `n` grapheme clusters and 4·`n` bytes, at a space where one stands in the last
-/// fifth, and ends it in `…`.
+/// Truncates `text` to `n` grapheme clusters and 4·`n` bytes, including a trailing `…`. Cuts at a
+/// space if there is one in the last fifth.
 #[must_use]
 pub fn shorten(text: &str, n: usize) -> String {
     if fits(text, n) {
@@ -129,11 +127,11 @@ pub fn shorten(text: &str, n: usize) -> String {
     format!("{}…", kept.trim_end())
 }
 
-/// Checks what a text consists of.
+/// Checks the characters, normalisation and markup of a text.
 ///
 /// # Errors
 ///
-/// The first rule that it breaks.
+/// Returns the first rule violated.
 pub fn check(text: &str, form: Form) -> Result<(), TextError> {
     let broken = |c: &char| is_forbidden(*c) && !(*c == '\n' && form == Form::Markdown);
     match text.chars().find(broken) {
@@ -170,8 +168,7 @@ fn check_markdown(text: &str) -> Result<(), TextError> {
     }
 }
 
-/// Says whether a text after `<` begins with an address on the web or a mailbox and `>` (CommonMark
-/// 0.31, section 6.5).
+/// Returns whether the text after a `<` is a URL or email autolink (CommonMark 0.31, section 6.5).
 fn is_autolink(after: &str) -> bool {
     let Some((link, _)) = after.split_once('>') else {
         return false;
@@ -181,10 +178,10 @@ fn is_autolink(after: &str) -> bool {
         && !link.contains(|c: char| c.is_whitespace() || c == '<')
 }
 
-/// Says whether no text may have this character: control, bidirectional, zero-width, private use,
-/// or no character at all.
+/// Returns whether `c` is a control, bidirectional, zero-width or private-use character, or a
+/// noncharacter.
 ///
-/// The line break is among them; [`check`] allows it where a text has paragraphs.
+/// This includes the newline, which [`check`] allows in Markdown.
 #[must_use]
 pub fn is_forbidden(c: char) -> bool {
     c.is_control()
@@ -206,22 +203,21 @@ const fn is_noncharacter(c: char) -> bool {
     matches!(c, '\u{fdd0}'..='\u{fdef}') || (c as u32) & 0xfffe == 0xfffe
 }
 
-/// Returns how many characters a reader sees: extended grapheme clusters (Unicode Standard Annex
-/// 29).
+/// Counts extended grapheme clusters (Unicode Standard Annex 29).
 #[must_use]
 pub fn clusters(text: &str) -> usize {
     text.graphemes(true).count()
 }
 
-/// Says whether a text stays within `n` grapheme clusters and 4·`n` bytes.
+/// Returns whether `text` fits in `n` grapheme clusters and 4·`n` bytes.
 #[must_use]
 pub fn fits(text: &str, n: usize) -> bool {
-    // The bytes first: they bound the work of counting.
+    // Check the byte length first to bound the cost of counting clusters.
     text.len() <= n.saturating_mul(BYTES_PER_CLUSTER) && clusters(text) <= n
 }
 
-/// Says whether a name is written in Latin script alone (Unicode Technical Standard 39); others are
-/// shown with a mark.
+/// Returns whether `text` uses only the Latin script (Unicode Technical Standard 39). Names in
+/// other scripts are marked when displayed.
 #[must_use]
 pub fn is_latin(text: &str) -> bool {
     let mut scripts = AugmentedScriptSet::for_str(text);
@@ -229,11 +225,11 @@ pub fn is_latin(text: &str) -> bool {
     !scripts.is_empty()
 }
 
-/// Returns the slug of a name: lower case, ä→ae, ö→oe, ü→ue, ß→ss, other accents dropped, each run
-/// of other signs a hyphen.
+/// Converts a name to slug form.
 ///
-/// Empty where the name has neither a letter of the Latin alphabet nor a digit; as long as the
-/// name: [`crate::Slug::of_name`] has the bound.
+/// Lowercases it, transliterates ä, ö, ü and ß, drops other accents, and replaces each run of other
+/// characters with a hyphen. The result is empty if `name` has no Latin letter or digit. Unlike
+/// [`crate::Slug::of_name`], this does not limit the length.
 #[must_use]
 pub fn slug_of(name: &str) -> String {
     let mut slug = String::with_capacity(name.len());
@@ -255,7 +251,7 @@ pub fn slug_of(name: &str) -> String {
     slug
 }
 
-/// Returns the text cut to `max` clusters, the last of which is `…` if anything was cut.
+/// Truncates `text` to `max` grapheme clusters, the last of which is `…` if anything was cut.
 #[must_use]
 pub fn shortened(text: &str, max: usize) -> String {
     if clusters(text) <= max {
@@ -270,14 +266,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_composed_and_a_decomposed_umlaut_count_once_each() {
+    fn umlaut_is_one_cluster() {
         assert_eq!((clusters("ä"), clusters("a\u{308}")), (1, 1));
         assert_eq!(normalise("  a\u{308}\r\nb "), "ä\nb");
         assert_eq!(check("a\u{308}", Form::Line), Err(TextError::NotNormalised));
     }
 
     #[test]
-    fn a_family_is_one_cluster_and_four_bytes_are_the_most_that_count() {
+    fn limits_clusters_and_bytes() {
         assert!(fits(&"👪".repeat(10), 10), "10 clusters, 40 bytes");
         assert!(!fits(&"👪".repeat(11), 10));
         let joined = "👨\u{200d}👩\u{200d}👧";
@@ -295,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn invisible_and_deceiving_characters_are_refused() {
+    fn rejects_forbidden_characters() {
         for c in [
             '\u{1b}',
             '\u{7f}',
@@ -318,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn one_line_has_no_break_and_markdown_no_html_or_image() {
+    fn enforces_line_and_markdown_rules() {
         assert_eq!(check("a\nb", Form::Line), Err(TextError::LineBreak));
         assert_eq!(check("a\n\n- b\n- 1 < 2 & c", Form::Markdown), Ok(()));
         assert_eq!(check("a <b>x</b>", Form::Markdown), Err(TextError::Html));
@@ -339,7 +335,7 @@ mod tests {
     }
 
     #[test]
-    fn a_title_in_latin_script_is_told_from_others() {
+    fn detects_non_latin_script() {
         assert!(is_latin("Landräume – 24/7 für Café"));
         assert!(!is_latin("Ландкрайс"));
         assert!(!is_latin("Uеlzen"), "its second letter is Cyrillic");
@@ -363,7 +359,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_from_elsewhere_is_cleaned_until_it_is_accepted() {
+    fn cleans_imported_text() {
         let cleaned = |text: &str, removed| Cleaned {
             text: text.to_owned(),
             removed,
@@ -388,7 +384,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_of_exactly_the_bound_is_not_shortened_and_one_more_is() {
+    fn shortens_only_above_limit() {
         for unit in ["ä", "a\u{308}", "é"] {
             assert_eq!(shorten(&unit.repeat(10), 10), unit.repeat(10));
             assert_eq!(clusters(&shorten(&unit.repeat(11), 10)), 10);

@@ -11,27 +11,27 @@ use crate::tree::{Tree, TreeMap};
 /// Peer id and addresses of the node that signs a catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct ThisNode {
-    /// Its peer id, base58.
+    /// The peer id in base58.
     pub peer_id: String,
-    /// The literal addresses at which others reach it, at most [`Self::ADDRESSES_MAX`]; none where
-    /// it only dials.
+    /// Addresses at which peers can reach the node, up to [`Self::ADDRESSES_MAX`]. Empty if it only
+    /// makes outbound connections.
     pub addresses: Vec<String>,
-    /// Its key's signature over [`Self::statement`], so that nobody names the key of another
-    /// publisher's node.
+    /// Signature over [`Self::statement`] by the node's key. Prevents a publisher from claiming
+    /// another publisher's node.
     pub proof: Option<Signature>,
 }
 
 impl ThisNode {
-    /// Addresses of one node at most.
+    /// Maximum number of addresses per node.
     pub const ADDRESSES_MAX: usize = schema::node::ADDRESSES_MAX;
 
-    /// Returns what a node signs to say whose it is.
+    /// Returns the message that a node signs to prove that it belongs to `publisher`.
     #[must_use]
     pub fn statement(publisher: &PublisherId) -> Vec<u8> {
         kreisnetz_canonical::encode(&("kreisnetz/node/1", publisher))
     }
 
-    /// Returns what an entry says of the node that signed it: the first one that it lists.
+    /// Returns the first node listed in a `node` entry, which is taken to be the signing node.
     #[must_use]
     pub fn named_by(entry: &Entry) -> Option<Self> {
         let view = entry.node()?;
@@ -44,8 +44,9 @@ impl ThisNode {
         })
     }
 
-    /// Returns a `node` entry with this peer id and these addresses, changed today, and otherwise
-    /// as it was. Returns nothing where the entry says so already, or is of another kind.
+    /// Returns a copy of a `node` entry, updated with this node's details and dated `today`.
+    ///
+    /// Returns `None` if the entry is already up to date or is of another kind.
     #[must_use]
     pub fn corrected(&self, entry: &Entry, today: Date) -> Option<Entry> {
         if entry.kind() != Some(Kind::Node) {
@@ -66,9 +67,10 @@ impl ThisNode {
         Entry::parse(&Tree::Map(root).encode()).ok()
     }
 
-    /// Puts peer id and addresses into the body of a `node` entry, in place of what it says of this
-    /// node: of the one with this peer id, or else of the first one, which is this node under an
-    /// earlier id.
+    /// Writes this node's peer id, proof and addresses into the body of a `node` entry.
+    ///
+    /// Updates the item with the same peer id. If there is none, updates the first item, which is
+    /// assumed to be this node under an earlier id.
     pub(crate) fn put_into(&self, body: &mut TreeMap) {
         let place = self.place_in(body);
         if body.get("nodes").is_none() {
@@ -100,7 +102,7 @@ impl ThisNode {
         }
     }
 
-    /// Returns the place of this node in the list of a body.
+    /// Returns the index of this node in `nodes`, or 0 if it is not listed.
     pub(crate) fn place_in(&self, body: &TreeMap) -> usize {
         let is_this = |node: &Tree| {
             node.as_map().and_then(|node| node.text("peer_id")) == Some(&self.peer_id)

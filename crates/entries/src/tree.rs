@@ -1,8 +1,8 @@
-//! The generic value that every entry consists of.
+//! The generic data model of entries.
 //!
-//! A [`Tree`] can represent exactly what an entry may contain: no floats, no `null`, no empty
-//! texts, lists or maps, only text as keys, and at most 16 levels. What an entry of a certain kind
-//! looks like is defined in [`crate::schema`].
+//! A [`Tree`] can represent exactly the values allowed in an entry: no floats, no `null`, no empty
+//! strings, lists or maps, only string keys, and up to 16 levels of nesting. The structure of each
+//! kind is defined in [`crate::schema`].
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -11,18 +11,17 @@ use kreisnetz_canonical::DecodeError;
 use serde::de::{self, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// One value of an entry.
+/// A value in an entry.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Tree {
-    /// A whole number from 0.
+    /// A non-negative integer.
     Uint(u64),
-    /// A whole number below 0; no field of this version has one, a newer one may.
+    /// A negative integer. Unused in this version, but later versions may use it.
     Negative(i64),
-    /// Raw bytes: an id, a digest.
+    /// A byte string, such as an id or a digest.
     Bytes(Vec<u8>),
     /// Text, never empty.
     Text(String),
-    /// Yes or no.
     Bool(bool),
     /// A list, never empty.
     List(Vec<Tree>),
@@ -31,11 +30,12 @@ pub enum Tree {
 }
 
 impl Tree {
-    /// Reads a tree from its one encoding, at most `limit` bytes.
+    /// Decodes a tree from up to `limit` bytes of deterministic CBOR.
     ///
     /// # Errors
     ///
-    /// [`DecodeError`]: too long, not deterministic, or a value that no entry has.
+    /// Returns [`DecodeError`] if the input is too long, is not deterministic, or contains a value
+    /// that entries do not allow.
     pub fn decode(bytes: &[u8], limit: usize) -> Result<Self, DecodeError> {
         kreisnetz_canonical::decode(bytes, limit)
     }
@@ -46,13 +46,12 @@ impl Tree {
         kreisnetz_canonical::decode_extensible(bytes, limit).map(|Lossy(tree)| tree)
     }
 
-    /// Returns the one encoding (RFC 8949 §4.2.1).
+    /// Encodes the tree as deterministic CBOR (RFC 8949 §4.2.1).
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         kreisnetz_canonical::encode(self)
     }
 
-    /// Returns the text, where this is one.
     #[must_use]
     pub fn as_text(&self) -> Option<&str> {
         if let Self::Text(text) = self {
@@ -62,7 +61,6 @@ impl Tree {
         }
     }
 
-    /// Returns the number, where this is one from 0.
     #[must_use]
     pub const fn as_uint(&self) -> Option<u64> {
         if let Self::Uint(number) = self {
@@ -72,7 +70,7 @@ impl Tree {
         }
     }
 
-    /// Returns the bytes, where these are 32: an id or a digest.
+    /// Returns the value if it is a byte string of length 32, such as an id or a digest.
     #[must_use]
     pub fn as_bytes32(&self) -> Option<[u8; 32]> {
         if let Self::Bytes(bytes) = self {
@@ -82,7 +80,6 @@ impl Tree {
         }
     }
 
-    /// Returns yes or no, where this is that.
     #[must_use]
     pub const fn as_bool(&self) -> Option<bool> {
         if let Self::Bool(value) = self {
@@ -92,7 +89,7 @@ impl Tree {
         }
     }
 
-    /// Returns the items, where this is a list; else none.
+    /// Returns the list items, or an empty slice if this is not a list.
     #[must_use]
     pub fn items(&self) -> &[Self] {
         if let Self::List(items) = self {
@@ -102,7 +99,6 @@ impl Tree {
         }
     }
 
-    /// Returns the map, where this is one.
     #[must_use]
     pub const fn as_map(&self) -> Option<&TreeMap> {
         if let Self::Map(map) = self {
@@ -125,56 +121,53 @@ impl From<String> for Tree {
     }
 }
 
-/// A map with text keys in the order of their encodings: shorter first, then bytewise.
+/// A map with string keys in deterministic CBOR order: by length, then bytewise.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct TreeMap(Vec<(String, Tree)>);
 
 impl TreeMap {
-    /// The map without keys.
     pub(crate) const EMPTY: Self = Self(Vec::new());
 
-    /// Returns the value of a key.
     #[must_use]
     pub fn get(&self, key: &str) -> Option<&Tree> {
         self.place(key).ok().map(|place| &self.0[place].1)
     }
 
-    /// Returns the value of a key, to be changed.
     #[must_use]
     pub fn get_mut(&mut self, key: &str) -> Option<&mut Tree> {
         self.place(key).ok().map(|place| &mut self.0[place].1)
     }
 
-    /// Returns the text of a key, where it is one.
+    /// Returns the value of `key` if it is a string.
     #[must_use]
     pub fn text(&self, key: &str) -> Option<&str> {
         self.get(key)?.as_text()
     }
 
-    /// Returns the number of a key, where it is one.
+    /// Returns the value of `key` if it is a non-negative integer.
     #[must_use]
     pub fn uint(&self, key: &str) -> Option<u64> {
         self.get(key)?.as_uint()
     }
 
-    /// Returns the map of a key, where it is one.
+    /// Returns the value of `key` if it is a map.
     #[must_use]
     pub fn map(&self, key: &str) -> Option<&Self> {
         self.get(key)?.as_map()
     }
 
-    /// Returns the list of a key; empty where there is none.
+    /// Returns the list under `key`, or an empty slice if there is none.
     #[must_use]
     pub fn items(&self, key: &str) -> &[Tree] {
         self.get(key).map_or(&[], Tree::items)
     }
 
-    /// Returns the texts of the list of a key.
+    /// Iterates over the strings in the list under `key`.
     pub fn texts(&self, key: &str) -> impl Iterator<Item = &str> {
         self.items(key).iter().filter_map(Tree::as_text)
     }
 
-    /// Sets the value of a key and returns the one before.
+    /// Inserts a value and returns the previous one, if any.
     pub fn insert(&mut self, key: impl Into<String>, value: Tree) -> Option<Tree> {
         let key = key.into();
         match self.place(&key) {
@@ -186,7 +179,7 @@ impl TreeMap {
         }
     }
 
-    /// Takes a key out and returns its value.
+    /// Removes `key` and returns its value.
     pub fn remove(&mut self, key: &str) -> Option<Tree> {
         self.place(key).ok().map(|place| self.0.remove(place).1)
     }
@@ -195,18 +188,17 @@ impl TreeMap {
         self.0.retain_mut(|(key, value)| keep(key, value));
     }
 
-    /// Iterates over keys and values in the order of the encoding.
+    /// Iterates over keys and values in encoding order.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &Tree)> {
         self.0.iter().map(|(key, value)| (key.as_str(), value))
     }
 
-    /// Returns how many keys there are.
     #[must_use]
     pub const fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Says whether there is no key; such a map is never encoded.
+    /// Returns whether the map is empty. Entries never contain empty maps.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.0.is_empty()
@@ -227,8 +219,7 @@ impl<K: Into<String>> FromIterator<(K, Tree)> for TreeMap {
     }
 }
 
-/// The bytewise order of encoded text keys: the length is in front, so the shorter key is the
-/// smaller one.
+/// Orders keys by their CBOR encoding. The length prefix makes shorter keys sort first.
 fn key_order(a: &str, b: &str) -> Ordering {
     a.len()
         .cmp(&b.len())
@@ -294,7 +285,7 @@ impl<'de> Visitor<'de> for TreeVisitor {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Tree, A::Error> {
-        // The length claimed is not believed: the list grows with what is really there.
+        // The declared length is untrusted, so do not preallocate.
         let mut list = Vec::new();
         while let Some(item) = items.next_element()? {
             list.push(item);
@@ -321,7 +312,7 @@ impl<'de> Visitor<'de> for TreeVisitor {
     }
 }
 
-/// A tree, or `None` for an empty, tagged or too negative value.
+/// A tree, or `None` for an empty value, a tagged value or an integer below `i64::MIN`.
 struct Lossy(Option<Tree>);
 
 impl<'de> Deserialize<'de> for Lossy {
@@ -394,7 +385,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn keys_stand_in_the_order_of_their_encodings() {
+    fn keys_are_in_canonical_order() {
         let map: TreeMap = [
             ("slug", Tree::Uint(1)),
             ("v", Tree::Uint(1)),
@@ -409,7 +400,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_empty_and_no_float_is_read() {
+    fn rejects_unsupported_values() {
         for (hex, what) in [
             ("60", "text"),
             ("80", "list"),
@@ -445,21 +436,21 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_is_encoded_is_read_back_the_same(tree in trees()) {
+        fn roundtrip(tree in trees()) {
             let bytes = tree.encode();
             prop_assert_eq!(Tree::decode(&bytes, bytes.len()).unwrap(), tree);
             prop_assert!(Tree::decode(&bytes, bytes.len() - 1).is_err(), "one byte under its length");
         }
 
         #[test]
-        fn arbitrary_bytes_are_read_or_refused(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
+        fn decoded_bytes_are_canonical(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
             if let Ok(tree) = Tree::decode(&bytes, 300) {
                 prop_assert_eq!(tree.encode(), bytes);
             }
         }
 
         #[test]
-        fn a_longer_way_to_write_a_number_is_refused(number in 0_u8..24) {
+        fn rejects_non_minimal_integers(number in 0_u8..24) {
             prop_assert!(Tree::decode(&[0x81, 0x18, number], 64).is_err());
             prop_assert!(Tree::decode(&[0x81, number], 64).is_ok());
         }

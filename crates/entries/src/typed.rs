@@ -1,6 +1,7 @@
-//! Reads dates, numbers and other single values as people type them, in German or English.
+//! Lenient parsing of dates, numbers and other user input in German or English notation.
 //!
-//! This is for flags and drafts. Signed entries have one form for each value: see [`scalar`].
+//! Used for command-line flags and drafts. Signed entries allow only one form per value; see
+//! [`scalar`].
 
 use jiff::civil::Date;
 
@@ -23,9 +24,9 @@ const MONTHS: [[&str; 2]; 12] = [
 /// Spaces that group digits: ordinary, no-break and narrow no-break.
 const SPACES: [char; 3] = [' ', '\u{a0}', '\u{202f}'];
 
-/// Reads `2026-03-01`, `01.03.2026`, `1. März 2026` or `1 Mar 2026`.
+/// Parses `2026-03-01`, `01.03.2026`, `1. März 2026` or `1 Mar 2026`.
 ///
-/// Years of two digits and dates with slashes are refused, because their meaning would be a guess.
+/// Rejects two-digit years and dates with slashes as ambiguous.
 #[must_use]
 pub fn date(text: &str) -> Option<Date> {
     let text = text.trim();
@@ -52,7 +53,8 @@ fn month_named(name: &str) -> Option<i8> {
         .find_map(|(number, names)| names.iter().any(is_meant).then_some(number))
 }
 
-/// Reads a whole number whose digits may be grouped: `92566`, `92.566`, `92 566` or `92,566`.
+/// Parses an unsigned integer with optional digit grouping: `92566`, `92.566`, `92 566` or
+/// `92,566`.
 #[must_use]
 pub fn whole(text: &str) -> Option<u64> {
     let text = text.trim();
@@ -69,8 +71,10 @@ pub fn whole(text: &str) -> Option<u64> {
     is_grouped.then(|| text.replace(separator, "").parse().ok())?
 }
 
-/// Reads euros as cents, up to ten thousand million euros: `3500.5`, `3.500,00 €`, `3,500 EUR` or
-/// `3.500,-`. Three digits behind a point or comma are thousands, since cents have two.
+/// Parses an amount of up to ten billion euros into cents: `3500.5`, `3.500,00 €`, `3,500 EUR` or
+/// `3.500,-`.
+///
+/// A point or comma followed by three digits is a thousands separator.
 #[must_use]
 pub fn cents(text: &str) -> Option<u64> {
     let text = text.trim().to_lowercase();
@@ -86,10 +90,10 @@ pub fn cents(text: &str) -> Option<u64> {
     scalar::cents(&plain(number)?)
 }
 
-/// Reads a decimal such as `1462.59` or `1.462,59`, and returns it as entries write it.
+/// Parses a decimal such as `1462.59` or `1.462,59` into the canonical form used in entries.
 ///
-/// A single point is the decimal point, as in TOML. `1,462` is refused: German and English read it
-/// differently.
+/// A single point is the decimal point, as in TOML. `1,462` is rejected because it means different
+/// numbers in German and English.
 pub(crate) fn decimal(text: &str) -> Option<String> {
     scalar::decimal(text).or_else(|| {
         let (sign, digits) = text
@@ -102,7 +106,7 @@ pub(crate) fn decimal(text: &str) -> Option<String> {
     })
 }
 
-/// Returns a number without groups, and with a point before its decimal places.
+/// Removes digit grouping and converts the decimal separator to a point.
 fn plain(text: &str) -> Option<String> {
     if let Some(number) = whole(text) {
         return Some(number.to_string());
@@ -112,7 +116,7 @@ fn plain(text: &str) -> Option<String> {
     Some(format!("{}.{places}", whole(before)?))
 }
 
-/// Reads yes or no.
+/// Parses a boolean in German or English.
 #[must_use]
 pub fn yes_or_no(text: &str) -> Option<bool> {
     match text.trim().to_lowercase().as_str() {
@@ -122,7 +126,7 @@ pub fn yes_or_no(text: &str) -> Option<bool> {
     }
 }
 
-/// Returns the two digits of a Land that is given as `03`, `NI` or `Niedersachsen`.
+/// Parses a Land given as `03`, `NI` or `Niedersachsen`, and returns its two-digit code.
 #[must_use]
 pub fn land(text: &str) -> Option<String> {
     let wanted = text::slug_of(text);
@@ -141,7 +145,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_date_is_read_as_letters_write_it_and_never_guessed() {
+    fn parses_unambiguous_dates() {
         for text in [
             "2026-03-01",
             "01.03.2026",
@@ -164,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn an_amount_is_read_as_invoices_write_it() {
+    fn parses_amounts() {
         for text in [
             "3500",
             "3.500",
@@ -198,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn a_decimal_that_the_two_languages_read_differently_is_refused() {
+    fn rejects_ambiguous_decimals() {
         assert_eq!(decimal("-1.462,59").as_deref(), Some("-1462.59"));
         assert_eq!(decimal("52.965").as_deref(), Some("52.965"));
         assert_eq!(decimal("0,125").as_deref(), Some("0.125"));

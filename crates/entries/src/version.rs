@@ -2,20 +2,19 @@
 
 use std::str::FromStr;
 
-/// Characters of a version at most.
+/// Maximum length of a version in characters.
 pub const VERSION_CHARS_MAX: usize = 40;
 
-/// The name of a version: `^[^\s@#/]{1,40}$`, opaque, never ordered.
+/// An opaque version name matching `^[^\s@#/]{1,40}$`. Versions have no order.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Version(String);
 
-/// A text that is no version.
+/// Error parsing a version.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("a version has 1 to {VERSION_CHARS_MAX} characters, no space, @, # or /")]
 pub struct VersionError;
 
 impl Version {
-    /// Returns the version as text.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0

@@ -1,7 +1,7 @@
-//! The closed vocabularies of the format, with German and English labels.
+//! The closed vocabularies of the entry format, with German and English labels.
 //!
-//! Values are stable and English; labels are for people. Authors must use a listed
-//! value. Readers show an unknown one as text.
+//! Values are stable English identifiers; labels are for display. Authors must use a listed value.
+//! Readers display unknown values verbatim.
 
 mod synonyms;
 mod tables;
@@ -22,11 +22,11 @@ use synonyms::SYNONYMS;
 /// One value of a vocabulary.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Term {
-    /// What stands in drafts, bytes and JSON.
+    /// The identifier used in drafts, encoded entries and JSON.
     pub value: &'static str,
-    /// What people read in German.
+    /// German label.
     pub de: &'static str,
-    /// What people read in English.
+    /// English label.
     pub en: &'static str,
 }
 
@@ -36,7 +36,7 @@ impl Term {
         [self.value, self.de, self.en].into_iter()
     }
 
-    /// Returns the label in a language: German for `de`, else English.
+    /// Returns the German label if `language` is `de`, and the English one otherwise.
     #[must_use]
     pub fn label(&self, language: &str) -> &'static str {
         if language == "de" { self.de } else { self.en }
@@ -46,14 +46,14 @@ impl Term {
 /// A closed list of values.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Vocabulary {
-    /// What the format calls it.
+    /// Name of the vocabulary in the format specification.
     pub name: &'static str,
-    /// Its values, in their own order.
+    /// The terms, in their defined order.
     pub terms: &'static [Term],
 }
 
 impl Vocabulary {
-    /// Returns the term of a value.
+    /// Looks up a term by its exact value.
     #[must_use]
     pub fn term(&self, value: &str) -> Option<&'static Term> {
         self.terms.iter().find(|term| term.value == value)
@@ -64,8 +64,10 @@ impl Vocabulary {
         self.terms.iter().map(|term| term.value)
     }
 
-    /// Returns the term that a person means: by its value, its German or English label, a synonym,
-    /// or a part between commas that only one label has. Case does not matter, and `ae` is `ä`.
+    /// Looks up a term from user input.
+    ///
+    /// Accepts the value, the German or English label, a synonym, or a comma-separated part that
+    /// occurs in only one label. Ignores case and treats `ae` as `ä`.
     #[must_use]
     pub fn by_label(&self, label: &str) -> Option<&'static Term> {
         let wanted = slug_of(label);
@@ -89,18 +91,17 @@ impl Vocabulary {
             .or_else(by_part)
     }
 
-    /// Returns the value or label that is most like the text, if one is near enough to be meant.
+    /// Returns the value or label most similar to `text`, if it is close enough to suggest.
     #[must_use]
     pub fn nearest(&self, text: &str) -> Option<&'static str> {
         nearest(text, self.terms.iter().flat_map(Term::words))
     }
 }
 
-/// Returns the word that is written most like the text, where one is near enough to be meant.
+/// Returns the word with the smallest edit distance to `text`, if it is close enough to suggest.
 #[must_use]
 pub fn nearest<'a>(text: &str, words: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    // Longer texts are not compared: the cost grows with the product of the lengths, and nobody
-    // mistypes a paragraph.
+    // Edit distance has quadratic cost, and long input is unlikely to be a typo.
     if text.len() > 100 {
         return None;
     }
@@ -138,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn a_label_leads_to_its_value() {
+    fn looks_up_by_label() {
         assert_eq!(
             STATE.by_label("Betrieb").map(|term| term.value),
             Some("operation")
@@ -157,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn every_label_and_synonym_means_its_own_term() {
+    fn labels_and_synonyms_are_unambiguous() {
         for vocabulary in ALL {
             for term in vocabulary.terms {
                 for word in term.words() {
@@ -174,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn a_misspelt_value_finds_the_nearest_and_a_strange_one_none() {
+    fn suggests_only_close_matches() {
         assert_eq!(STATE.nearest("opration"), Some("operation"));
         assert_eq!(STATE.nearest("xyz"), None);
         assert_eq!(

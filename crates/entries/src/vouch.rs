@@ -1,11 +1,12 @@
-//! The three fields of a vouch that admission reads.
+//! The three fields of a vouch that determine admission: publisher, class and AGS.
 
 use kreisnetz_identity::{Ags, Class, PublisherId};
 
 use crate::entry::Entry;
 use crate::kind::Kind;
 
-/// A statement that a publisher has this class and AGS. Its author is the owner of the catalog.
+/// A statement that a publisher has the given class and AGS. The statement is made by the owner of
+/// the catalog that contains it.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Vouch {
     publisher: PublisherId,
@@ -24,10 +25,10 @@ impl Vouch {
         }
     }
 
-    /// Reads an entry of the kind `vouch`. Returns `None` if one of the three fields is malformed.
+    /// Parses a `vouch` entry. Returns `None` if the publisher, class or AGS is malformed.
     ///
-    /// Nothing else in the entry matters, not even `v` or `crit`, and the list of counties is not
-    /// consulted: all versions of the program must compute the same members.
+    /// All other fields are ignored, even `v` and `crit`, and the list of counties is not
+    /// consulted. This ensures that all versions of the program compute the same set of members.
     #[must_use]
     pub fn of(entry: &Entry) -> Option<Self> {
         let body = entry.body().filter(|_| entry.kind() == Some(Kind::Vouch))?;

@@ -1,4 +1,4 @@
-//! Backups, which are files and read as such.
+//! Fuzzes backup verification. The input is written to a file, because backups are read from disk.
 #![no_main]
 
 use std::collections::BTreeMap;

@@ -1,4 +1,4 @@
-//! Bundles of catalogs.
+//! Fuzzes the verification of catalog bundles.
 #![no_main]
 
 use kreisnetz_bundle::Bundle;

@@ -1,4 +1,4 @@
-//! Charter files.
+//! Fuzzes the parser for charter files.
 #![no_main]
 
 use kreisnetz_catalog::Chain;

@@ -1,4 +1,5 @@
-//! Drafts, which others send by mail, too.
+//! Fuzzes parsing, linting and resolving drafts. Drafts are untrusted because they can arrive by
+//! email.
 #![no_main]
 
 use kreisnetz_entries::draft::Draft;

@@ -1,4 +1,4 @@
-//! Entries, judged and read as search and export read them.
+//! Fuzzes entry parsing, validation, and the accessors used by search and export.
 #![no_main]
 
 use kreisnetz_entries::entry::Entry;

@@ -1,5 +1,7 @@
-//! Answers to what the engine asked: the first byte says what that was, then come frames with their
-//! lengths as on a stream.
+//! Fuzzes the engine's handling of responses.
+//!
+//! The first byte selects the request that the engine sends. The remaining bytes are
+//! length-prefixed response frames, as on a stream.
 #![no_main]
 
 use kreisnetz_fuzz::Node;

@@ -1,4 +1,4 @@
-//! Gossip messages, as the engine judges them.
+//! Fuzzes the engine's validation of gossip messages.
 #![no_main]
 
 use kreisnetz_fuzz::Node;

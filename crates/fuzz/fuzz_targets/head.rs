@@ -1,4 +1,4 @@
-//! Heads with their delegations, conflicts, and witnesses.
+//! Fuzzes the verification of heads (including their delegations), conflicts and witnesses.
 #![no_main]
 
 use kreisnetz_catalog::{Conflict, Witness, parse_head, verify_head};

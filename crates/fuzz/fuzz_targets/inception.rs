@@ -1,4 +1,4 @@
-//! Signed inceptions.
+//! Fuzzes the verification of signed inceptions.
 #![no_main]
 
 use kreisnetz_identity::Identity;

@@ -1,4 +1,4 @@
-//! Lists of the files of an asset.
+//! Fuzzes the decoding of manifests, which list the files of an asset.
 #![no_main]
 
 use kreisnetz_entries::manifest::Manifest;

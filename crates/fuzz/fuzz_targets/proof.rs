@@ -1,4 +1,4 @@
-//! Proof files, which anybody may be handed.
+//! Fuzzes the verification of proof files, which can come from untrusted sources.
 #![no_main]
 
 use kreisnetz_catalog::Proof;

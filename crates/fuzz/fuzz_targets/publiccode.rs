@@ -1,4 +1,4 @@
-//! publiccode.yml files of any repository.
+//! Fuzzes linting and importing `publiccode.yml` files, which can come from any repository.
 #![no_main]
 
 use kreisnetz_entries::draft::Draft;

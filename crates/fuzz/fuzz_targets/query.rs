@@ -1,4 +1,4 @@
-//! Query strings of the HTTP listeners.
+//! Fuzzes the parsing of HTTP query strings.
 #![no_main]
 
 use kreisnetz_api::{CatalogueRequest, EventsRequest, ExportRequest, Query, SearchRequest};

@@ -1,4 +1,4 @@
-//! Requests on streams, for catalogs and for files.
+//! Fuzzes inbound requests for catalogs and files.
 #![no_main]
 
 use kreisnetz_fuzz::Node;

@@ -1,4 +1,4 @@
-//! Recovery sheets, and recovery keys as they are typed in.
+//! Fuzzes the parsing of recovery sheets and manually entered recovery keys.
 #![no_main]
 
 use kreisnetz_identity::RecoveryKey;

@@ -1,5 +1,4 @@
-//! Who writes the drafts that are read: a county for which every reference resolves and every file
-//! is there.
+//! A stub context for resolving drafts, in which every reference resolves and every file exists.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +11,7 @@ use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_identity::{Ags, Class, Digest, PublisherId};
 
-/// A county of the official list.
+/// A draft author that acts as a county from the official list.
 #[derive(Debug, Default)]
 pub struct Author {
     predecessors: BTreeSet<Ags>,

@@ -1,4 +1,4 @@
-//! A county with its keys and the catalog that it signs.
+//! Test counties that sign valid catalogs.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
@@ -9,37 +9,37 @@ use kreisnetz_identity::{
     Verified,
 };
 
-/// The present moment of every run.
+/// The fixed current time in every run.
 pub const START: Timestamp = Timestamp::from_seconds(1_795_000_000);
 
-/// Counties that founded the network.
+/// Number of counties that founded the network.
 const FOUNDERS: u8 = 3;
 
-/// A county of the network. Its keys are derived from its number, so every run has the same.
+/// A county in the test network. Its keys are derived from its number, so runs are reproducible.
 #[derive(Clone, Debug)]
 pub struct County {
-    /// Its identity, delegation and signing key.
+    /// The county's identity, delegation and signing key.
     pub signer: Arc<Signer>,
-    /// The bytes of its entries.
+    /// Encoded entries by digest.
     pub entries: BTreeMap<Digest, Vec<u8>>,
-    /// The leaves of its newest catalog.
+    /// Leaves of the latest catalog.
     pub leaves: Vec<Leaf>,
     newest: Option<Verified<Head>>,
 }
 
-/// Returns the id of the network.
+/// Returns the ID of the test network.
 #[must_use]
 pub fn network() -> NetworkId {
     NetworkId::derive("fuzzed", &[7; 16])
 }
 
-/// Returns the admission in which all founders are members.
+/// Returns an `Admission` in which all founders are members.
 #[must_use]
 pub fn admission() -> Admission {
     Admission::starting_from((0..FOUNDERS).map(|number| County::of(number).publisher()))
 }
 
-/// Returns the bytes of a small entry.
+/// Returns a minimal encoded entry.
 #[must_use]
 pub fn entry(slug: &str) -> Vec<u8> {
     #[derive(serde::Serialize)]
@@ -56,10 +56,10 @@ pub fn entry(slug: &str) -> Vec<u8> {
 }
 
 impl County {
-    /// Returns the county of a number, with its identity and nothing published.
+    /// Returns county `number`, which has not published anything yet.
     #[must_use]
     pub fn of(number: u8) -> Self {
-        // Signing an identity takes longer than most runs.
+        // Cached because signing an identity takes longer than most fuzz iterations.
         static COUNTIES: LazyLock<[County; FOUNDERS as usize]> =
             LazyLock::new(|| std::array::from_fn(|number| County::make(number as u8)));
         COUNTIES[usize::from(number)].clone()
@@ -81,19 +81,18 @@ impl County {
         }
     }
 
-    /// Returns whose catalog it is.
     #[must_use]
     pub fn publisher(&self) -> PublisherId {
         self.signer.publisher()
     }
 
-    /// Returns its inception.
     #[must_use]
     pub fn identity(&self) -> &Arc<Identity> {
         self.signer.identity()
     }
 
-    /// Signs a catalog that has these entries, too, and returns its head.
+    /// Adds entries, given as `(slug, kind, bytes)`, to the catalog and returns the new signed
+    /// head.
     pub fn publish(&mut self, changes: Vec<(String, String, Vec<u8>)>) -> Verified<Head> {
         self.entries.extend(
             changes

@@ -1,8 +1,8 @@
-//! What the fuzz targets share: a small network whose counties sign valid inputs, and a node that
-//! takes them in.
+//! Shared fixtures for the fuzz targets: a small network of counties that sign valid inputs, and a
+//! node that processes those inputs.
 //!
-//! `seeds` writes the valid inputs from which each target starts. How to run one stands in
-//! CONTRIBUTING.md.
+//! The `seeds` binary writes the initial corpus for each target. See CONTRIBUTING.md for how to run
+//! a target.
 
 mod author;
 mod county;

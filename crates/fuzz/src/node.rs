@@ -1,4 +1,4 @@
-//! A node of the first county with its engine, as a connected stranger finds it.
+//! The protocol engine of the first county, connected to one unadmitted peer.
 
 use std::sync::{Arc, LazyLock};
 
@@ -11,7 +11,7 @@ use crate::county::{County, START, admission, entry};
 
 const PEER: u8 = 1;
 
-/// The node; time stands still.
+/// A node whose clock never advances.
 #[derive(Debug)]
 pub struct Node {
     engine: Engine<u8>,
@@ -55,7 +55,7 @@ impl Default for Node {
 }
 
 impl Node {
-    /// Receives a gossip message.
+    /// Delivers a gossip message from the peer.
     pub fn gossip(&mut self, bytes: &[u8]) {
         self.take(Input::Gossip {
             peer: PEER,
@@ -64,7 +64,7 @@ impl Node {
         });
     }
 
-    /// Receives a request.
+    /// Delivers a request from the peer.
     pub fn request(&mut self, bytes: &[u8]) {
         self.take(Input::Requested {
             peer: PEER,
@@ -73,8 +73,10 @@ impl Node {
         });
     }
 
-    /// Asks the peer something: for its frontier, for the catalog of a known county, or for the
-    /// identity of one that is not.
+    /// Makes the engine send a request to the peer.
+    ///
+    /// `question % 3` selects what to request: the peer's frontier (0), the catalog of a known
+    /// county (1), or the identity of an unknown county (2).
     pub fn ask(&mut self, question: u8) {
         self.asked.clear();
         static HEADS: LazyLock<[Vec<u8>; 2]> = LazyLock::new(|| {
@@ -92,7 +94,7 @@ impl Node {
         }
     }
 
-    /// Receives a frame as the answer to whatever it asked.
+    /// Delivers `bytes` as a response frame to every recorded request.
     pub fn frame(&mut self, bytes: &[u8]) {
         for request in self.asked.clone() {
             self.take(Input::Received {

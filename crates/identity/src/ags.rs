@@ -1,49 +1,47 @@
-//! The official key of German counties and municipalities (AGS, Amtlicher Gemeindeschlüssel).
+//! The AGS (Amtlicher Gemeindeschlüssel), the official code of German counties and municipalities.
 
 use std::fmt;
 use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-/// Amtlicher Gemeindeschlüssel: five digits for a county or independent city (`03360`), eight for a
-/// municipality.
+/// An official municipality code: five digits for a county or independent city (`03360`), eight for
+/// a municipality.
 ///
-/// The form is checked (the first two digits are a Land, 01 to 16), not whether an authority of
-/// this key exists.
+/// Only the syntax is validated, including the Land prefix (01 to 16). The code may not be
+/// assigned.
 #[derive(Clone, Copy, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Ags {
     digits: [u8; 8],
     length: usize,
 }
 
-/// Why a text is no AGS.
+/// Error parsing an AGS.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum AgsError {
-    /// Neither five nor eight characters.
+    /// The length is neither five nor eight.
     #[error("an AGS has five digits (county) or eight (municipality)")]
     Length,
-    /// A character that is no digit.
     #[error("an AGS has digits only")]
     NotADigit,
-    /// The first two digits are none of the sixteen Länder.
+    /// The first two digits are not a valid Land code.
     #[error("the first two digits of an AGS are a Land, 01 to 16")]
     Land,
 }
 
 impl Ags {
-    /// Returns the digits as text.
     #[must_use]
     pub fn as_str(&self) -> &str {
         std::str::from_utf8(&self.digits[..self.length]).unwrap_or_default()
     }
 
-    /// Returns the two digits of the Land.
+    /// Returns the two-digit Land code.
     #[must_use]
     pub fn land(&self) -> &str {
         &self.as_str()[..2]
     }
 
-    /// Returns the key of the county that this is or lies in.
+    /// Returns the five-digit county prefix.
     #[must_use]
     pub fn county(&self) -> Self {
         let mut digits = [0; 8];
@@ -51,7 +49,7 @@ impl Ags {
         Self { digits, length: 5 }
     }
 
-    /// Says whether this is a municipality of eight digits.
+    /// Whether this is an eight-digit municipality code.
     #[must_use]
     pub const fn is_municipality(&self) -> bool {
         self.length == 8
@@ -113,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_county_and_a_municipality_are_read() {
+    fn parses_municipality() {
         let town: Ags = "03360025".parse().unwrap();
         assert_eq!(
             (town.land(), town.county().as_str(), town.is_municipality()),
@@ -122,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn anything_else_is_refused_with_its_rule() {
+    fn rejects_invalid_codes() {
         assert_eq!("0336".parse::<Ags>(), Err(AgsError::Length));
         assert_eq!("0336x".parse::<Ags>(), Err(AgsError::NotADigit));
         assert_eq!("17000".parse::<Ags>(), Err(AgsError::Land));

@@ -33,7 +33,7 @@ impl<const N: usize> de::Visitor<'_> for Exactly<N> {
     }
 }
 
-/// Gives a newtype over `[u8; N]` its serde, its hexadecimal text and its bytes.
+/// Implements serde, hex formatting and parsing, and byte accessors for a newtype over `[u8; N]`.
 macro_rules! byte_newtype {
     ($name:ident, $length:expr) => {
         impl serde::Serialize for $name {
@@ -68,7 +68,7 @@ macro_rules! byte_newtype {
         impl std::str::FromStr for $name {
             type Err = hex::FromHexError;
 
-            /// Reads lower- or upper-case hexadecimal of the exact length.
+            /// Parses case-insensitive hex of the exact length.
             fn from_str(text: &str) -> Result<Self, Self::Err> {
                 let mut bytes = [0; $length];
                 hex::decode_to_slice(text, &mut bytes)?;
@@ -77,13 +77,11 @@ macro_rules! byte_newtype {
         }
 
         impl $name {
-            /// Returns the value with these bytes.
             #[must_use]
             pub const fn from_bytes(bytes: [u8; $length]) -> Self {
                 Self(bytes)
             }
 
-            /// Returns the bytes.
             #[must_use]
             pub const fn as_bytes(&self) -> &[u8; $length] {
                 &self.0

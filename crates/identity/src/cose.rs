@@ -1,10 +1,12 @@
-//! The two forms of COSE (RFC 9052) that kreisnetz signs with.
+//! The two COSE (RFC 9052) structures that kreisnetz uses for signing.
 //!
-//! `COSE_Sign1` (§4.2) holds a head: one signature by the delegated key. `COSE_Sign` (§4.1) holds
-//! an inception or a delegation: several keys sign. The algorithm is fixed by the version of the format,
-//! compared as bytes, never negotiated; unprotected headers are empty, payloads attached, tags
-//! required. A `COSE_Sign` may carry additional signatures of other algorithms, which are skipped. A
-//! `COSE_Sign1` has no room for unsigned additions, so nobody but the signer can change its digest.
+//! Heads use `COSE_Sign1` (§4.2), with one signature by the delegated key. Inceptions and
+//! delegations use `COSE_Sign` (§4.1), with several signers. The format version fixes the
+//! algorithm, which is compared bytewise and never negotiated. Unprotected headers must be empty,
+//! payloads attached and tags present.
+//!
+//! A `COSE_Sign` may carry extra signatures with other algorithms, which are skipped. A
+//! `COSE_Sign1` allows no unsigned additions, so only the signer can change its digest.
 
 use std::collections::BTreeMap;
 
@@ -33,45 +35,47 @@ struct Empty {}
 type Sign1 = Required<(ByteBuf, Empty, ByteBuf, ByteBuf), SIGN1_TAG>;
 type Sign = Required<(ByteBuf, Empty, ByteBuf, Vec<(ByteBuf, Empty, ByteBuf)>), SIGN_TAG>;
 
-/// Why bytes are not the COSE form that was asked for.
+/// Error parsing a COSE structure.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum CoseError {
     /// The envelope is not deterministic CBOR of the right shape.
     #[error("the envelope: {0}")]
     Envelope(kreisnetz_canonical::DecodeError),
-    /// The protected header is not the one of this version.
+    /// The protected header is not the one that this version requires.
     #[error("another algorithm or further headers")]
     Header,
-    /// A signature that is not 64 bytes, or a key that is none.
+    /// A signature is not 64 bytes long, or a key is invalid.
     #[error("a signature or key of the wrong form")]
     Signature,
-    /// The payload is not deterministic CBOR of its type.
+    /// The payload is not deterministic CBOR of the expected type.
     #[error("the payload: {0}")]
     Payload(kreisnetz_canonical::DecodeError),
 }
 
-/// Size up to which a statement of a later version is recognised as such.
+/// Maximum size of a statement from a later format version. Larger input is not recognised as such
+/// a statement.
 pub const STATEMENT_BYTES_MAX: usize = 64 * 1024;
 
-/// The feature of a later version that makes a statement unreadable. It is no fault of the sender.
+/// Reason why a statement from a later format version cannot be parsed. This is not the sender's
+/// fault.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Unsupported {
     /// The value of `v`.
     #[error("version {0}")]
     Version(u64),
-    /// No signature has the algorithm and the protected header of this version.
+    /// No signature uses this version's algorithm and protected header.
     #[error("an unknown signature algorithm")]
     Algorithm,
     /// The publisher's class is unknown.
     #[error("an unknown class")]
     Class,
-    /// The statement exceeds the limit of its type.
+    /// The statement exceeds the size limit for its type.
     #[error("{0} bytes")]
     Size(usize),
 }
 
-/// Checks `v` and the algorithm of a statement, before anything else is parsed. Malformed bytes pass
-/// and are left to the parser.
+/// Checks a statement's `v` field and signature algorithm before the statement is parsed. Malformed
+/// input is not an error here; the parser rejects it later.
 ///
 /// # Errors
 ///
@@ -110,11 +114,11 @@ pub fn check_version(bytes: &[u8], version: u64) -> Result<(), Unsupported> {
     }
 }
 
-/// Like [`check_version`], and a statement beyond the limit of its type is unsupported, too.
+/// Like [`check_version`], but also checks the size limit of `T`.
 ///
 /// # Errors
 ///
-/// [`Unsupported`].
+/// Fails if the version, algorithm or size is unsupported.
 pub fn check_supported<T: Payload>(bytes: &[u8], version: u64) -> Result<(), Unsupported> {
     check_version(bytes, version)?;
     let is_tagged = kreisnetz_canonical::split_tag(bytes).is_some();
@@ -132,9 +136,10 @@ pub fn is_ed25519(protected: &[u8]) -> bool {
 
 /// A type that can be signed.
 pub trait Payload: Serialize + DeserializeOwned {
-    /// The `external_aad`, by which a signature for one type is none for another.
+    /// Domain separator, passed as `external_aad`, so that a signature for one type is invalid for
+    /// another.
     const DOMAIN: &'static str;
-    /// Bytes of the whole signed document at most.
+    /// Maximum size of the signed document, including the envelope.
     const BYTES_MAX: usize;
 }
 
@@ -153,32 +158,32 @@ pub fn sign1<T: Payload>(payload: &T, key: &SecretKey) -> Vec<u8> {
     )))
 }
 
-/// Reads a `COSE_Sign1`, without believing it.
+/// Parses a `COSE_Sign1` without verifying its signature.
 ///
 /// # Errors
 ///
-/// [`CoseError`]: which part is not exactly of the form.
+/// Fails if the envelope, header, signature or payload is malformed.
 pub fn parse_sign1<T: Payload>(bytes: &[u8]) -> Result<Signed<T>, CoseError> {
     let (payload, _) = open_sign1(bytes, T::BYTES_MAX)?;
     let claims = decode_extensible(&payload, T::BYTES_MAX).map_err(CoseError::Payload)?;
     Ok(Signed::new(bytes, claims))
 }
 
-/// Returns the payload bytes of a `COSE_Sign1`, without believing or reading them.
+/// Returns the raw payload of a `COSE_Sign1` without decoding or verifying it.
 ///
 /// # Errors
 ///
-/// [`CoseError`], but never [`CoseError::Payload`].
+/// Any [`CoseError`] except [`CoseError::Payload`].
 pub fn sign1_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
     open_sign1(bytes, limit).map(|(payload, _)| payload)
 }
 
 impl<T: Payload> Signed<T> {
-    /// Checks the signature by a key, and says so in the type.
+    /// Verifies the signature with `key`.
     ///
     /// # Errors
     ///
-    /// [`BadSignature`] where it does not hold.
+    /// [`BadSignature`] if the signature is invalid.
     pub fn verify(self, key: &PublicKey) -> Result<Verified<T>, BadSignature> {
         let (payload, signature) =
             open_sign1(self.bytes(), T::BYTES_MAX).map_err(|_| BadSignature)?;
@@ -221,18 +226,18 @@ pub fn sign<T: Payload>(payload: &T, keys: &[&SecretKey]) -> Vec<u8> {
     kreisnetz_canonical::encode(&Required::<_, SIGN_TAG>(body))
 }
 
-/// Parses the payload of a `COSE_Sign`, without looking at its signatures.
+/// Parses the payload of a `COSE_Sign` without verifying its signatures.
 pub(crate) fn parse_sign<T: Payload>(bytes: &[u8]) -> Result<Signed<T>, CoseError> {
     let payload = sign_payload(bytes, T::BYTES_MAX)?;
     let claims = decode_extensible(&payload, T::BYTES_MAX).map_err(CoseError::Payload)?;
     Ok(Signed::new(bytes, claims))
 }
 
-/// Returns the payload bytes of a `COSE_Sign`, without looking at its signatures.
+/// Returns the raw payload of a `COSE_Sign` without verifying its signatures.
 ///
 /// # Errors
 ///
-/// [`CoseError`], but never [`CoseError::Payload`].
+/// Any [`CoseError`] except [`CoseError::Payload`].
 pub fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
     let Required((protected, Empty {}, payload, _)) =
         kreisnetz_canonical::decode::<Sign>(bytes, limit).map_err(CoseError::Envelope)?;
@@ -243,8 +248,8 @@ pub fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
     }
 }
 
-/// Verifies all Ed25519 signatures of a `COSE_Sign`. `is_authorised` gets the sorted keys first, so that
-/// superfluous signatures cost no verification.
+/// Verifies all Ed25519 signatures of a `COSE_Sign`. Calls `is_authorised` with the sorted keys
+/// first, to avoid spending time on superfluous signatures.
 pub(crate) fn verify_sign<T: Payload>(
     signed: &Signed<T>,
     is_authorised: impl FnOnce(&[PublicKey]) -> bool,
@@ -333,7 +338,7 @@ fn protected(bytes: &[u8]) -> ProtectedHeader {
     }
 }
 
-/// Adds signatures to a `COSE_Sign`, replacing earlier ones of the same keys. All others stay.
+/// Adds signatures to a `COSE_Sign`, replacing existing signatures by the same keys.
 ///
 /// # Errors
 ///
@@ -353,8 +358,8 @@ pub fn cosign(bytes: &[u8], domain: &str, keys: &[&SecretKey]) -> Result<Vec<u8>
     Ok(kreisnetz_canonical::encode(&Required::<_, SIGN_TAG>(body)))
 }
 
-/// Returns those of `keys` that have signed a `COSE_Sign`. Other signatures are skipped, and only the
-/// first signature of each key is verified.
+/// Returns the subset of `keys` that validly signed a `COSE_Sign`. Only the first signature by each
+/// key is verified.
 #[must_use]
 pub fn valid_signers(
     bytes: &[u8],

@@ -1,4 +1,4 @@
-//! The delegation: the root keys authorise a signing key for one epoch.
+//! Delegations, by which the root keys authorise a signing key for one epoch.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,23 +9,22 @@ use serde_bytes::ByteBuf;
 use crate::cose::{self, CoseError};
 use crate::{Identity, PublicKey, PublisherId, SecretKey, Signed, Timestamp};
 
-/// Maximum size of a signed delegation. With one root key it has about 330 bytes; the rest is
-/// for later versions.
+/// Maximum size of a signed delegation. A delegation with one root key takes about 330 bytes. The
+/// rest is reserved for later versions.
 pub const DELEGATION_BYTES_MAX: usize = 12 * 1024;
 /// Epoch of a new publisher.
 pub const FIRST_EPOCH: u64 = 1;
 const VERSION: u64 = 1;
 
-/// Payload of a delegation. Exactly [`Identity::threshold`] root keys and the signing key sign it as
-/// a `COSE_Sign` (RFC 9052 §4.1).
+/// Payload of a delegation. Signed as a `COSE_Sign` (RFC 9052 §4.1) by the signing key and exactly
+/// [`Identity::threshold`] root keys.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Delegation {
     v: u64,
     /// Epoch of the heads that the key signs, at least 1.
     pub epoch: u64,
-    /// The signing key, which is not a root key.
+    /// The signing key. Must not be a root key.
     pub signer: PublicKey,
-    /// The publisher that delegates.
     pub publisher: PublisherId,
 }
 
@@ -43,13 +42,13 @@ pub enum DelegationError {
     /// An unknown version, or epoch 0.
     #[error("the version or the epoch of the delegation is invalid")]
     Bounds,
-    /// The delegation names another publisher.
+    /// The delegation belongs to a different publisher.
     #[error("the delegation belongs to another publisher")]
     Publisher,
     /// The signers are not exactly the required keys, or a signature is invalid.
     #[error("the delegation is not signed by the root keys and the signing key")]
     Signatures,
-    /// The delegation names another key than the one given.
+    /// The delegation is for a different signing key.
     #[error("the delegation names another signing key")]
     OtherKey,
 }
@@ -104,8 +103,8 @@ impl<'de> Deserialize<'de> for Signed<Delegation> {
     }
 }
 
-/// Returns the epoch for a new delegation. Using the clock lets a machine that knows no earlier
-/// epoch supersede all of them.
+/// Returns the epoch for a new delegation. The epoch is derived from the current time, so that a
+/// machine can supersede earlier epochs without knowing their numbers.
 #[must_use]
 pub fn next_epoch(now: Timestamp, highest_known: Option<u64>) -> u64 {
     let highest = highest_known.unwrap_or(FIRST_EPOCH);
@@ -152,7 +151,7 @@ impl Signer {
     ///
     /// # Errors
     ///
-    /// [`DelegationError`].
+    /// Fails if the delegation is invalid, or is for another publisher or key.
     pub fn new(
         identity: Arc<Identity>,
         delegation: &[u8],
@@ -188,13 +187,11 @@ impl Signer {
         self.delegation.claims().epoch
     }
 
-    /// Returns the signed delegation.
     #[must_use]
     pub const fn delegation(&self) -> &Signed<Delegation> {
         &self.delegation
     }
 
-    /// Returns the signing key.
     #[must_use]
     pub const fn key(&self) -> &SecretKey {
         &self.key

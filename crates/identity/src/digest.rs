@@ -6,12 +6,12 @@ use sha2::{Digest as _, Sha256};
 
 use crate::bytes::byte_newtype;
 
-/// SHA-256 (FIPS 180-4) of some bytes; the id of whatever has these bytes.
+/// A SHA-256 digest (FIPS 180-4), used as a content identifier.
 #[derive(Clone, Copy, Default, Eq, Hash, PartialEq)]
 pub struct Digest([u8; 32]);
 
-/// Orders hashes bytewise. The first eight bytes nearly always decide, which spares the maps that
-/// have hashes as keys a call of `memcmp` for each comparison.
+/// Compares hashes bytewise. The first eight bytes nearly always differ, so checking them first
+/// saves a `memcmp` call per comparison in maps keyed by hash.
 #[inline]
 pub(crate) fn compare(left: &[u8; 32], right: &[u8; 32]) -> Ordering {
     let first = |bytes: &[u8; 32]| bytes.first_chunk().copied().map(u64::from_be_bytes);
@@ -35,13 +35,12 @@ impl PartialOrd for Digest {
 byte_newtype!(Digest, 32);
 
 impl Digest {
-    /// Returns the digest of the bytes.
     #[must_use]
     pub fn of(bytes: &[u8]) -> Self {
         Self(Sha256::digest(bytes).into())
     }
 
-    /// Returns the digest of the parts, one after the other.
+    /// Returns the digest of the concatenated parts.
     #[must_use]
     pub fn of_parts(parts: &[&[u8]]) -> Self {
         let mut hasher = Sha256::new();

@@ -1,4 +1,4 @@
-//! Ids of publishers and networks, which are digests, and the check digits that people compare.
+//! Publisher and network ids, and check digits for comparing them manually.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -7,7 +7,7 @@ use crate::Digest;
 use crate::bytes::byte_newtype;
 use crate::digest::compare;
 
-/// A publisher: the digest of its signed inception.
+/// Identifies a publisher by the digest of its signed inception.
 #[derive(Clone, Copy, Eq, Hash, PartialEq)]
 pub struct PublisherId([u8; 32]);
 
@@ -28,34 +28,34 @@ impl PartialOrd for PublisherId {
 byte_newtype!(PublisherId, 32);
 
 impl From<Digest> for PublisherId {
-    /// Takes the digest of a signed inception as the id of its publisher.
+    /// `digest` must be the digest of a signed inception.
     fn from(digest: Digest) -> Self {
         Self(*digest.as_bytes())
     }
 }
 
 impl PublisherId {
-    /// Returns the digits that two people compare by telephone.
+    /// Returns check digits for out-of-band verification, e.g. by telephone.
     #[must_use]
     pub fn check_digits(&self) -> CheckDigits {
         check_digits(&self.0)
     }
 }
 
-/// A network: what all its signatures name, so that none is valid in another.
+/// Identifies a network. Every signature covers the network id and is therefore invalid in other
+/// networks.
 #[derive(Clone, Copy, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct NetworkId([u8; 32]);
 
 byte_newtype!(NetworkId, 32);
 
-/// Domain of [`NetworkId::derive`].
+/// Domain separator for [`NetworkId::derive`].
 const NETWORK_DOMAIN: &str = "kreisnetz/network/1";
 
 impl NetworkId {
-    /// Returns the id of the network of this name and salt: SHA-256 over CBOR
-    /// `["kreisnetz/network/1", name, salt]`.
+    /// Derives a network id as the SHA-256 of CBOR `["kreisnetz/network/1", name, salt]`.
     ///
-    /// Test networks draw a random salt.
+    /// Test networks use a random salt.
     #[must_use]
     pub fn derive(name: &str, salt: &[u8; 16]) -> Self {
         let bytes =
@@ -63,8 +63,8 @@ impl NetworkId {
         Self(*Digest::of(&bytes).as_bytes())
     }
 
-    /// Returns the id of the real network: that of the name `kreisnetz` and a salt of zeros. It is
-    /// fixed, so that networks that were founded apart can merge.
+    /// Returns the production network's id, derived from the name `kreisnetz` and an all-zero salt.
+    /// It is fixed so that independently founded networks can merge.
     #[must_use]
     pub fn real() -> Self {
         Self::derive("kreisnetz", &[0; 16])
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn the_network_id_depends_on_name_and_salt_alone() {
+    fn network_id_depends_on_name_and_salt() {
         let id = NetworkId::derive("kreisnetz", &[1; 16]);
         assert_eq!(id, NetworkId::derive("kreisnetz", &[1; 16]));
         assert_ne!(id, NetworkId::derive("kreisnetz", &[2; 16]));

@@ -7,14 +7,15 @@ use serde::{Deserialize, Serialize};
 use crate::cose::{self, CoseError, Unsupported};
 use crate::{Ags, NetworkId, PublicKey, PublisherId, SecretKey, Verified};
 
-/// Maximum size of a signed inception. Five root keys take 1 KiB; the rest is for later versions.
+/// Maximum size of a signed inception. Five root keys take 1 KiB. The rest is reserved for later
+/// versions.
 pub const INCEPTION_BYTES_MAX: usize = 16 * 1024;
 /// Maximum number of root keys. Every head carries signatures of these keys.
 pub const ROOT_KEYS_MAX: usize = 5;
 const NAME_BYTES_MAX: usize = 200;
 const VERSION: u64 = 1;
 
-/// Kind of publisher, as its inception claims and its vouchers confirm.
+/// Kind of publisher, claimed in its inception and confirmed by its vouchers.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Class {
@@ -22,7 +23,7 @@ pub enum Class {
     County,
     /// A municipality, with an AGS of eight digits.
     Municipality,
-    /// A research institute, an association, a company; without an AGS.
+    /// A research institute, association or company. Has no AGS.
     Partner,
 }
 
@@ -82,7 +83,7 @@ pub enum IdentityError {
     /// The named field is invalid.
     #[error("the field `{0}` is outside its bounds")]
     Bounds(&'static str),
-    /// The inception names another network.
+    /// The inception belongs to a different network.
     #[error("the identity belongs to another network")]
     Network,
     /// The signers are not exactly the root keys, or a signature is invalid.
@@ -125,11 +126,11 @@ impl Identity {
         Self::verify(&cose::sign(&inception, root_keys), network)
     }
 
-    /// Verifies a signed inception of the given network.
+    /// Verifies a signed inception and checks that it belongs to `network`.
     ///
     /// # Errors
     ///
-    /// [`IdentityError`].
+    /// Fails if the inception is invalid, has a later version or belongs to another network.
     pub fn verify(bytes: &[u8], network: NetworkId) -> Result<Self, IdentityError> {
         let identity = Self::verify_in_any_network(bytes)?;
         if identity.network() == network {
@@ -139,11 +140,11 @@ impl Identity {
         }
     }
 
-    /// Verifies a signed inception, for callers that learn the network from it.
+    /// Verifies a signed inception, for callers that do not know the network yet.
     ///
     /// # Errors
     ///
-    /// [`IdentityError`], but never [`IdentityError::Network`].
+    /// Any [`IdentityError`] except [`IdentityError::Network`].
     pub fn verify_in_any_network(bytes: &[u8]) -> Result<Self, IdentityError> {
         #[derive(Deserialize)]
         struct Classed {
@@ -205,7 +206,7 @@ impl Identity {
         &self.0.keys
     }
 
-    /// Returns the number of root keys that sign a delegation.
+    /// Returns the number of root keys required to sign a delegation.
     #[must_use]
     pub fn threshold(&self) -> usize {
         self.0.threshold

@@ -10,32 +10,32 @@ use crate::bytes::byte_newtype;
 /// COSE algorithm number of Ed25519 (RFC 9864 §2.2).
 pub(crate) const COSE_ED25519: i64 = -19;
 
-/// An Ed25519 public key (RFC 8032) of full order: weak keys are refused wherever one is read.
+/// An Ed25519 public key (RFC 8032). Weak (small-order) keys are rejected on parsing.
 #[derive(Clone, Copy, Eq, PartialEq)]
 pub struct PublicKey(VerifyingKey);
 
-/// Why bytes are no acceptable public key.
+/// Error parsing a public key.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum PublicKeyError {
-    /// Not 32 bytes, or no point of the curve.
+    /// Not a valid encoding of a curve point.
     #[error("not an Ed25519 public key")]
     Malformed,
-    /// A point of small order: signatures under it prove nothing.
+    /// A small-order point, for which signatures can be forged.
     #[error("a weak Ed25519 public key")]
     Weak,
 }
 
-/// A signature did not verify, by the strict rule of `verify_strict`.
+/// A signature failed `verify_strict`.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("the signature is not valid")]
 pub struct BadSignature;
 
 impl PublicKey {
-    /// Reads a public key.
+    /// Parses a public key.
     ///
     /// # Errors
     ///
-    /// [`PublicKeyError`]: not a point, or one of small order.
+    /// Fails if the bytes are not a curve point, or the point has small order.
     pub fn from_bytes(bytes: &[u8; 32]) -> Result<Self, PublicKeyError> {
         let key = VerifyingKey::from_bytes(bytes).map_err(|_| PublicKeyError::Malformed)?;
         if key.is_weak() {
@@ -45,18 +45,16 @@ impl PublicKey {
         }
     }
 
-    /// Returns the 32 bytes of the key.
     #[must_use]
     pub fn as_bytes(&self) -> &[u8; 32] {
         self.0.as_bytes()
     }
 
-    /// Checks a signature over a message by the strict rule: no small-order component, no malleable
-    /// scalar.
+    /// Verifies a signature strictly, rejecting small-order components and malleable scalars.
     ///
     /// # Errors
     ///
-    /// [`BadSignature`] where it does not hold.
+    /// [`BadSignature`] if the signature is invalid.
     pub fn verify(&self, message: &[u8], signature: &Signature) -> Result<(), BadSignature> {
         let signature = ed25519_dalek::Signature::from_bytes(&signature.0);
         self.0
@@ -100,32 +98,31 @@ impl<'de> Deserialize<'de> for PublicKey {
     }
 }
 
-/// An Ed25519 signature: 64 bytes about which nothing is known until it verifies.
+/// An unverified Ed25519 signature.
 #[derive(Clone, Copy, Eq, PartialEq)]
 pub struct Signature([u8; 64]);
 
 byte_newtype!(Signature, 64);
 
-/// An Ed25519 secret key. It is wiped when dropped, and shown by nothing.
+/// An Ed25519 secret key. Zeroized on drop and omitted from `Debug` output.
 ///
-/// It lies in a place of its own in memory: moving a value in Rust copies its bytes and leaves the
-/// old ones where they were.
+/// The key is boxed so that moving it leaves no copies in memory.
 pub struct SecretKey(Box<SigningKey>);
 
 impl SecretKey {
-    /// Returns the key of a 32-byte seed, which the caller drew from a good source.
+    /// Derives a key from a seed, which must be cryptographically random.
     #[must_use]
     pub fn from_seed(seed: &[u8; 32]) -> Self {
         Self(Box::new(SigningKey::from_bytes(seed)))
     }
 
-    /// Returns the seed, for the file that keeps it.
+    /// Returns the seed, for writing a key file.
     #[must_use]
     pub fn seed(&self) -> zeroize::Zeroizing<[u8; 32]> {
         zeroize::Zeroizing::new(self.0.to_bytes())
     }
 
-    /// Returns the public half.
+    /// Returns the public key.
     #[must_use]
     pub fn public(&self) -> PublicKey {
         PublicKey(self.0.verifying_key())
@@ -149,8 +146,7 @@ impl fmt::Debug for SecretKey {
 mod tests {
     use super::*;
 
-    /// The eight points of small order in their canonical and some non-canonical encodings (from
-    /// "Taming the many EdDSAs").
+    /// The eight small-order points, from "Taming the many EdDSAs".
     const SMALL_ORDER: [&str; 8] = [
         "0100000000000000000000000000000000000000000000000000000000000000",
         "ecffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f",
@@ -171,10 +167,10 @@ mod tests {
     }
 
     #[test]
-    fn a_signature_with_a_malleable_scalar_is_refused() {
+    fn rejects_malleable_scalar() {
         let key = SecretKey::from_seed(&[3; 32]);
         let mut bytes = *key.sign(b"head").as_bytes();
-        // Adding the group order to S gives the same equation and another signature.
+        // Adding the group order to S gives a different signature that satisfies the same equation.
         let order = hex::decode("edd3f55c1a631258d69cf7a2def9de1400000000000000000000000000000010")
             .unwrap();
         let mut carry = 0_u16;

@@ -43,7 +43,7 @@ struct KeyFile {
     seed: Zeroizing<String>,
 }
 
-/// Error parsing a key file. It never quotes the file.
+/// Error parsing a key file. Messages never include the file's content.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum KeyFileError {
     /// Not a key file of this format.
@@ -51,13 +51,8 @@ pub enum KeyFileError {
     Format,
     /// A key of another role.
     #[error("a {found} key, but a {expected} key is needed")]
-    Role {
-        /// The role needed.
-        expected: KeyRole,
-        /// The role in the file.
-        found: KeyRole,
-    },
-    /// The seed does not give the public key in the file.
+    Role { expected: KeyRole, found: KeyRole },
+    /// The seed does not match the public key in the file.
     #[error("the secret key does not match the public key")]
     Mismatch,
 }
@@ -74,11 +69,11 @@ pub fn encode_key_file(role: KeyRole, key: &SecretKey) -> Zeroizing<String> {
     ))
 }
 
-/// Parses a key file of at most [`KEY_FILE_BYTES_MAX`] bytes.
+/// Parses a key file of up to [`KEY_FILE_BYTES_MAX`] bytes.
 ///
 /// # Errors
 ///
-/// [`KeyFileError`].
+/// Fails if the file is malformed, has the wrong role or contains mismatched keys.
 pub fn decode_key_file(role: KeyRole, text: &str) -> Result<SecretKey, KeyFileError> {
     if text.len() > KEY_FILE_BYTES_MAX {
         return Err(KeyFileError::Format);

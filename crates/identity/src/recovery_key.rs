@@ -1,7 +1,7 @@
 //! The recovery key: a root key in a form that can be printed and typed.
 //!
-//! It has 160 random bits in eight groups of Crockford's Base32. Each group has four data characters
-//! and a check character, so a typing error can be traced to its group.
+//! It encodes 160 random bits as eight groups of Crockford's Base32. Each group has four data
+//! characters and a check character, so a typo can be traced to its group.
 
 use std::fmt;
 use std::str::FromStr;
@@ -20,13 +20,13 @@ const DOMAIN: &[u8] = b"kreisnetz/recovery-key/1";
 /// The secret from which a root key is derived. It is wiped when dropped.
 pub struct RecoveryKey(Zeroizing<[[u8; DATA_PER_GROUP]; Self::GROUPS]>);
 
-/// Error parsing a recovery key. It never quotes the input.
+/// Error parsing a recovery key. Messages never include the input.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum RecoveryKeyError {
-    /// The group with this number, counted from 1, is mistyped or out of order.
+    /// The group with this one-based number is mistyped or out of order.
     #[error("group {0} is mistyped")]
     Group(usize),
-    /// The input has this many groups, and those that were checked are valid.
+    /// The input has the wrong number of groups. The groups that were checked are valid.
     #[error("{0} groups instead of {groups}", groups = RecoveryKey::GROUPS)]
     Length(usize),
 }
@@ -67,7 +67,7 @@ impl RecoveryKey {
         text
     }
 
-    /// Whether `typed` is the group with this number, counted from 1.
+    /// Whether `typed` matches the group with this one-based number.
     #[must_use]
     pub fn has_group(&self, number: usize, typed: &str) -> bool {
         let expected = number.checked_sub(1).and_then(|index| self.0.get(index));
@@ -83,7 +83,8 @@ impl FromStr for RecoveryKey {
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let symbols = Zeroizing::new(symbols(text).collect::<Vec<_>>());
         let mut groups = Zeroizing::new([[0; DATA_PER_GROUP]; Self::GROUPS]);
-        // With separators in the right places, a missing character does not shift later groups.
+        // If the input is split into eight groups, check their lengths, so that a missing character
+        // is blamed on the right group.
         let words = text.split(is_separator).filter(|word| !word.is_empty());
         let lengths: Vec<usize> = words.map(|word| word.chars().count()).collect();
         let is_grouped = lengths.len() == Self::GROUPS;
@@ -113,7 +114,7 @@ fn is_separator(character: char) -> bool {
     character.is_whitespace() || character == '-'
 }
 
-/// Decodes characters to 0..32; an invalid one becomes `None`.
+/// Decodes characters to values in `0..32`, or `None` if invalid.
 fn symbols(text: &str) -> impl Iterator<Item = Option<u8>> {
     let characters = text.chars().filter(|character| !is_separator(*character));
     characters.map(|character| {

@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use crate::Digest;
 
-/// A document as received: well-formed, but nothing inside may be believed yet.
+/// A well-formed document whose signature has not been verified.
 ///
-/// The bytes are kept as they came; they are what is stored and relayed, never a re-encoding.
+/// The original bytes are kept for storing and relaying. The document is never re-encoded.
 #[derive(Clone, Eq, PartialEq)]
 pub struct Signed<T> {
     bytes: Arc<[u8]>,
@@ -23,13 +23,13 @@ impl<T> Signed<T> {
         }
     }
 
-    /// Returns what the document says of itself, unproven: good for routing and for refusing early.
+    /// Returns the unverified payload. Use it only for routing and early rejection.
     #[must_use]
     pub const fn claims(&self) -> &T {
         &self.claims
     }
 
-    /// Returns the bytes as they came.
+    /// Returns the original bytes.
     #[must_use]
     pub fn bytes(&self) -> &[u8] {
         &self.bytes
@@ -41,7 +41,7 @@ impl<T> Signed<T> {
         Digest::of(&self.bytes)
     }
 
-    /// The one way to a [`Verified`], within this crate: the caller has just checked the signature.
+    /// The only constructor of [`Verified`]. The caller must have verified the signature.
     pub(crate) fn assume_verified(self) -> Verified<T> {
         let digest = self.digest();
         Verified {
@@ -57,7 +57,7 @@ impl<T: fmt::Debug> fmt::Debug for Signed<T> {
     }
 }
 
-/// A document whose signature was checked. It has no public constructor, so unchecked data cannot
+/// A document with a verified signature. There is no public constructor, so unverified data cannot
 /// be stored.
 #[derive(Clone, Eq, PartialEq)]
 pub struct Verified<T> {
@@ -66,7 +66,7 @@ pub struct Verified<T> {
 }
 
 impl<T> Verified<T> {
-    /// Returns the bytes as they were signed.
+    /// Returns the original signed bytes.
     #[must_use]
     pub fn bytes(&self) -> &[u8] {
         self.signed.bytes()

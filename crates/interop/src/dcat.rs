@@ -1,9 +1,9 @@
-//! Exports entries as RDF for other catalogues: DCAT-AP.de 3 and DCAT-AP 3 for data portals,
-//! CPSV-AP 3.2 for public services, and ADMS for assets.
+//! RDF export: DCAT-AP.de 3 and DCAT-AP 3 for data portals, CPSV-AP 3.2 for public services, and
+//! ADMS for assets.
 //!
-//! This module writes RDF and does not read it. All IRIs are made in [`names`], so a portal that
-//! harvests two nodes gets one record: the IRI belongs to the publisher, whoever exports it, and
-//! `dct:identifier` is `kreisnetz:<PublisherId>/<slug>`.
+//! IRIs (see [`names`]) and the `dct:identifier`, `kreisnetz:<PublisherId>/<slug>`, depend on the
+//! publisher rather than the exporting node. A portal that harvests an entry from two nodes
+//! therefore gets a single record.
 
 mod agent;
 mod asset;
@@ -22,7 +22,7 @@ use kreisnetz_identity::{Ags, Class, PublisherId};
 use self::graph::Graph;
 pub use self::paging::{PAGE_ENTRIES, Page};
 
-/// How the triples are written.
+/// RDF serialization format.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Format {
     /// Turtle, `text/turtle`.
@@ -34,7 +34,7 @@ pub enum Format {
     RdfXml,
 }
 
-/// What is said.
+/// Selects the entries and vocabularies to export.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Profile {
     /// Datasets for data portals, DCAT-AP.de 3.0 and DCAT-AP 3.0.
@@ -42,65 +42,60 @@ pub enum Profile {
     De3,
     /// Public services, CPSV-AP 3.2.
     Cpsv,
-    /// As [`Profile::De3`], and every asset with its status (ADMS).
+    /// [`Profile::De3`] plus the ADMS status of each asset.
     Adms,
-    /// All of these, and the other kinds in words of our own.
+    /// All other profiles, plus the remaining entry kinds in the kreisnetz vocabulary.
     Full,
 }
 
-/// A publisher with what goes out.
+/// A publisher and its entries to export.
 #[derive(Clone, Debug)]
 pub struct Catalogue<'a> {
-    /// The publisher's id.
     pub id: PublisherId,
-    /// Its class.
     pub class: Class,
-    /// Its official key; a partner has none.
+    /// `None` for partners.
     pub ags: Option<Ags>,
-    /// Its official name.
+    /// Official name.
     pub name: &'a str,
-    /// Where its exports are public, as its `node` entry says.
+    /// Public base URL of the publisher's exports, from its `node` entry.
     pub export_url: Option<&'a str>,
-    /// Its `county` entry, where it has one.
+    /// The publisher's `county` entry.
     pub county: Option<&'a Entry>,
-    /// The entries that go out.
     pub entries: Vec<Item<'a>>,
 }
 
-/// An entry that goes out.
+/// An entry to export.
 #[derive(Clone, Debug)]
 pub struct Item<'a> {
-    /// The entry.
     pub entry: &'a Entry,
-    /// The list of its files, where it is an asset and the list is at hand.
+    /// The manifest, if the entry is an asset and its manifest is available.
     pub list: Option<Manifest>,
-    /// The files of assets that a strategy, an evaluation or a training names.
+    /// Asset files referenced by a strategy, evaluation or training.
     pub documents: &'a [Document],
 }
 
-/// A file of an asset that another entry names.
+/// An asset file referenced by another entry.
 #[derive(Clone, Debug)]
 pub struct Document {
-    /// The asset, and as its part the path of the file.
+    /// Reference to the asset. Its `part` is the file path.
     pub to: EntryRef,
     /// The asset's licence.
     pub licence: Option<String>,
-    /// Where the exports of the asset's publisher are public.
+    /// Public base URL of the asset publisher's exports.
     pub export_url: Option<String>,
-    /// The list of the asset's files, where it is at hand.
+    /// The asset's manifest, if available.
     pub list: Option<Manifest>,
 }
 
-/// Why nothing was written.
+/// Error serializing the triples.
 #[derive(Debug, thiserror::Error)]
 #[error("the triples could not be written: {0}")]
 pub struct ExportError(#[from] std::io::Error);
 
 impl Format {
-    /// All formats.
     pub const ALL: [Self; 3] = [Self::Turtle, Self::JsonLd, Self::RdfXml];
 
-    /// Returns the word that asks for it.
+    /// Returns the name used to select this format.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -110,7 +105,7 @@ impl Format {
         }
     }
 
-    /// Returns the ending of a file's name.
+    /// Returns the file extension.
     #[must_use]
     pub const fn ending(self) -> &'static str {
         match self {
@@ -120,7 +115,7 @@ impl Format {
         }
     }
 
-    /// Returns the media type; portals decide by it, and take RDF/XML where there is none.
+    /// Returns the media type. Portals use it to pick a parser, and default to RDF/XML.
     #[must_use]
     pub const fn media_type(self) -> &'static str {
         match self {
@@ -132,10 +127,9 @@ impl Format {
 }
 
 impl Profile {
-    /// All profiles.
     pub const ALL: [Self; 4] = [Self::De3, Self::Cpsv, Self::Adms, Self::Full];
 
-    /// Returns the word that asks for it.
+    /// Returns the name used to select this profile.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -146,8 +140,7 @@ impl Profile {
         }
     }
 
-    /// Returns the name of the document in which a node gives this profile out, without ending; not
-    /// every profile has one.
+    /// Returns the file stem under which a node serves this profile, if any.
     #[must_use]
     pub const fn document(self) -> Option<&'static str> {
         match self {
@@ -158,11 +151,12 @@ impl Profile {
     }
 }
 
-/// Writes catalogues.
+/// Serializes catalogs as RDF.
 ///
 /// # Errors
 ///
-/// [`ExportError`] where the serialiser refuses, which it does for nothing that is built here.
+/// Returns [`ExportError`] if the serializer fails, which is not expected for the triples built
+/// here.
 pub fn export(
     catalogues: &[Catalogue<'_>],
     profile: Profile,
@@ -177,8 +171,7 @@ pub fn export(
     Ok(write::write(graph.triples(), format)?)
 }
 
-/// Returns how many files are left out, for nobody could fetch them: their publisher names no
-/// address at which its exports are public.
+/// Counts the files omitted from the export because their publisher has no public export URL.
 #[must_use]
 pub fn left_out(catalogues: &[Catalogue<'_>], profile: Profile) -> usize {
     if profile == Profile::Cpsv {

@@ -1,12 +1,10 @@
-//! Reads and writes the formats of other catalogues: publiccode.yml in both directions, and
-//! DCAT-AP.de, DCAT-AP, CPSV-AP and ADMS as exports.
+//! Interoperability with other catalogs: import and export of publiccode.yml, and export of
+//! DCAT-AP.de, DCAT-AP, CPSV-AP and ADMS.
 //!
-//! The crate has no disk and no network, and it publishes nothing. It contains no sentences for
-//! people either: an import reports [`publiccode::Finding`]s, which the node words in German and
-//! English. It depends on `kreisnetz-entries` and the crates below it.
+//! This crate performs no I/O and contains no user-facing text. An import reports
+//! [`publiccode::Finding`]s, which the node localizes.
 //!
-//! Begin with `publiccode/import.rs` for the way from a file to a draft, and with `dcat.rs` for the
-//! exports.
+//! Start with `publiccode/import.rs` for imports and `dcat.rs` for RDF exports.
 //!
 //! ```
 //! use kreisnetz_interop::publiccode::{import, Context, Origin};

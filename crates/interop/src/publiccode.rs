@@ -1,13 +1,12 @@
-//! Imports a publiccode.yml as a draft that a county can finish, and exports assets as
-//! publiccode.yml.
+//! Import and export of publiccode.yml.
 //!
-//! An import passes these steps: [`document`] parses the YAML, `persons` finds who is named,
-//! `mapping` fills a draft key by key, and `render` writes it as TOML. `redact` makes a copy of the
-//! file without persons.
+//! On import, [`document`] parses the YAML, `persons` detects personal data, `mapping` converts the
+//! keys to a draft, and `render` writes the draft as TOML. `redact` creates a copy of the file
+//! without personal data.
 //!
-//! An export returns the original file while the entry still agrees with it (`agreement`), and
-//! otherwise writes a new one (`export`). `strict` checks a file against the standard. No address
-//! is ever fetched.
+//! On export, the original file is returned if it still matches the entry (`agreement`). Otherwise
+//! `export` generates a new one. `strict` validates a file against the standard. URLs are never
+//! fetched.
 
 pub mod document;
 pub mod export;

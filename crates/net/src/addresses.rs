@@ -1,8 +1,7 @@
-//! The addresses of one peer, kept apart by where they were learned. Pure.
+//! The known addresses of one peer, grouped by source. No I/O.
 //!
-//! Several sources tell of a peer, and each of them may know no address: the `node` entry that
-//! `init` drafts names none. So a source replaces only what it said itself, and dials try what all
-//! of them say.
+//! Each source replaces only its own addresses, and a dial uses the addresses of all sources. This
+//! is because a source can be empty, like the `node` entry that `init` drafts.
 
 use std::collections::BTreeMap;
 
@@ -12,13 +11,13 @@ use serde::{Deserialize, Serialize};
 use super::dial_rules::DialRules;
 use super::limits::ADDRESSES_PER_DIAL_MAX;
 
-/// Where an address was learned, in the order in which dials prefer them.
+/// The source of an address, most preferred first.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AddressSource {
     /// The last dial that succeeded.
     Reached,
-    /// A person, while the node ran. Further addresses are added to the ones before.
+    /// Entered by the operator at runtime. New addresses are added to the earlier ones.
     ByHand,
     /// The setting `network.bootstrap`.
     Settings,
@@ -26,25 +25,24 @@ pub enum AddressSource {
     Entry,
     /// The charter.
     Charter,
-    /// A dial for another peer, at whose address this one answered.
+    /// This peer responded at an address that we dialled to reach a different peer.
     Answered,
 }
 
-/// What is known of where a peer listens: at most eight addresses of each source.
+/// A peer's listen addresses, up to eight per source.
 #[derive(Debug, Default)]
 pub(super) struct PeerAddresses {
     by_source: BTreeMap<AddressSource, Vec<Multiaddr>>,
-    /// Addresses at which somebody else answered. A dial ends with the first answer, so these would
-    /// keep it from the right one.
+    /// Addresses at which a different peer responded. They are skipped because a dial ends at the
+    /// first response.
     misleading: Vec<Multiaddr>,
-    /// Dials since the last connection. Where there are more addresses than one dial takes, each
-    /// dial takes others.
+    /// Failed dials since the last connection. Used to rotate through the addresses if they do not
+    /// all fit in one dial.
     in_vain: usize,
 }
 
 impl PeerAddresses {
-    /// Takes what a source says now in place of what it said before. Returns whether an address is
-    /// new.
+    /// Replaces the addresses of `source`. Returns whether any address is new.
     pub(super) fn learn(&mut self, source: AddressSource, addresses: &[Multiaddr]) -> bool {
         let is_new = addresses
             .iter()
@@ -65,17 +63,16 @@ impl PeerAddresses {
         is_new
     }
 
-    /// Returns what one source says.
     pub(super) fn of(&self, source: AddressSource) -> &[Multiaddr] {
         self.by_source.get(&source).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns the addresses of all sources; one that several name comes several times.
+    /// Iterates over the addresses of all sources, including duplicates.
     pub(super) fn iter(&self) -> impl Iterator<Item = &Multiaddr> {
         self.by_source.values().flatten()
     }
 
-    /// Returns each address once, the preferred ones first.
+    /// Returns the deduplicated addresses, most preferred first.
     pub(super) fn all(&self) -> Vec<Multiaddr> {
         let mut all: Vec<Multiaddr> = Vec::new();
         for address in self.iter() {
@@ -86,8 +83,8 @@ impl PeerAddresses {
         all
     }
 
-    /// Returns the addresses for the next dial: at most eight of those that may be dialled, the
-    /// last one that was reached always among them.
+    /// Returns up to eight allowed addresses for the next dial, always including the last one that
+    /// worked.
     pub(super) fn for_dial(&self, rules: &DialRules) -> Vec<Multiaddr> {
         let mut fit = self.all();
         fit.retain(|address| rules.judge(address).is_ok());
@@ -102,21 +99,21 @@ impl PeerAddresses {
         fit
     }
 
-    /// A dial succeeded here.
+    /// Records a successful dial to `address`.
     pub(super) fn reached(&mut self, address: Multiaddr) {
         self.by_source.insert(AddressSource::Reached, vec![address]);
         self.misleading.clear();
         self.in_vain = 0;
     }
 
-    /// A dial got no answer anywhere.
+    /// Records a dial that failed at every address.
     pub(super) fn failed(&mut self) {
         self.misleading.clear();
         self.in_vain = self.in_vain.wrapping_add(1);
     }
 
-    /// Somebody else answered here. Returns whether there is an address left at which nobody else
-    /// did.
+    /// Records that a different peer responded at `address`. Returns whether another address is
+    /// left to try.
     pub(super) fn misled(&mut self, address: Multiaddr, rules: &DialRules) -> bool {
         if !self.misleading.contains(&address) {
             self.misleading.push(address);
@@ -144,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn a_source_replaces_only_what_it_said_itself() {
+    fn source_replaces_only_own_addresses() {
         let mut addresses = PeerAddresses::default();
         assert!(addresses.learn(AddressSource::Charter, &[address(1)]));
         assert!(addresses.learn(AddressSource::Entry, &[address(2), address(1)]));
@@ -165,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn what_people_say_is_added_up() {
+    fn manual_addresses_accumulate() {
         let mut addresses = PeerAddresses::default();
         for last in 0..12 {
             addresses.learn(AddressSource::ByHand, &[address(last)]);
@@ -175,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn each_of_many_addresses_has_its_turn_and_the_last_good_one_always() {
+    fn rotation_keeps_last_good_address() {
         let mut addresses = PeerAddresses::default();
         addresses.learn(
             AddressSource::Settings,
@@ -201,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_where_somebody_else_answers_keeps_no_dial_from_the_right_one() {
+    fn skips_address_of_wrong_peer() {
         let (mut addresses, rules) = (PeerAddresses::default(), DialRules::default());
         addresses.learn(AddressSource::Charter, &[address(1), address(2)]);
         assert!(addresses.misled(address(1), &rules));

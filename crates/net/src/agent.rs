@@ -1,11 +1,10 @@
-//! The version of the program, as nodes tell it to each other through identify.
+//! The agent version that nodes exchange through libp2p identify.
 
-/// What this node says that it is.
 pub(crate) const AGENT: &str = concat!("kreisnetz/1 ", env!("CARGO_PKG_VERSION"));
 
 const VERSION_BYTES_MAX: usize = 24;
 
-/// Returns the version in a peer's agent, if it looks like one and so is safe to show.
+/// Extracts the version from a peer's agent string, if it is well-formed and thus safe to display.
 pub(crate) fn version_in(agent: &str) -> Option<&str> {
     let version = agent.strip_prefix("kreisnetz/1 ")?.split(' ').next()?;
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || ".-+".contains(c);
@@ -20,7 +19,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_looks_like_a_version_is_taken() {
+    fn rejects_malformed_versions() {
         assert_eq!(
             version_in("kreisnetz/1 1.2.0-rc.1 more"),
             Some("1.2.0-rc.1")

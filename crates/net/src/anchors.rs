@@ -1,8 +1,7 @@
-//! Chooses the peers that keep us in the network: few, kept over restarts, spread over address
-//! blocks. Pure.
+//! Anchor selection. No I/O.
 //!
-//! Anchors are outbound connections of our own choice, so that whoever fills all inbound ones still
-//! does not surround us.
+//! Anchors are a few outbound connections that persist across restarts and are spread over address
+//! blocks. They keep an attacker who fills all inbound slots from eclipsing the node.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -13,39 +12,38 @@ use serde::{Deserialize, Serialize};
 use super::dial_rules::DialRules;
 use super::ip_block::network;
 
-/// Anchors at once.
+/// Maximum number of anchors.
 pub const ANCHORS_MAX: usize = 8;
 
-/// Anchors in one /16 of IPv4, or /32 of IPv6.
+/// Maximum number of anchors per IPv4 /16 or IPv6 /32.
 pub(super) const PER_BLOCK_MAX: usize = 2;
 
-/// A peer that could be an anchor, with what speaks for it.
+/// A peer that may become an anchor.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Candidate {
-    /// The peer; it should be a member's.
+    /// Should belong to a member.
     pub peer: PeerId,
-    /// The address it was reached at.
+    /// The address at which the peer was reached.
     pub ip: IpAddr,
-    /// Whether it is an anchor already: those are kept, so that a stranger with good numbers
-    /// displaces none.
+    /// Current anchors are always kept, so a peer with more uptime cannot displace them.
     pub is_anchor: bool,
-    /// Seconds that our outbound connections with it have held, in all.
+    /// Total uptime of our outbound connections to the peer.
     pub held_seconds: u64,
 }
 
-/// One anchor as it is kept over a restart.
+/// The persisted form of an anchor.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct AnchorRecord {
-    /// The peer's id in base 58.
+    /// Peer ID in base58.
     pub peer: String,
-    /// Seconds that connections with it have held, in all.
+    /// Total uptime of our connections to the peer.
     pub held_seconds: u64,
 }
 
-/// Returns the anchors among the candidates: present ones first, then who held longest, equal ones
-/// by id.
+/// Selects the anchors, preferring current anchors, then longer uptime. Ties are broken by peer ID.
 ///
-/// Addresses in private ranges are not spread: a testnet has one address for all.
+/// Private ranges are exempt from the per-block limit, because all nodes of a testnet share one
+/// address.
 pub fn choose(candidates: &[Candidate], rules: &DialRules) -> Vec<PeerId> {
     let mut ranked: Vec<&Candidate> = candidates.iter().collect();
     ranked.sort_by_key(|candidate| {
@@ -92,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn two_hundred_sybils_of_one_block_are_two_anchors() {
+    fn limits_anchors_per_block() {
         let mut candidates: Vec<_> = (0..200)
             .map(|number| candidate(number, &format!("84.200.{}.7", number), 1_000_000))
             .collect();
@@ -104,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn anchors_stay_anchors_and_the_rest_is_by_time_held() {
+    fn prefers_current_anchors_then_uptime() {
         let mut candidates: Vec<_> = (0..20)
             .map(|number| candidate(number, &format!("{}.10.0.1", 80 + number), number * 100))
             .collect();
@@ -118,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn a_testnet_on_one_address_has_its_anchors_too() {
+    fn private_ranges_skip_block_limit() {
         let candidates: Vec<_> = (0..20)
             .map(|number| candidate(number, "127.0.0.1", 60))
             .collect();
@@ -128,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn a_peer_with_two_addresses_is_one_anchor() {
+    fn deduplicates_peer_with_two_addresses() {
         let candidates = [candidate(1, "84.200.1.1", 5), candidate(1, "91.10.0.1", 5)];
         assert_eq!(choose(&candidates, &DialRules::default()).len(), 1);
     }

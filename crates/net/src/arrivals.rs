@@ -1,7 +1,7 @@
-//! Paces the connections that arrive from one IP block. Pure.
+//! Rate-limits inbound connections per IP block. No I/O.
 //!
-//! TCP and QUIC are counted apart: the sender of a first QUIC datagram is not proven, so nobody can
-//! use up a county's allowance on TCP by sending datagrams in its name.
+//! TCP and QUIC have separate budgets. The source address of an initial QUIC datagram can be
+//! spoofed, and must not let an attacker exhaust a county's TCP budget.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -9,33 +9,33 @@ use std::time::Duration;
 use super::ip_block::IpBlock;
 use super::translate::Carrier;
 
-/// A stranger's block: 20 connections at once, then one every 3 s.
+/// Rate for unknown blocks. Allows a burst of 20 connections.
 const ARRIVAL_EVERY: Duration = Duration::from_secs(3);
 
-/// Where a member was seen: 120 at once, then one every 0.5 s; counties share data centres.
+/// Rate for blocks in which a member was seen. Allows a burst of 120, because counties share data
+/// centres.
 const ARRIVAL_EVERY_NEAR_MEMBER: Duration = Duration::from_millis(500);
 
-/// How far ahead of an even pace a block may be.
+/// Burst tolerance: how far a block may run ahead of the steady rate.
 const ARRIVAL_BURST: Duration = Duration::from_secs(60);
 
-/// For this long after a member was seen its block has the larger allowance.
+/// How long a block keeps the higher rate after a member was seen in it.
 const MEMBER_REMEMBERED: Duration = Duration::from_secs(24 * 3600);
 
-/// Blocks remembered at most; beyond, a block never seen is refused.
+/// Maximum number of tracked blocks. New blocks are refused while the table is full.
 const BLOCKS_MAX: usize = 16_384;
 
-/// Time between two searches for blocks to forget.
+/// Minimum interval between sweeps for idle blocks.
 const SWEEP_EVERY: Duration = Duration::from_secs(1);
 
 #[derive(Debug, Default)]
 struct Pace {
-    /// The moment at which the block is back at an even pace, by carrier (generic cell rate
-    /// algorithm, ITU-T I.371).
+    /// Theoretical arrival time per carrier (generic cell rate algorithm, ITU-T I.371).
     even: [Duration; 4],
     near_member_until: Duration,
 }
 
-/// The pace of all blocks.
+/// Rate limiter state for all blocks.
 #[derive(Debug, Default)]
 pub(super) struct Arrivals {
     blocks: BTreeMap<IpBlock, Pace>,
@@ -43,7 +43,7 @@ pub(super) struct Arrivals {
 }
 
 impl Arrivals {
-    /// Counts a connection that arrives. Returns whether it is in time; else nothing is counted.
+    /// Returns whether a new connection is within the rate limit, and counts it if so.
     pub(super) fn take(&mut self, now: Duration, block: IpBlock, carrier: Carrier) -> bool {
         let Some(pace) = self.pace(now, block) else {
             return false;
@@ -62,7 +62,7 @@ impl Arrivals {
         is_in_time
     }
 
-    /// A member is connected from this block.
+    /// Records that a member connected from `block`.
     pub(super) fn member_seen(&mut self, now: Duration, block: IpBlock) {
         if let Some(pace) = self.pace(now, block) {
             pace.near_member_until = now + MEMBER_REMEMBERED;
@@ -106,13 +106,13 @@ mod tests {
         Duration::from_secs(seconds)
     }
 
-    /// Lets connections of one block arrive until one is refused.
+    /// Returns how many connections are accepted before the first refusal.
     fn arrived(arrivals: &mut Arrivals, now: Duration, carrier: Carrier) -> usize {
         std::iter::from_fn(|| arrivals.take(now, STRANGER, carrier).then_some(())).count()
     }
 
     #[test]
-    fn twenty_arrive_at_once_then_one_every_three_seconds() {
+    fn allows_burst_then_steady_rate() {
         let mut arrivals = Arrivals::default();
         for (second, expected) in [(100, 20), (102, 0), (103, 1), (112, 3), (1000, 20)] {
             assert_eq!(arrived(&mut arrivals, at(second), Carrier::Tcp), expected);
@@ -120,14 +120,14 @@ mod tests {
     }
 
     #[test]
-    fn datagrams_in_a_countys_name_leave_its_tcp_allowance_alone() {
+    fn quic_and_tcp_budgets_are_separate() {
         let mut arrivals = Arrivals::default();
         assert_eq!(arrived(&mut arrivals, at(0), Carrier::Quic), 20);
         assert_eq!(arrived(&mut arrivals, at(0), Carrier::Tcp), 20);
     }
 
     #[test]
-    fn where_a_member_was_seen_within_a_day_a_hundred_and_twenty_arrive() {
+    fn member_block_gets_larger_burst() {
         let mut arrivals = Arrivals::default();
         arrivals.member_seen(at(0), STRANGER);
         assert_eq!(arrived(&mut arrivals, at(10), Carrier::Tcp), 120);
@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn the_table_never_outgrows_its_bound_and_recovers() {
+    fn table_is_bounded_and_recovers() {
         let mut arrivals = Arrivals::default();
         for number in 0..2 * u32::try_from(BLOCKS_MAX).unwrap() {
             let block = IpBlock::Ip(IpAddr::V4(Ipv4Addr::from(number)));

@@ -1,7 +1,7 @@
-//! Everything libp2p does for us, composed; the order of the fields is the order in which they are
-//! asked.
+//! The composed libp2p behaviour.
 //!
-//! First who may come at all, then what is spoken: identify, ping, gossip and our own streams.
+//! Behaviours are consulted in field order: connection limits first, then identify, ping, gossip
+//! and our own streams.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -23,29 +23,27 @@ use super::reputation::{Sentence, Standing};
 use super::streams::{Dialect, Spoken, StreamEvent, Streams};
 use super::traffic::Traffic;
 
-/// The protocol family in identify.
+/// The protocol version string sent in identify.
 const PROTOCOL_FAMILY: &str = "/kreisnetz/1";
 
-/// What the behaviours are made from.
 #[derive(Debug)]
 pub struct BehaviourSettings<'a> {
     /// Our public transport key.
     pub key: PublicKey,
     /// Gossip topic of the network.
     pub topic: &'a Topic,
-    /// Addresses exempt from the cap per IP.
+    /// Determines which addresses are exempt from the per-IP limits.
     pub rules: DialRules,
-    /// Inbound connections at once; more than [`CONNECTIONS_IN_MAX`] counts as that.
+    /// Maximum number of inbound connections, capped at [`CONNECTIONS_IN_MAX`].
     pub connections_in: u32,
-    /// Outbound connections at once; more than [`CONNECTIONS_OUT_MAX`] counts as that.
+    /// Maximum number of outbound connections, capped at [`CONNECTIONS_OUT_MAX`].
     pub connections_out: u32,
-    /// Memory of the process in bytes above which no further connection is taken.
+    /// New connections are refused while the process uses more memory than this.
     pub memory_bytes_max: usize,
-    /// What is remembered of peers.
+    /// Initial peer reputation.
     pub standing: Standing,
 }
 
-/// The composed behaviour.
 #[derive(NetworkBehaviour)]
 #[behaviour(to_swarm = "Event", prelude = "libp2p::swarm::derive_prelude")]
 pub struct Behaviour {
@@ -57,42 +55,40 @@ pub struct Behaviour {
     pub(super) files: Streams,
 }
 
-/// What the behaviours report.
 #[derive(Debug)]
 pub enum Event {
-    /// A peer has just been refused for its conduct.
+    /// A peer was just banned for misbehaviour.
     Refused(NewlyRefused),
-    /// A message, a subscription.
     Gossip(Box<gossipsub::Event>),
-    /// Something happened to a stream of catalogs.
+    /// An event on a catalog stream.
     Stream(StreamEvent),
-    /// Something happened to a stream of files.
+    /// An event on a file stream.
     Files(StreamEvent),
-    /// A peer said what it is; its version is shown, and nothing is believed.
+    /// A peer identified itself. The information is untrusted; only the version is used, for
+    /// display.
     Identify(Box<identify::Event>),
-    /// A round trip, or a failed one.
     Ping(ping::Event),
 }
 
-/// What became of an announcement; none of it is worth a second try, reconcile repairs.
+/// Outcome of an announcement. Failures need no retry, because reconciliation makes up for them.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Announced {
-    /// It is on its way to at least one peer.
+    /// Queued for at least one peer.
     Sent,
-    /// It was announced before, by us or by another.
+    /// Already announced, by us or by another node.
     Known,
-    /// Nobody is there to hear it.
+    /// No peer is subscribed, or all send queues are full.
     Unheard,
-    /// It is no message that gossip would take.
+    /// Gossipsub rejected the message.
     Unfit,
 }
 
 impl Behaviour {
-    /// Composes the behaviours.
+    /// Creates the behaviour.
     ///
     /// # Errors
     ///
-    /// When gossipsub refuses its settings.
+    /// If the gossipsub configuration is invalid.
     pub fn new(settings: BehaviourSettings<'_>) -> Result<Self, GossipError> {
         let monotonic = Clock::monotonic();
         let traffic = Traffic::default();
@@ -119,21 +115,22 @@ impl Behaviour {
         })
     }
 
-    /// Takes the transport keys that admitted publishers name in their catalogs.
+    /// Sets the transport keys listed in the catalogs of admitted publishers.
     pub fn set_members(&mut self, members: BTreeSet<PeerId>) {
         let members = Arc::new(members);
         self.gossip.set_members(Arc::clone(&members));
         self.limits.set_members(members);
     }
 
-    /// Takes points from a peer; gossip scores it accordingly, and too few disconnect it.
+    /// Deducts reputation points from a peer and updates its gossip score. Disconnects the peer if
+    /// too few points remain.
     pub fn penalise(&mut self, peer: PeerId, points: u32) -> Sentence {
         let sentence = self.limits.penalise(peer, points);
         self.score(&peer);
         sentence
     }
 
-    /// Passes faded points on to gossip; to be called about once a minute.
+    /// Updates gossip scores as penalties decay. Call about once a minute.
     pub fn refresh_scores(&mut self) {
         let peers: Vec<PeerId> = self
             .gossip
@@ -146,7 +143,7 @@ impl Behaviour {
         }
     }
 
-    /// Forgets what is held against a peer.
+    /// Clears a peer's penalties.
     pub fn pardon(&mut self, peer: &PeerId) {
         self.limits.standing.pardon(peer);
         self.score(peer);
@@ -168,8 +165,8 @@ impl Behaviour {
         }
     }
 
-    /// Passes the engine's verdict on a gossiped message on. Returns whether gossip still knew the
-    /// message; after about 5 s it forwards nothing any more.
+    /// Reports the engine's validation result to gossipsub. Returns whether the message was still
+    /// cached. A message that has left the cache can no longer be forwarded.
     pub fn gossip_verdict(
         &mut self,
         message: &MessageId,
@@ -181,7 +178,7 @@ impl Behaviour {
             .report_message_validation_result(message, carrier, verdict)
     }
 
-    /// Returns the counters of what streams and gossip carried.
+    /// Returns the traffic counters for streams and gossip.
     pub const fn traffic(&self) -> &Traffic {
         self.streams.traffic()
     }

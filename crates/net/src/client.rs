@@ -1,8 +1,8 @@
-//! A client that sends requests to one node under a throwaway identity: for `recover`, and for a node
-//! whose own identity may be banned.
+//! A client that sends requests to one node under a throwaway identity. Used by `recover`, and by a
+//! node whose own identity may be banned.
 //!
-//! It does not check the remote peer id, because the known one may be outdated. Callers verify the
-//! signatures of what they receive.
+//! It does not check the remote peer ID, because the known one may be outdated. Callers verify the
+//! signatures of the data they receive.
 
 use std::io;
 use std::time::Duration;
@@ -94,12 +94,12 @@ impl Client {
         }
     }
 
-    /// Sends a request, and returns the first frame of the response with the stream of the others.
-    /// Waits and repeats the request while the node is busy, so the caller needs a deadline.
+    /// Sends a request and returns the first response frame, along with the stream for reading the
+    /// rest. Retries for as long as the node is busy, so the caller must apply a deadline.
     ///
     /// # Errors
     ///
-    /// If the connection fails, the node is silent, or the frame is malformed.
+    /// If the connection fails, the response times out, or the frame is malformed.
     pub async fn ask(&mut self, request: &[u8]) -> io::Result<(Response, SyncStream)> {
         loop {
             let mut stream = timeout(IDLE, self.open()).await??;
@@ -174,7 +174,8 @@ impl Client {
     }
 }
 
-/// Answers the node's own requests, so that it does not count them as failed.
+/// Responds with `Busy` to requests from the remote node, so that the node does not count them as
+/// failed.
 fn refuse(event: StreamEvent) {
     if let StreamEvent::Arrived { stream, .. } = event {
         tokio::spawn(async move {

@@ -1,29 +1,29 @@
-//! The one place where the network layer asks what time it is.
+//! Time sources for the network layer.
 //!
-//! The pure machines are told; the libp2p behaviours, which libp2p calls, hold a [`Clock`]. Two
-//! sources: time that never goes back, for rates; wall time, for what survives a restart.
+//! State machines take the time as an argument, while libp2p behaviours own a [`Clock`]. Rate
+//! limits use monotonic time; persisted state uses wall time.
 
 use std::fmt;
 use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
 
-/// Tells the time as a duration since a fixed point of its own.
+/// Returns the time as a duration since a clock-specific origin.
 #[derive(Clone)]
 pub struct Clock(Arc<dyn Fn() -> Duration + Send + Sync>);
 
 impl Clock {
-    /// Takes any source of time; tests pass their own.
+    /// Creates a clock from a custom time source, e.g. for tests.
     pub fn new(source: impl Fn() -> Duration + Send + Sync + 'static) -> Self {
         Self(Arc::new(source))
     }
 
-    /// Counts from now and never goes back.
+    /// A monotonic clock that starts at zero.
     pub fn monotonic() -> Self {
         let start = Instant::now();
         Self::new(move || start.elapsed())
     }
 
-    /// Counts from 1970; may jump either way when the machine's clock is set.
+    /// Time since the Unix epoch. May jump in either direction when the system clock is set.
     pub fn wall() -> Self {
         Self::new(|| {
             SystemTime::now()
@@ -32,13 +32,11 @@ impl Clock {
         })
     }
 
-    /// Returns the present moment.
     pub fn now(&self) -> Duration {
         (self.0)()
     }
 }
 
-/// Returns a time in whole milliseconds.
 pub(super) fn millis(time: Duration) -> u64 {
     u64::try_from(time.as_millis()).unwrap_or(u64::MAX)
 }

@@ -1,7 +1,7 @@
-//! Collects what yamux writes in one go, so that it leaves in few TLS records and system calls.
+//! Coalesces yamux writes to reduce the number of TLS records and system calls.
 //!
-//! Yamux writes the header and the body of a frame separately, and flushes after each frame. TLS
-//! sends every write at once, so a small answer would take a dozen packets.
+//! Yamux writes a frame's header and body separately and flushes after each frame. TLS sends every
+//! write immediately, so a small response would otherwise take a dozen packets.
 
 use std::io;
 use std::pin::Pin;
@@ -12,9 +12,9 @@ use futures::{AsyncRead, AsyncWrite};
 use libp2p::core::UpgradeInfo;
 use libp2p::core::upgrade::{InboundConnectionUpgrade, OutboundConnectionUpgrade};
 
-/// Four full TLS records, which is what rustls takes at once.
+/// Four full TLS records, the most that rustls accepts in one write.
 const BUFFER_BYTES_MAX: usize = 64 * 1024;
-/// From here on the buffer takes its full size at once, instead of being copied as it grows.
+/// Beyond this size the buffer is allocated at full capacity, to avoid repeated reallocation.
 const BULK_BYTES: usize = 8 * 1024;
 
 /// Puts a [`Coalescing`] stream under a multiplexer.
@@ -50,8 +50,8 @@ impl<S, U: OutboundConnectionUpgrade<Coalescing<S>>> OutboundConnectionUpgrade<S
     }
 }
 
-/// A buffered stream whose flush yields once after a write, in case more follows. Unlike a
-/// `BufWriter`, it holds no memory while it is idle.
+/// A buffered stream. After a write, flushing first yields to the executor once, in case more data
+/// follows. Unlike a `BufWriter`, the stream holds no memory while idle.
 #[derive(Debug)]
 pub(crate) struct Coalescing<S> {
     inner: S,
@@ -136,7 +136,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn frames_that_follow_each_other_leave_together() {
+    async fn coalesces_consecutive_frames() {
         let mut stream = Coalescing::new(Vec::new());
         for frame in [b"kuu", b"bu!"] {
             stream.write_all(frame).await.unwrap();
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn everything_reaches_a_slow_reader_before_the_end() {
+    async fn close_drains_to_slow_reader() {
         let (near, far) = tokio::io::duplex(1_000);
         let sent: Vec<u8> = (0..=250).cycle().take(3 * BUFFER_BYTES_MAX + 7).collect();
         let (mut near, mut far, mut came) =

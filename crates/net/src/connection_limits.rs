@@ -1,13 +1,12 @@
-//! Decides which connections are taken, in the order of cost: by the address before a handshake, by
-//! the peer's key after it.
+//! Connection admission. Addresses are checked before the handshake, peer keys after it.
 //!
-//! Guests are peers whose key no admitted publisher names. A county not yet admitted searches and
-//! adopts, so guests are welcome, but few, and some slots are reserved for them. Whoever holds most places, by IP block, gives one up for
-//! a newcomer from elsewhere; among equals a guest yields that was silent for long. Which member
-//! gives way to another stands in [`super::places`].
+//! A guest is a peer whose key is not listed by any admitted publisher. Counties need to search and
+//! adopt before they are admitted, so a few slots are reserved for guests. When these are full, a
+//! new guest evicts a guest from the IP block that has the most guests. If the blocks are balanced,
+//! it evicts a guest that has been idle for a long time. See [`super::places`] for the eviction of
+//! members.
 //!
-//! Every protocol of a peer ends with its connection, so a peer that is refused for its conduct is
-//! refused here, in both directions.
+//! Bans are enforced here for both inbound and outbound connections, so they cover all protocols.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::convert::Infallible;
@@ -39,7 +38,6 @@ use super::places::{Place, Places};
 use super::reputation::{Sentence, Standing};
 use super::translate::{self, Carrier};
 
-/// Why a connection is refused.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 enum Refused {
     #[error("the peer is refused for its conduct")]
@@ -48,39 +46,38 @@ enum Refused {
     TooMany(&'static str),
 }
 
-/// A peer has just been refused: worth a log line, and worth storing.
+/// A peer was just banned. The ban should be logged and persisted.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct NewlyRefused {
-    /// The peer.
     pub peer: PeerId,
-    /// Wall time until which it is refused.
+    /// End of the ban, in wall time.
     pub until: Duration,
 }
 
-/// A connection that stands.
+/// An established connection.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Connection {
     peer: PeerId,
     block: IpBlock,
     is_inbound: bool,
     since: Duration,
-    /// When it began, or its peer last asked for something.
+    /// Time of the peer's last request, or of establishment if there was none.
     active: Duration,
 }
 
-/// The behaviour that is asked first.
+/// Enforces connection limits and bans. Consulted before all other behaviours.
 pub struct ConnectionLimits {
     inbound_max: usize,
     outbound_max: usize,
     memory: memory_connection_limits::Behaviour,
     rules: DialRules,
-    /// What is remembered of all peers.
+    /// Reputation of all peers.
     pub(super) standing: Standing,
     members: Arc<BTreeSet<PeerId>>,
     anchors: BTreeSet<PeerId>,
     arrivals: Arrivals,
     places: Places,
-    /// Handshakes under way, with whence they came; none for our own dials.
+    /// Handshakes in progress and their origin. `None` for outbound dials.
     pending: BTreeMap<ConnectionId, Option<(IpBlock, Carrier)>>,
     connections: BTreeMap<ConnectionId, Connection>,
     clock: Clock,
@@ -89,7 +86,7 @@ pub struct ConnectionLimits {
 }
 
 impl ConnectionLimits {
-    /// Starts without connections. `clock` must never go back; standing is told the wall time.
+    /// `clock` must be monotonic. `standing` uses wall time instead.
     pub(super) fn new(
         inbound_max: usize,
         outbound_max: usize,
@@ -116,22 +113,21 @@ impl ConnectionLimits {
         }
     }
 
-    /// Takes the transport keys that admitted publishers name.
+    /// Sets the transport keys listed by admitted publishers.
     pub(super) fn set_members(&mut self, members: Arc<BTreeSet<PeerId>>) {
         self.members = members;
     }
 
-    /// Takes the few peers that find a place when all are taken.
+    /// Sets the peers that may connect even if all slots are taken.
     pub(super) fn set_anchors(&mut self, anchors: BTreeSet<PeerId>) {
         self.anchors = anchors;
     }
 
-    /// Says whether an admitted publisher names a peer.
     pub(super) fn is_member(&self, peer: &PeerId) -> bool {
         self.members.contains(peer)
     }
 
-    /// A peer asked for something: as a guest it is not idle.
+    /// Records a request from `peer`, resetting its idle time.
     pub(super) fn active(&mut self, peer: &PeerId) {
         let now = self.clock.now();
         for connection in self.connections.values_mut() {
@@ -141,14 +137,13 @@ impl ConnectionLimits {
         }
     }
 
-    /// Returns the connections of guests.
     pub(super) fn guests(&self) -> impl Iterator<Item = (&ConnectionId, &Connection)> {
         self.connections.iter().filter(|(_, connection)| {
             connection.is_inbound && !self.members.contains(&connection.peer)
         })
     }
 
-    /// Takes points from a peer and disconnects it when it has too few.
+    /// Deducts reputation points from a peer, and disconnects it if too few remain.
     pub(super) fn penalise(&mut self, peer: PeerId, points: u32) -> Sentence {
         let was_refused = self.is_refused(&peer);
         let sentence = self.standing.penalise(self.wall.now(), peer, points);
@@ -162,22 +157,21 @@ impl ConnectionLimits {
         sentence
     }
 
-    /// Returns a peer's points now.
     pub(super) fn points(&self, peer: &PeerId) -> f64 {
         self.standing.points(self.wall.now(), peer)
     }
 
-    /// Returns whether a peer is refused now.
     pub(super) fn is_refused(&self, peer: &PeerId) -> bool {
         self.standing.is_refused(self.wall.now(), peer)
     }
 
-    /// Addresses in private ranges are not counted by block: a testnet has 401 nodes on one.
+    /// Private ranges are exempt from per-block limits, because a testnet runs 401 nodes on one
+    /// address.
     fn is_exempt(&self, remote: &Multiaddr) -> bool {
         ip_of(remote).is_some_and(|ip| self.rules.is_private_range(ip))
     }
 
-    /// Judges a connection whose handshake is yet to come.
+    /// Checks an inbound connection before its handshake.
     fn judge_address(&mut self, remote: &Multiaddr) -> Result<(IpBlock, Carrier), Refused> {
         let from = (IpBlock::of(remote), translate::carrier(remote));
         let pending = || self.pending.values().flatten();
@@ -207,7 +201,7 @@ impl ConnectionLimits {
         Ok(from)
     }
 
-    /// Judges a peer that has proven its key.
+    /// Checks an authenticated peer.
     fn judge_peer(&mut self, peer: &PeerId, is_inbound: bool, most: usize) -> Result<(), Refused> {
         if self.is_refused(peer) {
             return Err(Refused::Conduct);
@@ -227,7 +221,7 @@ impl ConnectionLimits {
         if !is_inbound {
             return room(count, most, "connections");
         }
-        // `judge_guest` applies the limit of guests.
+        // Guests are limited separately, in `judge_guest`.
         if !self.members.contains(peer) {
             return Ok(());
         }
@@ -257,8 +251,8 @@ impl ConnectionLimits {
         }
     }
 
-    /// Closes the connection of a member for another that needs the slot. Returns whether one was
-    /// closed. Nothing refuses the new member after this.
+    /// Tries to evict a member to free a slot for `peer`, and returns whether it did. No later
+    /// check can refuse `peer`, so the eviction is not wasted.
     fn replace_member(&mut self, peer: PeerId) -> bool {
         let members = self.connections.iter().filter(|(_, other)| {
             other.is_inbound
@@ -294,7 +288,7 @@ impl ConnectionLimits {
         self.yielding(block).map(drop)
     }
 
-    /// Returns the guest that has to yield to a new one, if there is no place left.
+    /// Returns the guest to evict in favour of a new guest, or `None` if a slot is free.
     fn yielding(&self, newcomer: IpBlock) -> Result<Option<ConnectionId>, Refused> {
         let free = self.inbound_max.saturating_sub(self.inbound_members());
         if self.guests().count() < free.clamp(reserved_for_guests(self.inbound_max), GUESTS_MAX) {
@@ -306,7 +300,8 @@ impl ConnectionLimits {
         }
         let own = blocks.get(&newcomer).copied().unwrap_or_default();
         let most = blocks.values().copied().max().unwrap_or_default();
-        // A block without any guest always gets a slot, or 32 addresses could lock everybody out.
+        // A guest from a block with no other guests always gets a slot. Otherwise an attacker with
+        // 32 addresses could lock everybody out.
         let is_fair = own == 0 || most > own + 1;
         let now = self.clock.now();
         self.guests()
@@ -317,7 +312,8 @@ impl ConnectionLimits {
                     now.saturating_sub(guest.active) >= GUEST_IDLE
                 }
             })
-            // By age, or busy attackers would make each newcomer the next to go.
+            // Evict the oldest guest rather than the one idle the longest. Otherwise attackers
+            // could keep their connections active, and new guests would always be evicted first.
             .min_by_key(|(_, guest)| if is_fair { guest.since } else { guest.active })
             .map(|(id, _)| Some(*id))
             .ok_or(Refused::TooMany("guests"))
@@ -451,7 +447,8 @@ impl NetworkBehaviour for ConnectionLimits {
         match event {}
     }
 
-    /// Wakes nobody: the swarm polls this after each call, and the driver polls the swarm.
+    /// No waker is needed: the swarm polls this behaviour after each call into it, and the driver
+    /// polls the swarm.
     fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
         self.events.pop_front().map_or(Poll::Pending, Poll::Ready)
     }

@@ -1,5 +1,4 @@
-//! Why peers are not reached: what libp2p and the operating system say of a dial, in a few words
-//! that a person can act on.
+//! Maps libp2p and OS dial errors to reasons that an operator can act on.
 
 use std::error::Error;
 use std::io::{self, ErrorKind};
@@ -12,15 +11,14 @@ use super::https::{CertificateFault, HttpsError};
 use super::proxy::ProxyError;
 use super::swarm::DialRefused;
 
-/// Why an address was not reached. Where a peer has several addresses, the first of these says
-/// most.
+/// The reason a dial to an address failed, most informative first.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum DialFailure {
-    /// A node with another key answered.
+    /// A node with a different key responded.
     OtherPeer,
     /// The address leads to this node itself.
     Ourselves,
-    /// The proxy wants a name and a password, or others than it was given.
+    /// Proxy credentials are missing or wrong.
     ProxyPassword,
     /// The certificate of a web address is not trusted.
     Certificate,
@@ -28,34 +26,31 @@ pub enum DialFailure {
     CertificateDate,
     /// The certificate was issued for another name.
     CertificateName,
-    /// A web server answers, but no node behind it.
+    /// A web server responded, but there is no node behind it.
     NoNode,
-    /// The proxy lets nobody there.
+    /// The proxy denied access to the address.
     ProxyRefused,
-    /// The proxy itself is not reached.
     ProxyUnreachable,
-    /// Nobody knows the name.
+    /// The host name could not be resolved.
     UnknownName,
-    /// The machine answered that nobody listens on this port.
+    /// The connection was refused: the port is closed.
     Refused,
-    /// Somebody answered, and then broke off or spoke another protocol.
+    /// The remote side aborted the connection or spoke a different protocol.
     Broken,
-    /// There is no way to this address, or the own machine lets nothing out.
+    /// There is no route to the address, or outbound traffic is blocked locally.
     Unreachable,
-    /// Nobody answered in time.
     TimedOut,
     /// The address is IPv6, and this machine has no route to it.
     NoIpv6,
-    /// This node has as many connections, or holds as much memory, as it may.
+    /// This node has reached its connection or memory limit.
     OwnLimit,
-    /// The address is not public, and no private range of the settings has it.
+    /// The address is neither public nor in a configured private range.
     NotAllowed,
-    /// No source names an address.
+    /// No address is known for the peer.
     NoAddress,
 }
 
 impl DialFailure {
-    /// Every reason.
     pub const ALL: [Self; 18] = [
         Self::OtherPeer,
         Self::Ourselves,
@@ -77,7 +72,7 @@ impl DialFailure {
         Self::NoAddress,
     ];
 
-    /// Returns the name by which programs know the reason.
+    /// Returns the machine-readable name.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::OtherPeer => "other_peer",
@@ -102,21 +97,20 @@ impl DialFailure {
     }
 }
 
-/// How a dial ended that made no connection.
+/// Outcome of an unsuccessful dial.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum DialEnd {
-    /// It failed at every address.
+    /// Every address failed.
     Failed(Vec<(Multiaddr, DialFailure)>),
-    /// Somebody else answered at one address, and the others were not waited for.
+    /// The wrong peer responded at one address, which aborted the attempts at the others.
     Answered {
-        /// Where.
         address: Multiaddr,
-        /// Who; none where it was this node itself.
+        /// The peer that responded, or `None` if it was this node.
         by: Option<PeerId>,
     },
-    /// The own limits forbid it now.
+    /// Denied by local limits.
     Denied,
-    /// It was not needed any more, or there was nothing to dial.
+    /// The dial was no longer needed, or there was no address.
     GivenUp,
 }
 
@@ -167,7 +161,7 @@ impl From<&DialRefused> for DialFailure {
     }
 }
 
-/// Cuts the peer's id off that libp2p appends to what it dials.
+/// Strips the peer ID that libp2p appends to dialled addresses.
 pub(super) fn without_peer(address: Multiaddr) -> Multiaddr {
     use libp2p::multiaddr::Protocol;
     address
@@ -184,7 +178,7 @@ pub(super) fn transport_failure(error: &TransportError<io::Error>) -> DialFailur
 }
 
 impl From<&io::Error> for DialFailure {
-    /// Looks for the operating system's word below the layers of transports.
+    /// Classifies the root cause, unwrapping the errors of the transport layers.
     fn from(error: &io::Error) -> Self {
         match error.kind() {
             ErrorKind::ConnectionRefused => return DialFailure::Refused,
@@ -192,7 +186,7 @@ impl From<&io::Error> for DialFailure {
             ErrorKind::NetworkUnreachable | ErrorKind::HostUnreachable | ErrorKind::NetworkDown => {
                 return DialFailure::Unreachable;
             }
-            // A packet filter on this machine, or an address family that it does not have.
+            // A local packet filter, or an unsupported address family.
             ErrorKind::PermissionDenied | ErrorKind::AddrNotAvailable | ErrorKind::Unsupported => {
                 return DialFailure::Unreachable;
             }
@@ -243,7 +237,7 @@ mod tests {
     use crate::test_peers::{COESFELD, peer};
 
     #[test]
-    fn the_system_s_word_is_found_below_the_layers_of_transports() {
+    fn unwraps_nested_io_errors() {
         let wrapped = |kind: ErrorKind| io::Error::other(io::Error::other(io::Error::from(kind)));
         assert_eq!(
             DialFailure::from(&wrapped(ErrorKind::ConnectionRefused)),
@@ -264,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_dial_says_is_told_without_the_peer_s_id() {
+    fn strips_peer_id_from_addresses() {
         let address = |text: &str| {
             text.parse::<libp2p::Multiaddr>()
                 .unwrap_or_else(|_| unreachable!("{text}"))

@@ -1,8 +1,7 @@
-//! A libp2p transport that opens no socket to an address that [`DialRules`] refuses.
+//! A libp2p transport that only dials addresses allowed by [`DialRules`].
 //!
-//! It wraps TCP and QUIC directly, so whatever chose the address (a behaviour, a dial option, one
-//! day a resolver) is judged at the last moment. Listening is not its business: where we listen is
-//! the operator's word.
+//! It wraps TCP and QUIC directly, so every address is checked just before the socket is opened,
+//! regardless of its origin. Listen addresses are set by the operator and are not filtered.
 
 use std::pin::Pin;
 use std::task::{Context, Poll};
@@ -13,7 +12,6 @@ use libp2p::{Multiaddr, Transport};
 
 use super::dial_rules::DialRules;
 
-/// A transport that dials only what the rules allow.
 #[derive(Debug)]
 pub(super) struct DialFilter<T> {
     inner: T,
@@ -21,7 +19,6 @@ pub(super) struct DialFilter<T> {
 }
 
 impl<T> DialFilter<T> {
-    /// Wraps a transport that opens sockets.
     pub(super) fn new(inner: T, rules: DialRules) -> Self {
         Self { inner, rules }
     }
@@ -69,8 +66,8 @@ impl<T: Transport + Unpin> Transport for DialFilter<T> {
     }
 }
 
-/// QUIC is dialled from the socket that listens: it knows no TIME-WAIT, and a socket of its own
-/// costs each dial an endpoint with three megabytes of buffers. TCP keeps to what was asked for.
+/// QUIC always reuses the listening socket: it has no TIME-WAIT, and a new endpoint costs 3 MB of
+/// buffers per dial. TCP uses the requested mode.
 fn port_use(address: &Multiaddr, asked: PortUse) -> PortUse {
     let is_quic = address.iter().any(|part| part == Protocol::QuicV1);
     if is_quic { PortUse::Reuse } else { asked }
@@ -89,15 +86,14 @@ mod tests {
     use super::{DialFilter, DialRules, port_use};
 
     #[test]
-    fn quic_shares_the_listening_socket_and_tcp_takes_a_port_of_its_own() {
+    fn only_quic_reuses_listening_socket() {
         let quic: Multiaddr = "/ip4/192.0.2.1/udp/4001/quic-v1".parse().unwrap();
         let tcp: Multiaddr = "/ip4/192.0.2.1/tcp/4001".parse().unwrap();
         assert_eq!(port_use(&quic, PortUse::New), PortUse::Reuse);
         assert_eq!(port_use(&tcp, PortUse::New), PortUse::New);
     }
 
-    /// Dials over a filter whose private ranges are empty, and says whether the listener saw a
-    /// connection.
+    /// Dials `listener` through the filter and returns whether it received a connection.
     fn is_reached(listener: &TcpListener, private_ranges: &[&str]) -> bool {
         listener.set_nonblocking(true).unwrap();
         let ranges: Vec<_> = private_ranges
@@ -131,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn a_loopback_address_gets_a_socket_only_where_the_configuration_names_it() {
+    fn dials_loopback_only_if_configured() {
         let listener = TcpListener::bind("127.0.0.9:0").unwrap();
         assert!(!is_reached(&listener, &[]));
         assert!(!is_reached(&listener, &["127.0.0.1/32"]));

@@ -1,8 +1,7 @@
-//! May a socket be opened to this address? The judgement over a whole multiaddress; the wrapper
-//! that asks it is `dial_filter`.
+//! Rules for which multiaddresses may be dialled. Enforced by `dial_filter`.
 //!
-//! Names are dialled as web addresses only. Without a proxy, what a name resolves to is judged here
-//! again, and exactly that is dialled.
+//! DNS names are allowed only in web addresses. Without a proxy, each resolved IP is checked again,
+//! and only checked IPs are dialled.
 
 use std::collections::BTreeSet;
 use std::net::{IpAddr, SocketAddr};
@@ -16,54 +15,51 @@ use super::proxy::Proxy;
 use super::public_ip::is_public;
 use super::web_address::{PORT_HTTPS, WebAddress};
 
-/// Ports below are services of a machine, not nodes: a node that dials them works for a port
-/// scanner. But 443 is dialled, for many firewalls let nothing else out.
+/// Lowest port that may be dialled, so that nodes cannot be used to scan system services. Port 443
+/// is exempt, because many firewalls allow nothing else.
 pub const PORT_MIN: u16 = 1024;
 
-/// Why an address is not dialled.
+/// The reason an address may not be dialled.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Refusal {
-    /// The address starts neither with an IP nor with a name, or the name is no web address.
+    /// The address neither starts with an IP nor is a web address.
     #[error("neither an IP nor a web address such as /dns/…/tcp/443/https")]
     NotAnIp,
-    /// The address goes through a relay; none is used yet.
+    /// Relay circuits are not supported.
     #[error("circuits are not dialled")]
     Circuit,
-    /// Behind the IP stands something else than TCP or QUIC version 1.
     #[error("neither TCP nor QUIC version 1")]
     Transport,
-    /// The port is neither 443 nor 1024 and above.
     #[error("port {0} is neither 443 nor 1024 and above")]
     Port(u16),
-    /// The IP is not public and lies in no configured private range.
+    /// The IP is neither public nor in a configured private range.
     #[error("{0} is not public and in no private range")]
     NotPublic(IpAddr),
-    /// The address is one of our own.
     #[error("the address is our own")]
     Ourselves,
-    /// The address is to be reached through a proxy, and none stands before it.
+    /// The address requires a proxy, but none applies to it.
     #[error("no proxy is before this address")]
     NoProxy,
 }
 
-/// What an address leads to.
+/// A parsed multiaddress.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(super) enum Destination {
-    /// `/ip4/…/tcp/…` or `/ip4/…/udp/…/quic-v1`: a node at a socket.
+    /// `/ip4/…/tcp/…` or `/ip4/…/udp/…/quic-v1`: a direct connection.
     Socket(SocketAddr),
-    /// `/ip4/…/tcp/…/http`: a node at a socket behind the proxy; as an address to listen on, the
-    /// socket for the web server. Nobody else is told of such an address.
+    /// `/ip4/…/tcp/…/http`: a socket dialled through the proxy or, as a listen address, the socket
+    /// that the web server forwards to. Never advertised.
     Http(SocketAddr),
     /// `/dns/…/tcp/443/https`: a node behind a web server.
     Web(WebAddress),
 }
 
 impl Destination {
-    /// Reads an address, with or without the peer's id behind.
+    /// Parses an address, with or without a trailing peer ID.
     ///
     /// # Errors
     ///
-    /// [`Refusal::Circuit`], [`Refusal::NotAnIp`], [`Refusal::Transport`].
+    /// [`Refusal::Circuit`], [`Refusal::NotAnIp`] or [`Refusal::Transport`].
     pub(super) fn of(address: &Multiaddr) -> Result<Self, Refusal> {
         if let Some(web) = WebAddress::of(address) {
             return Ok(Self::Web(web));
@@ -78,9 +74,9 @@ impl Destination {
     }
 }
 
-/// What may be dialled: public addresses, and those that the local configuration names.
+/// Allows dials to public addresses and to the configured private ranges.
 ///
-/// Cheap to clone: every transport holds one.
+/// Cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct DialRules {
     private_ranges: Arc<[IpNet]>,
@@ -89,10 +85,9 @@ pub struct DialRules {
 }
 
 impl DialRules {
-    /// Takes the private ranges that may be dialled, and our own addresses, which may not.
+    /// Creates rules that allow `private_ranges` and refuse `own_addresses`.
     ///
-    /// An own address without a literal IP and port counts for nothing here: names are refused
-    /// anyway.
+    /// Own addresses without a literal IP and port are ignored.
     pub fn new(private_ranges: &[IpNet], own_addresses: &[Multiaddr]) -> Self {
         let ourselves = own_addresses
             .iter()
@@ -105,13 +100,14 @@ impl DialRules {
         }
     }
 
-    /// Adds the proxy that stands before the internet.
+    /// Sets the proxy for connections to the internet.
     #[must_use]
     pub fn with_proxy(self, proxy: Proxy) -> Self {
         Self { proxy, ..self }
     }
 
-    /// Returns these rules with no private address allowed except `ip`, if that was allowed before.
+    /// Returns a copy of the rules that refuses all private addresses except `ip`. If these rules
+    /// refuse `ip`, so does the copy.
     #[must_use]
     pub(super) fn narrowed_to(&self, ip: Option<IpAddr>) -> Self {
         let allowed = ip.filter(|ip| self.is_private_range(*ip));
@@ -121,17 +117,16 @@ impl DialRules {
         }
     }
 
-    /// Returns the proxy that stands before the internet.
     pub const fn proxy(&self) -> &Proxy {
         &self.proxy
     }
 
-    /// Says whether an address may be dialled. Who may name a web address was judged when it was
-    /// learned, see [`Contact::of`](crate::peer_address::Contact::of).
+    /// Checks whether an address may be dialled. Web addresses always pass, because they are
+    /// checked when learned: see [`Contact::of`](crate::peer_address::Contact::of).
     ///
     /// # Errors
     ///
-    /// The first rule that the address breaks.
+    /// The first rule that the address violates.
     pub fn judge(&self, address: &Multiaddr) -> Result<(), Refusal> {
         match Destination::of(address)? {
             Destination::Socket(socket) => self.judge_socket(socket),
@@ -141,8 +136,8 @@ impl DialRules {
         }
     }
 
-    /// Returns the ways on which an address is dialled: as it is, and where it is a TCP port on the
-    /// internet also through the proxy.
+    /// Returns the routes to an address. These are the address itself and, for a public TCP
+    /// address, the route through the proxy.
     pub(super) fn ways(&self, address: &Multiaddr) -> impl Iterator<Item = Multiaddr> + use<> {
         let through_proxy = match Destination::of(address) {
             Ok(Destination::Socket(socket))
@@ -158,7 +153,7 @@ impl DialRules {
         [address.clone()].into_iter().chain(through_proxy)
     }
 
-    /// Returns whether a proxy is between this node and an address, which it then dials through it.
+    /// Returns whether `address` is dialled through the proxy.
     pub fn is_through_proxy(&self, address: &Multiaddr) -> bool {
         match Destination::of(address) {
             Ok(Destination::Http(_)) => true,
@@ -167,16 +162,13 @@ impl DialRules {
         }
     }
 
-    /// A private address is not behind the proxy, whatever its exceptions say.
+    /// Private addresses always bypass the proxy, even if they are not in the proxy's exception
+    /// list.
     fn is_behind_proxy(&self, socket: SocketAddr) -> bool {
         is_public(socket.ip()) && self.proxy.is_for(&socket.ip().to_string(), socket.port())
     }
 
-    /// Says whether a socket may be dialled.
-    ///
-    /// # Errors
-    ///
-    /// The first rule that it breaks.
+    /// Checks whether a socket address may be dialled.
     pub(super) fn judge_socket(&self, socket: SocketAddr) -> Result<(), Refusal> {
         if socket.port() != PORT_HTTPS && socket.port() < PORT_MIN {
             return Err(Refusal::Port(socket.port()));
@@ -190,13 +182,13 @@ impl DialRules {
         Ok(())
     }
 
-    /// Returns whether the local configuration names a range with this address.
+    /// Returns whether `ip` is in a configured private range.
     pub fn is_private_range(&self, ip: IpAddr) -> bool {
         self.private_ranges.iter().any(|range| range.contains(&ip))
     }
 }
 
-/// Writes an address as people do: IP and port, or the address of a web page.
+/// Formats an address for display, as `IP:port` or as a URL.
 pub fn written(address: &Multiaddr) -> String {
     match Destination::of(address) {
         Ok(Destination::Socket(socket) | Destination::Http(socket)) => socket.to_string(),
@@ -206,11 +198,11 @@ pub fn written(address: &Multiaddr) -> String {
     }
 }
 
-/// Reads `/ip{4,6}/…/{tcp/N,udp/N/quic-v1}[/p2p/ID]` and nothing else.
+/// Parses an address of the form `/ip{4,6}/…/{tcp/N,udp/N/quic-v1}[/p2p/ID]`.
 ///
 /// # Errors
 ///
-/// [`Refusal::Circuit`], [`Refusal::NotAnIp`], [`Refusal::Transport`].
+/// [`Refusal::Circuit`], [`Refusal::NotAnIp`] or [`Refusal::Transport`].
 pub fn socket_of(address: &Multiaddr) -> Result<SocketAddr, Refusal> {
     if address.iter().any(|part| part == Protocol::P2pCircuit) {
         return Err(Refusal::Circuit);
@@ -253,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn nodes_at_public_addresses_and_in_private_ranges_are_dialled() {
+    fn allows_public_and_configured_addresses() {
         for text in [
             "/ip4/84.200.69.81/udp/4480/quic-v1",
             "/ip4/84.200.69.81/tcp/443/p2p/{id}",
@@ -267,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn everything_else_is_refused_by_its_reason() {
+    fn reports_refusal_reason() {
         let not_public = |ip: &str| Refusal::NotPublic(ip.parse().unwrap());
         for (text, reason) in [
             ("/dns4/uelzen.example/tcp/443", Refusal::NotAnIp),
@@ -313,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn four_hundred_private_loopback_and_metadata_addresses_are_never_dialled() {
+    fn refuses_private_loopback_and_metadata_addresses() {
         let mut seen = 0;
         for last in 0..100_u8 {
             for text in [

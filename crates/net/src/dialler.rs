@@ -1,16 +1,16 @@
-//! Whom to dial next: few outbound connections, anchors first, at most one a second, after their
-//! back-off. Pure.
+//! Decides which peer to dial next. No I/O.
 //!
-//! Knows contacts and links, not sockets. Peers that connected to us are not dialled besides. A
-//! node without any connection asks nobody's leave: it goes on trying everybody in turn, for what
-//! failed may have been its own line.
+//! A node keeps a few outbound connections. It dials anchors first, at most one peer per second,
+//! with per-peer back-off, and skips peers that are already connected inbound. A node with no
+//! connections ignores back-off and tries all peers in turn, because its own uplink may have caused
+//! the failures.
 //!
-//! A peer that ends a connection at once has no place. A node that has dialled enough others leaves
-//! it alone for a while; by coming back sooner, it would take the place of another (see
+//! A peer that closes a connection immediately is assumed to be full. A node with enough outbound
+//! connections avoids that peer for a while, since an early retry would evict another node (see
 //! [`super::places`]).
 //!
-//! All nodes learn of a new address at the same moment. So that they do not all rush at it, a node
-//! that has the connections it needs and a choice of peers dials a further one only every minute or two.
+//! All nodes learn a new address at the same time. To avoid a thundering herd, a node with enough
+//! connections and enough known peers dials an additional peer only every minute or two.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
@@ -28,63 +28,61 @@ use super::dial_rules::DialRules;
 use super::ip_block::ip_of;
 use super::peer_address::Contact;
 
-/// Outbound connections that a node seeks: its anchors, and two to try new peers.
+/// Target number of outbound connections: the anchors, plus two for trying new peers.
 pub const OUTBOUND_WANTED: usize = ANCHORS_MAX + 2;
 
-/// Outbound connections that a node needs. With fewer it asks peers for a place that have none.
+/// Minimum number of outbound connections. Below it, the node also retries peers that are full.
 pub const OUTBOUND_NEEDED: usize = 3;
 
-/// A peer that ends a connection within this time has no place for it.
+/// A peer that closes a connection within this time is assumed to be full.
 const TURNED_AWAY_WITHIN: Duration = Duration::from_secs(5);
 
-/// For how long such a peer is left alone by a node that does not need it.
+/// How long a node with enough connections avoids a full peer.
 const LEFT_ALONE_FOR: Duration = Duration::from_secs(30 * 60);
 
-/// Milliseconds for which a node that needs no further peer pauses after a dial, before jitter.
+/// Delay between dials, before jitter, once the node has enough connections.
 const SEEK_PAUSE_MS: u64 = 120_000;
-/// The pause after a dial that failed.
+/// The shorter delay that replaces `SEEK_PAUSE_MS` after a failed dial.
 const SEEK_AGAIN_AFTER: Duration = Duration::from_secs(5);
-/// Contacts known at most; one for each publisher that a frontier can hold.
+/// Maximum number of contacts: one per publisher in a full frontier.
 const CONTACTS_MAX: usize = 16_384;
 
-/// Dials at once after a start; then one each [`DIAL_EVERY`].
+/// Number of dials in the initial burst. After that, one dial starts per [`DIAL_EVERY`].
 const DIALS_AT_ONCE: u32 = 8;
 
-/// Time between two dials.
+/// Steady-state interval between dials.
 const DIAL_EVERY: Duration = Duration::from_secs(1);
 
-/// Without any connection, somebody is dialled at least this often, whatever the back-off.
+/// With no connections, some peer is dialled at least this often, regardless of back-off.
 const ALONE_DIAL_EVERY: Duration = Duration::from_secs(5);
 
-/// No pause for an anchor is longer, nor for a peer that had no place.
+/// Maximum back-off for anchors and for full peers.
 const ANCHOR_PAUSE_MS_MAX: u64 = 60_000;
 
-/// A connection that held for this long was a good one: its peer's failures are forgotten.
+/// A connection that lasts this long resets the peer's back-off.
 const HELD_LONG: Duration = Duration::from_secs(60);
 
-/// Peers whose failures are remembered at most.
+/// Maximum number of peers with back-off state.
 const FAILED_PEERS_MAX: usize = 4096;
 
-/// Peers of which [`Dialler::unreached`] tells at most.
+/// Maximum number of peers returned by [`Dialler::unreached`].
 const UNREACHED_MAX: usize = 8;
 
-/// A dial to begin.
+/// A dial for the caller to start.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Dial {
-    /// Whom.
     pub peer: PeerId,
-    /// Where, in the order given.
+    /// The addresses to try, in order.
     pub addresses: Vec<Multiaddr>,
 }
 
-/// Why a peer was not reached.
+/// A peer that could not be reached, and the reason.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Unreached {
-    /// Who.
     pub peer: PeerId,
-    /// The address that the reason is about; none where none is known.
+    /// The address that `failure` refers to, or `None` if no address is known.
     pub address: Option<Multiaddr>,
-    /// The reason that says most, of all addresses.
+    /// The most informative failure across all addresses.
     pub failure: DialFailure,
 }
 
@@ -100,21 +98,21 @@ struct Known {
     addresses: PeerAddresses,
     /// Whether any of the addresses may be dialled.
     is_dialable: bool,
-    /// Drawn once, so that not all nodes try the same peers first.
+    /// Random dial order, so that nodes do not all try the same peers first.
     rank: u64,
     held: Duration,
     is_anchor: bool,
-    /// When it was last dialled.
+    /// Time of the last dial.
     tried: Option<Duration>,
-    /// Until when it is dialled only if it is needed.
+    /// Until this time, the peer is dialled only if the node has too few connections.
     left_alone: Duration,
-    /// How the last dial failed, by address.
+    /// Per-address failures of the last dial.
     failures: Vec<(Multiaddr, DialFailure)>,
-    /// Its addresses at which another peer answered.
+    /// Addresses of this peer at which a different peer responded.
     occupants: BTreeMap<Multiaddr, PeerId>,
 }
 
-/// The state of all dialling.
+/// Schedules outbound connections.
 #[derive(Debug)]
 pub struct Dialler {
     own: PeerId,
@@ -127,12 +125,12 @@ pub struct Dialler {
     tokens: u32,
     refilled: Duration,
     last_dial: Duration,
-    /// From when on it dials peers again that it does not need.
+    /// Earliest time for the next optional dial.
     seeks_from: Duration,
 }
 
 impl Dialler {
-    /// Starts without contacts. All times are of one clock that never goes back.
+    /// All times passed to the dialler must come from the same monotonic clock.
     pub fn new(own: PeerId, rules: DialRules, now: Duration) -> Self {
         Self {
             own,
@@ -148,8 +146,8 @@ impl Dialler {
         }
     }
 
-    /// Takes what a source says of peers. What other sources say stays, and so does what this one
-    /// said of peers that it does not name now. A new address ends the back-off of its peer.
+    /// Updates the addresses that `source` provides for the given contacts. Other sources and other
+    /// peers are unaffected. A new address resets the peer's back-off.
     pub fn learn(
         &mut self,
         source: AddressSource,
@@ -189,7 +187,7 @@ impl Dialler {
         self.silent = peers;
     }
 
-    /// Keeps peers as anchors that were so before a restart.
+    /// Restores the anchors saved before a restart.
     pub fn restore_anchors(&mut self, anchors: impl IntoIterator<Item = (PeerId, Duration)>) {
         for (peer, held) in anchors.into_iter().take(ANCHORS_MAX) {
             if let Some(known) = self.contacts.get_mut(&peer) {
@@ -198,7 +196,7 @@ impl Dialler {
         }
     }
 
-    /// Returns the dial to begin now, if one is due. It counts as begun.
+    /// Returns the next dial if one is due, and marks it as in progress.
     pub fn next(&mut self, now: Duration, is_refused: impl Fn(&PeerId) -> bool) -> Option<Dial> {
         self.refill(now);
         if self.tokens == 0 || self.outbound() >= OUTBOUND_WANTED {
@@ -219,12 +217,12 @@ impl Dialler {
         Some(Dial { peer, addresses })
     }
 
-    /// A dial was begun besides: a person asked for it.
+    /// Records a dial started outside the dialler, e.g. by the operator.
     pub fn begun(&mut self, peer: PeerId) {
         self.links.entry(peer).or_insert(Link::Dialling);
     }
 
-    /// A dial ended without a connection.
+    /// Records a failed dial.
     pub fn failed(
         &mut self,
         now: Duration,
@@ -232,7 +230,7 @@ impl Dialler {
         end: DialEnd,
         mut entropy: impl FnMut() -> u64,
     ) {
-        // Where the peer has connected to us meanwhile, nothing was in vain.
+        // Ignore the failure if the peer has connected to us in the meantime.
         if self.links.get(&peer) != Some(&Link::Dialling) {
             return;
         }
@@ -267,8 +265,8 @@ impl Dialler {
                 if !known.addresses.misled(address.clone(), &self.rules) {
                     self.backoff.failed(&peer, now, longest, jitter(entropy()));
                 }
-                // A node that lost its disk has a new key at its old address, and its catalog tells
-                // of it only to those who connect.
+                // A node that lost its disk comes back at its old address with a new key. We must
+                // connect to that node to get the catalog that lists the new key.
                 if let (Some(by), true) = (by, is_of_a_file) {
                     self.learn(
                         AddressSource::Answered,
@@ -290,10 +288,11 @@ impl Dialler {
         }
     }
 
-    /// The first connection with a peer stands.
+    /// Records the first connection to a peer.
     pub fn connected(&mut self, now: Duration, peer: PeerId, outbound: Option<&Multiaddr>) {
         if self.is_alone() {
-            // What failed while nobody was reached says nothing against those peers.
+            // We had no connections at all, so the earlier failures may have been caused by our own
+            // uplink.
             self.backoff.end_waits();
         }
         let link = match outbound {
@@ -311,7 +310,7 @@ impl Dialler {
         self.choose_anchors(now);
     }
 
-    /// The last connection with a peer is gone.
+    /// Records that the last connection to a peer closed.
     pub fn disconnected(&mut self, now: Duration, peer: PeerId, entropy: u64) {
         match self.links.remove(&peer) {
             Some(Link::Outbound { since, .. }) => {
@@ -337,7 +336,7 @@ impl Dialler {
                         .failed(&peer, millis(now), longest, jitter(entropy));
                 }
             }
-            // The peer is there, whatever our own dials said before.
+            // The peer is evidently up, even if our own dials failed.
             Some(Link::Inbound { since }) if now.saturating_sub(since) >= HELD_LONG => {
                 self.backoff.forget(&peer)
             }
@@ -346,7 +345,7 @@ impl Dialler {
         self.choose_anchors(now);
     }
 
-    /// Returns the anchors, with how long connections with them have held.
+    /// Returns the anchors and their total uptime.
     pub fn anchors(&self) -> impl Iterator<Item = (PeerId, Duration)> + '_ {
         self.contacts
             .iter()
@@ -354,7 +353,7 @@ impl Dialler {
             .map(|(peer, known)| (*peer, known.held))
     }
 
-    /// Returns the addresses known of a peer, the preferred ones first.
+    /// Returns a peer's known addresses, most preferred first.
     pub fn addresses(&self, peer: &PeerId) -> Vec<Multiaddr> {
         self.contacts
             .get(peer)
@@ -362,7 +361,7 @@ impl Dialler {
             .unwrap_or_default()
     }
 
-    /// Returns the addresses of a peer that a dial would take now, at most eight.
+    /// Returns the addresses, up to eight, that the next dial to `peer` would use.
     pub fn addresses_for_dial(&self, peer: &PeerId) -> Vec<Multiaddr> {
         self.contacts
             .get(peer)
@@ -370,12 +369,12 @@ impl Dialler {
             .unwrap_or_default()
     }
 
-    /// Returns whether the county's proxy is between this node and an address.
+    /// Returns whether `address` is dialled through the proxy.
     pub fn is_through_proxy(&self, address: &Multiaddr) -> bool {
         self.rules.is_through_proxy(address)
     }
 
-    /// Returns what one source says of all peers.
+    /// Returns the addresses learned from `source`, by peer.
     pub fn learned(&self, source: AddressSource) -> impl Iterator<Item = (PeerId, &[Multiaddr])> {
         self.contacts
             .iter()
@@ -383,29 +382,27 @@ impl Dialler {
             .filter(|(_, addresses)| !addresses.is_empty())
     }
 
-    /// Returns all peers that a source named.
     pub fn known(&self) -> impl Iterator<Item = &PeerId> {
         self.contacts.keys()
     }
 
-    /// Returns whether a peer is being dialled.
     pub fn is_dialling(&self, peer: &PeerId) -> bool {
         self.links.get(peer) == Some(&Link::Dialling)
     }
 
-    /// Returns whether there are more outbound connections than it seeks.
+    /// Returns whether the number of outbound connections exceeds the target.
     pub fn has_enough(&self) -> bool {
         self.outbound() > OUTBOUND_WANTED
     }
 
-    /// Returns the moment from which a peer may be dialled; 0 if it may be at any time.
+    /// Returns the earliest time at which `peer` may be dialled, or zero if there is no back-off.
     pub fn retry_at(&self, peer: &PeerId) -> Duration {
         self.contacts.get(peer).map_or(Duration::ZERO, |known| {
             self.wait(peer, known, self.outbound())
         })
     }
 
-    /// Returns as [`Self::retry_at`] does, given the number of outbound connections.
+    /// Like [`Self::retry_at`], for a given number of outbound connections.
     fn wait(&self, peer: &PeerId, known: &Known, outbound: usize) -> Duration {
         let wait = Duration::from_millis(self.backoff.until(peer));
         if outbound < OUTBOUND_NEEDED {
@@ -415,7 +412,7 @@ impl Dialler {
         }
     }
 
-    /// Returns why a peer was not reached, if it was tried in vain or cannot be tried.
+    /// Returns why a peer is unreachable, if its last dial failed or it has no usable address.
     pub fn why_unreached(&self, peer: &PeerId) -> Option<Unreached> {
         let known = self.contacts.get(peer)?;
         let told = |address: Option<&Multiaddr>, failure| {
@@ -438,8 +435,7 @@ impl Dialler {
         }
     }
 
-    /// Returns why peers without a connection were not reached: at most eight, the last ones that
-    /// were tried first.
+    /// Returns up to eight unreachable peers, most recently tried first.
     pub fn unreached(&self) -> Vec<Unreached> {
         let mut peers: Vec<(Option<Duration>, &PeerId)> = self
             .contacts
@@ -455,13 +451,13 @@ impl Dialler {
             .collect()
     }
 
-    /// Returns the peer to dial whose back-off is over.
+    /// Returns the best peer whose back-off has expired.
     fn due(&self, now: Duration, is_refused: impl Fn(&PeerId) -> bool) -> Option<PeerId> {
         let (full, outbound) = (self.full_blocks(), self.outbound());
         let is_seeking = self.is_seeking(now);
         self.contacts
             .iter()
-            // The cheap test first: this runs every second, and mostly only anchors count.
+            // Cheapest filter first: this runs every second, and usually only anchors pass.
             .filter(|(_, known)| is_seeking || known.is_anchor)
             .filter(|(peer, known)| self.is_open(peer, known) && !is_refused(peer))
             .filter(|(peer, known)| self.wait(peer, known, outbound) <= now)
@@ -478,7 +474,7 @@ impl Dialler {
             .map(|(peer, _)| *peer)
     }
 
-    /// Says whether peers other than anchors are dialled now.
+    /// Returns whether peers other than anchors may be dialled now.
     fn is_seeking(&self, now: Duration) -> bool {
         let dialling = self
             .links
@@ -490,7 +486,7 @@ impl Dialler {
             || self.seeks_from <= now
     }
 
-    /// Returns the peer to dial although its back-off runs, for there is no connection at all.
+    /// Returns a peer to dial regardless of back-off, if the node has no connections.
     fn least_recently_tried(
         &self,
         now: Duration,
@@ -506,15 +502,16 @@ impl Dialler {
             .map(|(peer, _)| *peer)
     }
 
-    /// Says whether a peer could be dialled.
+    /// Returns whether a peer has a usable address and is neither connected nor being dialled.
     fn is_open(&self, peer: &PeerId, known: &Known) -> bool {
         known.is_dialable
             && !self.links.contains_key(peer)
             && (known.occupants.is_empty() || !self.unoccupied(known).is_empty())
     }
 
-    /// Returns the addresses to dial, without those at which a connected peer answered. That peer would
-    /// take a second handshake as proof that the first connection is dead.
+    /// Returns the addresses to dial. Skips any address at which we have reached a peer that is
+    /// still connected, because a second handshake would make that peer treat its first connection
+    /// as dead.
     fn unoccupied(&self, known: &Known) -> Vec<Multiaddr> {
         let mut addresses = known.addresses.for_dial(&self.rules);
         addresses.retain(|it| {
@@ -545,7 +542,7 @@ impl Dialler {
                 .min(DIALS_AT_ONCE);
             self.refilled = now;
         }
-        // Once the start is over, the pace is even: what was not used is not saved up.
+        // Allow no more bursts once start-up is over.
         if self.links.len() >= OUTBOUND_WANTED {
             self.tokens = self.tokens.min(1);
         }
@@ -559,7 +556,7 @@ impl Dialler {
     }
 
     fn longest_pause(&self, peer: &PeerId) -> u64 {
-        // In a small network each peer is one that keeps us in it.
+        // In a small network, treat every peer as an anchor.
         let is_anchor = self.contacts.len() <= ANCHORS_MAX
             || self.contacts.get(peer).is_some_and(|known| known.is_anchor);
         if is_anchor {
@@ -569,7 +566,7 @@ impl Dialler {
         }
     }
 
-    /// Blocks of addresses in which no further anchor would be taken.
+    /// Returns the address blocks that have reached the per-block anchor limit.
     fn full_blocks(&self) -> Vec<IpAddr> {
         let mut blocks: BTreeMap<IpAddr, usize> = BTreeMap::new();
         for link in self.links.values() {
@@ -594,8 +591,8 @@ impl Dialler {
             .any(|ip| full.contains(&anchors::block(ip)))
     }
 
-    /// Anchors that are away stay anchors: they are dialled again before others, until eight better
-    /// ones stand.
+    /// A disconnected anchor keeps its status, and thus its dial priority, until there are eight
+    /// connected anchors.
     fn choose_anchors(&mut self, now: Duration) {
         let candidates: Vec<Candidate> = self
             .links
@@ -635,7 +632,7 @@ impl Dialler {
     }
 }
 
-/// Makes a pause last between half and all of its time.
+/// Scales a delay to between 50% and 100%.
 fn jitter(entropy: u64) -> impl FnOnce(u64) -> u64 {
     move |pause| pause / 2 + entropy % (pause / 2 + 1)
 }
@@ -662,7 +659,7 @@ mod tests {
     }
 
     #[test]
-    fn configured_peers_are_dialled_first_and_silent_ones_last() {
+    fn dials_configured_first_and_silent_last() {
         let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
         dialler.learn(AddressSource::Entry, (1..=40).map(contact), || 0);
         dialler.learn(AddressSource::Entry, [contact(41)], || 1);
@@ -694,7 +691,7 @@ mod tests {
         DialEnd::Failed(vec![(address(number), DialFailure::Refused)])
     }
 
-    /// Lets so many seconds pass in which every dial is refused. Returns whom was dialled when.
+    /// Fails every dial during `seconds`. Returns the time and peer of each.
     fn in_vain(dialler: &mut Dialler, seconds: std::ops::Range<u64>) -> Vec<(u64, PeerId)> {
         let mut dialled = Vec::new();
         for second in seconds {
@@ -711,7 +708,7 @@ mod tests {
     }
 
     #[test]
-    fn a_start_dials_eight_at_once_and_then_one_a_second() {
+    fn bursts_then_dials_once_per_second() {
         let mut dialler = dialler(100);
         let begun = std::iter::from_fn(|| dialler.next(at(0), anyone)).count();
         assert_eq!(begun, 8);
@@ -725,7 +722,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_dialled_twice_nor_ourselves_nor_the_refused_nor_the_connected() {
+    fn skips_self_banned_and_connected_peers() {
         let mut dialler = dialler(4);
         let own = Contact::of(&peer(UELZEN).to_string(), ["/ip4/84.10.0.9/tcp/4480"]).unwrap();
         dialler.learn(AddressSource::Charter, [own], || 0);
@@ -738,7 +735,7 @@ mod tests {
     }
 
     #[test]
-    fn a_failed_dial_waits_for_its_back_off() {
+    fn failed_dial_backs_off() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         dialler.failed(at(0), numbered(0), refused(0), || u64::MAX);
@@ -747,7 +744,7 @@ mod tests {
     }
 
     #[test]
-    fn an_anchor_that_went_away_is_dialled_first() {
+    fn redials_lost_anchor_first() {
         let mut dialler = dialler(30);
         for number in 20..28 {
             dialler.connected(at(0), numbered(number), Some(&address(number)));
@@ -763,7 +760,7 @@ mod tests {
     }
 
     #[test]
-    fn strangers_of_one_block_come_after_everybody_else() {
+    fn deprioritises_crowded_block() {
         let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
         let crowd = (0..20).map(|number| {
             let text = format!("/ip4/84.200.0.{number}/tcp/4480");
@@ -787,7 +784,7 @@ mod tests {
     }
 
     #[test]
-    fn a_peer_without_a_place_is_asked_again_soon_only_by_who_needs_it() {
+    fn retries_full_peer_only_if_needed() {
         let turned_away = |dialler: &mut Dialler, second, number| {
             dialler.connected(at(second), numbered(number), Some(&address(number)));
             dialler.disconnected(at(second), numbered(number), u64::MAX);
@@ -816,7 +813,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_with_the_connections_it_needs_does_not_rush_at_new_addresses() {
+    fn paces_optional_dials() {
         let mut dialler = dialler(30);
         for number in 0..3 {
             dialler.connected(at(0), numbered(number), Some(&address(number)));
@@ -830,7 +827,7 @@ mod tests {
     }
 
     #[test]
-    fn peers_that_are_away_do_not_keep_a_node_from_trying_others() {
+    fn unreachable_peers_do_not_block_others() {
         let mut dialler = dialler(30);
         for number in 0..4 {
             dialler.connected(at(0), numbered(number), Some(&address(number)));
@@ -844,7 +841,7 @@ mod tests {
     }
 
     #[test]
-    fn anchors_survive_a_restart() {
+    fn anchors_survive_restart() {
         let mut dialler = dialler(30);
         dialler.restore_anchors([(numbered(29), Duration::from_secs(99))]);
         assert_eq!(dialler.next(at(0), anyone).unwrap().peer, numbered(29));
@@ -870,7 +867,7 @@ mod tests {
     }
 
     #[test]
-    fn a_new_address_ends_the_back_off_and_an_old_one_does_not() {
+    fn only_new_address_resets_backoff() {
         let mut dialler = dialler(20);
         dialler.connected(at(0), numbered(19), None);
         in_vain(&mut dialler, 0..600);
@@ -890,7 +887,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_without_any_connection_tries_everybody_in_turn_for_ever_and_in_a_bounded_number() {
+    fn isolated_node_cycles_through_peers() {
         let mut dialler = dialler(3);
         in_vain(&mut dialler, 0..100_000);
         let dialled = in_vain(&mut dialler, 100_000..100_060);
@@ -906,7 +903,8 @@ mod tests {
                 .0;
             assert!(last >= 100_040, "{dialled:?}");
         }
-        // Once somebody is reached, the others are tried at once: the fault may have been our own.
+        // After the first success the others are retried immediately, as the outage may have been
+        // ours.
         let reached = dialler.next(at(100_065), anyone).unwrap();
         dialler.connected(at(100_065), reached.peer, Some(&reached.addresses[0]));
         let others: Vec<_> = std::iter::from_fn(|| dialler.next(at(100_070), anyone))
@@ -916,7 +914,7 @@ mod tests {
     }
 
     #[test]
-    fn a_dial_that_fails_after_the_peer_has_connected_counts_against_nobody() {
+    fn ignores_failure_after_inbound_connection() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         dialler.connected(at(1), numbered(0), None);
@@ -926,7 +924,7 @@ mod tests {
     }
 
     #[test]
-    fn old_key_is_not_dialled_while_the_new_one_is_connected() {
+    fn skips_old_key_while_new_is_connected() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         let answered = DialEnd::Answered {
@@ -953,7 +951,8 @@ mod tests {
         let dial = dialler.next(at(0), anyone).unwrap();
         assert_eq!((dial.peer, dial.addresses), (numbered(7), vec![address(0)]));
 
-        // What an entry says is anybody's word: nobody is sent from there to whoever answers.
+        // Addresses from entries are untrusted, so an unexpected peer at one is not added as a
+        // contact.
         let mut told = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
         told.learn(AddressSource::Entry, [contact(0)], || 0);
         told.next(at(0), anyone).unwrap();
@@ -962,7 +961,7 @@ mod tests {
     }
 
     #[test]
-    fn why_nobody_is_reached_is_told_by_what_says_most() {
+    fn reports_most_informative_failure() {
         let mut dialler = dialler(1);
         let quic: Multiaddr = "/ip4/80.10.0.1/udp/4480/quic-v1".parse().unwrap();
         let private: Multiaddr = "/ip4/10.0.0.1/tcp/4480".parse().unwrap();

@@ -1,8 +1,8 @@
-//! The network task: owns the swarm and the engine, and stands between them.
+//! The network task, which owns the swarm and the engine and connects the two.
 //!
-//! Performs what the engine wants, then waits for exactly one thing: local work first, new remote
-//! work last. It decides nothing about replication, and parses nothing: bytes go to the engine as
-//! they came.
+//! Each iteration executes the engine's outputs and then waits for one event, giving local work
+//! priority over new remote work. The driver has no replication logic and passes received bytes to
+//! the engine unparsed.
 
 mod arrivals;
 mod commands;
@@ -64,41 +64,39 @@ use verdicts::Verdicts;
 use visits::Visits;
 use witnesses::Witnesses;
 
-/// The dialler is asked this often.
+/// Interval for polling the dialler.
 const TICK: Duration = Duration::from_secs(1);
 
-/// Faded points are passed on to gossip after so many ticks.
+/// Number of ticks between gossip score updates.
 const SCORES_EVERY: u64 = 60;
 
-/// The longest sleep, whatever the engine says: its deadline can be "never".
+/// Maximum sleep, since the engine's deadline can be "never".
 const SLEEP_MAX: Duration = Duration::from_secs(3600);
 
-/// Goodbyes may take this long at the end.
+/// Timeout for closing connections at shutdown.
 const PARTING_MAX: Duration = Duration::from_millis(500);
 
-/// Everything that the network task is made from.
+/// Configuration and initial state of the network task.
 pub struct DriverSettings {
-    /// libp2p's part.
     pub network: NetworkSettings,
-    /// The engine's part.
     pub engine: Config,
-    /// The charter in force.
+    /// The current charter.
     pub charter: Arc<Chain>,
-    /// Who the members are.
+    /// The current membership.
     pub admission: Arc<Admission>,
-    /// Which peers are nodes of which members.
+    /// Maps peers to the members that run them.
     pub owners: NodeOwners<PeerId>,
-    /// What is held.
+    /// The engine's initial view of the stored data.
     pub knowledge: Knowledge,
-    /// Where peers may be reached, by who says so.
+    /// Known peer addresses, by source.
     pub contacts: BTreeMap<AddressSource, Vec<Contact>>,
-    /// What was kept over the restart.
+    /// State persisted by the previous run.
     pub memory: NetworkMemory,
-    /// Tells the wall time by which signed data is judged.
+    /// Wall clock for validating signed data.
     pub wall: Clock,
-    /// Gives jitter; no secret.
+    /// Randomness for jitter. Need not be cryptographically secure.
     pub entropy: Box<dyn FnMut() -> u64 + Send>,
-    /// Takes what is to be made durable.
+    /// Queue of jobs for the store.
     pub store: mpsc::Sender<StoreJob>,
     /// Serves catalogs.
     pub source: Arc<dyn Source>,
@@ -115,15 +113,15 @@ impl std::fmt::Debug for DriverSettings {
     }
 }
 
-/// Why the network task ended by itself.
+/// A fatal error of the network task.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum DriverEnded {
-    /// The storage side takes no more jobs.
+    /// The store closed its job queue.
     #[error("the store has stopped")]
     StoreStopped,
 }
 
-/// The network task, listening already and not running yet.
+/// The network task. Its listeners are open, but it does nothing until it is run.
 pub struct Driver {
     engine: Engine<PeerId>,
     swarm: Swarm<Behaviour>,
@@ -131,7 +129,7 @@ pub struct Driver {
     topic: super::gossip::Topic,
     rules: DialRules,
     dialler: Dialler,
-    /// Dials under way; bounded by the limit of pending connections.
+    /// Dials in progress. Bounded by the limit on pending connections.
     dials: BTreeMap<ConnectionId, PeerId>,
     peers: PeerTable,
     connections: Connections,
@@ -143,25 +141,26 @@ pub struct Driver {
     events: broadcast::Sender<NetworkEvent>,
     is_caught_up: watch::Sender<bool>,
     store: mpsc::Sender<StoreJob>,
-    /// Jobs that found the store's queue full; bounded by what the engine lets be under way.
+    /// Jobs waiting for capacity in the store's queue. Bounded by the engine's in-flight limits.
     to_store: VecDeque<StoreJob>,
     storing: FuturesUnordered<BoxFuture<'static, Input<PeerId>>>,
     source: Arc<dyn Source>,
     files: Arc<dyn FileSource>,
-    /// Who waits for a stream of files.
+    /// Callers waiting for a file stream to open.
     opening_files: BTreeMap<OpenId, files::Waiting>,
     tasks: JoinSet<()>,
     news: (mpsc::Sender<StreamNews>, mpsc::Receiver<StreamNews>),
     /// Requests whose stream is being opened.
     opening: BTreeMap<OpenId, (RequestId, Vec<u8>)>,
-    /// Who waits for a stream of catalogs, to ask something that the engine need not know.
+    /// Callers waiting for a catalog stream, for requests that bypass the engine.
     opening_besides: BTreeMap<OpenId, files::Waiting>,
-    /// Requests under way.
+    /// Outbound requests in flight.
     asking: BTreeMap<RequestId, AbortHandle>,
-    /// Streams whose request the engine is about to answer.
+    /// Inbound streams awaiting the engine's response.
     waiting: BTreeMap<StreamToken, (PeerId, SyncStream)>,
     large_responses: Arc<Slots>,
-    /// Limited per address only, so that one address cannot occupy all file responses to guests.
+    /// Limits the file streams of guests per address, so that one address cannot use up the
+    /// capacity for all guests. There is no overall limit here.
     guest_file_streams: Arc<Slots>,
     verdicts: Verdicts,
     witnesses: Witnesses,
@@ -181,7 +180,7 @@ impl std::fmt::Debug for Driver {
     }
 }
 
-/// Three clocks: for waiting, for signed data, and for what survives a restart.
+/// Clocks for timeouts (`waiting`), signed data (`signed`) and persisted state (`wall`).
 #[derive(Debug)]
 struct Clocks {
     start: Instant,
@@ -203,8 +202,8 @@ impl Clocks {
         Timestamp::from_seconds(self.signed.now().as_secs())
     }
 
-    /// Returns when a deadline of the engine comes, at least a millisecond from now, so that no
-    /// mistake of ours spins.
+    /// Converts an engine deadline to an `Instant` at least 1 ms from now, so that a bug cannot
+    /// cause a busy loop.
     fn instant(&self, millis: u64) -> Instant {
         let now = Instant::now();
         let due = self
@@ -215,7 +214,7 @@ impl Clocks {
     }
 }
 
-/// The one thing that happened.
+/// The event that woke the main loop.
 enum Step {
     Stop,
     Stored(Box<Input<PeerId>>),
@@ -229,13 +228,14 @@ enum Step {
     Swarm(Box<SwarmEvent<Event>>),
 }
 
-/// Builds the network task. It listens when this returns, and works once [`Driver::run`] is polled.
+/// Creates the network task and opens its listeners. The task starts working once [`Driver::run`]
+/// is polled.
 ///
-/// Must be called inside a tokio runtime.
+/// Must be called within a tokio runtime.
 ///
 /// # Errors
 ///
-/// See [`StartError`]: a busy port, an unusable key.
+/// See [`StartError`], e.g. if a port is in use or the key is invalid.
 pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartError> {
     let clocks = Clocks {
         start: Instant::now(),
@@ -328,12 +328,12 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
 }
 
 impl Driver {
-    /// Works until it is told to stop, or the last handle is dropped. Returns what should be known
-    /// again after a restart.
+    /// Runs until `stop` is cancelled or the last handle is dropped. Returns the state to persist
+    /// for the next run.
     ///
     /// # Errors
     ///
-    /// [`DriverEnded`].
+    /// See [`DriverEnded`].
     pub async fn run(mut self, stop: CancellationToken) -> Result<NetworkMemory, DriverEnded> {
         let mut tick = interval(TICK);
         tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -349,7 +349,8 @@ impl Driver {
         }
     }
 
-    /// Says goodbye, so that nobody keeps a dead connection, and returns what is to be kept.
+    /// Closes all connections, so that peers do not keep dead ones, and returns the state to
+    /// persist.
     async fn part(mut self) -> NetworkMemory {
         let memory = self.memory();
         let peers: Vec<PeerId> = self.connections.peers().collect();
@@ -467,7 +468,7 @@ impl Driver {
             .failed(self.clocks.waiting.now(), peer, end, &mut self.entropy);
     }
 
-    /// Lets present anchors past the limits of connections, and nobody else.
+    /// Updates the set of anchors exempt from the connection limits.
     fn refresh_anchors(&mut self) {
         let anchors = self.dialler.anchors().map(|(peer, _)| peer).collect();
         self.swarm.behaviour_mut().limits.set_anchors(anchors);
@@ -483,7 +484,7 @@ impl Driver {
     }
 
     fn tell(&self, event: NetworkEvent) {
-        // Nobody listening is no fault.
+        // It is fine to have no subscribers.
         let _ = self.events.send(event);
     }
 

@@ -1,6 +1,7 @@
-//! The tasks at both ends of a stream: one asks, one is asked. Each has its stream to itself, and a
-//! deadline for every step; what they learn goes to the driver over one bounded channel, so that a
-//! fast peer waits for a slow node.
+//! Tasks for the requesting and responding ends of a stream.
+//!
+//! Each task owns its stream and has a deadline for every step. All report to the driver over one
+//! bounded channel, which applies backpressure to fast peers.
 
 use std::time::Duration;
 
@@ -14,57 +15,39 @@ use super::frames::{self, FrameError};
 use super::streams::{Duplex, SyncStream};
 use super::translate;
 
-/// News of streams waiting for the driver at most; each can hold a frame of 256 KiB.
+/// Capacity of the channel to the driver. Each item can contain a 256 KiB frame.
 pub const NEWS_MAX: usize = 16;
 
-/// A request is 4 KiB at most; who needs longer is not asking.
+/// Timeout for receiving a request, which is at most 4 KiB.
 const REQUEST_WITHIN: Duration = Duration::from_secs(10);
 
-/// What a stream's task tells the driver.
+/// A message from a stream task to the driver.
 #[derive(Debug)]
 pub enum StreamNews {
-    /// A frame of an answer.
-    Received {
-        /// To which request.
-        request: RequestId,
-        /// Its bytes.
-        frame: Vec<u8>,
-    },
-    /// No (further) frame comes.
+    /// A response frame arrived.
+    Received { request: RequestId, frame: Vec<u8> },
+    /// The stream ended or failed, so no more frames will arrive.
     Failed {
-        /// To which request.
         request: RequestId,
-        /// Why.
         failure: Failure,
     },
-    /// A peer asks; the stream waits for the answer.
+    /// A peer sent a request.
     Requested {
-        /// Who.
         peer: PeerId,
-        /// The bytes of its request.
         request: Vec<u8>,
-        /// Where the answer goes.
+        /// The stream to respond on.
         stream: SyncStream,
     },
-    /// A peer did something that counts against it.
-    Offended {
-        /// Who.
-        peer: PeerId,
-        /// What.
-        offence: Offence,
-    },
+    /// A peer misbehaved.
+    Offended { peer: PeerId, offence: Offence },
     /// A peer's request could not be read.
-    Spoilt {
-        /// Whose.
-        peer: PeerId,
-        /// Why.
-        error: FrameError,
-    },
+    Spoilt { peer: PeerId, error: FrameError },
 }
 
-/// Sends a request and passes the frames of the answer on, until the peer ends the stream.
+/// Sends a request and forwards the response frames until the peer closes the stream.
 ///
-/// The end is told as a failure too: whether the answer was whole by then, only the engine knows.
+/// A clean close is also reported as a failure, because only the engine knows whether the response
+/// was complete.
 pub async fn ask(
     mut stream: impl Duplex,
     request: RequestId,
@@ -99,11 +82,11 @@ async fn converse(
     Ok(())
 }
 
-/// Sends a request and returns the first frame of the answer.
+/// Sends a request and returns the first response frame.
 ///
 /// # Errors
 ///
-/// See [`FrameError`]; [`FrameError::Truncated`] where there is none.
+/// See [`FrameError`]. Returns [`FrameError::Truncated`] if the response is empty.
 pub async fn ask_once(mut stream: impl Duplex, bytes: &[u8]) -> Result<Vec<u8>, FrameError> {
     let last = idle(Instant::now() + REQUEST_WITHIN);
     frames::write(&mut stream, bytes, REQUEST_BYTES_MAX, last).await?;
@@ -116,8 +99,8 @@ pub async fn ask_once(mut stream: impl Duplex, bytes: &[u8]) -> Result<Vec<u8>, 
 pub async fn listen(mut stream: SyncStream, peer: PeerId, news: mpsc::Sender<StreamNews>) {
     let deadline = Instant::now() + REQUEST_WITHIN;
     let told = match frames::read(&mut stream, REQUEST_BYTES_MAX, deadline).await {
-        // Until the peer has closed its side, it could fill the stream's window with bytes that
-        // nobody reads.
+        // Wait for the peer to close its side. Otherwise the peer could fill the receive window
+        // with bytes that we never read.
         Ok(Some(request)) => match frames::finished(&mut stream, deadline).await {
             Ok(()) => StreamNews::Requested {
                 peer,
@@ -132,11 +115,11 @@ pub async fn listen(mut stream: SyncStream, peer: PeerId, news: mpsc::Sender<Str
     let _ = news.send(told).await;
 }
 
-/// Sends a whole answer.
+/// Sends a complete response.
 ///
 /// # Errors
 ///
-/// See [`FrameError`]; nobody needs to care, the peer asks again.
+/// See [`FrameError`]. Errors can be ignored, since the peer will retry.
 pub async fn respond(
     stream: impl Duplex + 'static,
     answer: Vec<Vec<u8>>,
@@ -148,7 +131,7 @@ pub async fn respond(
     sink.finish().await
 }
 
-/// Where the frames of an answer go, one after the other; each waits until the peer took it.
+/// Writes the frames of a response, with backpressure from the peer.
 pub struct FrameSink {
     stream: Box<dyn Duplex>,
     last: Instant,
@@ -161,8 +144,8 @@ impl std::fmt::Debug for FrameSink {
 }
 
 impl FrameSink {
-    /// Takes a stream on which a request was read. From now on an answer may take 120 s, and 15 s
-    /// for one frame.
+    /// Wraps a stream whose request has been read. The response must finish within 120 s, and each
+    /// frame within 15 s.
     pub fn new(stream: impl Duplex + 'static) -> Self {
         Self {
             stream: Box::new(stream),
@@ -174,12 +157,12 @@ impl FrameSink {
     ///
     /// # Errors
     ///
-    /// See [`FrameError`]. After an error there is no use in sending more.
+    /// See [`FrameError`]. The sink is unusable after an error.
     pub async fn send(&mut self, frame: &[u8]) -> Result<(), FrameError> {
         frames::write(&mut self.stream, frame, FRAME_BYTES_MAX, idle(self.last)).await
     }
 
-    /// Ends the answer, and makes sure that the peer asked for nothing more on this stream.
+    /// Ends the response and checks that the peer sent no trailing data.
     ///
     /// # Errors
     ///

@@ -1,52 +1,41 @@
-//! Frames on a stream: a big-endian `u32` length, then that many bytes.
+//! Length-prefixed framing: a big-endian `u32` length, followed by that many bytes.
 //!
-//! What the bytes mean, and how many a message of a type may have, the caller knows. The limit is
-//! compared before anything is allocated, and memory follows the bytes that arrive, not the length
-//! that was promised.
+//! The caller supplies the size limit, which is checked before allocating. The buffer grows with
+//! the bytes actually received, not with the declared length.
 
 use std::io;
 
 use futures::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::time::{Instant, timeout_at};
 
-/// Bytes of the length before each frame.
+/// Size of the length prefix.
 pub const LENGTH_BYTES: usize = 4;
 
-/// Memory is taken in steps while a frame arrives: so many bytes at first, then as many again as
-/// have come.
+/// Initial size of the read buffer, which doubles as a frame arrives.
 const READ_STEP: usize = 16 * 1024;
 
-/// Why no frame came or went.
+/// Error reading or writing a frame.
 #[derive(Debug, thiserror::Error)]
 pub enum FrameError {
-    /// The frame is longer than its type may be; nothing of it was read or written.
+    /// The frame exceeds the limit. Its body was not read or written.
     #[error("a frame of {bytes} bytes where {limit} are allowed")]
-    TooLarge {
-        /// Bytes of the frame.
-        bytes: usize,
-        /// Bytes allowed.
-        limit: usize,
-    },
-    /// The step took longer than it may.
+    TooLarge { bytes: usize, limit: usize },
     #[error("the peer took too long")]
     Deadline,
-    /// The stream ended inside a frame.
     #[error("the stream ended inside a frame")]
     Truncated,
-    /// The peer went on where it had to end.
+    /// The peer sent data instead of closing the stream.
     #[error("bytes after the last frame")]
     Trailing,
-    /// The stream failed.
     #[error("the stream failed: {0}")]
     Io(#[from] io::Error),
 }
 
-/// Reads one frame of at most `limit` bytes, or `None` when the peer ended the stream before one
-/// began.
+/// Reads one frame of at most `limit` bytes. Returns `None` if the stream ends at a frame boundary.
 ///
 /// # Errors
 ///
-/// See [`FrameError`]. After an error the stream is of no more use.
+/// See [`FrameError`]. The stream is unusable after an error.
 pub async fn read<S>(
     stream: &mut S,
     limit: usize,
@@ -64,7 +53,7 @@ where
 ///
 /// # Errors
 ///
-/// See [`FrameError`]. [`FrameError::TooLarge`] is our own fault and leaves the stream as it was.
+/// See [`FrameError`]. [`FrameError::TooLarge`] is a caller error and leaves the stream untouched.
 pub async fn write<S>(
     stream: &mut S,
     frame: &[u8],
@@ -93,7 +82,7 @@ where
         .map_err(FrameError::Io)
 }
 
-/// Ends our side of a stream after the last frame.
+/// Closes our side of a stream after the last frame.
 ///
 /// # Errors
 ///
@@ -108,11 +97,11 @@ where
         .map_err(FrameError::Io)
 }
 
-/// Waits until the peer has ended its side of a stream too.
+/// Waits for the peer to close its side of a stream.
 ///
 /// # Errors
 ///
-/// [`FrameError::Trailing`] when it sent anything else instead.
+/// [`FrameError::Trailing`] if it sends more data instead.
 pub async fn finished<S>(stream: &mut S, deadline: Instant) -> Result<(), FrameError>
 where
     S: AsyncRead + Unpin,
@@ -190,8 +179,7 @@ mod tests {
         Instant::now() + Duration::from_secs(20)
     }
 
-    /// Gives its bytes, and then neither more nor an end; panics when asked for more memory than
-    /// allowed.
+    /// Yields `bytes` and then stalls. Panics if the read buffer is larger than `largest_read`.
     struct HalfSent {
         bytes: Vec<u8>,
         largest_read: usize,
@@ -215,7 +203,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn frames_arrive_as_they_were_sent_and_then_the_end() {
+    async fn frames_round_trip() {
         let mut wire = Cursor::new(Vec::new());
         let large = vec![7; 50_000];
         write(&mut wire, b"hello", 100, soon()).await.unwrap();
@@ -230,7 +218,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_frame_over_its_limit_is_refused_before_memory_is_taken() {
+    async fn rejects_oversized_frame_before_allocating() {
         let mut bomb = HalfSent {
             bytes: u32::MAX.to_be_bytes().to_vec(),
             largest_read: 4,
@@ -246,7 +234,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_half_sent_frame_ends_at_its_deadline_and_holds_little() {
+    async fn partial_frame_times_out_with_small_buffer() {
         let mut bytes = 200_000_u32.to_be_bytes().to_vec();
         bytes.extend([0; 100]);
         let mut silent = HalfSent {
@@ -259,7 +247,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_end_inside_a_frame_is_told_from_an_end_between_frames() {
+    async fn detects_truncated_frame() {
         for cut in 1..9 {
             let mut wire = Cursor::new([0, 0, 0, 5, b'h', b'e', b'l', b'l', b'o'][..cut].to_vec());
             let error = read(&mut wire, 5, soon()).await.unwrap_err();
@@ -268,7 +256,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn bytes_after_the_last_frame_are_told() {
+    async fn detects_trailing_bytes() {
         let mut wire = Cursor::new(vec![1]);
         let error = finished(&mut wire, soon()).await.unwrap_err();
         assert!(matches!(error, FrameError::Trailing));

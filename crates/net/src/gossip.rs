@@ -1,7 +1,8 @@
-//! Gossipsub with every number set by hand.
+//! Gossipsub configuration.
 //!
-//! Messages carry neither sender nor signature of their own: heads sign themselves. Nothing is
-//! forwarded before the engine's verdict. A hint only; what gossip loses, reconcile brings.
+//! Messages are anonymous and unsigned, because heads carry their own signature. A message is
+//! forwarded only after the engine has validated it. Gossip is best-effort; reconciliation recovers
+//! lost messages.
 
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
@@ -13,23 +14,22 @@ use libp2p::gossipsub::{
     TopicScoreParams, ValidationMode, WhitelistSubscriptionFilter,
 };
 
-/// Bytes of one gossiped message.
+/// Maximum size of a gossip message.
 pub const MESSAGE_BYTES_MAX: usize = kreisnetz_protocol::limits::GOSSIP_RECEIVED_BYTES_MAX;
 
-/// Bytes of protobuf around a message: topic name and lengths.
+/// Maximum protobuf overhead per message: topic name and lengths.
 const FRAMING_BYTES_MAX: usize = 128;
 
-/// Bytes of one RPC. gossipsub compares this with its whole read buffer of 8 KiB steps, not with
-/// one message, and drops the stream without an error if the buffer is larger.
+/// Maximum size of an RPC. gossipsub applies this limit to its entire read buffer, which grows in 8
+/// KiB steps. If the buffer exceeds the limit, gossipsub silently drops the stream.
 const RPC_BYTES_MAX: usize = MESSAGE_BYTES_MAX + 16 * 1024;
 
-/// Bytes of the control messages in one RPC.
+/// Maximum size of the control messages in one RPC.
 const CONTROL_BYTES_MAX: usize = 16 * 1024;
 
-/// Message ids in one IHAVE. The default of 5,000 makes one that the receiver refuses.
+/// Maximum number of message IDs per IHAVE. The default of 5,000 would exceed the receiver's limit.
 const IDS_SENT_MAX: usize = 600;
 
-/// Bytes of a message id.
 const ID_BYTES: usize = 20;
 
 const _: () = assert!(
@@ -37,33 +37,31 @@ const _: () = assert!(
     "the longest IHAVE we send is one that we would take"
 );
 
-/// Messages waiting for one slow peer; 3.5 MiB of changes, or 16 MiB of the largest heads.
+/// Maximum length of a peer's send queue: 3.5 MiB of changes, or 16 MiB of maximum-size heads.
 const QUEUE_MAX: usize = 1024;
 
-/// Messages taken from one RPC.
 const MESSAGES_PER_RPC_MAX: usize = 32;
 
-/// A message is not taken twice within this time. Later the engine knows it for an old one; a
-/// longer memory is one that strangers fill.
+/// Lifetime of the duplicate cache. The engine recognises older duplicates itself, and a longer
+/// lifetime would let untrusted peers fill the cache.
 const DUPLICATES_REMEMBERED: Duration = Duration::from_secs(120);
 
-/// A message waits this many heartbeats for its verdict. The default of 5 is too short for the head
-/// of a county that is new here: it is passed on once its identity and catalog are fetched, and a
-/// busy machine takes longer for those. What is judged leaves the memory at once, so only held
-/// verdicts keep messages.
+/// Number of heartbeats for which a message awaits validation. The default of 5 is too short for
+/// the head of an unknown county, which is forwarded only after its identity and catalog have been
+/// fetched. Validated messages are released immediately, so only deferred verdicts use memory.
 pub const VERDICT_HEARTBEATS: usize = 60;
 
-/// Scores of a disconnected peer are kept no longer than P4 takes to fade; the memory is our
-/// standing. The default hour would let a stream of new keys fill it.
+/// How long a disconnected peer's score is kept. This is no longer than the penalty for invalid
+/// messages (P4) takes to decay, because our own reputation table covers the long term. The default
+/// of one hour would let an attacker fill memory with new keys.
 const SCORES_KEPT: Duration = Duration::from_secs(60);
 
-/// Our gossipsub: topics outside the list cannot be subscribed, by us or by anybody.
+/// Gossipsub restricted to a whitelist of topics, for both local and remote subscriptions.
 pub type Gossip = Behaviour<
     libp2p::gossipsub::IdentityTransform,
     MaxCountSubscriptionFilter<WhitelistSubscriptionFilter>,
 >;
 
-/// A gossip topic.
 pub type Topic = IdentTopic;
 
 /// Returns the only topic of a network.
@@ -72,16 +70,16 @@ pub fn topic(network: &NetworkId) -> Topic {
     Topic::new(format!("kreisnetz/1/{prefix}/heads"))
 }
 
-/// gossipsub refused its settings: a fault of this file, found at the first start.
+/// The gossipsub configuration is invalid. Indicates a bug in this module.
 #[derive(Debug, thiserror::Error)]
 #[error("gossipsub refused its settings: {0}")]
 pub struct GossipError(String);
 
-/// Builds gossipsub for a network's topic and subscribes to it.
+/// Builds gossipsub and subscribes to `topic`.
 ///
 /// # Errors
 ///
-/// Never with the settings of this file; a test says so.
+/// If the configuration is invalid, which a test rules out.
 pub fn build(topic: &Topic) -> Result<Gossip, GossipError> {
     let config = config(topic).map_err(|error| GossipError(error.to_string()))?;
     let filter = MaxCountSubscriptionFilter {
@@ -101,8 +99,8 @@ pub fn build(topic: &Topic) -> Result<Gossip, GossipError> {
     Ok(gossip)
 }
 
-/// Returns the id of a message: 20 bytes of SHA-256 over topic and data, so that a message sent
-/// again is none.
+/// Returns the message ID: the first 20 bytes of SHA-256 over topic and data. A resent message thus
+/// counts as a duplicate.
 pub fn message_id(topic: &TopicHash, data: &[u8]) -> MessageId {
     MessageId::new(&Digest::of_parts(&[topic.as_str().as_bytes(), data]).as_bytes()[..ID_BYTES])
 }
@@ -131,19 +129,19 @@ fn config(topic: &Topic) -> Result<Config, libp2p::gossipsub::ConfigBuilderError
     builder.build()
 }
 
-/// Two forgeries graylist from the best score there is: 25 − 30·2² < −80.
+/// Two invalid messages graylist even a peer with the maximum score: 25 − 30·2² < −80.
 fn topic_score() -> TopicScoreParams {
     TopicScoreParams {
         topic_weight: 1.0,
-        // P1: 0.05 a minute in the mesh.
+        // P1: 0.05 per minute in the mesh.
         time_in_mesh_weight: 0.05,
         time_in_mesh_quantum: Duration::from_secs(60),
         time_in_mesh_cap: 100.0,
-        // P2: first to deliver.
+        // P2: first deliveries.
         first_message_deliveries_weight: 1.0,
         first_message_deliveries_decay: 0.99,
         first_message_deliveries_cap: 20.0,
-        // P3, P3b: off, they punish quiet topics.
+        // P3 and P3b are disabled because they penalise quiet topics.
         mesh_message_deliveries_weight: 0.0,
         mesh_failure_penalty_weight: 0.0,
         // P4: rejected messages, squared.
@@ -157,18 +155,19 @@ fn score_params(topic: &Topic) -> PeerScoreParams {
     PeerScoreParams {
         topics: HashMap::from([(topic.hash(), topic_score())]),
         topic_score_cap: 25.0,
-        // P5: our standing, as it is.
+        // P5: our reputation points, unscaled.
         app_specific_weight: 1.0,
-        // P6: off, counties share data centres and a testnet one address; the cap per IP does this
-        // work.
+        // P6 is disabled because counties share data centres and testnet nodes share one address.
+        // The per-IP connection limit serves the same purpose.
         ip_colocation_factor_weight: 0.0,
-        // P7: grafts in back-off, broken promises.
+        // P7: GRAFT messages sent during back-off, and advertised messages that were never
+        // delivered.
         behaviour_penalty_weight: -10.0,
         behaviour_penalty_threshold: 6.0,
         behaviour_penalty_decay: 0.9,
         decay_interval: Duration::from_secs(1),
         retain_score: SCORES_KEPT,
-        // A peer on a slow line is no offender.
+        // Do not penalise peers on slow links.
         slow_peer_weight: 0.0,
         ..PeerScoreParams::default()
     }
@@ -180,7 +179,7 @@ fn score_thresholds() -> PeerScoreThresholds {
         publish_threshold: -50.0,
         graylist_threshold: -80.0,
         accept_px_threshold: 10.0,
-        // Half of what a useful peer has; the default of 20 is nearly our cap.
+        // Half the score of a useful peer. The default of 20 is close to our score cap.
         opportunistic_graft_threshold: 1.0,
     }
 }
@@ -193,14 +192,14 @@ mod tests {
     use super::{Topic, build, message_id};
 
     #[test]
-    fn gossipsub_takes_our_settings() {
+    fn config_is_valid() {
         let topic = Topic::new("kreisnetz/1/00/heads");
         let gossip = build(&topic).unwrap();
         assert_eq!(Vec::from_iter(gossip.topics()), [&topic.hash()]);
     }
 
     #[test]
-    fn a_message_id_depends_on_topic_and_data_alone() {
+    fn message_id_covers_topic_and_data() {
         let (ours, other) = (TopicHash::from_raw("ours"), TopicHash::from_raw("other"));
         assert_eq!(message_id(&ours, b"head"), message_id(&ours, b"head"));
         assert_ne!(message_id(&ours, b"head"), message_id(&ours, b"Head"));

@@ -1,5 +1,4 @@
-//! How the rest of the node talks to the network task: a cloneable sender of commands, each with
-//! its reply.
+//! The cloneable handle through which the rest of the node sends commands to the network task.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -24,21 +23,20 @@ use super::streams::{OpenError, SyncStream};
 use super::traffic::TrafficFigures;
 use super::translate::{Carrier, Direction};
 
-/// Commands waiting for the network task at most; a full queue slows the sender down.
+/// Capacity of the command queue. Senders wait while it is full.
 pub const COMMANDS_MAX: usize = 64;
 
-/// Events that a slow listener may be behind, before it misses some.
+/// Number of events a subscriber may lag behind before it misses some.
 pub const EVENTS_MAX: usize = 256;
 
-/// How long a peer is asked whether it reaches this node: its dials have 15 s.
+/// Timeout for a dial-back request. The peer's dials can take 15 s.
 const DIALLED_BACK_WITHIN: Duration = Duration::from_secs(25);
 
-/// The network task is gone.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("the network has stopped")]
 pub struct NetworkStopped;
 
-/// Talks to the network task. When the last handle is dropped, the task ends.
+/// A handle to the network task. The task ends when the last handle is dropped.
 #[derive(Clone, Debug)]
 pub struct NetworkHandle {
     pub(super) commands: mpsc::Sender<Command>,
@@ -46,7 +44,6 @@ pub struct NetworkHandle {
     pub(super) is_caught_up: watch::Receiver<bool>,
 }
 
-/// What the rest of the node asks of the network task.
 #[derive(Debug)]
 pub(super) enum Command {
     Published {
@@ -158,46 +155,44 @@ pub(super) enum Command {
     },
 }
 
-/// The network in numbers.
+/// A snapshot of the network's state.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct NetworkStatus {
-    /// Peers connected.
+    /// Number of connected peers.
     pub connected: usize,
-    /// Peers known by address.
+    /// Number of peers in the address book.
     pub known: usize,
-    /// Guests among the connected.
+    /// Number of connected guests.
     pub guests: usize,
-    /// Publishers whose catalog is held.
+    /// Number of publishers with a stored catalog.
     pub publishers: usize,
-    /// Newer catalogs known and not held yet.
+    /// Number of newer catalogs that are known but not yet stored.
     pub lag: usize,
-    /// Catalogs and charters that need a newer version of the program.
+    /// Number of catalogs and charters that need a newer version of the program.
     pub left_out: usize,
-    /// Whether the first catalogs of many members are coming in.
+    /// Whether the initial sync of many members' catalogs is in progress.
     pub is_catching_up: bool,
-    /// How far this machine's wall clock is from those of other members; nothing while none is
-    /// known.
+    /// Offset of the local wall clock from those of other members, if known.
     pub clock: Option<ClockDifference>,
-    /// Addresses listened on.
     pub listening: Vec<Multiaddr>,
-    /// The last time frontiers were compared with another member's node.
+    /// Time of the last reconciliation with another member's node.
     pub reconciled_at: Option<Timestamp>,
-    /// What streams and gossip carried since the start.
+    /// Stream and gossip traffic since start-up.
     pub traffic: TrafficFigures,
-    /// Since when few nodes of other members are connected.
+    /// Connectivity to other members over time.
     pub company: Company,
-    /// Why peers without a connection were not reached: at most eight, the last tries first.
+    /// Up to eight unreachable peers, most recently tried first.
     pub unreached: Vec<Unreached>,
-    /// Host and port of the county's proxy, where there is one.
+    /// Host and port of the proxy, if any.
     pub proxy: Option<String>,
 }
 
-/// For how long few nodes of other members have been connected. Guests do not count.
+/// The current and past numbers of connected nodes that belong to other members. Excludes guests.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Company {
     connected: usize,
     running: Duration,
-    /// How long ago the number of connected peers last fell to each number.
+    /// Maps each count to the time since the number of connected nodes last dropped to that count.
     fell_to: BTreeMap<usize, Duration>,
 }
 
@@ -219,8 +214,8 @@ impl Company {
         self.connected
     }
 
-    /// Returns for how long there have been fewer peers than so many; since the start where there
-    /// never were enough, nothing where there are.
+    /// Returns how long the number of connected nodes has been below `wanted`, or `None` if there
+    /// are enough now. Counts from start-up if there never were enough.
     pub fn fewer_than(&self, wanted: usize) -> Option<Duration> {
         let too_few = wanted
             .checked_sub(1)
@@ -229,115 +224,96 @@ impl Company {
     }
 }
 
-/// How it stands with a peer.
+/// Connection state of a peer.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Link {
-    /// A connection stands.
     Connected {
-        /// Who dialled.
         direction: Direction,
-        /// Over what.
+        /// The transport in use.
         carrier: Carrier,
-        /// Whether the county's own proxy is on the way.
+        /// Whether the connection goes through the local proxy.
         is_proxied: bool,
-        /// The peer's address.
+        /// The remote address.
         address: Multiaddr,
-        /// Since when.
         since: Timestamp,
     },
-    /// Being dialled.
     Dialling,
-    /// To be dialled again, in wall time since 1970.
+    /// Waiting to be dialled again.
     Backoff {
-        /// From when on.
+        /// Wall time since the Unix epoch.
         retry_at: Duration,
     },
-    /// Known by address and not needed now.
+    /// Known, but not currently needed.
     Idle,
-    /// Refused for its conduct.
+    /// Banned for misbehaviour.
     Refused,
 }
 
-/// One peer.
+/// Status of one peer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PeerReport {
-    /// Who.
     pub peer: PeerId,
-    /// How it stands.
     pub link: Link,
-    /// Addresses known, of all sources, the preferred ones first.
+    /// Known addresses from all sources, most preferred first.
     pub addresses: Vec<Multiaddr>,
-    /// Why there is no connection, where that is known.
+    /// Why the peer is not connected, if known.
     pub unreached: Option<Unreached>,
-    /// Version of its program, by its own word: at most 24 ASCII letters, digits and `.-+`.
+    /// Self-reported program version: up to 24 ASCII letters, digits and `.-+`.
     pub version: Option<String>,
-    /// Time to it and back, at the last ping.
+    /// Round-trip time of the last ping.
     pub round_trip: Option<Duration>,
-    /// Heads that it had newer, and heads that we had newer, when frontiers were last compared.
+    /// Number of publishers for which we were `(behind, ahead)` at the last reconciliation.
     pub compared: Option<(usize, usize)>,
-    /// When that was.
+    /// Time of the last reconciliation.
     pub reconciled_at: Option<Timestamp>,
-    /// Its points, 0 or below for nonsense.
+    /// Reputation points: 0, or negative after misbehaviour.
     pub points: f64,
 }
 
-/// Something that others may want to show or count.
+/// An event for display or metrics.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum NetworkEvent {
-    /// The first connection with a peer stands.
-    Connected {
-        /// Who.
-        peer: PeerId,
-        /// Who dialled.
-        direction: Direction,
-    },
-    /// The last connection with a peer is gone.
-    Disconnected {
-        /// Who.
-        peer: PeerId,
-    },
-    /// A newer catalog is stored.
+    /// The first connection to a peer was established.
+    Connected { peer: PeerId, direction: Direction },
+    /// The last connection to a peer closed.
+    Disconnected { peer: PeerId },
+    /// A newer catalog was stored.
     Replicated {
-        /// Whose.
         publisher: PublisherId,
-        /// Its number.
+        /// Sequence number of the new head.
         seq: u64,
     },
     /// Frontiers were compared.
     Reconciled {
-        /// With whom.
         peer: PeerId,
-        /// Heads that it had newer.
+        /// Number of publishers for which the peer had a newer head.
         behind: usize,
-        /// Heads that we had newer.
+        /// Number of publishers for which we had a newer head.
         ahead: usize,
-        /// Whether it holds the newest own head.
+        /// Whether the peer has our latest head.
         holds_own: bool,
     },
-    /// Something was not taken.
+    /// Data from a peer was rejected.
     Refused {
-        /// From whom it came.
         peer: PeerId,
-        /// Whose it is, where that is known.
+        /// The publisher of the data, if known.
         publisher: Option<PublisherId>,
-        /// Why.
         reason: Reason,
     },
-    /// A peer is refused for its conduct.
+    /// A peer was banned for misbehaviour.
     PeerRefused {
-        /// Who.
         peer: PeerId,
-        /// Wall time since 1970 until which.
+        /// End of the ban, in wall time since the Unix epoch.
         until: Duration,
     },
 }
 
 impl NetworkHandle {
-    /// Announces a head of our own, which is signed and stored.
+    /// Announces one of our own heads, which must already be stored.
     ///
     /// # Errors
     ///
-    /// [`NetworkStopped`], here and below.
+    /// [`NetworkStopped`].
     pub async fn published(
         &self,
         head: Verified<Head>,
@@ -360,12 +336,13 @@ impl NetworkHandle {
         self.ask(|done| Command::Losers { heads, done }).await
     }
 
-    /// Whether [`Self::caught_up`] would return at once.
+    /// Whether [`Self::caught_up`] would return immediately.
     pub fn is_caught_up(&self) -> bool {
         *self.is_caught_up.borrow()
     }
 
-    /// Waits until the first comparison with a peer is done and no newer own catalog is pending.
+    /// Waits until the first reconciliation has finished and no newer version of our own catalog is
+    /// pending.
     ///
     /// # Errors
     ///
@@ -376,8 +353,8 @@ impl NetworkHandle {
         waited.map(drop).map_err(|_| NetworkStopped)
     }
 
-    /// Asks all connected peers for a head of theirs that had seen one of this publisher, and
-    /// returns what they gave, unproven.
+    /// Asks all connected peers for witnesses. A witness is one of the peer's own heads that
+    /// attests to a head of `publisher`. The results are unverified.
     ///
     /// # Errors
     ///
@@ -387,7 +364,8 @@ impl NetworkHandle {
             .await
     }
 
-    /// Tells of catalogs that came in a file and are stored, with the identities that they rest on.
+    /// Reports catalogs that were imported from a file and stored, along with the identities they
+    /// depend on.
     ///
     /// # Errors
     ///
@@ -405,7 +383,7 @@ impl NetworkHandle {
         .await
     }
 
-    /// Sets the charter that is offered to peers. It must be durable.
+    /// Sets the charter offered to peers. It must already be persisted.
     ///
     /// # Errors
     ///
@@ -424,7 +402,7 @@ impl NetworkHandle {
             .await
     }
 
-    /// Tells who the members are, and which peers are their nodes; all others are guests.
+    /// Sets the members and their nodes. All other peers are guests.
     ///
     /// # Errors
     ///
@@ -442,8 +420,8 @@ impl NetworkHandle {
         .await
     }
 
-    /// Tells whose identities are vouched for and not known: peers are asked for them, in place of
-    /// those told before.
+    /// Sets the publishers that have been vouched for but whose identities are missing, so that
+    /// they are requested from peers. Replaces the previous list.
     ///
     /// # Errors
     ///
@@ -456,8 +434,7 @@ impl NetworkHandle {
             .await
     }
 
-    /// Tells what a source says now of where peers are reached. Addresses of other sources stay,
-    /// also where this one names none.
+    /// Updates the peer addresses from `source`. Addresses from other sources are unaffected.
     ///
     /// # Errors
     ///
@@ -484,8 +461,8 @@ impl NetworkHandle {
         self.ask(|done| Command::SetSilent { peers, done }).await
     }
 
-    /// Tells which publishers offer something that is in use here, and which nodes their entries
-    /// name: these are always asked.
+    /// Sets the publishers whose work is used here, with their nodes. These nodes are always
+    /// queried for updates.
     ///
     /// # Errors
     ///
@@ -497,7 +474,7 @@ impl NetworkHandle {
         self.ask(|done| Command::Follow { nodes, done }).await
     }
 
-    /// Greets all connected peers now: what is urgent does not wait for gossip alone.
+    /// Greets all connected peers now, so that urgent updates do not depend on gossip alone.
     ///
     /// # Errors
     ///
@@ -506,7 +483,7 @@ impl NetworkHandle {
         self.ask(|done| Command::GreetEverybody { done }).await
     }
 
-    /// Pulls no catalogs any more, or does so again: the store has no room for them.
+    /// Pauses or resumes pulling catalogs. Used when the store runs out of space.
     ///
     /// # Errors
     ///
@@ -515,7 +492,7 @@ impl NetworkHandle {
         self.ask(|done| Command::Intake { is_open, done }).await
     }
 
-    /// Changes the time between two rounds of comparisons.
+    /// Sets the reconciliation interval.
     ///
     /// # Errors
     ///
@@ -525,7 +502,7 @@ impl NetworkHandle {
             .await
     }
 
-    /// Compares frontiers with all connected peers now. Returns how many those are.
+    /// Reconciles with all connected peers now, and returns their number.
     ///
     /// # Errors
     ///
@@ -534,9 +511,11 @@ impl NetworkHandle {
         self.ask(|reply| Command::ReconcileNow { reply }).await
     }
 
-    /// Begins to dial a peer where a person says, whatever its back-off, and remembers the address.
-    /// The answer says why it was not begun; whether it succeeds is an event, and why not is in
-    /// [`PeerReport::unreached`].
+    /// Dials a peer at an address given by the operator, ignoring back-off, and remembers the
+    /// address.
+    ///
+    /// The inner result only covers starting the dial. Success is reported as an event, and failure
+    /// in [`PeerReport::unreached`].
     ///
     /// # Errors
     ///
@@ -545,11 +524,11 @@ impl NetworkHandle {
         self.ask(|reply| Command::Dial { contact, reply }).await
     }
 
-    /// Begins to dial a peer at any of the addresses known, or at those given where none is, unless
-    /// it is connected or being dialled. Returns whether it is now: `false` means that there is no
-    /// address to dial.
+    /// Ensures that a peer is connected or being dialled. Uses its known addresses, or those in
+    /// `contact` if there are none. Returns `false` if there is no address to dial.
     ///
-    /// The connection stays for a minute from the last call, and while files travel over it.
+    /// The connection stays open for a minute after the last call, and while files are being
+    /// transferred.
     ///
     /// # Errors
     ///
@@ -558,7 +537,7 @@ impl NetworkHandle {
         self.ask(|reply| Command::Connect { contact, reply }).await
     }
 
-    /// Disconnects a peer and refuses it, as an operator's word.
+    /// Disconnects and bans a peer at the operator's request.
     ///
     /// # Errors
     ///
@@ -567,7 +546,7 @@ impl NetworkHandle {
         self.ask(|done| Command::Refuse { peer, done }).await
     }
 
-    /// Opens a stream of files to a connected peer. It is not dialled.
+    /// Opens a file stream to a connected peer. Never dials.
     ///
     /// # Errors
     ///
@@ -579,8 +558,8 @@ impl NetworkHandle {
         self.ask(|reply| Command::OpenFiles { peer, reply }).await
     }
 
-    /// Asks a connected peer whether it reaches this node at the addresses of its published entry.
-    /// Returns `None` if the peer gives no usable response.
+    /// Asks a connected peer whether it can reach this node at its published addresses. Returns
+    /// `None` if the peer gives no usable response.
     ///
     /// # Errors
     ///
@@ -622,7 +601,7 @@ impl NetworkHandle {
         .await
     }
 
-    /// Forgets what is held against a peer.
+    /// Clears a peer's penalties and lifts any ban.
     ///
     /// # Errors
     ///
@@ -631,7 +610,7 @@ impl NetworkHandle {
         self.ask(|done| Command::Pardon { peer, done }).await
     }
 
-    /// Returns all peers that are connected or known by address, by id.
+    /// Returns all connected or known peers, sorted by ID.
     ///
     /// # Errors
     ///
@@ -640,7 +619,7 @@ impl NetworkHandle {
         self.ask(|reply| Command::Peers { reply }).await
     }
 
-    /// Returns the network in numbers.
+    /// Returns a snapshot of the network's state.
     ///
     /// # Errors
     ///
@@ -649,7 +628,8 @@ impl NetworkHandle {
         self.ask(|reply| Command::Status { reply }).await
     }
 
-    /// Returns the newest heads held, sorted by publisher, for the `seen_root` of the next own one.
+    /// Returns the latest stored heads, sorted by publisher. Used for the `seen_root` of our next
+    /// head.
     ///
     /// # Errors
     ///
@@ -658,8 +638,8 @@ impl NetworkHandle {
         self.ask(|reply| Command::Frontier { reply }).await
     }
 
-    /// Returns when gossip brought the last heads of a publisher, in wall time since 1970; none of
-    /// before this start.
+    /// Returns when a publisher's recent heads arrived by gossip, in wall time since the Unix
+    /// epoch. Covers only the current run.
     ///
     /// # Errors
     ///
@@ -671,7 +651,7 @@ impl NetworkHandle {
         self.ask(|reply| Command::Heard { publisher, reply }).await
     }
 
-    /// Returns what should be known again after a restart.
+    /// Returns the state to persist across restarts.
     ///
     /// # Errors
     ///
@@ -680,7 +660,7 @@ impl NetworkHandle {
         self.ask(|reply| Command::Memory { reply }).await
     }
 
-    /// Listens to events from now on; a listener that is slow misses the oldest.
+    /// Subscribes to events. A subscriber that lags behind misses the oldest ones.
     ///
     /// # Errors
     ///
@@ -713,14 +693,14 @@ mod tests {
     use super::Company;
 
     #[test]
-    fn too_few_are_counted_from_the_last_time_that_there_were_enough() {
+    fn measures_time_below_threshold() {
         let at = Duration::from_secs;
         let alone = Company::new(0, at(900), BTreeMap::new());
         assert_eq!(
             (alone.fewer_than(1), alone.fewer_than(0)),
             (Some(at(900)), None)
         );
-        // Three came, two went 500 s ago, one of them was back for a while.
+        // Three peers connected and two left 500 s ago. One of those returned briefly.
         let company = Company::new(1, at(900), BTreeMap::from([(2, at(500)), (1, at(40))]));
         assert_eq!(
             [1, 2, 3, 4].map(|wanted| company.fewer_than(wanted)),

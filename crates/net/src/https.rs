@@ -1,22 +1,22 @@
-//! A libp2p transport inside ordinary HTTPS requests, for counties whose network lets nothing else
-//! out, and reads even that.
+//! A libp2p transport tunnelled through ordinary HTTPS requests, for counties whose network allows
+//! only HTTPS and intercepts it.
 //!
-//! The open node stands behind its county's web server, which passes one path on to it. The closed
-//! one sends its bytes in the bodies of requests and receives them in answers:
+//! The listening node runs behind its county's web server, which forwards one path to it. The
+//! dialling node sends data in request bodies and receives data in responses:
 //!
-//! | request | does |
+//! | request | purpose |
 //! |---|---|
-//! | `GET /kreisnetz/1` | tells the peer id of the node, for `doctor` and for people |
-//! | `POST /kreisnetz/1?held=N` | the same after N seconds, whatever its body says, for `doctor` alone |
-//! | `POST /kreisnetz/1/SESSION/up?at=N` | carries the next bytes to the node, masked, as a file of a form |
-//! | `POST /kreisnetz/1/SESSION/down?at=N` | brings the next bytes back, or none after 25 s |
+//! | `GET /kreisnetz/1` | returns the node's peer ID, for `doctor` and for operators |
+//! | `POST /kreisnetz/1?held=N` | the same after N seconds, ignoring the body; only for `doctor` |
+//! | `POST /kreisnetz/1/SESSION/up?at=N` | uploads the next bytes, masked, as a multipart file |
+//! | `POST /kreisnetz/1/SESSION/down?at=N` | long-polls for the next bytes; empty after 25 s |
 //!
-//! `SESSION` is a random number of 128 bits, in hexadecimal. `N` counts the bytes of its direction
-//! that came before: what was sent twice is dropped, and what is acknowledged need not be kept. So
-//! a request or an answer that was cut off is repeated, and the stream of bytes goes on.
+//! `SESSION` is a random 128-bit number in hexadecimal. `N` is the byte offset in that direction,
+//! which lets the node skip duplicate bytes and discard acknowledged ones. An interrupted request
+//! can therefore be retried without corrupting the stream.
 //!
-//! Inside runs the TLS 1.3 of every other connection, with the keys of both peers. A proxy that
-//! opens the outer TLS reads nothing and changes nothing.
+//! The tunnel carries the same mutually authenticated TLS 1.3 as any other connection, so a proxy
+//! that intercepts the outer TLS can neither read nor modify the data.
 
 mod certificate;
 mod client;
@@ -43,36 +43,35 @@ use bytes::BytesMut;
 use tokio::io::{AsyncRead, AsyncReadExt};
 use tokio::time::{Instant, timeout_at};
 
-/// Where a web server passes requests on.
+/// The path that the web server forwards to the node.
 const PATH: &str = "/kreisnetz/1";
 
-/// Bytes in one body at most. nginx refuses more than a mebibyte unless told otherwise.
+/// Maximum payload per body. nginx rejects bodies over 1 MiB by default.
 const BODY_MAX: usize = 256 * 1024;
 
-/// Bytes that wait between a connection and the requests that carry it, in each direction: all that
-/// a stranger can have us keep before a handshake.
+/// Size of the buffer between a connection and its HTTP requests, per direction. Bounds the memory
+/// that an unauthenticated client can occupy.
 const PIPE_BYTES: usize = 16 * 1024;
 
-/// Maximum size of the form around a body: [`gather`] overshoots [`BODY_MAX`] by less than one read.
+/// Maximum size of a multipart body. [`gather`] overshoots [`BODY_MAX`] by less than one read.
 const FORM_MAX: usize = BODY_MAX + PIPE_BYTES + 1024;
 
 /// Size of the read buffer of an HTTP connection, and thus the maximum size of a header section.
 const HTTP_BUFFER_BYTES: usize = 32 * 1024;
 
-/// How long an answer waits for bytes. Proxies and web servers give up after 60 s, some after 30 s.
+/// Maximum duration of a long poll. Proxies and web servers time out after 60 s, some after 30 s.
 const HELD: Duration = Duration::from_secs(25);
 
-/// How long a body waits for more once it has begun, so that a thousand small writes are not as many
-/// requests.
+/// How long to wait for further data before sending a body, so that small writes share a request.
 const GATHERED: Duration = Duration::from_millis(3);
 
-/// How long a body may take to fill where there is always more.
+/// Maximum total time spent filling one body.
 const FILLED: Duration = Duration::from_millis(30);
 
-/// Waits for bytes from a connection and takes what comes with them, up to [`BODY_MAX`] in all.
-/// Returns whether there will be more.
+/// Waits for data and reads a batch of about [`BODY_MAX`] bytes or fewer into `kept`. Returns
+/// `false` at end of stream.
 ///
-/// Nothing is lost when the future is dropped: what was read is in `kept`.
+/// Cancel-safe: all data read so far is in `kept`.
 async fn gather(pipe: &mut (impl AsyncRead + Unpin), kept: &mut BytesMut) -> io::Result<bool> {
     if kept.is_empty() {
         kept.reserve(PIPE_BYTES);

@@ -1,4 +1,4 @@
-//! The block of addresses that one stranger is assumed to hold: an IPv4 address, an IPv6 /48.
+//! The address block that one party is assumed to control: an IPv4 address or an IPv6 /48.
 
 use std::net::IpAddr;
 
@@ -6,12 +6,12 @@ use ipnet::IpNet;
 use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
 
-/// Whose connections are counted together.
+/// The unit to which per-address limits apply.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub(super) enum IpBlock {
-    /// One IPv4 address, or the /48 an IPv6 address lies in (its later bits zero).
+    /// An IPv4 address, or an IPv6 /48 prefix with the remaining bits zeroed.
     Ip(IpAddr),
-    /// Connections without an IP of their own, such as those through a relay; they share one block.
+    /// Shared by all connections without an IP address, such as relayed ones.
     NoIp,
 }
 
@@ -25,8 +25,8 @@ impl IpBlock {
         Self::Ip(network(ip.to_canonical(), 32, 48))
     }
 
-    /// Returns a number that no other block has: the first 64 bits of an address, which is all that
-    /// a block of IPv6 has.
+    /// Returns a unique number for the block: the IPv4 address, or the first 64 bits of the IPv6
+    /// prefix.
     pub(super) fn number(self) -> u64 {
         match self {
             Self::Ip(IpAddr::V4(ip)) => u64::from(ip.to_bits()),
@@ -36,7 +36,7 @@ impl IpBlock {
     }
 }
 
-/// Returns the IP address that a multiaddress begins with; of a mapped one, what it stands for.
+/// Returns the leading IP of a multiaddress, converting IPv4-mapped addresses to IPv4.
 pub(super) fn ip_of(address: &Multiaddr) -> Option<IpAddr> {
     match address.iter().next() {
         Some(Protocol::Ip4(ip)) => Some(ip.into()),
@@ -45,7 +45,7 @@ pub(super) fn ip_of(address: &Multiaddr) -> Option<IpAddr> {
     }
 }
 
-/// Returns the address with so many of its first bits, by family, and zeros behind.
+/// Masks `ip` to a prefix of `v4` or `v6` bits, depending on its family.
 pub(super) fn network(ip: IpAddr, v4: u8, v6: u8) -> IpAddr {
     let bits = if ip.is_ipv4() { v4 } else { v6 };
     IpNet::new(ip, bits).map_or(ip, |range| range.network())
@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn an_ipv4_address_is_a_block_and_so_is_an_ipv6_48() {
+    fn groups_by_address_or_prefix() {
         assert_eq!(
             block("/ip4/127.0.0.9/tcp/1"),
             block("/ip4/127.0.0.9/udp/2/quic-v1")

@@ -1,9 +1,9 @@
-//! Everything that knows libp2p: transports, limits, who may connect, gossip, streams.
+//! The libp2p layer: transports, connection limits, gossip and streams.
 //!
-//! Outside this crate nobody names a network type of libp2p. Pure machines ([`reputation`],
-//! [`anchors`], `arrivals`, the judgement of addresses) are told the time; thin
-//! behaviours ask them. What replication *is* stands in `protocol/`; here bytes come and go,
-//! counted and bounded.
+//! No other crate uses libp2p's network types. The logic lives in I/O-free state machines
+//! ([`reputation`], [`anchors`], `arrivals`, the dial rules) that take the time as an argument and
+//! are called by thin behaviours. Replication is implemented in `protocol/`; this crate only moves,
+//! counts and limits bytes.
 //!
 //! Deliberately absent: Noise, a DHT, mDNS, UPnP, port mapping, relays, an AutoNAT server, and
 //! `libp2p-stream` (see [`streams`]).

@@ -1,7 +1,6 @@
-//! The limits (docs/protocol.md, "Limits") that only libp2p knows: connections, handshakes,
-//! windows, streams.
+//! Limits on libp2p connections, handshakes, windows and streams (docs/protocol.md, "Limits").
 //!
-//! What two nodes must agree on stands in `protocol/src/limits.rs`. Every value here replaces a
+//! Limits that both peers must agree on are in `protocol/src/limits.rs`. Each value here replaces a
 //! default that was measured to be too generous.
 
 use std::time::Duration;
@@ -9,59 +8,60 @@ use std::time::Duration;
 use kreisnetz_protocol::Bucket;
 use kreisnetz_protocol::limits::REQUESTS_PER_PEER;
 
-/// A stranger's handshake may take this long; each costs a descriptor.
+/// Timeout for inbound handshakes, each of which occupies a file descriptor.
 pub const HANDSHAKE_IN_MAX: Duration = Duration::from_secs(5);
 
-/// Our own dial may take this long, slow lines included.
+/// Timeout for outbound dials, allowing for slow links.
 pub const HANDSHAKE_OUT_MAX: Duration = Duration::from_secs(15);
 
-/// Inbound streams of one connection that are negotiating their protocol at once.
+/// Maximum number of inbound streams that may be negotiating their protocol, per connection.
 pub const NEGOTIATING_STREAMS_MAX: usize = 16;
 
-/// A stream has to name its protocol within this time.
+/// Timeout for protocol negotiation on a stream.
 pub const NEGOTIATION_MAX: Duration = Duration::from_secs(10);
 
-/// An unused connection is kept longer than the reconcile interval, else the mesh churns.
+/// Idle timeout for connections. Exceeds the reconciliation interval, to avoid mesh churn.
 pub const IDLE_CONNECTION: Duration = Duration::from_secs(600);
 
-/// Streams of one connection, both directions and all protocols. Yamux ends the connection at the
-/// next one; QUIC lets the peer wait.
+/// Maximum number of streams per connection, across both directions and all protocols. Beyond it,
+/// yamux closes the connection, while QUIC makes the peer wait.
 pub const CONNECTION_STREAMS_MAX: usize = 32;
 
-/// Streams of gossipsub, identify and ping on one connection at once, both directions.
+/// Allowance for gossipsub, identify and ping streams per connection, in both directions.
 pub const SERVICE_STREAMS_MAX: usize = 6;
 
-/// Inbound streams of our own protocol that are served at once on one connection.
+/// Maximum number of inbound sync streams served concurrently per connection.
 pub const SERVED_STREAMS_MAX: usize = 10;
 
-/// Catalogs and other large responses that are being sent to all guests together. Each holds up to a
-/// mebibyte and a thread while the guest does not read.
+/// Maximum number of concurrent large responses, such as catalogs, across all guests. Each ties up
+/// a thread and up to 1 MiB while the guest is not reading.
 pub const LARGE_RESPONSES_TO_GUESTS_MAX: usize = 32;
 
 /// Size above which a response that is built in memory counts as large.
 pub const SMALL_RESPONSE_BYTES_MAX: usize = 32 * 1024;
 
-/// Inbound streams that are told BUSY at once on one connection; further ones are reset without a
-/// word.
+/// Maximum number of excess inbound streams per connection that can be answered with BUSY at the
+/// same time. Further streams are reset.
 pub const BUSY_STREAMS_MAX: usize = 3;
 
-/// Streams of our own protocol that we hold open at once on one connection.
+/// Maximum number of outbound sync streams per connection.
 pub const OPENED_STREAMS_MAX: usize = 8;
 
-/// Inbound streams of files that are served at once on one connection: one, and one that follows a
-/// broken one.
+/// Maximum number of inbound file streams served per connection: one, plus a replacement if it
+/// breaks.
 pub const SERVED_FILE_STREAMS_MAX: usize = 2;
 
-/// Inbound streams of files that are told BUSY at once on one connection.
+/// Maximum number of excess file streams per connection that can be answered with BUSY at the same
+/// time.
 pub const BUSY_FILE_STREAMS_MAX: usize = 1;
 
-/// Streams of files that we hold open at once on one connection.
+/// Maximum number of outbound file streams per connection.
 pub const OPENED_FILE_STREAMS_MAX: usize = 2;
 
-/// Answers of a mebibyte at most that are read and sent at once on streams of files, to all peers.
+/// Maximum number of concurrent file responses across all peers. Each is up to 1 MiB.
 pub const FILE_ANSWERS_MAX: usize = 32;
 
-/// Such answers to guests; the other places are members'.
+/// The share of file responses available to guests. The rest is reserved for members.
 pub const FILE_ANSWERS_TO_GUESTS_MAX: usize = FILE_ANSWERS_MAX / 2;
 
 const _: () = assert!(
@@ -81,23 +81,23 @@ const _: () = assert!(
     "what the engine asks is carried"
 );
 
-/// Bytes that a peer may send on one QUIC stream before we read.
+/// QUIC receive window per stream.
 pub const QUIC_STREAM_BYTES_MAX: u32 = 1024 * 1024;
 
-/// Bytes that a peer may send on one QUIC connection before we read.
+/// QUIC receive window per connection.
 pub const QUIC_CONNECTION_BYTES_MAX: u32 = 4 * 1024 * 1024;
 
-/// Often enough for UDP mappings of 30 s.
+/// QUIC keep-alive interval. Short enough to preserve NAT mappings that expire after 30 s.
 pub const QUIC_KEEP_ALIVE: Duration = Duration::from_secs(15);
 
-/// A QUIC connection ends when a keep-alive was repeated in vain for so long.
+/// A QUIC connection is closed if a keep-alive goes unacknowledged for this long.
 pub const QUIC_IDLE_MAX: Duration = Duration::from_secs(25);
 
-/// A TCP connection ends when nothing at all came over it for so long. Without this, the kernel
-/// tries for a quarter of an hour.
+/// A TCP connection is closed if nothing is received for this long. The kernel would otherwise
+/// retry for 15 minutes.
 pub const TCP_SILENCE_MAX: Duration = Duration::from_secs(42);
 
-/// A peer that does not answer counts as connected for at most so long.
+/// Maximum time for which an unresponsive peer still counts as connected.
 pub const DEAD_CONNECTION_MAX: Duration = Duration::from_secs(45);
 
 const _: () = assert!(
@@ -110,122 +110,126 @@ const _: () = assert!(
     "an answer may take a while on a busy line"
 );
 
-/// Concurrent inbound handshakes of one carrier. Carriers count apart because the source address of a
-/// QUIC handshake can be forged.
+/// Maximum number of concurrent inbound handshakes per carrier. Carriers are counted separately
+/// because the source address of a QUIC handshake can be spoofed.
 pub const PENDING_IN_MAX: usize = 256;
 
-/// Above this number, an address without a known member gets only one handshake at a time.
+/// Once this many handshakes are pending, an address with no known member is limited to one
+/// handshake at a time.
 pub const PENDING_CROWDED: usize = 64;
 
-/// Above this number it gets none; the rest is reserved for the addresses of members.
+/// With this many handshakes pending, only addresses of members are accepted.
 pub const PENDING_UNKNOWN_MAX: usize = 192;
 
-/// Dials at once.
+/// Maximum number of concurrent dials.
 pub const PENDING_OUT_MAX: usize = 32;
 
-/// Inbound connections, by default; the configuration can lower it.
+/// Maximum number of inbound connections. The configuration can lower it.
 pub const CONNECTIONS_IN_MAX: u32 = 128;
 
-/// Outbound connections, by default; the configuration can lower it.
+/// Maximum number of outbound connections. The configuration can lower it.
 pub const CONNECTIONS_OUT_MAX: u32 = 48;
 
-/// Connections with one peer: two of dials that crossed, which are dead and not yet known to be,
-/// and two of its next start. With room for two, a node that was killed right after a start was
-/// refused by its peers for the minute that QUIC keeps a dead connection.
+/// Maximum number of connections per peer. A simultaneous dial creates two, and a restarted peer
+/// needs two more while the old ones linger. With a limit of two, a restarted peer would be locked
+/// out for a minute, until QUIC drops the dead connections.
 pub const CONNECTIONS_PER_PEER_MAX: usize = 4;
 
-/// New connections are refused while the process holds more memory than this: half of the unit's
-/// `MemoryMax`.
+/// New connections are refused while the process uses more memory than this. Half of the systemd
+/// unit's `MemoryMax`.
 pub const MEMORY_BYTES_MAX: usize = 256 * 1024 * 1024;
 
-/// Handshakes at once of one IP block and carrier.
+/// Maximum number of concurrent handshakes per IP block and carrier.
 pub const PENDING_PER_BLOCK_MAX: usize = 8;
 
-/// Inbound connections of guests of one IP block.
+/// Maximum number of inbound guest connections per IP block.
 pub const GUESTS_PER_BLOCK_MAX: usize = 16;
 
-/// Inbound connections from peers that no admitted publisher names.
+/// Maximum number of inbound connections from guests, i.e. peers not listed by any admitted
+/// publisher.
 pub const GUESTS_MAX: usize = 32;
 
-/// Returns the number of inbound connections that members cannot take, so that a county can still join
-/// a network whose open nodes are full: an eighth of the limit, and at most 8.
+/// Returns the number of inbound slots reserved for guests: an eighth of the limit, up to 8. This
+/// lets a county join even if all reachable nodes are full.
 #[must_use]
 pub fn reserved_for_guests(inbound_max: usize) -> usize {
     (inbound_max / 8).min(8)
 }
 
-/// How much of something may come at once, and in a second from then on.
+/// Token bucket parameters.
 #[derive(Clone, Copy, Debug)]
 pub struct Rate {
-    /// At once.
+    /// Bucket capacity.
     pub burst: u32,
-    /// In a second.
+    /// Refill rate.
     pub per_second: u32,
 }
 
 impl Rate {
-    /// Returns a budget of this rate that is whole.
+    /// Returns a full bucket.
     #[must_use]
     pub const fn bucket(self, now_millis: u64) -> Bucket {
         Bucket::full(self.burst, 1_000 / self.per_second as u64, now_millis)
     }
 }
 
-/// Gossip budgets, in messages of up to 3,584 bytes; a packet without messages counts as one. A network of ten thousand publishers has a
-/// new head every few seconds.
+/// Gossip rate limits, in messages of up to 3,584 bytes. A packet without messages counts as one.
+///
+/// For scale, a network of 10,000 publishers produces a head every few seconds.
 pub struct GossipRate;
 
 impl GossipRate {
-    /// By a member's node.
+    /// Per member node.
     pub const MEMBER: Rate = Rate {
         burst: 2_000,
         per_second: 100,
     };
-    /// By all guests of one IP block.
+    /// Shared by the guests of one IP block.
     pub const BLOCK: Rate = Rate {
         burst: 200,
         per_second: 10,
     };
-    /// By one guest in a private range.
+    /// Per guest in a private range.
     pub const PRIVATE_GUEST: Rate = Rate {
         burst: 1_000,
         per_second: 50,
     };
-    /// By all guests together. gossipsub keeps some 500 bytes of each message for two minutes: 7
-    /// MiB.
+    /// Shared by all guests. gossipsub keeps about 500 bytes per message for two minutes, or 7 MiB
+    /// at this rate.
     pub const GUESTS: Rate = Rate {
         burst: 2_000,
         per_second: 100,
     };
 }
 
-/// An IP block whose guests said so much beyond their budget before it was whole again is shut out:
-/// more than an honest node could say, whomever it takes for members.
+/// Number of dropped messages after which the guests of an IP block are banned. The count resets
+/// when the block's bucket is full again. No honest node sends that many, whatever its view of the
+/// membership.
 pub const SHUT_OUT_AFTER: u32 = 1_000;
 
-/// For how long it is.
+/// How long the guests of an IP block stay banned for flooding gossip.
 pub const SHUT_OUT_FOR: Duration = Duration::from_secs(60);
 
-/// A guest that was silent for this long yields to any new one.
+/// A guest that has been idle this long can be evicted by any new guest.
 pub const GUEST_IDLE: Duration = Duration::from_secs(600);
 
-/// Events from behaviours to one connection that may wait.
+/// Capacity of the event queue from the behaviours to each connection.
 pub const NOTIFY_BUFFER: usize = 4;
 
-/// Events of one connection to the behaviours that may wait.
+/// Capacity of the event queue from each connection to the behaviours.
 pub const EVENT_BUFFER: usize = 7;
 
-/// Time between two pings on a connection that we dialled.
+/// Ping interval on outbound connections.
 pub const PING_EVERY: Duration = Duration::from_secs(25);
 
-/// Time between two pings on a connection that the peer dialled: it pings often enough for both.
+/// Ping interval on inbound connections, which the peer's pings already keep alive.
 pub const PING_BACK_EVERY: Duration = Duration::from_secs(600);
 
-/// A ping unanswered for this long has failed; it may wait behind files that are being sent.
+/// Ping timeout. Generous, because a ping may be queued behind file data.
 pub const PING_MAX: Duration = Duration::from_secs(40);
 
-/// Time between two identify questions on one connection.
+/// Interval between identify requests on a connection.
 pub const IDENTIFY_EVERY: Duration = Duration::from_secs(3600);
 
-/// Addresses tried for one peer in one dial.
+/// Maximum number of addresses tried in one dial.
 pub const ADDRESSES_PER_DIAL_MAX: usize = 8;

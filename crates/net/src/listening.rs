@@ -1,9 +1,7 @@
-//! Opens the listening sockets, all or none, and says plainly why one could not be opened. One that
-//! ends is opened again.
+//! Opens the listening sockets, all or none, and reopens any that close.
 //!
-//! libp2p lets several processes of one user listen on one TCP port (`SO_REUSEPORT`), and hides the
-//! operating system's reason in layers of wrappers. So every address is bound once before, plainly,
-//! and let go again.
+//! libp2p sets `SO_REUSEPORT`, which lets several processes share a TCP port, and buries OS errors
+//! in wrappers. Each address is therefore test-bound with a plain socket first.
 
 use std::io::{self, ErrorKind};
 use std::net::{SocketAddr, TcpListener, UdpSocket};
@@ -16,37 +14,33 @@ use super::behaviour::Behaviour;
 use super::dial_rules::Destination;
 use super::translate::{self, Carrier};
 
-/// Why an address cannot be listened on.
+/// Why listening on an address failed.
 #[derive(Debug, thiserror::Error)]
 pub enum ListenReason {
-    /// Another program, or another node, listens there.
+    /// The port is in use by another process.
     #[error("the port is in use")]
     Busy,
-    /// The operating system does not let us, as with ports below 1024.
+    /// Permission denied, e.g. for a port below 1024.
     #[error("the port needs a privilege")]
     Forbidden,
-    /// The machine has no such address.
     #[error("the machine has no such address")]
     NoSuchAddress,
     /// The address is neither `/ip…/tcp/…` nor `/ip…/udp/…/quic-v1`.
     #[error("neither /ip4|ip6/…/tcp/… nor /ip4|ip6/…/udp/…/quic-v1")]
     Unsupported,
-    /// Anything else.
     #[error("{0}")]
     Other(String),
 }
 
-/// An address could not be listened on.
+/// Error opening a listener.
 #[derive(Debug, thiserror::Error)]
 #[error("cannot listen on {address}: {reason}")]
 pub struct ListenError {
-    /// The address.
     pub address: Multiaddr,
-    /// The reason.
     pub reason: ListenReason,
 }
 
-/// The listening sockets of a swarm, under the addresses that the settings name.
+/// A swarm's listeners, with their configured addresses.
 #[derive(Debug, Default)]
 pub struct Listeners {
     open: Vec<(ListenerId, Multiaddr)>,
@@ -54,8 +48,8 @@ pub struct Listeners {
 }
 
 impl Listeners {
-    /// Notes that a listener has ended. One of QUIC does so for good with the first error of its
-    /// socket, as when an interface goes away.
+    /// Records that a listener closed. A QUIC listener closes permanently on its first socket
+    /// error, e.g. when an interface disappears.
     pub fn ended(&mut self, listener: ListenerId) {
         self.ended.extend(
             self.open
@@ -64,8 +58,7 @@ impl Listeners {
         );
     }
 
-    /// Listens again where a listener has ended. Where the address is not free yet, the next call
-    /// tries once more.
+    /// Reopens closed listeners. Failures are retried on the next call.
     pub fn reopen(&mut self, swarm: &mut Swarm<Behaviour>) {
         for address in std::mem::take(&mut self.ended) {
             match swarm.listen_on(address.clone()) {
@@ -81,12 +74,12 @@ impl Listeners {
 
 /// Listens on all addresses.
 ///
-/// An IPv6 address that a machine without IPv6 cannot have is skipped with a warning, as long as
-/// another address remains: the defaults name both families.
+/// Unavailable IPv6 addresses are skipped with a warning if another address remains, because the
+/// defaults include both families.
 ///
 /// # Errors
 ///
-/// The first address that cannot be listened on. The swarm is to be dropped then.
+/// Reports the first address that fails. The caller should then drop the swarm.
 pub fn listen(
     swarm: &mut Swarm<Behaviour>,
     addresses: &[Multiaddr],
@@ -127,7 +120,7 @@ fn is_v6(address: &Multiaddr) -> bool {
     matches!(address.iter().next(), Some(Protocol::Ip6(_)))
 }
 
-/// Binds and lets go. Port 0 is never busy.
+/// Test-binds an address. Port 0 is never busy.
 fn probe(address: &Multiaddr) -> Result<(), ListenReason> {
     let Ok(Destination::Socket(socket) | Destination::Http(socket)) = Destination::of(address)
     else {
@@ -145,7 +138,7 @@ fn reason(error: &io::Error, socket: SocketAddr) -> ListenReason {
         ErrorKind::AddrInUse => ListenReason::Busy,
         ErrorKind::PermissionDenied => ListenReason::Forbidden,
         ErrorKind::AddrNotAvailable => ListenReason::NoSuchAddress,
-        // A kernel without IPv6 says "address family not supported", for which there is no kind.
+        // A kernel without IPv6 returns "address family not supported", which has no `ErrorKind`.
         _ if socket.is_ipv6() => ListenReason::NoSuchAddress,
         _ => ListenReason::Other(error.to_string()),
     }
@@ -159,7 +152,7 @@ mod tests {
     use super::{ListenReason, probe};
 
     #[test]
-    fn a_busy_port_is_told_for_tcp_and_for_quic() {
+    fn detects_busy_tcp_and_quic_ports() {
         let tcp = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = format!("/ip4/127.0.0.1/tcp/{}", tcp.local_addr().unwrap().port());
         assert!(matches!(
@@ -179,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn addresses_that_are_none_of_ours_are_told() {
+    fn rejects_foreign_and_unsupported_addresses() {
         assert!(matches!(
             probe(&"/ip4/203.0.113.7/tcp/4480".parse().unwrap()),
             Err(ListenReason::NoSuchAddress)

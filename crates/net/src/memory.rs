@@ -1,5 +1,5 @@
-//! What the network layer wants to know again after a restart: conduct, anchors, addresses that
-//! nothing else tells. One small JSON document.
+//! Network state persisted across restarts as a small JSON document: reputation, anchors, and
+//! addresses that have no other source.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -14,27 +14,26 @@ use super::dialler::Dialler;
 use super::peer_address::Contact;
 use super::reputation::{Standing, StandingRecord};
 
-/// Addresses kept of one source at most.
+/// Maximum number of address records per source.
 const ADDRESSES_MAX: usize = 1_024;
 
-/// The document. Whoever stores it may lose it: then nobody is refused, and only files and catalogs
-/// say where peers are reached.
+/// The persisted state. Losing it is safe: bans are lifted, and addresses come only from
+/// configuration files and catalogs.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct NetworkMemory {
-    /// Peers with points or refusals.
+    /// Peers with penalties or bans.
     pub standing: Vec<StandingRecord>,
-    /// Peers that keep us in the network.
     pub anchors: Vec<AnchorRecord>,
-    /// Where peers were reached last, and what people said of them.
+    /// Addresses that last worked, and those entered by the operator.
     #[serde(default)]
     pub addresses: Vec<AddressRecord>,
-    /// Peers that are not to be compared with before their time.
+    /// Reconciliation back-off per peer.
     #[serde(default)]
     pub patience: Vec<PatienceRecord>,
 }
 
 impl NetworkMemory {
-    /// Takes what is worth keeping.
+    /// Captures the state to persist.
     pub fn of(
         now: Duration,
         standing: &Standing,
@@ -70,15 +69,14 @@ impl NetworkMemory {
         }
     }
 
-    /// Returns the standing that was kept.
+    /// Restores the reputation table.
     pub fn standing(&self, now: Duration) -> Standing {
         let mut standing = Standing::default();
         standing.restore(now, self.standing.iter().cloned());
         standing
     }
 
-    /// Returns which peers are not to be compared with for how long. A record that is none is left
-    /// out.
+    /// Returns the remaining reconciliation back-off per peer. Skips invalid records.
     pub fn patience(&self, now: Duration) -> Vec<Patience<PeerId>> {
         let read = |record: &PatienceRecord| {
             let left_ms = record.until_seconds.saturating_sub(now.as_secs()) * 1_000;
@@ -91,8 +89,7 @@ impl NetworkMemory {
         self.patience.iter().filter_map(read).collect()
     }
 
-    /// Returns the anchors that were kept, with the time that connections held. A record that is
-    /// none is left out.
+    /// Returns the anchors and their total uptime. Skips invalid records.
     pub fn anchors(&self) -> Vec<(PeerId, Duration)> {
         let read = |record: &AnchorRecord| {
             Some((
@@ -103,7 +100,7 @@ impl NetworkMemory {
         self.anchors.iter().filter_map(read).collect()
     }
 
-    /// Returns the addresses that were kept. A record that is none is left out.
+    /// Returns the addresses by source. Skips invalid records.
     pub fn addresses(&self) -> BTreeMap<AddressSource, Vec<Contact>> {
         let mut addresses: BTreeMap<AddressSource, Vec<Contact>> = BTreeMap::new();
         for record in &self.addresses {
@@ -117,25 +114,24 @@ impl NetworkMemory {
     }
 }
 
-/// Addresses of a peer that no file and no catalog tells again.
+/// A peer's addresses, if they cannot be recovered from configuration files or catalogs.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct AddressRecord {
-    /// The peer's id in base 58.
+    /// Peer ID in base58.
     pub peer: String,
-    /// Where they were learned.
     pub source: AddressSource,
-    /// Multiaddresses, the preferred ones first.
+    /// Multiaddresses, most preferred first.
     pub addresses: Vec<String>,
 }
 
-/// How long a peer is not to be compared with.
+/// The reconciliation back-off of one peer.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct PatienceRecord {
-    /// Its id.
+    /// Peer ID in base58.
     pub peer: String,
-    /// Failures in a row.
+    /// Number of consecutive failures.
     pub failures: u32,
-    /// Wall time in seconds since 1970.
+    /// End of the back-off, in seconds since the Unix epoch.
     pub until_seconds: u64,
 }

@@ -1,9 +1,9 @@
-//! Rate limits for gossip, applied before gossipsub caches a message or its id.
+//! Rate limits for gossip, applied before gossipsub caches a message or its ID.
 //!
-//! Members have a budget each. Guests share one by IP block, and a second one all together, so that
-//! whoever has many addresses gains little by them. What is beyond a budget is dropped and held
-//! against nobody: reconcile brings what gossip loses. Only guests that say more than any honest
-//! node could are hung up on.
+//! Each member has its own budget. Guests share a budget per IP block and a global one, so an
+//! attacker gains little from having many addresses. Excess messages are dropped without penalty,
+//! since reconciliation recovers them. Guests are disconnected only if they send more than any
+//! honest node could.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::hash::{Hash, Hasher};
@@ -27,9 +27,10 @@ use super::gossip::Gossip;
 use super::ip_block::IpBlock;
 use super::limits::{GossipRate, SHUT_OUT_AFTER, SHUT_OUT_FOR};
 
-/// The first packets of a connection name the protocol, subscribe and graft. gossipsub never repeats
-/// them, so a peer whose neighbours have used up the budget would stay without gossip.
-/// Messages in these packets are charged like all others.
+/// Number of initial packets that do not count against the budget. They carry the protocol
+/// negotiation, subscription and graft, which gossipsub never resends. If they were dropped, a peer
+/// would get no gossip just because others in its block used up the budget. Any messages in these
+/// packets still count.
 const FREE_PACKETS: u32 = 4;
 
 /// Maximum size of the control messages in a guest's packet: about 16 message ids. gossipsub copies
@@ -60,19 +61,18 @@ impl Hasher for ByteCount {
     }
 }
 
-/// A connection was refused, because guests of the same IP block have just said more than any
-/// honest node could.
+/// A connection was refused because its IP block is temporarily banned for flooding gossip.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("guests of this address gossip too much")]
 struct ShutOut;
 
-/// gossipsub behind the budgets of those who speak.
+/// Gossipsub with rate limits on inbound traffic.
 pub struct MeteredGossip {
     gossip: Gossip,
     clock: Clock,
     rules: DialRules,
     members: Arc<BTreeSet<PeerId>>,
-    /// Whence each peer is connected; bounded by the limits of connections.
+    /// The IP block of each connected peer. Bounded by the connection limits.
     blocks: BTreeMap<PeerId, IpBlock>,
     /// Packets that each connected peer may still send without being charged.
     free: BTreeMap<PeerId, u32>,
@@ -80,24 +80,23 @@ pub struct MeteredGossip {
     of_members: BTreeMap<PeerId, Bucket>,
     /// Bounded by the number of connected guests.
     of_private_guests: BTreeMap<PeerId, Bucket>,
-    /// Budgets that are not whole, and those who were shut out; each was used within the last
-    /// minutes.
+    /// Blocks with a partly used budget or an active ban. All were active in the last few minutes.
     of_blocks: BTreeMap<IpBlock, Guests>,
     of_all_guests: Bucket,
     closing: VecDeque<PeerId>,
 }
 
-/// What the guests of one IP block may still say.
+/// Rate limiter state for the guests of one IP block.
 #[derive(Clone, Copy, Debug)]
 struct Guests {
     budget: Bucket,
-    /// How much was dropped since the budget was last whole.
+    /// Messages dropped since the bucket was last full.
     dropped: u32,
     shut_out_until: u64,
 }
 
 impl MeteredGossip {
-    /// Meters gossip by a clock that never goes back.
+    /// `clock` must be monotonic.
     pub(super) fn new(gossip: Gossip, rules: DialRules, clock: Clock) -> Self {
         let of_all_guests = GossipRate::GUESTS.bucket(millis(clock.now()));
         Self {
@@ -115,18 +114,16 @@ impl MeteredGossip {
         }
     }
 
-    /// Takes the transport keys that admitted publishers name.
+    /// Sets the transport keys listed by admitted publishers.
     pub(super) fn set_members(&mut self, members: Arc<BTreeSet<PeerId>>) {
         self.of_members.retain(|peer, _| members.contains(peer));
         self.members = members;
     }
 
-    /// Returns gossipsub itself.
     pub(super) const fn gossip(&self) -> &Gossip {
         &self.gossip
     }
 
-    /// Returns gossipsub itself.
     pub(super) const fn gossip_mut(&mut self) -> &mut Gossip {
         &mut self.gossip
     }
@@ -139,8 +136,8 @@ impl MeteredGossip {
         true
     }
 
-    /// Removes from a packet what exceeds the peer's budget. A packet without messages costs
-    /// one token. Returns `false` if the whole packet is to be dropped.
+    /// Filters a packet, removing the messages that exceed the peer's budget. A packet without
+    /// messages costs one token. Returns `false` if the entire packet should be dropped.
     fn meter(&mut self, peer: &PeerId, event: &mut HandlerEvent) -> bool {
         let HandlerEvent::Message {
             rpc,
@@ -154,7 +151,8 @@ impl MeteredGossip {
         {
             rpc.control_msgs.clear();
         }
-        // gossipsub would cache a message of a foreign topic for a minute, and never ask for a verdict.
+        // Drop messages on other topics. gossipsub would cache them for a minute without ever
+        // validating them.
         rpc.messages.retain(|message| {
             self.charge_message(peer, message.data.len())
                 && self.gossip.topics().any(|topic| *topic == message.topic)
@@ -166,7 +164,8 @@ impl MeteredGossip {
             || self.charge(peer)
     }
 
-    /// Takes a token for every started [`GOSSIP_MESSAGE_BYTES_MAX`], so that the budgets bound bytes.
+    /// Charges one token per [`GOSSIP_MESSAGE_BYTES_MAX`], rounded up, so that the budgets also
+    /// limit bytes.
     fn charge_message(&mut self, peer: &PeerId, bytes: usize) -> bool {
         (0..bytes.div_ceil(GOSSIP_MESSAGE_BYTES_MAX).max(1)).all(|_| self.charge(peer))
     }
@@ -184,7 +183,7 @@ impl MeteredGossip {
         let Some(block) = self.blocks.get(peer).copied() else {
             return false;
         };
-        // As for connections, addresses in private ranges are not counted by block.
+        // Addresses in private ranges are not grouped by block, just as in the connection limits.
         if matches!(block, IpBlock::Ip(ip) if self.rules.is_private_range(ip)) {
             let budget = self
                 .of_private_guests
@@ -264,8 +263,8 @@ impl NetworkBehaviour for MeteredGossip {
                 let block = IpBlock::of(established.endpoint.get_remote_address());
                 self.blocks.insert(established.peer_id, block);
                 self.free.insert(established.peer_id, FREE_PACKETS);
-                // gossipsub keeps an entry for every IP address that it has ever seen, for a score
-                // that is switched off here.
+                // Hide the address. gossipsub keeps an entry for every IP it has ever seen, for a
+                // score that we disable.
                 let mut endpoint = established.endpoint.clone();
                 endpoint.set_remote_address(Multiaddr::empty());
                 return self.gossip.on_swarm_event(FromSwarm::ConnectionEstablished(
@@ -374,7 +373,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn guests_share_a_budget_by_address_and_one_all_together_and_members_have_their_own() {
+    async fn guests_share_budgets_members_do_not() {
         let seconds = Arc::new(AtomicU64::new(1));
         let source = Arc::clone(&seconds);
         let clock = Clock::new(move || Duration::from_secs(source.load(Ordering::Relaxed)));

@@ -1,4 +1,4 @@
-//! A peer and where it listens, as local files and `node` entries write it:
+//! Peer addresses as written in local files and `node` entries:
 //! `/ip4/…/udp/4480/quic-v1/p2p/12D3Koo…`.
 
 use std::collections::BTreeMap;
@@ -11,38 +11,38 @@ use libp2p::{Multiaddr, PeerId};
 use super::limits::ADDRESSES_PER_DIAL_MAX;
 use super::web_address::{PUBLISHED_NAMES_MAX, WebAddress};
 
-/// A peer with the addresses it may be reached at.
+/// A peer ID and its addresses.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Contact {
     peer: PeerId,
     addresses: Vec<Multiaddr>,
 }
 
-/// Why a text names no peer at an address.
+/// Error parsing a contact.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ContactError {
-    /// No multiaddress.
+    /// Invalid multiaddress.
     #[error("no multiaddress such as /ip4/198.51.100.7/tcp/4480/p2p/12D3Koo…")]
     Address,
-    /// The address does not end in `/p2p/ID`, so that anybody could answer there.
+    /// The address does not end in `/p2p/ID`, so the peer could not be authenticated.
     #[error("the address does not end in /p2p/ and the id of the peer")]
     NoPeer,
-    /// The id is none.
+    /// Invalid peer ID.
     #[error("no id of a peer")]
     Peer,
 }
 
 impl Contact {
-    /// Takes a peer with its addresses, which do not repeat its id.
+    /// `addresses` must not include the peer ID.
     pub fn new(peer: PeerId, addresses: Vec<Multiaddr>) -> Self {
         Self { peer, addresses }
     }
 
-    /// Reads one address that ends in `/p2p/ID`.
+    /// Parses an address that ends in `/p2p/ID`.
     ///
     /// # Errors
     ///
-    /// [`ContactError`].
+    /// See [`ContactError`].
     pub fn parse(text: &str) -> Result<Self, ContactError> {
         let mut address: Multiaddr = text.parse().map_err(|_| ContactError::Address)?;
         match address.pop() {
@@ -54,14 +54,15 @@ impl Contact {
         }
     }
 
-    /// Reads a peer's id and its addresses, as its publisher says; they may or may not repeat the id.
-    /// An address that is none is left out: one slip of a county is no reason not to reach it at
-    /// another. So is a web address that could be a host inside the reader's own network, and every
-    /// third one.
+    /// Parses a published peer ID and its addresses, which may optionally end in that ID.
+    ///
+    /// Invalid addresses are skipped, so that one typo does not make a county unreachable. Web
+    /// addresses are skipped if they could name a host on our intranet, and only the first two are
+    /// kept.
     ///
     /// # Errors
     ///
-    /// [`ContactError::Peer`].
+    /// [`ContactError::Peer`] if the ID is invalid.
     pub fn of<'a>(
         peer: &str,
         addresses: impl IntoIterator<Item = &'a str>,
@@ -82,25 +83,24 @@ impl Contact {
         Ok(Self { peer, addresses })
     }
 
-    /// Says whether the peer signed something with the key that its id holds.
+    /// Verifies a signature against the public key embedded in the peer ID.
     pub fn has_signed(&self, message: &[u8], signature: &Signature) -> bool {
-        // An Ed25519 key is in the id itself, as a protobuf; longer keys are hashed, and no node
-        // has one.
+        // Ed25519 keys are inlined in the ID as protobuf. Longer keys would be hashed, but no node
+        // uses them.
         let key = PublicKey::try_decode_protobuf(self.peer.as_ref().digest());
         key.is_ok_and(|key| key.verify(message, signature.as_bytes()))
     }
 
-    /// Returns the peer.
     pub fn peer(&self) -> PeerId {
         self.peer
     }
 
-    /// Returns its addresses, without its id.
+    /// Returns the addresses, without the peer ID.
     pub fn addresses(&self) -> &[Multiaddr] {
         &self.addresses
     }
 
-    /// Puts contacts of one peer together; at most eight addresses each, the first ones.
+    /// Merges contacts by peer, keeping the first eight distinct addresses of each.
     pub fn merged(contacts: impl IntoIterator<Item = Self>) -> Vec<Self> {
         let mut peers: BTreeMap<PeerId, Vec<Multiaddr>> = BTreeMap::new();
         for contact in contacts {
@@ -137,7 +137,7 @@ mod tests {
     use crate::test_peers::{COESFELD, UELZEN, peer};
 
     #[test]
-    fn an_address_names_its_peer_or_is_refused() {
+    fn parse_requires_peer_id() {
         let text = format!("/ip4/127.0.0.1/tcp/4480/p2p/{}", peer(UELZEN));
         let contact = Contact::parse(&text).unwrap();
         assert_eq!(contact.peer(), peer(UELZEN));
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_of_somebody_else_is_left_out() {
+    fn skips_foreign_and_invalid_addresses() {
         let own = format!("/ip4/84.200.69.80/tcp/4480/p2p/{}", peer(UELZEN));
         let foreign = format!("/ip4/84.200.69.81/tcp/4480/p2p/{}", peer(COESFELD));
         let id = peer(UELZEN).to_string();
@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn a_published_name_is_one_on_the_internet_and_there_are_two_at_most() {
+    fn keeps_two_public_names() {
         let web = |name: &str| format!("/dns/{name}/tcp/443/https");
         let texts = ["nas.intern", "a.uelzen.de", "b.uelzen.de", "c.uelzen.de"].map(web);
         let contact = Contact::of(
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn contacts_of_one_peer_become_one_with_eight_addresses() {
+    fn merge_keeps_eight_addresses() {
         let contacts = (0..20).map(|last| {
             let id = peer(UELZEN).to_string();
             Contact::of(

@@ -1,9 +1,8 @@
-//! Pings, which keep a connection over TCP from being silent: whoever dialled sends them, and both
-//! sides hear something.
+//! Keep-alive pings for TCP connections.
 //!
-//! Both sides close a connection over TCP on which they have heard nothing for
-//! [`TCP_SILENCE_MAX`](super::limits::TCP_SILENCE_MAX), as QUIC does by itself. One ping in time is
-//! enough for both.
+//! Both sides close a TCP connection after receiving nothing for
+//! [`TCP_SILENCE_MAX`](super::limits::TCP_SILENCE_MAX), much like QUIC's idle timeout. A ping and
+//! its reply reset both timers, so only the dialling side pings frequently.
 
 use std::task::{Context, Poll};
 use std::time::Duration;
@@ -18,7 +17,7 @@ use libp2p::{Multiaddr, PeerId, ping};
 
 use super::limits::{PING_BACK_EVERY, PING_EVERY, PING_MAX};
 
-/// Pings often where we dialled, and seldom where the peer did.
+/// Pings frequently on outbound connections and rarely on inbound ones.
 pub struct Pings {
     dialled: ping::Behaviour,
     accepted: ping::Behaviour,
@@ -69,7 +68,8 @@ impl NetworkBehaviour for Pings {
 
     fn on_swarm_event(&mut self, _event: FromSwarm) {}
 
-    /// One of the two queues results for both.
+    /// Forwards to `dialled`, which queues the ping results of both inbound and outbound
+    /// connections.
     fn on_connection_handler_event(
         &mut self,
         peer: PeerId,

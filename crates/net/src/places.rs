@@ -1,34 +1,33 @@
-//! Decides which member gives way to another when all places are taken. Pure.
+//! Decides which member to evict when all inbound slots are taken. No I/O.
 //!
-//! Counties whose firewalls let nothing in share the places of the few that others can dial, and
-//! each wants more than its share. So a node that is turned away comes back soon only if it needs
-//! the place (see [`super::dialler`]), and then gets it. Whoever has been connected for longest
-//! makes room: it had the most time to find others, and comes back itself if it did not.
+//! Counties that cannot accept connections compete for the slots of the few reachable nodes. A
+//! refused node retries soon only if it needs the connection (see [`super::dialler`]), so a prompt
+//! retry is granted a slot. The longest-connected member is evicted: it has had the most time to
+//! find other peers, and can retry in turn.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use libp2p::PeerId;
 
-/// How soon whoever needs a place comes back. One dial over two transports arrives twice within a
-/// second, and means nothing by it.
+/// The window in which a second attempt counts as a retry. The first second is excluded, because
+/// one dial over two transports arrives twice.
 const BACK_WITHIN: std::ops::Range<Duration> = Duration::from_secs(1)..Duration::from_secs(300);
 
-/// For how long a member that got a place in this way keeps it, and gets no other.
+/// After a member has been admitted by evicting another, it can neither be evicted nor evict again
+/// for this long.
 const KEPT_FOR: Duration = Duration::from_secs(600);
 
-/// A connection that a member made to this node.
+/// An inbound connection from a member.
 #[derive(Clone, Copy, Debug)]
 pub struct Place<C> {
-    /// Names the connection.
     pub connection: C,
-    /// The member's node.
     pub peer: PeerId,
-    /// When it connected.
+    /// When the connection was established.
     pub since: Duration,
 }
 
-/// What is remembered of members that found no place; at most one record for each.
+/// The latest outcome for each member that found all slots taken.
 #[derive(Debug, Default)]
 pub struct Places(BTreeMap<PeerId, Last>);
 
@@ -39,8 +38,8 @@ enum Last {
 }
 
 impl Places {
-    /// Judges a member that comes while all places are taken, `taken` being those of members.
-    /// Returns the connection that ends for it; nothing where it is turned away.
+    /// Handles a member that connects while all slots are taken. `taken` lists the members'
+    /// connections. Returns the connection to evict, or `None` to refuse the new one.
     pub fn make_room<C>(
         &mut self,
         now: Duration,
@@ -51,7 +50,7 @@ impl Places {
         let yielding = match self.0.get(&peer) {
             Some(Last::TurnedAway(at)) if BACK_WITHIN.contains(&now.saturating_sub(*at)) => taken
                 .filter(|place| !matches!(self.0.get(&place.peer), Some(Last::LetIn(_))))
-                // One that is back beside its own connection has lost that.
+                // Prefer the peer's own old connection, which it must have lost.
                 .min_by_key(|place| (place.peer != peer, place.since)),
             Some(_) => return None,
             None => None,
@@ -83,7 +82,7 @@ mod tests {
     use super::{Place, Places};
     use crate::test_peers::{COESFELD, UELZEN, numbered, peer};
 
-    /// Lets a member come. Returns whose connection ends for it.
+    /// Simulates a connection attempt and returns the evicted peer.
     fn comes(
         places: &mut Places,
         second: u64,
@@ -100,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn who_got_the_place_of_another_keeps_it_for_ten_minutes_and_gets_no_other_meanwhile() {
+    fn admitted_member_is_protected_ten_minutes() {
         let (uelzen, coesfeld) = (peer(UELZEN), peer(COESFELD));
         let others = [numbered(1), numbered(2)];
         let mut places = Places::default();
@@ -120,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn who_lost_a_connection_without_knowing_takes_its_own_place() {
+    fn reconnect_evicts_own_stale_connection() {
         let mut places = Places::default();
         let taken = [numbered(1), peer(UELZEN)];
         assert_eq!(comes(&mut places, 100, peer(UELZEN), &taken), None);

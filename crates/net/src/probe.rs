@@ -1,4 +1,4 @@
-//! Tries ways to nodes one by one, as a dial does, and tells what it met on each: for `doctor`.
+//! Tests each route to a node separately and reports the result, for `doctor`.
 
 use std::io;
 use std::net::{Ipv6Addr, UdpSocket};
@@ -16,7 +16,7 @@ use super::proxy::ProxyError;
 use super::transport;
 use super::web_address::WebAddress;
 
-/// Tries ways to nodes, as somebody whom nobody knows.
+/// Probes addresses with a throwaway identity.
 pub struct Probe {
     rules: DialRules,
     transport: Boxed<(PeerId, StreamMuxerBox)>,
@@ -33,11 +33,11 @@ impl std::fmt::Debug for Probe {
 }
 
 impl Probe {
-    /// Takes the rules by which the node dials. Must be called inside a tokio runtime.
+    /// Creates a probe that follows the node's dial rules. Must be called within a tokio runtime.
     ///
     /// # Errors
     ///
-    /// Where the system gives no randomness for a key.
+    /// If the system provides no randomness for the key.
     pub fn new(rules: DialRules) -> io::Result<Self> {
         let mut seed = [0; 32];
         getrandom::fill(&mut seed).map_err(io::Error::other)?;
@@ -50,16 +50,16 @@ impl Probe {
         })
     }
 
-    /// Returns the ways on which a node would dial an address.
+    /// Returns the routes over which the node would dial an address.
     pub fn ways(&self, address: &Multiaddr) -> Vec<Multiaddr> {
         self.rules.ways(address).collect()
     }
 
-    /// Returns who answers on one way.
+    /// Dials one route and returns the ID of the peer that responded.
     ///
     /// # Errors
     ///
-    /// Why nobody does; within the time that a dial has.
+    /// If the dial fails or times out.
     pub fn dial(
         &mut self,
         way: &Multiaddr,
@@ -83,7 +83,8 @@ impl Probe {
         }
     }
 
-    /// Asks the proxy for a way to an address. Returns nothing where it is not between.
+    /// Tests whether the proxy opens a tunnel to `address`. Returns `None` if the proxy does not
+    /// apply to it.
     pub async fn ask_proxy(&self, address: &Multiaddr) -> Option<Result<(), ProxyError>> {
         let (host, port) = match Destination::of(address).ok()? {
             Destination::Socket(socket) | Destination::Http(socket) => {
@@ -101,19 +102,20 @@ impl Probe {
         }))
     }
 
-    /// Runs an errand at a web address.
+    /// Sends a test request to a web address.
     ///
     /// # Errors
     ///
-    /// [`HttpsError`](super::https::HttpsError) or [`ProxyError`] inside, or the system's word.
+    /// An OS error, or a wrapped [`HttpsError`](super::https::HttpsError) or [`ProxyError`].
     pub async fn visit(&self, address: &Multiaddr, errand: Errand) -> io::Result<Visit> {
         let address = WebAddress::of(address).ok_or(io::ErrorKind::InvalidInput)?;
         visit(&self.web, &address, errand).await
     }
 }
 
-/// Whether `address` is an IPv6 socket to which this machine has no route. QUIC would report that
-/// as a timeout, like a firewall. Connecting a UDP socket looks up the route and sends nothing.
+/// Whether `address` is an IPv6 socket to which this machine has no route. QUIC would report a
+/// timeout in that case, which looks like a firewall. The check connects a UDP socket, which looks
+/// up the route without sending anything.
 fn lacks_ipv6_route(address: &Multiaddr) -> bool {
     let connect = |to| UdpSocket::bind((Ipv6Addr::UNSPECIFIED, 0))?.connect(to);
     matches!(Destination::of(address), Ok(Destination::Socket(to)) if to.is_ipv6() && connect(to).is_err())

@@ -1,5 +1,5 @@
-//! The county's proxy: which destinations go through it, and tunnels to them by `CONNECT`
-//! (RFC 9110 §9.3.6).
+//! HTTP proxy support: selects the destinations to proxy and tunnels to them with `CONNECT` (RFC
+//! 9110 §9.3.6).
 
 use std::fmt::Write as _;
 use std::io;
@@ -14,43 +14,42 @@ use hyper_util::client::proxy::matcher::{Intercept, Matcher};
 use hyper_util::rt::TokioIo;
 use tokio::net::TcpStream;
 
-/// What this program calls itself: some proxies and firewalls refuse who has no name.
+/// The `User-Agent` header. Some proxies and firewalls reject requests without one.
 pub(super) const AGENT: &str = concat!("kreisnetz/", env!("CARGO_PKG_VERSION"));
 
-/// The port of a proxy whose address names none.
+/// Default proxy port.
 const PORT: u16 = 80;
 
-/// The way out of the county's network. Clones share it.
+/// Proxy configuration. Cheap to clone.
 #[derive(Clone, Debug)]
 pub struct Proxy {
     matcher: Arc<Matcher>,
     address: Option<Arc<str>>,
 }
 
-/// The address of a proxy is none that can be used.
+/// The proxy URL is invalid or unsupported.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("no address such as http://proxy.intern:3128")]
 pub struct WrongProxyAddress;
 
-/// Why there is no way through the proxy. An [`io::Error`] of a dial holds it.
+/// Error opening a tunnel. Dials return it wrapped in an [`io::Error`].
 #[derive(Debug, thiserror::Error)]
 pub enum ProxyError {
-    /// It cannot be reached.
     #[error("the proxy cannot be reached: {0}")]
     Unreachable(io::Error),
-    /// It wants a name and a password, or others than it was given.
+    /// Credentials are missing or wrong.
     #[error("the proxy wants a name and a password ({schemes})")]
     Password {
-        /// The schemes it offers, such as `Basic` or `Negotiate`.
+        /// The authentication schemes offered, such as `Basic` or `Negotiate`.
         schemes: String,
     },
-    /// It does not let anybody there.
+    /// The proxy denied access to the destination.
     #[error("the proxy refuses the way ({0})")]
     Refused(StatusCode),
-    /// It could not reach the destination itself.
+    /// The proxy could not reach the destination.
     #[error("the proxy did not reach the destination ({0})")]
     NotReached(StatusCode),
-    /// Its answer was none of HTTP.
+    /// The proxy's response was not valid HTTP.
     #[error("the proxy's answer is none: {0}")]
     Broken(hyper::Error),
 }
@@ -62,7 +61,7 @@ impl Default for Proxy {
 }
 
 impl Proxy {
-    /// Everything is dialled directly.
+    /// No proxy: all connections are direct.
     pub fn none() -> Self {
         Self {
             matcher: Arc::new(Matcher::builder().build()),
@@ -70,13 +69,14 @@ impl Proxy {
         }
     }
 
-    /// Goes through the proxy at a URL, except to hosts, domains and ranges in `except`, which are
-    /// separated by commas as in `NO_PROXY`. `password` is `name:password`; without it, the URL may
-    /// hold them.
+    /// Uses the proxy at `url` for all destinations but those in `except`, a comma-separated list
+    /// of hosts, domains and ranges as in `NO_PROXY`.
+    ///
+    /// `password` has the form `name:password` and overrides any credentials in the URL.
     ///
     /// # Errors
     ///
-    /// [`WrongProxyAddress`]: only `http:` proxies are known, which is what almost all are.
+    /// [`WrongProxyAddress`] if the URL is invalid or its scheme is not `http:`.
     pub fn new(url: &str, except: &str, password: Option<&str>) -> Result<Self, WrongProxyAddress> {
         let uri: Uri = url.parse().map_err(|_| WrongProxyAddress)?;
         let is_http = uri.scheme().is_none_or(|scheme| *scheme == Scheme::HTTP);
@@ -99,7 +99,7 @@ impl Proxy {
         })
     }
 
-    /// Returns host and port as the settings name them, without name and password.
+    /// Returns the configured host and port, without credentials.
     pub fn address(&self) -> Option<&str> {
         self.address.as_deref()
     }
@@ -109,11 +109,7 @@ impl Proxy {
         self.before(host, port).is_some()
     }
 
-    /// Opens a stream to a destination through the proxy.
-    ///
-    /// # Errors
-    ///
-    /// [`ProxyError`] inside.
+    /// Opens a tunnel to a destination. Errors wrap a [`ProxyError`].
     pub(super) async fn tunnel(&self, host: &str, port: u16) -> io::Result<TcpStream> {
         let Some(proxy) = self.before(host, port) else {
             return Err(io::ErrorKind::AddrNotAvailable.into());
@@ -137,8 +133,7 @@ fn destination(host: &str, port: u16) -> String {
     }
 }
 
-/// Encodes `name:password` for a URL: every character but the first colon, so that none has a
-/// meaning there.
+/// Percent-encodes `name:password` for a URL, escaping every byte except the first colon.
 fn encoded(password: &str) -> String {
     let mut text = String::new();
     let colon = password.find(':');
@@ -173,7 +168,7 @@ async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyEr
         request = request.header(PROXY_AUTHORIZATION, authorization);
     }
     let mut request = request.body(Empty::<Bytes>::new()).unwrap_or_default();
-    // Names and addresses were checked when they were read; what is none is refused by the proxy.
+    // Destinations were validated when parsed. The proxy rejects any that are still invalid.
     if let Ok(authority) = Authority::try_from(destination) {
         *request.uri_mut() = Uri::from(authority);
     }
@@ -196,8 +191,8 @@ async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyEr
         status => return Err(ProxyError::Refused(status)),
     }
     let tunnel = upgrade::on(answer).await.map_err(ProxyError::Broken)?;
-    // Both sides of what goes through a tunnel begin with the client's word, so nothing has been
-    // read beyond the answer.
+    // The client speaks first in every tunnelled protocol, so no data was buffered beyond the
+    // response.
     match tunnel.downcast::<TokioIo<TcpStream>>() {
         Ok(parts) => Ok(parts.io.into_inner()),
         Err(_) => Err(ProxyError::Unreachable(io::ErrorKind::Unsupported.into())),
@@ -210,7 +205,7 @@ mod tests {
     use super::{Proxy, WrongProxyAddress, encoded};
 
     #[test]
-    fn hosts_domains_and_ranges_are_excepted() {
+    fn exceptions_match_hosts_domains_and_ranges() {
         let proxy = Proxy::new(
             "http://proxy.intern:3128",
             "intern.landkreis-uelzen.de, 10.0.0.0/8",
@@ -226,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_needs_no_scheme_and_others_than_http_are_refused() {
+    fn accepts_only_http_or_no_scheme() {
         assert!(Proxy::new("proxy.intern:3128", "", None).is_ok());
         for wrong in [
             "",
@@ -243,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn a_password_may_hold_any_character() {
+    fn password_allows_any_character() {
         let proxy = Proxy::new("http://other:one@proxy:80", "", Some("uelzen:a@b:c/d é")).unwrap();
         let header = proxy.before("kreisnetz.de", 443).unwrap();
         // printf 'uelzen:a@b:c/d é' | base64

@@ -1,16 +1,16 @@
-//! Which IP addresses are public: the judgement alone, no socket and no name.
+//! Classifies IP addresses as public or not.
 //!
-//! `libp2p_core`'s `global_only` lets multicast, 6to4, Teredo's neighbours and NAT64 pass; this
-//! list does not. IPv6 is judged the other way round: only global unicast (`2000::/3`) can be
-//! public, and what is carved out of it is named. Sources: the IANA special-purpose registries for
-//! IPv4 and IPv6 (RFC 6890), as of 2026.
+//! Unlike `global_only` in `libp2p_core`, this also rejects multicast, 6to4, NAT64 and the ranges
+//! next to Teredo. IPv4 uses a deny list. For IPv6, only global unicast (`2000::/3`) is public,
+//! with listed exceptions. Sources: the IANA special-purpose registries for IPv4 and IPv6 (RFC
+//! 6890), as of 2026.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
-/// Returns whether a socket may be opened to the address because somebody unknown named it.
+/// Returns whether `ip` is safe to dial when it comes from an untrusted source.
 ///
-/// Addresses that carry an IPv4 address inside (mapped, 6to4, NAT64, Teredo) are never public:
-/// whoever means the IPv4 address writes it as such, and it is judged as such.
+/// Addresses that embed an IPv4 address (mapped, 6to4, NAT64, Teredo) are never public. Use the
+/// IPv4 address directly instead.
 pub(super) fn is_public(ip: IpAddr) -> bool {
     match ip {
         IpAddr::V4(ip) => is_public_v4(ip),
@@ -144,14 +144,14 @@ mod tests {
     ];
 
     #[test]
-    fn public_addresses_pass_on_both_sides_of_every_hole() {
+    fn accepts_addresses_next_to_reserved_ranges() {
         for text in PUBLIC {
             assert!(is_public(text.parse().unwrap()), "{text} is public");
         }
     }
 
     #[test]
-    fn private_loopback_metadata_and_embedding_addresses_do_not() {
+    fn rejects_special_purpose_addresses() {
         for text in NOT_PUBLIC {
             assert!(!is_public(text.parse().unwrap()), "{text} is not public");
         }

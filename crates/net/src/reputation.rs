@@ -1,7 +1,6 @@
-//! What we remember of a peer's conduct: points that fade, and refusals that last. Pure; time is
-//! passed in.
+//! Peer reputation: decaying penalty points and timed bans. No I/O.
 //!
-//! Standing says something about a transport key only, never about a publisher.
+//! Reputation belongs to a transport key, never to a publisher.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -11,59 +10,59 @@ use serde::{Deserialize, Serialize};
 
 use super::clock::millis;
 
-/// No peer has fewer points.
+/// Lower bound on a peer's points.
 pub const POINTS_MIN: f64 = -100.0;
 
-/// At this many points, or fewer, a peer is disconnected and refused.
+/// A peer at or below this threshold is disconnected and banned.
 pub const POINTS_REFUSED: f64 = -50.0;
 
-/// Points halve in this time, towards 0.
+/// Half-life of points as they decay towards 0.
 const HALF_LIFE: Duration = Duration::from_secs(600);
 
-/// The first refusal lasts this long, each further one twice the last.
+/// Duration of the first ban. Doubles with each further ban.
 const REFUSED_FIRST: Duration = Duration::from_secs(12 * 3600);
 
-/// No refusal lasts longer.
+/// Maximum duration of a ban.
 const REFUSED_MAX: Duration = Duration::from_secs(7 * 24 * 3600);
 
-/// Earlier refusals are forgotten this long after the last one ended.
+/// The ban count resets this long after the last ban ended.
 const REFUSALS_FORGOTTEN: Duration = Duration::from_secs(30 * 24 * 3600);
 
-/// Peers remembered at most. Beyond, the one with the least to remember goes: keys are free to
-/// make.
+/// Maximum number of tracked peers, since keys cost nothing to generate. When the table is full,
+/// the least significant record is evicted.
 const PEERS_MAX: usize = 2_048;
 
-/// Fewer points than this, either way, are as good as none.
+/// Points of smaller magnitude count as zero.
 const POINTS_NEGLIGIBLE: f64 = 0.5;
 
-/// What a penalty led to; the caller disconnects.
+/// Outcome of a penalty.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Sentence {
-    /// The peer stays, with this many points.
+    /// The peer may stay connected.
     Kept {
         /// Points after the penalty.
         points: f64,
     },
-    /// The peer is to be disconnected and refused.
+    /// The peer is banned. The caller must disconnect it.
     Refused {
-        /// Wall time until which it is refused.
+        /// End of the ban, in wall time.
         until: Duration,
     },
 }
 
-/// One peer's standing as it is kept over a restart.
+/// The persisted form of a peer's reputation.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct StandingRecord {
-    /// The peer's id in base 58.
+    /// Peer ID in base58.
     pub peer: String,
     /// Points at `at_ms`.
     pub points: f64,
-    /// Wall time in milliseconds at which the points were right.
+    /// When `points` was recorded, in wall-clock milliseconds.
     pub at_ms: u64,
-    /// How often the peer was refused.
+    /// Number of bans so far.
     pub refusals: u32,
-    /// Wall time in milliseconds until which the peer is refused; 0 if it never was.
+    /// End of the last ban in wall-clock milliseconds, or 0 if there was none.
     pub refused_until_ms: u64,
 }
 
@@ -100,7 +99,7 @@ impl Conduct {
         self.refused_until
     }
 
-    /// What is lost if this is forgotten; the least goes first.
+    /// Eviction order: the record with the lowest weight is evicted first.
     fn weight(&self, now: Duration) -> (Duration, u32, f64) {
         (
             self.refused_until.saturating_sub(now),
@@ -110,14 +109,14 @@ impl Conduct {
     }
 }
 
-/// The conduct of all peers we had to do with.
+/// Reputation of all tracked peers.
 #[derive(Debug, Default)]
 pub struct Standing {
     peers: BTreeMap<PeerId, Conduct>,
 }
 
 impl Standing {
-    /// Takes points from a peer.
+    /// Deducts points from a peer.
     pub fn penalise(&mut self, now: Duration, peer: PeerId, points: u32) -> Sentence {
         let conduct = self.conduct(now, peer);
         conduct.points = (conduct.points - f64::from(points)).max(POINTS_MIN);
@@ -126,7 +125,7 @@ impl Standing {
                 points: conduct.points,
             };
         }
-        // A peer that is refused already cannot lengthen its refusal by what was still under way.
+        // Offences that were still in flight must not extend an active ban.
         let until = if conduct.is_refused(now) {
             conduct.refused_until
         } else {
@@ -135,12 +134,12 @@ impl Standing {
         Sentence::Refused { until }
     }
 
-    /// Forgets everything held against a peer: an operator said so.
+    /// Clears a peer's points and bans at the operator's request.
     pub fn pardon(&mut self, peer: &PeerId) {
         self.peers.remove(peer);
     }
 
-    /// Returns whether a peer is neither dialled nor let in.
+    /// Returns whether a peer is banned, i.e. neither dialled nor accepted.
     pub fn is_refused(&self, now: Duration, peer: &PeerId) -> bool {
         self.peers
             .get(peer)
@@ -154,7 +153,7 @@ impl Standing {
             .map_or(0.0, |conduct| conduct.points_at(now))
     }
 
-    /// Returns what is worth keeping over a restart.
+    /// Returns the records to persist.
     pub fn records(&self, now: Duration) -> Vec<StandingRecord> {
         self.peers
             .iter()
@@ -169,8 +168,8 @@ impl Standing {
             .collect()
     }
 
-    /// Takes back what [`Standing::records`] gave. A record that cannot be true is dropped, a
-    /// refusal longer than any is shortened: the file may be old, the clock may have been wrong.
+    /// Restores the output of [`Standing::records`]. Drops invalid records and caps overlong bans,
+    /// since the file may be stale or the clock may have been wrong.
     pub fn restore(&mut self, now: Duration, records: impl IntoIterator<Item = StandingRecord>) {
         for record in records.into_iter().take(PEERS_MAX) {
             let Ok(peer) = record.peer.parse() else {
@@ -255,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn a_forged_signature_refuses_for_twelve_hours_doubling_to_a_week() {
+    fn ban_doubles_up_to_one_week() {
         let mut standing = Standing::default();
         let peer = peer(COESFELD);
         let mut now = 0;
@@ -277,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_under_way_does_not_lengthen_a_refusal() {
+    fn inflight_offence_does_not_extend_ban() {
         let mut standing = Standing::default();
         let peer = peer(COESFELD);
         assert_eq!(standing.penalise(at(0), peer, 50), refused(12 * HOUR));
@@ -286,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn small_faults_add_up_only_within_minutes() {
+    fn only_frequent_small_penalties_ban() {
         let mut standing = Standing::default();
         let (fast, slow) = (peer(UELZEN), peer(COESFELD));
         for second in 0..12 {
@@ -298,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn a_restart_forgets_no_refusal_and_believes_no_absurd_record() {
+    fn restore_keeps_bans_and_sanitises_records() {
         let mut before = Standing::default();
         before.penalise(at(0), peer(COESFELD), 50);
         before.penalise(at(0), peer(UELZEN), 20);
@@ -327,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn a_crowd_of_made_up_keys_displaces_no_refusal() {
+    fn key_flood_does_not_evict_ban() {
         let mut standing = Standing::default();
         standing.penalise(at(0), peer(COESFELD), 50);
         let crowd: Vec<PeerId> = (0..u64::try_from(PEERS_MAX).unwrap() + 50)

@@ -12,8 +12,8 @@ const GUARANTEED: usize = 2;
 /// The holders of slots, oldest first.
 type Holders = Vec<(IpBlock, Arc<Notify>)>;
 
-/// A small pool of slots. If it is full, the block that holds the most loses its oldest; if none holds
-/// more than [`GUARANTEED`], the oldest of all is evicted.
+/// A small pool of slots. When the pool is full, the block with the most slots loses its oldest
+/// one. If no block has more than [`GUARANTEED`] slots, the oldest slot overall is evicted.
 #[derive(Debug)]
 pub(super) struct Slots {
     total_max: usize,
@@ -37,7 +37,8 @@ impl Slots {
         })
     }
 
-    /// Returns `None` if the block is at its limit, or the pool is full and the block has its share.
+    /// Returns `None` if the block is at its limit, or if the pool is full and the block already
+    /// has its share.
     pub(super) fn acquire(self: &Arc<Self>, block: IpBlock) -> Option<Slot> {
         let mut holders = self.lock();
         let held_by = |block: IpBlock| holders.iter().filter(|(of, _)| *of == block).count();
@@ -47,7 +48,7 @@ impl Slots {
         }
         if holders.len() >= self.total_max {
             let shares = holders.iter().map(|(of, _)| held_by(*of).max(GUARANTEED));
-            // Reversed, since the last of equal maxima is returned.
+            // Iterate in reverse, because `max_by_key` returns the last element on a tie.
             let (victim, share) = shares.enumerate().rev().max_by_key(|(_, share)| *share)?;
             if share <= held {
                 return None;
@@ -116,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn newcomer_gets_two_slots_from_a_crowd() {
+    fn new_block_gets_two_slots_from_full_pool() {
         let slots = Slots::new(4, 4);
         let held = [1, 2, 3, 4, 5, 5, 1].map(|last| slots.acquire(block(last)).unwrap());
         assert!(!is_evicted(&held[4]) && !is_evicted(&held[5]));

@@ -1,5 +1,4 @@
-//! What the driver needs of the storage side: a queue of jobs in order, and a reader that serves
-//! what is stored.
+//! The driver's interface to storage: an ordered job queue, and sources that serve stored data.
 
 use std::sync::Arc;
 
@@ -14,8 +13,8 @@ use super::exchange::FrameSink;
 use super::frames::FrameError;
 use super::streams::SyncStream;
 
-/// Something to make durable. Jobs are done in the order in which they were sent: a catalog rests
-/// on the identity before it.
+/// A job for the store. Jobs must run in order, because a catalog depends on the identity stored
+/// before it.
 #[derive(Debug)]
 pub enum StoreJob {
     /// Store a new identity.
@@ -23,35 +22,28 @@ pub enum StoreJob {
         /// The verified inception.
         identity: Arc<Identity>,
     },
-    /// Room is needed: keep the identity no longer, unless more than that is held of the publisher.
-    ForgetIdentity {
-        /// Whose.
-        publisher: PublisherId,
-    },
-    /// Extend the stored charter by these versions and their rival, then call
+    /// Delete an identity to free capacity, unless other data of the publisher is stored.
+    ForgetIdentity { publisher: PublisherId },
+    /// Extend the stored charter with these versions and any competing version, then call
     /// [`NetworkHandle::set_charter`](crate::handle::NetworkHandle::set_charter).
     Charter {
         /// The chain that was last set, extended by versions from a peer.
         chain: Arc<Chain>,
     },
     /// Store a pair of conflicting heads.
-    Conflict {
-        /// The pair.
-        conflict: Box<Conflict>,
-    },
+    Conflict { conflict: Box<Conflict> },
     /// Compare a head with the stored history of its publisher.
     Examine {
-        /// The head.
         head: Box<Verified<Head>>,
-        /// Receives the result. Dropping it counts as no finding.
+        /// Receives the result. Dropping the sender means that nothing was found.
         reply: oneshot::Sender<Examined>,
     },
-    /// Verify a pulled catalog and store it atomically. An own catalog is merged with the stored one.
+    /// Verify a pulled catalog and store it atomically. Our own catalog is merged with the stored
+    /// one.
     Catalog {
-        /// What was pulled.
         delta: Box<Delta>,
-        /// Told when it is durable, or why it is not. Dropped unsaid, it counts as
-        /// [`StoreOutcome::Failed`].
+        /// Receives the outcome once the data is durable or the job has failed. Dropping it counts
+        /// as [`StoreOutcome::Failed`].
         reply: oneshot::Sender<StoreOutcome>,
     },
 }
@@ -61,17 +53,18 @@ pub enum StoreJob {
 pub struct Examined {
     /// The conflict between the head and a stored one.
     pub conflict: Option<Box<Conflict>>,
-    /// Whether it is an own head that this node has neither signed nor merged.
+    /// Whether the head belongs to the local publisher but was neither signed nor merged by this
+    /// node.
     pub is_unmerged: bool,
 }
 
 /// Serves peers from the store.
 pub trait Source: Send + Sync {
-    /// Reads what a peer asks for and sends it as the frames that [`Reading`] names, then ends the
-    /// sink. What is not held is [`Answer::absent`](kreisnetz_protocol::Answer::absent).
+    /// Sends the frames described by [`Reading`], then finishes the sink. Responds with
+    /// [`Answer::absent`](kreisnetz_protocol::Answer::absent) if the data is not stored.
     ///
-    /// The reader must not block the runtime, and holds one frame at a time: sending waits for the
-    /// peer, for up to two minutes.
+    /// Must not block the runtime. Buffer only one frame at a time, since a slow peer can stall
+    /// sending for up to two minutes.
     fn serve(
         &self,
         reading: Reading,
@@ -81,10 +74,11 @@ pub trait Source: Send + Sync {
 
 /// Serves files of assets to peers.
 pub trait FileSource: Send + Sync {
-    /// Answers what a peer asks on one stream until it ends, and returns what counts against the
-    /// peer. Members are served while guests wait.
+    /// Serves requests on a stream until it ends, and returns the peer's offence, if any. Members
+    /// have priority over guests.
     ///
-    /// Must not block the runtime; how many streams are served at once is the source's to bound.
+    /// Must not block the runtime. The implementation is responsible for limiting concurrent
+    /// streams.
     fn serve(
         &self,
         peer: PeerId,
@@ -93,7 +87,7 @@ pub trait FileSource: Send + Sync {
     ) -> BoxFuture<'static, Option<Offence>>;
 }
 
-/// Holds no files.
+/// A file source without any files.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct NoFiles;
 

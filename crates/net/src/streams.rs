@@ -1,12 +1,11 @@
-//! Streams of our own protocols, `/kreisnetz/sync/1` and `/kreisnetz/files/1`, on connections that
-//! exist.
+//! Streams for `/kreisnetz/sync/1` and `/kreisnetz/files/1` over existing connections.
 //!
-//! A small libp2p behaviour of our own, where the design had `libp2p-stream`: that one keeps a
-//! channel for every connection there ever was (a stranger who reconnects fills the memory), dials
-//! when asked for a stream to a peer that is not connected, picks one of two connections at random,
-//! and drops what arrives while its hand-over is full. This one never dials, hands every stream
-//! over as an event of the swarm, so that nothing is dropped unseen, and counts: what is above the
-//! bound arrives marked to be answered with BUSY.
+//! This replaces `libp2p-stream`, which leaks a channel per connection (so reconnecting exhausts
+//! memory), dials disconnected peers implicitly, picks a connection at random, and drops inbound
+//! streams when its queue is full.
+//!
+//! Our behaviour never dials and delivers every stream as a swarm event. Streams over the limit are
+//! marked so that the driver can respond with BUSY.
 
 mod behaviour;
 mod handler;
@@ -26,8 +25,7 @@ use super::traffic::Traffic;
 
 pub use behaviour::Streams;
 
-/// What is spoken on a stream; each has its own protocol and its own bounds, so that files never
-/// hold up catalogs.
+/// The protocol of a stream. Each has its own limits, so that file transfers never block catalogs.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Dialect {
     /// Heads and catalogs.
@@ -38,7 +36,6 @@ pub enum Dialect {
 }
 
 impl Dialect {
-    /// Returns the protocol's name.
     pub const fn protocol(self) -> StreamProtocol {
         match self {
             Self::Sync => StreamProtocol::new("/kreisnetz/sync/1"),
@@ -47,88 +44,67 @@ impl Dialect {
     }
 }
 
-/// What happened to a stream of one dialect.
+/// A stream event, tagged with its protocol.
 #[derive(Debug)]
 pub struct Spoken {
-    /// Which.
     pub dialect: Dialect,
-    /// What happened.
     pub event: StreamEvent,
 }
 
-/// Bytes of a refused request that are read, so that the peer hears the answer and not a reset.
+/// How much of a refused request is drained, so that the peer receives the response instead of a
+/// reset.
 const REFUSED_BYTES_MAX: usize = 8 * 1024;
 
-/// Bytes of one write, and so of one yamux frame. The receiver allocates zeroed memory for each frame,
-/// which jemalloc gets from the kernel anew above 14 KiB: an eighth of a transfer's processor time.
+/// Maximum size of a write, and thus of a yamux frame. The receiver allocates zeroed memory for
+/// each frame. Above 14 KiB, jemalloc requests that memory from the kernel, which costs an eighth
+/// of a transfer's CPU time.
 const WRITE_BYTES_MAX: usize = 14 * 1024;
 
-/// Both directions of a stream; what the tasks that serve and ask are written against.
+/// A bidirectional byte stream.
 pub trait Duplex: AsyncRead + AsyncWrite + Send + Unpin {}
 
 impl<S: AsyncRead + AsyncWrite + Send + Unpin> Duplex for S {}
 
-/// Names one wish for a stream, until it is opened or has failed.
+/// Identifies a pending request to open a stream.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct OpenId(u64);
 
-/// Why no stream was opened.
+/// Error opening a stream.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum OpenError {
-    /// No connection with the peer exists, or it closed meanwhile.
+    /// The peer is not connected, or the connection closed.
     #[error("not connected")]
     NotConnected,
-    /// As many streams are open on the connection as may be.
+    /// The connection's stream limit was reached.
     #[error("too many open streams")]
     TooMany,
-    /// The peer does not speak our protocol.
     #[error("the peer does not speak our protocol")]
     Unsupported,
-    /// The peer did not answer in time.
     #[error("the peer did not answer in time")]
     Timeout,
-    /// The connection failed.
     #[error("the stream failed: {0}")]
     Failed(String),
 }
 
-/// What happened to streams; each is to be handled by a task of its own.
+/// A stream event. Each stream should be handled in its own task.
 #[derive(Debug)]
 pub enum StreamEvent {
-    /// A peer opened a stream and may be served.
-    Arrived {
-        /// Who.
-        peer: PeerId,
-        /// The stream.
-        stream: SyncStream,
-    },
-    /// A peer opened one more stream than are served on a connection: see [`refuse`].
-    Excess {
-        /// The stream.
-        stream: SyncStream,
-    },
-    /// A stream that we asked for is open.
-    Opened {
-        /// The wish.
-        id: OpenId,
-        /// The stream.
-        stream: SyncStream,
-    },
-    /// A stream that we asked for is not to be had.
-    OpenFailed {
-        /// The wish.
-        id: OpenId,
-        /// The reason.
-        error: OpenError,
-    },
+    /// A peer opened a stream within the limit.
+    Arrived { peer: PeerId, stream: SyncStream },
+    /// A peer opened a stream over the limit. See [`refuse`].
+    Excess { stream: SyncStream },
+    /// An outbound stream is ready.
+    Opened { id: OpenId, stream: SyncStream },
+    /// Opening an outbound stream failed.
+    OpenFailed { id: OpenId, error: OpenError },
 }
 
-/// A stream that is counted until it is dropped.
+/// A stream that counts against its connection's limit until it is dropped.
 pub struct SyncStream {
     stream: libp2p::Stream,
     traffic: Traffic,
     _counted: OwnedSemaphorePermit,
-    /// Tells the behaviour that the peer is in use.
+    /// Marks the peer as in use while the stream exists.
     _used: Option<Arc<()>>,
 }
 
@@ -186,12 +162,11 @@ impl AsyncWrite for SyncStream {
     }
 }
 
-/// Answers a stream with one frame (BUSY, in the engine's words) and ends it, without understanding
-/// the request.
+/// Responds with a single frame (normally BUSY) and closes the stream, without parsing the request.
 ///
 /// # Errors
 ///
-/// As [`frames::write`]; nobody needs to care.
+/// As for [`frames::write`]. Errors can be ignored.
 pub async fn refuse(
     mut stream: impl Duplex,
     answer: &[u8],

@@ -1,5 +1,4 @@
-//! Builds the swarm: key, transports, behaviours, and the listening sockets before anything else
-//! happens.
+//! Builds the swarm and opens its listeners.
 
 use std::net::SocketAddr;
 use std::num::{NonZeroU8, NonZeroUsize};
@@ -24,31 +23,30 @@ use super::proxy::Proxy;
 use super::reputation::Standing;
 use super::transport::{self, TransportError};
 
-/// All addresses of a dial begin together; the transports let them take turns.
+/// Start all addresses of a dial concurrently. The transport staggers them.
 const ALL_AT_ONCE: NonZeroU8 = NonZeroU8::MAX;
 
-/// What the network layer needs to know; read from the configuration, checked there.
+/// Network settings, already validated by the configuration layer.
 #[derive(Debug)]
 pub struct NetworkSettings {
-    /// The transport key.
     pub transport_key: SecretKey,
     /// Addresses to listen on; ignored when `inbound` is false.
     pub listen: Vec<Multiaddr>,
-    /// Addresses that others dial, as the operator states them.
+    /// Our external addresses, as configured by the operator.
     pub external: Vec<Multiaddr>,
-    /// The way out of the county's network.
+    /// The proxy for outbound connections.
     pub proxy: Proxy,
-    /// The listener behind the county's web server, where there is one.
+    /// The listener behind the county's web server, if any.
     pub https: Option<HttpsSettings>,
-    /// Ranges that may be dialled besides public addresses, and that no cap per IP applies to.
+    /// Non-public ranges that may be dialled. They are also exempt from per-IP limits.
     pub private_ranges: Vec<IpNet>,
     /// Whether others may connect to us.
     pub inbound: bool,
-    /// Inbound connections at once.
+    /// Maximum number of inbound connections.
     pub connections_in: u32,
-    /// Outbound connections at once.
+    /// Maximum number of outbound connections.
     pub connections_out: u32,
-    /// Memory of the process in bytes above which no further connection is taken.
+    /// New connections are refused while the process uses more memory than this.
     pub memory_bytes_max: usize,
     /// Gossip topic of the network.
     pub topic: Topic,
@@ -57,44 +55,41 @@ pub struct NetworkSettings {
 /// The listener behind the county's web server.
 #[derive(Clone, Debug)]
 pub struct HttpsSettings {
-    /// Where it listens.
     pub listen: SocketAddr,
-    /// Whose word on who is behind them counts.
+    /// The web servers trusted to report client addresses.
     pub servers: WebServers,
 }
 
-/// Why the network did not start.
+/// Error starting the network.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
-    /// The transport key is no Ed25519 secret.
+    /// The transport key is not a valid Ed25519 secret key.
     #[error("the transport key is not usable: {0}")]
     Key(#[from] libp2p::identity::DecodingError),
-    /// No certificate could be made.
+    /// Generating the TLS certificate failed.
     #[error(transparent)]
     Transport(#[from] TransportError),
-    /// gossipsub refused its settings.
     #[error(transparent)]
     Gossip(#[from] GossipError),
-    /// An address could not be listened on.
     #[error(transparent)]
     Listen(#[from] ListenError),
 }
 
-/// Why a dial did not begin.
+/// Error starting a dial.
 #[derive(Debug, thiserror::Error)]
 pub enum DialRefused {
-    /// None of the addresses may be dialled; the last reason.
+    /// Every address was refused. Contains the last reason.
     #[error("no address may be dialled: {0}")]
     Addresses(Refusal),
     /// No address was given.
     #[error("no address")]
     NoAddress,
-    /// libp2p refused: connected already, refused peer, limits.
+    /// libp2p refused the dial: the peer is already connected or banned, or a limit was reached.
     #[error("not dialled: {}", with_cause(.0))]
     Swarm(#[from] libp2p::swarm::DialError),
 }
 
-/// A refusal by one of our own limits says no more than "Dial error"; its cause says which.
+/// Formats a denied dial by its cause, since libp2p prints only "Dial error".
 fn with_cause(error: &libp2p::swarm::DialError) -> String {
     match error {
         libp2p::swarm::DialError::Denied { cause } => cause.to_string(),
@@ -102,13 +97,13 @@ fn with_cause(error: &libp2p::swarm::DialError) -> String {
     }
 }
 
-/// Builds a swarm that listens already, when it is to listen.
+/// Builds a swarm and, if inbound connections are enabled, opens its listeners.
 ///
-/// Must be called inside a tokio runtime.
+/// Must be called within a tokio runtime.
 ///
 /// # Errors
 ///
-/// See [`StartError`]; a busy port is [`StartError::Listen`], and then no socket stays open.
+/// See [`StartError`]. A busy port yields [`StartError::Listen`] and leaves no socket open.
 pub fn build(
     settings: &NetworkSettings,
     standing: Standing,
@@ -144,14 +139,12 @@ pub fn build(
     Ok((swarm, listeners))
 }
 
-/// Returns the rules for dialling that follow from the settings.
 pub fn dial_rules(settings: &NetworkSettings) -> DialRules {
     DialRules::new(&settings.private_ranges, &settings.external).with_proxy(settings.proxy.clone())
 }
 
-/// Begins to dial a peer that is neither connected nor being dialled, at up to eight of the
-/// addresses that may be dialled. The transports judge them once more. Returns the id by which the
-/// swarm tells of the dial.
+/// Starts dialling a peer at up to eight allowed addresses, unless it is connected or being
+/// dialled. Returns the connection ID used in swarm events.
 ///
 /// # Errors
 ///
@@ -180,9 +173,9 @@ pub fn dial(
             ways.push(way);
         }
     }
-    // From the listening port, TCP could not dial a peer again until the last connection's
-    // quarantine is over (TIME-WAIT), which is what a restart does. Hole punching, which would need
-    // that port, is not built.
+    // Dial from a new port. If we dialled from the listening port, TIME-WAIT would block redialling
+    // a peer after a restart. Only hole punching needs the listening port, and we do not support
+    // hole punching.
     let options = DialOpts::peer_id(peer)
         .condition(PeerCondition::DisconnectedAndNotDialing)
         .addresses(ways)

@@ -1,4 +1,4 @@
-//! Peers with names, for the tests of this folder.
+//! Deterministic peer IDs for tests.
 
 use libp2p::PeerId;
 use libp2p::identity::Keypair;
@@ -8,7 +8,7 @@ pub(crate) const UELZEN: &str = "Uelzen";
 /// A county in North Rhine-Westphalia.
 pub(crate) const COESFELD: &str = "Coesfeld";
 
-/// Returns the peer of a name, always the same.
+/// Derives a peer ID from a name.
 pub(crate) fn peer(name: &str) -> PeerId {
     let mut seed = [0_u8; 32];
     for (place, byte) in seed.iter_mut().zip(name.bytes()) {
@@ -17,9 +17,9 @@ pub(crate) fn peer(name: &str) -> PeerId {
     from_seed(seed)
 }
 
-/// Returns one of many peers, always the same for a number.
+/// Derives a peer ID from a number.
 pub(crate) fn numbered(number: u64) -> PeerId {
-    // A peer id of a small key is the key itself; a made-up one does as a name.
+    // Short keys are inlined in the peer ID, and these need not be valid.
     let mut bytes = [0_u8; 38];
     bytes[..6].copy_from_slice(&[0, 36, 8, 1, 18, 32]);
     bytes[6..14].copy_from_slice(&number.to_be_bytes());

@@ -1,5 +1,4 @@
-//! Real swarms over loopback: what the limits and filters do together. Peers are counties; hostile
-//! ones too.
+//! Integration tests with real swarms over loopback.
 
 mod backing_off;
 mod connecting;

@@ -1,9 +1,9 @@
-//! libp2p's TLS handshake (<https://github.com/libp2p/specs/blob/master/tls/tls.md>), with AES-GCM
-//! offered first where the processor has instructions for it.
+//! libp2p's TLS handshake (<https://github.com/libp2p/specs/blob/master/tls/tls.md>), preferring
+//! AES-GCM if the CPU accelerates it.
 //!
-//! `libp2p-tls` always offers ChaCha20-Poly1305 first, and the listener follows the dialler's order.
-//! The order cannot be changed without building the dialler's configuration anew, which this module
-//! does. Making and verifying certificates, and the whole listening side, stay with the library.
+//! `libp2p-tls` always offers ChaCha20-Poly1305 first, and the listener follows the dialler's
+//! order. Changing that requires our own client configuration. Certificate generation and
+//! verification, and the listening side, still come from the library.
 
 use std::net::Ipv4Addr;
 use std::sync::Arc;
@@ -36,7 +36,7 @@ pub(crate) struct Tls {
 }
 
 impl Tls {
-    /// Makes the certificates of a transport key.
+    /// Generates the certificates for a transport key.
     pub(crate) fn new(key: &Keypair) -> Result<Self, GenError> {
         Ok(Self {
             listener: tls::Config::new(key)?,
@@ -65,12 +65,12 @@ fn client_config(key: &Keypair) -> Result<ClientConfig, GenError> {
         .with_custom_certificate_verifier(Arc::new(verifier))
         .with_client_cert_resolver(library.client_auth_cert_resolver);
     config.alpn_protocols = library.alpn_protocols;
-    // All peers are dialled under one server name, so a ticket would go to the wrong one.
+    // All peers share one server name, so a session ticket could be sent to the wrong peer.
     config.resumption = Resumption::disabled();
     Ok(config)
 }
 
-/// Without them AES is the slower cipher.
+/// Without hardware support, AES is slower than ChaCha20.
 fn has_aes_instructions() -> bool {
     cfg_select! {
         target_arch = "x86_64" => { std::arch::is_x86_feature_detected!("aes") }
@@ -103,10 +103,10 @@ impl<S: AsyncRead + AsyncWrite + Send + Unpin + 'static> OutboundConnectionUpgra
     type Error = UpgradeError;
     type Future = BoxFuture<'static, Result<Self::Output, Self::Error>>;
 
-    /// The swarm compares the peer that is returned with the one that was dialled.
+    /// The swarm checks the returned peer ID against the one dialled.
     fn upgrade_outbound(self, stream: S, _: Self::Info) -> Self::Future {
         async move {
-            // The specification forbids sending a server name, and rustls sends none for an address.
+            // The specification forbids SNI, and rustls omits it for IP addresses.
             let name = ServerName::from(Ipv4Addr::UNSPECIFIED);
             let connecting = self.dialler.connect(name, stream);
             let stream = connecting.await.map_err(UpgradeError::ClientUpgrade)?;
@@ -120,8 +120,8 @@ impl<S: AsyncRead + AsyncWrite + Send + Unpin + 'static> OutboundConnectionUpgra
     }
 }
 
-/// Hands the listener's certificate and signature to the checks of `libp2p-tls`, as the library's
-/// private verifier does.
+/// Verifies the listener's certificate and signature with `libp2p-tls`, mirroring its private
+/// verifier.
 #[derive(Debug)]
 struct PeerVerifier {
     schemes: Vec<SignatureScheme>,
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn the_listener_of_the_library_agrees_on_aes_and_both_know_each_other() {
+    async fn negotiates_aes_with_library_listener() {
         let (uelzen, coesfeld) = (Keypair::generate_ed25519(), Keypair::generate_ed25519());
         let (dialler, listener) = (Tls::new(&uelzen).unwrap(), tls::Config::new(&coesfeld));
         let (near, far) = tokio::io::duplex(64 * 1024);
@@ -226,21 +226,21 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_listener_with_the_certificate_of_another_county_is_refused() {
+    async fn rejects_certificate_without_its_key() {
         let ((coesfeld, its_key), (_, other_key)) = (new_certificate(), new_certificate());
         assert!(is_accepted(&[&coesfeld], &its_key).await);
         assert!(!is_accepted(&[&coesfeld], &other_key).await);
     }
 
     #[tokio::test]
-    async fn a_listener_with_no_or_several_certificates_is_refused() {
+    async fn requires_exactly_one_certificate() {
         let ((own, key), (coesfeld, _)) = (new_certificate(), new_certificate());
         assert!(!is_accepted(&[&own, &coesfeld], &key).await);
         assert!(!is_accepted(&[], &key).await);
     }
 
     #[tokio::test]
-    async fn a_listener_whose_certificate_was_altered_is_refused() {
+    async fn rejects_tampered_certificate() {
         let (own, key) = new_certificate();
         let mut altered = own.to_vec();
         *altered.last_mut().unwrap() ^= 1;

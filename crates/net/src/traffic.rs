@@ -1,13 +1,11 @@
-//! How many bytes of our own went over the wire: what streams and gossip carried, without the
-//! packets around it.
+//! Payload byte counters for streams and gossip. Informational only.
 //!
-//! Counted where bytes pass anyway; nothing is decided by these numbers. Keep-alives, identify,
-//! gossip's own control messages and the encryption are not ours and not in here.
+//! Excludes packet headers, encryption overhead, keep-alives, identify and gossip control messages.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// Counters that all streams of a node share; a clone counts into the same.
+/// Traffic counters, shared between clones.
 #[derive(Clone, Debug, Default)]
 pub struct Traffic(Arc<Counters>);
 
@@ -20,19 +18,19 @@ struct Counters {
     gossip_out: AtomicU64,
 }
 
-/// What was counted since the node started.
+/// Traffic since start-up.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub struct TrafficFigures {
-    /// Streams that we opened, each for one request.
+    /// Number of outbound streams, one per request.
     pub asked: u64,
-    /// Bytes of requests and answers that came, with the lengths of their frames.
+    /// Bytes received on streams, including length prefixes.
     pub stream_in: u64,
-    /// Bytes of requests and answers that went.
+    /// Bytes sent on streams.
     pub stream_out: u64,
-    /// Bytes of gossiped messages that came, doubles left out.
+    /// Bytes of gossip messages received, excluding duplicates.
     pub gossip_in: u64,
-    /// Bytes of messages that we were the first to gossip, counted once however many peers heard
-    /// them.
+    /// Bytes of gossip messages that we published, counted once regardless of the number of
+    /// recipients.
     pub gossip_out: u64,
 }
 
@@ -57,7 +55,7 @@ impl Traffic {
         self.0.gossip_out.fetch_add(bytes as u64, Ordering::Relaxed);
     }
 
-    /// Returns what was counted so far.
+    /// Returns a snapshot of the counters.
     pub fn figures(&self) -> TrafficFigures {
         let of = |counter: &AtomicU64| counter.load(Ordering::Relaxed);
         TrafficFigures {

@@ -1,4 +1,4 @@
-//! Between libp2p's words and the engine's; nothing here does anything.
+//! Conversions between libp2p types and engine types.
 
 use kreisnetz_identity::cose::STATEMENT_BYTES_MAX;
 use kreisnetz_protocol::{Failure, Offence, Reason, Verdict};
@@ -10,7 +10,7 @@ use libp2p::multiaddr::Protocol;
 use super::frames::FrameError;
 use super::streams::OpenError;
 
-/// Which way a connection was made.
+/// The direction of a connection.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Direction {
     /// The peer dialled.
@@ -19,20 +19,20 @@ pub enum Direction {
     Outbound,
 }
 
-/// Over what a connection goes.
+/// The transport of a connection.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Carrier {
     /// QUIC version 1.
     Quic,
     /// TCP with TLS 1.3 and yamux.
     Tcp,
-    /// The same through a tunnel of the county's proxy.
+    /// TLS 1.3 and yamux through a proxy tunnel.
     Tunnel,
-    /// The same inside HTTPS requests.
+    /// TLS 1.3 and yamux inside HTTPS requests.
     Https,
 }
 
-/// Returns what becomes of a gossiped message.
+/// Converts the engine's verdict into a gossipsub validation result.
 pub fn acceptance(verdict: Verdict) -> MessageAcceptance {
     match verdict {
         Verdict::Accept => MessageAcceptance::Accept,
@@ -41,7 +41,7 @@ pub fn acceptance(verdict: Verdict) -> MessageAcceptance {
     }
 }
 
-/// Returns why a request failed whose stream broke.
+/// Converts a frame error into a request failure.
 pub fn failure(error: &FrameError) -> Failure {
     match error {
         FrameError::Deadline => Failure::Timeout,
@@ -50,9 +50,9 @@ pub fn failure(error: &FrameError) -> Failure {
     }
 }
 
-/// Returns why a request failed for which there was no stream.
+/// Converts an error opening a stream into a request failure.
 ///
-/// A bound of our own, or a peer of another version, is nobody's fault.
+/// A local limit or a version mismatch is not blamed on the peer.
 pub fn open_failure(error: &OpenError) -> Failure {
     match error {
         OpenError::Timeout => Failure::Timeout,
@@ -63,11 +63,11 @@ pub fn open_failure(error: &OpenError) -> Failure {
     }
 }
 
-/// Returns what counts against a peer whose request could not be read; a stream that just ended
-/// does not.
+/// Returns the offence, if any, for a request that could not be read. A broken stream is not an
+/// offence.
 pub fn request_offence(error: &FrameError) -> Option<Offence> {
     match error {
-        // It may offer a head of a later version.
+        // The request may contain a head from a later protocol version.
         FrameError::TooLarge { bytes, .. } if *bytes <= STATEMENT_BYTES_MAX + 1024 => None,
         FrameError::TooLarge { .. } => Some(Offence::of(Reason::TooLarge)),
         FrameError::Deadline => Some(Offence::of(Reason::Timeout)),
@@ -75,7 +75,6 @@ pub fn request_offence(error: &FrameError) -> Option<Offence> {
     }
 }
 
-/// Returns which way a connection was made.
 pub fn direction(endpoint: &ConnectedPoint) -> Direction {
     if endpoint.is_dialer() {
         Direction::Outbound
@@ -84,7 +83,7 @@ pub fn direction(endpoint: &ConnectedPoint) -> Direction {
     }
 }
 
-/// Returns over what a connection goes, by its address.
+/// Determines the transport from an address.
 pub fn carrier(address: &Multiaddr) -> Carrier {
     address
         .iter()
@@ -108,7 +107,7 @@ mod tests {
     use crate::streams::OpenError;
 
     #[test]
-    fn only_a_rejected_message_blames_its_carrier() {
+    fn maps_verdicts_to_acceptance() {
         for (verdict, expected) in [
             (Verdict::Accept, MessageAcceptance::Accept),
             (Verdict::Ignore(Reason::Old), MessageAcceptance::Ignore),
@@ -126,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn silence_and_length_are_told_from_a_broken_line() {
+    fn distinguishes_timeout_oversize_and_broken() {
         let too_large = FrameError::TooLarge {
             bytes: 1 << 20,
             limit: 5,
@@ -142,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn a_connection_s_way_is_in_its_address() {
+    fn derives_carrier_from_address() {
         assert_eq!(
             carrier(&"/ip4/84.10.0.1/tcp/443/http".parse().unwrap()),
             Carrier::Tunnel

@@ -1,9 +1,9 @@
-//! QUIC version 1, and TLS 1.3 with yamux over TCP, over a proxy's tunnel and over HTTPS requests,
-//! put together by hand.
+//! The transport stack: QUIC version 1, and TLS 1.3 with yamux over TCP, a proxy tunnel or HTTPS
+//! requests.
 //!
-//! By hand because the dial filter has to stand directly above the sockets, and because libp2p's
-//! builder sets other times. Not here: Noise (classical key exchange only), WebSocket, plaintext and
-//! relays.
+//! It is assembled manually because the dial filter must wrap the sockets directly, and because
+//! libp2p's builder sets different timeouts. Deliberately absent: Noise (no post-quantum key
+//! exchange), WebSocket, plaintext and relays.
 
 use std::io::{self, ErrorKind};
 use std::pin::Pin;
@@ -31,24 +31,24 @@ use super::tls::Tls;
 use super::translate::{Carrier, carrier};
 use super::turns::{Handshakes, Turns};
 
-/// Bytes that are read from a socket at once. By itself rustls makes a system call for every 4 KiB.
+/// Size of the socket read buffer. Without it, rustls makes one system call per 4 KiB.
 const READ_BYTES: usize = 32 * 1024;
 
-/// The transport's certificate could not be made from the transport key.
+/// Generating a certificate from the transport key failed.
 #[derive(Debug, thiserror::Error)]
 #[error("no certificate from the transport key: {0}")]
 pub struct TransportError(#[from] tls::certificate::GenError);
 
-/// Keeps the reason where libp2p's upgrades pass on only the source of an error.
+/// Preserves an error through libp2p's upgrades, which expose only an error's source.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 struct NotOpened(#[source] io::Error);
 
-/// Builds the transports over one dial filter, with deadlines for handshakes in and out.
+/// Builds the transports, with dial filters and handshake timeouts.
 ///
 /// # Errors
 ///
-/// When no self-signed certificate can be made for the key.
+/// If no self-signed certificate can be generated for the key.
 pub(super) fn build(
     key: &Keypair,
     rules: &DialRules,
@@ -99,7 +99,8 @@ pub(super) fn build(
     Ok(Turns::new(outbound, handshakes).boxed())
 }
 
-/// Tells a deadline as the operating system does, so that one look says why a dial failed.
+/// Flattens a timeout into `ErrorKind::TimedOut`, so that dial failures can be classified
+/// uniformly.
 fn without_layer(error: TransportTimeoutError<io::Error>) -> io::Error {
     match error {
         TransportTimeoutError::Timeout => ErrorKind::TimedOut.into(),
@@ -107,7 +108,7 @@ fn without_layer(error: TransportTimeoutError<io::Error>) -> io::Error {
     }
 }
 
-/// Lets reading and writing fail after a silence. QUIC notices by itself that a peer is gone.
+/// Adds read and write timeouts to a TCP stream. QUIC has its own idle timeout.
 fn ended_by_silence(stream: tcp::tokio::TcpStream) -> Pin<Box<TimeoutStream<TcpStream>>> {
     let mut stream = TimeoutStream::new(TcpStream::from(stream));
     stream.set_read_timeout(Some(TCP_SILENCE_MAX));
@@ -115,18 +116,18 @@ fn ended_by_silence(stream: tcp::tokio::TcpStream) -> Pin<Box<TimeoutStream<TcpS
     Box::pin(stream)
 }
 
-/// Draws a byte from the source that handshakes draw from. The first draw of a process gathers
-/// jitter for some 30 ms, which the first peer need not wait for.
+/// Warms up the RNG used by handshakes. Its first use gathers jitter entropy for about 30 ms, which
+/// would delay the first connection.
 fn begin_randomness() {
     std::thread::spawn(|| {
-        // Where it fails, the first handshake fails, and says so.
+        // Any error will resurface in the first handshake.
         let _ = aws_lc_rs::rand::fill(&mut [0; 1]);
     });
 }
 
 fn quic_config(key: &Keypair) -> quic::Config {
     let mut config = quic::Config::new(key);
-    // The longer of the two; the wrapper around both transports cuts inbound ones earlier.
+    // Use the longer timeout. The outer wrapper applies the shorter one to inbound handshakes.
     config.handshake_timeout = HANDSHAKE_OUT_MAX;
     config.max_idle_timeout = u32::try_from(QUIC_IDLE_MAX.as_millis()).unwrap_or(u32::MAX);
     config.keep_alive_interval = QUIC_KEEP_ALIVE;
@@ -136,7 +137,7 @@ fn quic_config(key: &Keypair) -> quic::Config {
     config
 }
 
-/// Yamux's window over all streams has no setter; few streams keep it small.
+/// Yamux has no setter for its total receive window, so the stream limit bounds it instead.
 fn yamux_config() -> yamux::Config {
     let mut config = yamux::Config::default();
     config.set_max_num_streams(CONNECTION_STREAMS_MAX);

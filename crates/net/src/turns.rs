@@ -1,11 +1,10 @@
-//! A libp2p transport that lets the ways to a peer take turns: the dials of those that cost more
-//! begin a moment later, and not at all where an earlier one is through by then.
+//! A libp2p transport that staggers the dials to a peer, as in Happy Eyeballs. Costlier routes
+//! start later, or not at all if an earlier one has succeeded.
 //!
-//! All addresses of a peer are dialled at once and the first connection is kept. Without turns QUIC
-//! would always win, by its shorter handshake. Over TCP the same bytes cost a third less processor
-//! time (BENCHMARKS.md), a firewall lets it pass more often, and it needs no keep-alive for mappings
-//! of 30 seconds. A proxy comes later, for others need it too, and requests come last. But what led
-//! out of this network the last time comes first the next time.
+//! Without staggering, QUIC would always win because of its shorter handshake. We prefer TCP: it
+//! uses a third less CPU (BENCHMARKS.md), passes more firewalls, and needs no keep-alives for 30 s
+//! NAT mappings. The proxy is a shared resource and comes later, and HTTPS comes last. The carrier
+//! that last worked goes first, unless it was QUIC.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -27,26 +26,25 @@ use super::limits::HANDSHAKE_IN_MAX;
 use super::translate::{Carrier, carrier};
 use super::web_address::PORT_HTTPS;
 
-/// How much later the next way is tried: the Connection Attempt Delay of RFC 8305 §5.
+/// Delay between attempts: the Connection Attempt Delay of RFC 8305 §5.
 const TURN: Duration = Duration::from_millis(250);
 
-/// How much later the others are tried than a way through the proxy that worked.
+/// Extra delay for all other routes if the last successful dial used a tunnel or HTTPS.
 const BEHIND_PROXY: Duration = Duration::from_secs(1);
 
-/// Arrivals that a dial may fall behind by; after that it runs to its end.
+/// Capacity of the arrivals channel. A dial that lags further behind runs to completion.
 const ARRIVALS_MAX: usize = 64;
 
-/// A transport whose dials take turns; it listens as ever.
+/// Staggers dials. Listening is unaffected.
 #[derive(Debug)]
 pub(super) struct Turns<T> {
     inner: T,
-    /// The way that worked last, as a number; all ones where none did.
+    /// The carrier that last worked, or `u8::MAX` if none has.
     last: Arc<AtomicU8>,
     handshakes: Handshakes,
 }
 
 impl<T> Turns<T> {
-    /// Wraps a transport.
     pub(super) fn new(inner: T, handshakes: Handshakes) -> Self {
         Self {
             inner,
@@ -56,10 +54,11 @@ impl<T> Turns<T> {
     }
 }
 
-/// The peers with which a TCP handshake was lately made. Clones share the record.
+/// Tracks recent TCP handshakes by peer. Shared between clones.
 ///
-/// Such a peer is reachable, and at worst busy. A second handshake over QUIC would make it busier,
-/// and it might send its subscriptions over the connection that we then drop.
+/// A peer that has started a TCP handshake is reachable, though possibly busy. A second handshake
+/// over QUIC would add to its load, and the peer might send its subscriptions over the connection
+/// that we then drop.
 #[derive(Clone, Debug)]
 pub(super) struct Handshakes {
     begun: watch::Sender<BTreeMap<PeerId, Instant>>,
@@ -77,7 +76,7 @@ impl Default for Handshakes {
 }
 
 impl Handshakes {
-    /// Notes that the peer at the end of an address has accepted.
+    /// Records that the peer accepted our TCP connection and the handshake has started.
     pub(super) fn begin(&self, address: &Multiaddr) {
         self.begun.send_modify(|begun| {
             begun.retain(|_, at| at.elapsed() < HANDSHAKE_IN_MAX);
@@ -85,18 +84,19 @@ impl Handshakes {
         });
     }
 
-    /// Notes that a dial over TCP has failed: a firewall may accept and then cut the handshake.
+    /// Records a failed TCP dial. A firewall may accept the connection and then abort the
+    /// handshake.
     fn failed(&self, peer: &PeerId) {
         self.begun
             .send_if_modified(|begun| begun.remove(peer).is_some());
     }
 
-    /// Notes that a peer has connected to us.
+    /// Records an inbound TCP connection.
     pub(super) fn arrived(&self, peer: PeerId) {
         let _ = self.arrivals.send(peer);
     }
 
-    /// Returns a future that ends when the peer connects to us from now on.
+    /// Returns a future that completes when the peer next connects to us.
     fn arrival(&self, peer: PeerId) -> impl Future<Output = ()> + use<> {
         let mut arrivals = self.arrivals.subscribe();
         async move {
@@ -109,7 +109,7 @@ impl Handshakes {
         }
     }
 
-    /// Waits until a handshake that is under way has failed, or the peer has given it up.
+    /// Waits until any TCP handshake in progress has failed or timed out.
     async fn wait_for(&self, peer: &PeerId) {
         let mut begun = self.begun.subscribe();
         let since = begun.borrow().get(peer).copied();
@@ -127,10 +127,10 @@ fn peer_of(address: &Multiaddr) -> Option<PeerId> {
     }
 }
 
-/// Returns how much later an address is dialled than the first one.
+/// Returns the delay before dialling `address`.
 fn turn(address: &Multiaddr, last: u8) -> Duration {
     let way = carrier(address);
-    // QUIC would begin together with TCP, and win again for ever.
+    // Never promote QUIC: it would start together with TCP and keep winning.
     if way as u8 == last && way != Carrier::Quic {
         return Duration::ZERO;
     }
@@ -204,8 +204,9 @@ where
         let Some(peer) = over_quic else {
             return Ok(in_turn.boxed());
         };
-        // QUIC keeps trying, so it would reach a peer that starts meanwhile just after that one has
-        // dialled us. Streams take the newest connection, and would take the slower one for good.
+        // Cancel the QUIC dial if the peer connects to us. QUIC retransmits its handshake, so the
+        // dial could still succeed after the peer has started up and dialled us. Streams use the
+        // newest connection, so they would be stuck on the slower QUIC connection.
         let arrival = self.handshakes.arrival(peer);
         Ok(async move {
             tokio::select! {
@@ -255,7 +256,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_dial_over_quic_ends_when_its_peer_connects_over_tcp() {
+    async fn inbound_tcp_cancels_quic_dial() {
         let silent = std::net::UdpSocket::bind("127.0.0.1:0").unwrap();
         let (port, coesfeld) = (silent.local_addr().unwrap().port(), PeerId::random());
         let config = quic::Config::new(&Keypair::generate_ed25519());
@@ -270,7 +271,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn quic_waits_for_a_handshake_over_tcp_only_until_that_fails() {
+    async fn failed_tcp_handshake_unblocks_quic() {
         let firewall = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         let (port, coesfeld) = (firewall.local_addr().unwrap().port(), PeerId::random());
         let address: Multiaddr = format!("/ip4/127.0.0.1/tcp/{port}/p2p/{coesfeld}")
@@ -289,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn the_way_that_worked_last_comes_first() {
+    fn last_working_carrier_goes_first() {
         assert_eq!(order(u8::MAX), WAYS);
         let after_https = order(Carrier::Https as u8);
         assert_eq!(after_https[0], WAYS[4]);
@@ -298,7 +299,7 @@ mod tests {
     }
 
     #[test]
-    fn a_dial_opens_no_socket_before_its_turn() {
+    fn delayed_dial_opens_no_socket_early() {
         let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         listener.set_nonblocking(true).unwrap();
         let address: Multiaddr = format!(
@@ -329,7 +330,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_that_is_refused_is_refused_at_once() {
+    fn unsupported_address_fails_immediately() {
         let refused = Turns::new(DummyTransport::<()>::new(), Handshakes::default())
             .dial("/ip4/127.0.0.1/tcp/1".parse().unwrap(), OPTIONS);
         assert!(matches!(

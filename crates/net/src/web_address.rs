@@ -5,17 +5,16 @@ use std::fmt;
 use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
 
-/// The port of web servers.
 pub(super) const PORT_HTTPS: u16 = 443;
 
-/// Web addresses that are taken from one peer's published entry.
+/// Maximum number of web addresses accepted from a peer's published entry.
 pub(super) const PUBLISHED_NAMES_MAX: usize = 2;
 
-/// Domains under a known public suffix that lead into local networks: RFC 8375, RFC 7686, and a
-/// widespread router.
+/// Known public suffixes that are nevertheless not on the public internet: `.arpa` (RFC 8375),
+/// `.onion` (RFC 7686), and `.box`, which a common router uses.
 const LOCAL_DOMAINS: [&str; 3] = [".arpa", ".onion", ".box"];
 
-/// Name and port of a web server that passes requests on to a node.
+/// Host name and port of a web server that forwards requests to a node.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(super) struct WebAddress {
     pub(super) name: String,
@@ -23,7 +22,7 @@ pub(super) struct WebAddress {
 }
 
 impl WebAddress {
-    /// Reads `/dns/NAME/tcp/PORT/https[/p2p/ID]` and nothing else.
+    /// Parses an address of the form `/dns/NAME/tcp/PORT/https[/p2p/ID]`.
     pub(super) fn of(address: &Multiaddr) -> Option<Self> {
         let mut parts = address.iter();
         let name = match parts.next()? {
@@ -44,11 +43,12 @@ impl WebAddress {
         })
     }
 
-    /// Returns whether the address may be dialled because somebody unknown named it. Through a
-    /// proxy it could lead to any host inside the county's network.
+    /// Returns whether the address is safe to dial when it comes from an untrusted source. A
+    /// non-public name dialled through a proxy could reach any host on the county's intranet.
     pub(super) fn is_public(&self) -> bool {
         let name = self.name.to_ascii_lowercase();
-        // This also excludes all that a resolver reads as an IP address, such as `10.9.0.0x6`.
+        // This also excludes names that a resolver would parse as an IP address, such as
+        // `10.9.0.0x6`.
         let is_registrable =
             psl::domain(name.as_bytes()).is_some_and(|domain| domain.suffix().is_known());
         self.port == PORT_HTTPS
@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_with_a_port_and_https_is_a_web_address() {
+    fn parses_only_https_host_names() {
         let address = read("/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https").unwrap();
         assert_eq!(address.to_string(), "kreisnetz.landkreis-uelzen.de:443");
         assert!(address.is_public());
@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_inside_a_county_s_network_is_not_public() {
+    fn intranet_names_are_not_public() {
         for local in [
             "/dns/intranet/tcp/443/https",
             "/dns/localhost/tcp/443/https",

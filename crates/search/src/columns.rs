@@ -1,25 +1,25 @@
-//! The numbers of each document that filters and ranking need.
+//! Per-document values used for filtering and ranking.
 
 use tantivy::SegmentReader;
 
 use crate::schema::column;
 
-/// The numbers of one document. They are unpacked once for each snapshot, at 32 bytes a document,
-/// because every query reads them for all of its hits.
+/// Fast field values of one document (32 bytes). Decoded once per snapshot, because every query
+/// reads them for every hit.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Row {
-    /// The last change, in seconds since 1970.
+    /// Last modification, in Unix seconds.
     pub(crate) updated: i64,
-    /// The end of its validity, in seconds since 1970; `i64::MAX` without one.
+    /// Expiry in Unix seconds, or `i64::MAX` if there is none.
     pub(crate) expires: i64,
     pub(crate) adopters: u32,
     pub(crate) is_evaluated: bool,
     pub(crate) was_in_use: bool,
-    /// The alphabetical position of its reference within its segment.
+    /// Sort ordinal of the document's reference within its segment.
     pub(crate) reference: u32,
 }
 
-/// Returns a row for each document, numbered across all segments.
+/// Reads all rows, indexed by snapshot-wide document number.
 pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Vec<Row>> {
     let mut rows = Vec::with_capacity(segments.iter().map(|one| one.max_doc() as usize).sum());
     for segment in segments {

@@ -1,5 +1,5 @@
-//! Caches the compounds of words that were searched recently, because people repeat a search with
-//! other filters or on the next page.
+//! Caches compound lookups, since users often repeat a query with different filters or for the next
+//! page.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -9,19 +9,19 @@ use tantivy::DocId;
 use crate::limits::COMPOUND_BYTES_REMEMBERED;
 use crate::schema::ClassMask;
 
-/// Bytes of a word beside its letters, about.
+/// Approximate memory overhead per cache key, in bytes.
 const BESIDE_LETTERS: usize = 64;
 
-/// The compounds of one word.
+/// The indexed compounds that contain a given word.
 #[derive(Debug, Default, Eq, PartialEq)]
 pub(crate) struct Compounds {
-    /// The compounds as they are written, folded, the shortest first; no form of the word itself.
+    /// Folded compounds, shortest first. Excludes inflections of the word itself.
     pub(crate) words: Vec<String>,
-    /// Live documents that have one of them.
+    /// Number of live documents containing any of the compounds.
     pub(crate) live_documents: u64,
-    /// The documents that have one, deleted ones too, numbered across all segments.
+    /// Snapshot-wide numbers of the documents containing any of them, including deleted ones.
     pub(crate) documents: Vec<DocId>,
-    /// For each of these, the classes of text in which it has one.
+    /// The text classes that contain a compound, parallel to `documents`.
     pub(crate) classes: Vec<ClassMask>,
 }
 
@@ -30,7 +30,7 @@ impl Compounds {
         self.words.is_empty()
     }
 
-    /// Returns whether a folded word is one of them.
+    /// Whether a folded word is one of the compounds.
     pub(crate) fn contains(&self, surface: &str) -> bool {
         self.words
             .binary_search_by(|word| (word.len(), word.as_str()).cmp(&(surface.len(), surface)))
@@ -38,8 +38,7 @@ impl Compounds {
     }
 }
 
-/// What is remembered of one state of the index, the oldest forgotten first; by the word as it was
-/// written.
+/// A size-limited FIFO cache for one snapshot, keyed by surface form.
 #[derive(Debug, Default)]
 pub(crate) struct CompoundCache {
     by_word: BTreeMap<String, Arc<Compounds>>,
@@ -48,12 +47,11 @@ pub(crate) struct CompoundCache {
 }
 
 impl CompoundCache {
-    /// Returns the compounds of a word, if they are remembered.
     pub(crate) fn get(&self, word: &str) -> Option<Arc<Compounds>> {
         self.by_word.get(word).cloned()
     }
 
-    /// Remembers the compounds of a word.
+    /// Inserts an entry, evicting the oldest ones if the cache is full.
     pub(crate) fn keep(&mut self, word: &str, compounds: &Arc<Compounds>) {
         if self
             .by_word
@@ -93,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_oldest_word_is_forgotten_when_the_cache_is_full() {
+    fn evicts_oldest_when_full() {
         let large = Arc::new(Compounds {
             documents: vec![0; COMPOUND_BYTES_REMEMBERED / 10],
             ..Compounds::default()

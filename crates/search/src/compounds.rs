@@ -1,8 +1,7 @@
-//! Finds the compounds of a word in one state of the index, and the documents that contain them.
+//! Finds the indexed compounds that contain a word, and the documents they occur in.
 //!
-//! One word of a query may stand for a thousand compounds. The postings of each compound tell in
-//! which classes of text a document contains it, so one lookup for each compound and segment is
-//! enough for counting, filtering and scoring.
+//! A query word can expand to a thousand compounds. Their postings encode the text classes in which
+//! they occur, so a single lookup per compound and segment serves counting, filtering and scoring.
 
 use std::sync::{Arc, PoisonError};
 
@@ -32,7 +31,7 @@ impl Snapshot {
         Ok(compounds)
     }
 
-    /// Returns each compound with the number of each segment that has it, the shortest first.
+    /// Returns `(compound, segment index)` pairs, shortest compound first.
     fn find_compounds(&self, word: &Word) -> tantivy::Result<Vec<(&str, usize)>> {
         let (bases, words) = (compound::bases(word), self.words()?);
         let mut candidates = Vec::new();

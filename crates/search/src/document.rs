@@ -1,70 +1,74 @@
-//! A document to be indexed: one entry as plain data.
+//! Input types for indexing.
 
 use std::collections::BTreeMap;
 
-/// Identity of a publisher as the index sees it: 32 opaque bytes.
+/// Opaque publisher ID.
 pub type PublisherKey = [u8; 32];
 
-/// One entry to be found, keyed by publisher and slug.
+/// An entry to index, keyed by publisher and slug.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Document {
-    /// Publisher of the entry; half of the key.
     pub publisher: PublisherKey,
-    /// Slug of the entry within its publisher; the other half of the key.
     pub slug: String,
-    /// Name people type, such as `uelzen/kuubu`; it decides the order of equal hits.
+    /// Human-readable name such as `uelzen/kuubu`. Breaks ties in ranking.
     pub reference: String,
-    /// Names of its publisher, Land, topics, licence and the like. They are found as whole words
-    /// only, and weigh less than any text.
+    /// Names of the publisher, Land, topics, licence etc. These match only as complete words and
+    /// have the lowest weight.
     pub labels: String,
-    /// What it belongs to, and what can belong to it.
+    /// Links to related documents.
     pub family: Family,
-    /// Kind of the entry; it also counts as the facet `kind`, whatever `facets` says of that name.
+    /// Entry kind. Also indexed as the `kind` facet, overriding that key in `facets`.
     pub kind: String,
     /// Texts by language.
     pub texts: Vec<LocalText>,
-    /// Facet name to its values; a name with the control character U+001F is dropped.
+    /// Facet values by facet name. Names containing U+001F are ignored.
     pub facets: BTreeMap<String, Vec<String>>,
-    /// What it is looked up by besides, letter by letter; neither counted nor shown.
+    /// Exact-match keys for `Searcher::linked`. They do not appear in search results or facet
+    /// counts.
     pub links: Vec<String>,
-    /// Last change, in seconds since 1970.
+    /// Last modification, in Unix seconds.
     pub updated: i64,
-    /// The last second of its use, in seconds since 1970; after it, it has expired.
+    /// Last second of validity, in Unix seconds.
     pub expires: Option<i64>,
-    /// Counties that use it, confirmed; more of them lift a hit.
+    /// Number of counties with confirmed use. Boosts the score.
     pub adopters_confirmed: u64,
-    /// Whether somebody independent evaluated it; that lifts a hit a little, whatever the result.
+    /// Whether an independent evaluation exists. Boosts the score slightly, regardless of its
+    /// verdict.
     pub is_evaluated: bool,
-    /// Whether a county put it into operation and has neither confirmed nor ended that for a year.
+    /// Whether a county deployed the solution, but has neither confirmed nor ended its use in the
+    /// past year.
     pub was_in_use: bool,
 }
 
-/// Links between documents. The caller chooses the numbers, and must choose them so that no
-/// publisher can take another's.
+/// Links between documents, expressed as numeric anchors.
+///
+/// The caller assigns the anchors and must ensure that no publisher can claim another publisher's
+/// anchors.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Family {
-    /// The numbers by which other documents refer to this one.
+    /// IDs by which other documents link to this one.
     pub anchors: Vec<u64>,
-    /// The first of these anchors that exists is shown in the place of this document.
+    /// Anchors of possible parent documents. The first parent that exists replaces this document in
+    /// the results.
     pub part_of: Vec<u64>,
-    /// The first of these anchors that exists is found together with this document.
+    /// Anchors of the documents that this one reports on. The first of them that exists is returned
+    /// alongside this document.
     pub report_on: Vec<u64>,
 }
 
-/// The texts of an entry in one language.
+/// An entry's texts in one language.
 ///
-/// `en` is analysed as English. Everything else is analysed as German, which is right for `de`,
-/// `de-simple` and `nds` and finds at least the unchanged words of the others.
+/// `en` is analyzed as English and everything else as German. That suits `de`, `de-simple` and
+/// `nds`. In other languages, exact word forms still match.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct LocalText {
     /// Language tag, such as `de` or `en`.
     pub lang: String,
-    /// Title; weighs most.
+    /// Has the highest weight.
     pub title: String,
-    /// Summary.
     pub summary: String,
-    /// Description, Markdown; weighs least.
+    /// Markdown. Has the lowest weight.
     pub description: String,
-    /// Keywords, features, places and other names; weighs more than the summary.
+    /// Keywords, features, places and other names. Weighted above the summary.
     pub other: String,
 }

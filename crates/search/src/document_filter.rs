@@ -1,5 +1,4 @@
-//! Decides which documents may be found: live ones of admitted publishers. Also tells
-//! which of them have expired.
+//! Per-document filters for publisher admission, age and abandonment.
 
 use std::collections::BTreeSet;
 
@@ -10,15 +9,15 @@ use crate::query::Query;
 use crate::schema::column;
 use crate::snapshot::Snapshot;
 
-/// What follows from the age of a document.
+/// Visibility of a document after the expiry check.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Age {
     Shown,
-    /// It has expired, and the query hides such documents.
+    /// The document has expired and the query sets `hide_expired`.
     Hidden,
 }
 
-/// Returns for each document whether it is live, not excluded, and its publisher admitted.
+/// Flags the documents that are live, not excluded, and from an allowed publisher.
 pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut admitted = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {
@@ -40,8 +39,8 @@ pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Ve
     Ok(admitted)
 }
 
-/// Returns the age of each document that matches and has changed since the time that the query
-/// names.
+/// Returns each document's visibility, or `None` if it does not match or is older than
+/// `updated_since`.
 pub(crate) fn ages(
     snapshot: &Snapshot,
     query: &Query,
@@ -60,7 +59,8 @@ pub(crate) fn ages(
     Ok(ages.collect())
 }
 
-/// Returns for each document whether its publisher is silent and nobody confirms its use.
+/// Flags the documents of the publishers in `silent_publishers`, except those listed in
+/// `still_used`.
 pub(crate) fn abandoned(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut abandoned = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {
@@ -73,7 +73,7 @@ pub(crate) fn abandoned(snapshot: &Snapshot, query: &Query) -> tantivy::Result<V
     Ok(abandoned)
 }
 
-/// Returns for each document of a segment whether its publisher is in a set.
+/// Flags the segment's documents whose publisher is in `set`.
 fn published_by(
     segment: &SegmentReader,
     set: &BTreeSet<PublisherKey>,

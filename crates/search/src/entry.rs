@@ -1,4 +1,4 @@
-//! Converts a document into the fields that the index stores.
+//! Converts a `Document` to a tantivy document.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,6 @@ use crate::schema::{self, ClassMask, FACET_SEPARATOR, Fields};
 /// Name of the facet that every document has.
 const KIND: &str = "kind";
 
-/// Returns the stored form of a document.
 pub(crate) fn stored(document: &Document, fields: &Fields) -> TantivyDocument {
     let mut stored = TantivyDocument::new();
     stored.add_text(fields.key, schema::key(&document.publisher, &document.slug));
@@ -88,8 +87,8 @@ fn add_passages(stored: &mut TantivyDocument, text: &LocalText, fields: &Fields)
     }
 }
 
-/// Adds each class of text once per language, over all tags read as that language, so that lengths
-/// count them together.
+/// Indexes the texts. All texts analyzed as the same language share one field value per class, so
+/// the field length covers them all.
 fn add_words(stored: &mut TantivyDocument, texts: &[LocalText], fields: &Fields) {
     for language in [Language::German, Language::English] {
         let mut vocabulary: BTreeMap<String, ClassMask> = BTreeMap::new();
@@ -139,7 +138,7 @@ fn stems(words: &[Word]) -> String {
         .join(" ")
 }
 
-/// Returns the text of a class by its place in [`Fields::classes`].
+/// Returns the text for the class at `index` in [`Fields::classes`].
 fn of_class(text: &LocalText, index: usize) -> &str {
     match index {
         0 => &text.title,

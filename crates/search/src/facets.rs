@@ -1,4 +1,4 @@
-//! Counts the values of facets among the hits.
+//! Facet counting.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -9,19 +9,19 @@ use crate::families::Member;
 use crate::limits::FACET_VALUES_MAX;
 use crate::schema::{FACET_SEPARATOR, column};
 
-/// Facet names with their values and counts, the most frequent value first.
+/// Value counts by facet name, most frequent first.
 pub(crate) type FacetCounts = BTreeMap<String, Vec<(String, u64)>>;
 
-/// The facet values of all documents of a snapshot, numbered across its segments.
+/// The facet values of all documents in a snapshot.
 ///
-/// They are unpacked once, at four bytes a value: every query counts them for all of its hits.
+/// Decoded once, at four bytes per value, because every query counts them for every hit.
 pub(crate) struct FacetTable {
-    /// `name U+001F value` to its number.
+    /// Maps `name U+001F value` to a value ID.
     numbers: BTreeMap<String, u32>,
-    /// Where the values of each document begin, and where the last ones end.
+    /// Start offset into `values` for each document, followed by the end offset.
     starts: Vec<u32>,
     values: Vec<u32>,
-    /// For each value, how many documents have it.
+    /// Number of documents per value ID.
     totals: Vec<u64>,
 }
 
@@ -63,8 +63,11 @@ impl FacetTable {
         })
     }
 
-    /// Counts the hits that each value would leave as a filter. A document that is `folded` into a
-    /// solution reappears where the filter removes that solution.
+    /// Counts, for each facet value, the hits that filtering by that value would return.
+    ///
+    /// A `folded` document is normally represented by its solution. It is counted only for the
+    /// values that the solution lacks, because filtering by such a value would hide the solution
+    /// and show the document instead.
     pub(crate) fn count(&self, shown: &[usize], folded: &[Member]) -> FacetCounts {
         let mut counts = self.among(shown);
         for member in folded {
@@ -91,7 +94,9 @@ impl FacetTable {
         facets
     }
 
-    /// Counts each value among ascending documents. If they are the majority, the rest is subtracted.
+    /// Counts the facet values of `documents`, which must be sorted. If `documents` covers more
+    /// than half of the snapshot, counts the remaining documents instead and subtracts the result
+    /// from the totals.
     fn among(&self, documents: &[usize]) -> Vec<u64> {
         let all = self.starts.len() - 1;
         if documents.len() <= all / 2 {

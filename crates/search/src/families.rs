@@ -1,4 +1,5 @@
-//! Links documents to the solution that they belong to, so that a solution is one hit.
+//! Groups related documents under a root document (the *solution*), so that they can be shown as
+//! one hit.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -6,20 +7,21 @@ use tantivy::SegmentReader;
 
 use crate::schema::column;
 
-/// Links that are followed at most, as from a pilot to a service to its software.
+/// Maximum length of a link chain, such as pilot → service → software.
 const DEPTH_MAX: usize = 3;
 
-/// A document that belongs to another.
+/// A document that belongs to a solution.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Member {
     pub(crate) document: usize,
     pub(crate) solution: usize,
-    /// Whether the solution is shown in its place, or beside it.
+    /// Whether the solution replaces this document in the results rather than appearing alongside
+    /// it.
     pub(crate) is_folded: bool,
 }
 
-/// Returns the members among the live documents. Each segment comes with the number of its first
-/// document.
+/// Resolves live documents to their solutions. Each segment is paired with its first document
+/// number.
 pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<Vec<Member>> {
     let anchors: HashMap<u64, usize> = values(segments, column::ANCHOR)?.into_iter().collect();
     let mut links = BTreeMap::new();
@@ -34,7 +36,7 @@ pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<V
         .iter()
         .filter_map(|(&document, &(parent, is_folded))| {
             let ancestors = std::iter::successors(Some(parent), |at| Some(links.get(at)?.0));
-            // Documents that name each other in a circle belong to nothing.
+            // Chains that are cyclic or too long have no solution.
             let solution = ancestors
                 .take(DEPTH_MAX)
                 .find(|at| !links.contains_key(at))?;

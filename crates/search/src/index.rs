@@ -1,4 +1,4 @@
-//! Opens or creates the index in a directory, and detects an index that must be rebuilt.
+//! Opens or creates an index, and detects when it needs rebuilding.
 
 use std::fs::{self, File};
 use std::io;
@@ -13,41 +13,36 @@ use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
 use crate::writer::{MARK, WriteError, Writer, payload};
 
-/// Why an index could not be opened.
+/// Error opening an index.
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
-    /// The directory itself cannot be used, or one of its files cannot be read.
+    /// The directory or one of its files is inaccessible.
     #[error("the index directory {path} cannot be used: {reason}")]
     Directory {
-        /// The directory.
         path: PathBuf,
-        /// What the system said.
+        /// The underlying error message.
         reason: String,
     },
-    /// There is no index in the directory and none was to be made.
+    /// The directory contains no index (read-only mode).
     #[error("there is no index in {0}")]
     Missing(PathBuf),
-    /// It was written by another version: delete the directory and rebuild the index from the
-    /// store.
+    /// The index has a different format version. Delete the directory and rebuild from the store.
     #[error(
         "the index is of version {found}, this program reads {INDEX_VERSION}; it must be rebuilt"
     )]
     OtherVersion {
-        /// What the directory says of itself.
+        /// The version found on disk.
         found: String,
     },
-    /// It is damaged: delete the directory and rebuild the index from the store.
+    /// The index is corrupt. Delete the directory and rebuild from the store.
     #[error("the index is damaged and must be rebuilt: {reason}")]
-    Damaged {
-        /// What was wrong.
-        reason: String,
-    },
+    Damaged { reason: String },
 }
 
-/// An open index.
+/// An open search index.
 ///
-/// It is derived from the store and holds nothing that cannot be made again. It starts no thread
-/// and takes no lock until [`Index::writer`] is asked for.
+/// All its data is derived from the store and can be rebuilt. It spawns no threads and holds no
+/// lock until [`Index::writer`] is called.
 #[derive(Clone, Debug)]
 pub struct Index {
     inner: tantivy::Index,
@@ -55,13 +50,14 @@ pub struct Index {
 }
 
 impl Index {
-    /// Opens the index in `dir`, or makes the directory and an empty index with watermark 0.
+    /// Opens the index in `dir`, creating the directory and an empty index with watermark 0 if
+    /// needed.
     ///
-    /// Reads every file to compare checksums: about a second per gigabyte.
+    /// Verifies the checksums of all files, which takes about one second per gigabyte.
     ///
     /// # Errors
     ///
-    /// See [`OpenError`]; a crash while the index was first made also gives
+    /// See [`OpenError`]. An index whose creation was interrupted by a crash yields
     /// [`OpenError::OtherVersion`].
     pub fn open_or_create(dir: &Path) -> Result<Self, OpenError> {
         fs::create_dir_all(dir).map_err(|error| unusable(dir, &error))?;
@@ -81,11 +77,10 @@ impl Index {
         Self::with_searcher(inner).map_err(|error| failed(dir, error))
     }
 
-    /// Opens the index in `dir` to search it, beside a writer in another process or without one.
+    /// Opens an existing index for searching. Another process may be writing to it.
     ///
-    /// Reads every file once to compare checksums, as [`open_or_create`](Self::open_or_create)
-    /// does: searching damaged ones can panic. It sees the last commit and stays there;
-    /// [`Searcher::reload`] goes on to a newer one.
+    /// Like [`open_or_create`](Self::open_or_create), this verifies all checksums, since searching
+    /// corrupt files can panic. Later commits become visible only after [`Searcher::reload`].
     ///
     /// # Errors
     ///
@@ -103,35 +98,35 @@ impl Index {
         Self::with_searcher(inner).map_err(|error| failed(dir, error))
     }
 
-    /// Makes an empty index in memory, for tests and for what need not outlive the process.
+    /// Creates an empty in-memory index, for tests and temporary data.
     ///
     /// # Errors
     ///
-    /// Only if no thread can be started.
+    /// Fails only if a thread cannot be spawned.
     pub fn in_memory() -> Result<Self, WriteError> {
         Self::create(Ok(tantivy::Index::create_in_ram(schema::schema().0)))
             .map_err(WriteError::from)
     }
 
-    /// Returns the one writer of this index; the directory stays locked as long as it lives.
+    /// Opens the writer, which locks the directory until it is dropped.
     ///
     /// # Errors
     ///
-    /// [`WriteError::Locked`] while another writer exists, in whatever process.
+    /// Returns [`WriteError::Locked`] if a writer already exists in any process.
     pub fn writer(&self) -> Result<Writer, WriteError> {
         Writer::open(&self.inner, self.searcher.clone())
     }
 
-    /// Returns a handle that searches; cheap to clone, usable from any thread.
+    /// Returns a search handle that is cheap to clone and usable from any thread.
     pub fn searcher(&self) -> Searcher {
         self.searcher.clone()
     }
 
-    /// Returns the watermark stored with the last commit on disk.
+    /// Returns the watermark of the last commit on disk.
     ///
     /// # Errors
     ///
-    /// [`OpenError::Damaged`] if the list of files can no longer be read.
+    /// Returns [`OpenError::Damaged`] if the index metadata is unreadable.
     pub fn watermark(&self) -> Result<u64, OpenError> {
         let metas = self
             .inner
@@ -177,7 +172,7 @@ fn parsed(watermark: &str) -> Result<u64, OpenError> {
     })
 }
 
-/// Checks that an index is of this version and that its files are as they were written.
+/// Verifies the format version, schema and file checksums.
 fn check(index: &tantivy::Index, dir: &Path) -> Result<(), OpenError> {
     let metas = index.load_metas().map_err(|error| failed(dir, error))?;
     watermark_of(metas.payload.as_deref())?;
@@ -197,8 +192,8 @@ fn check(index: &tantivy::Index, dir: &Path) -> Result<(), OpenError> {
     }
 }
 
-/// Reads all files with plain reads. Tantivy maps them into memory, where a bad sector is no error
-/// but ends the process with SIGBUS, and would do so at each start.
+/// Reads all files with `read` to surface I/O errors. Tantivy uses mmap, where a bad sector would
+/// kill the process with SIGBUS on every start.
 fn read_through(dir: &Path) -> io::Result<()> {
     for entry in fs::read_dir(dir)? {
         let entry = entry?;
@@ -216,7 +211,7 @@ fn unusable(dir: &Path, error: &dyn std::fmt::Display) -> OpenError {
     }
 }
 
-/// What the system refuses is the directory's fault; what cannot be read as an index is damage.
+/// Classifies a tantivy error as an access problem, a version mismatch or corruption.
 fn failed(dir: &Path, error: TantivyError) -> OpenError {
     match error {
         TantivyError::LockFailure(LockError::IoError(error), _) => unusable(dir, &error),

@@ -1,8 +1,8 @@
-//! Finds the ways to read a word of a query.
+//! Query expansion: finds the alternative interpretations (*readings*) of a query word.
 //!
-//! Its forms, compounds and synonyms always count. A word that no entry has is corrected or split.
-//! Words of similar meaning are added if no entry is about the word, or if the query finds too
-//! little without them.
+//! Inflections, compounds and synonyms are always included. A word without matches is
+//! spell-corrected or split. Related words are added if no entry has the word in its title,
+//! keywords or summary, or if the query has too few hits.
 
 use crate::analysis::compound::{self, BEGINNING_LETTERS, Lexicon};
 use crate::analysis::fold::fold;
@@ -16,13 +16,12 @@ use crate::snapshot::Snapshot;
 use crate::synonyms::Synonyms;
 use crate::thesaurus;
 
-/// Interprets words over one snapshot, for one set of admitted publishers.
+/// Expands query words against one snapshot and set of admitted publishers.
 ///
-/// It never looks at filters: what a word means must not depend on them, or a filter could add
-/// hits.
+/// Expansion ignores the query's filters. Otherwise adding a filter could add hits.
 pub(crate) struct Interpreter<'a> {
     pub(crate) snapshot: &'a Snapshot,
-    /// For each document, whether it is live and its publisher admitted.
+    /// Per document: whether it is live and its publisher is admitted.
     pub(crate) admitted: &'a [bool],
     pub(crate) synonyms: &'a Synonyms,
 }
@@ -66,7 +65,7 @@ impl Interpreter<'_> {
         Ok(word)
     }
 
-    /// Adds words of similar meaning, and the parts of a compound.
+    /// Adds readings for related words and for the parts of a compound.
     pub(crate) fn widen(&self, word: &mut QueryWord) -> tantivy::Result<()> {
         if std::mem::replace(&mut word.is_widened, true) {
             return Ok(());
@@ -89,7 +88,8 @@ impl Interpreter<'_> {
             }
             let similar = thesaurus::similar_words(&whole);
             is_listed = !similar.is_empty();
-            // The thesaurus mixes all senses of a word; our own list has the one that offices mean.
+            // Prefer our curated list, which gives the word's meaning in public administration. The
+            // thesaurus mixes all meanings of a word.
             if thesaurus::official_words(&whole).is_empty() {
                 self.add_similar(word, &similar)?;
             }
@@ -127,7 +127,7 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Adds a reading if it finds something.
+    /// Adds a reading and its scores, if it matches any admitted document.
     fn add(&self, word: &mut QueryWord, reading: Reading) -> tantivy::Result<()> {
         let Ok(number) = u8::try_from(word.readings.len()) else {
             return Ok(());
@@ -154,7 +154,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// *E-Akte* is *E* with *Akte*, or *eAkte*.
+    /// Builds the literal reading. For example, *E-Akte* matches documents that contain *eAkte*,
+    /// and documents that contain both *E* and *Akte*.
     fn literal(&self, typed: &Typed) -> tantivy::Result<Meaning> {
         let parts = typed.parts.iter().map(|part| self.in_both_languages(part));
         let mut any = parts.collect::<tantivy::Result<Vec<_>>>()?;
@@ -189,7 +190,7 @@ impl Interpreter<'_> {
         Ok(Meaning::Word(expansion))
     }
 
-    /// The word, its compounds, and labels that contain it.
+    /// Expands a German word to its stem, its compounds and matching labels.
     fn german(&self, word: &Word) -> tantivy::Result<Expansion> {
         let compounds = self.snapshot.compounds_of(word)?;
         Ok(Expansion {
@@ -223,7 +224,8 @@ impl Interpreter<'_> {
         for written in thesaurus::official_words(word) {
             let other = stem::word(fold(written, Language::German), Language::German);
             if other.stem != word.stem {
-                // A topic such as *Umwelt, Wasser und Abfall* is too wide for a word that is only related.
+                // Do not match related words against labels, because topics like *Umwelt, Wasser
+                // und Abfall* are too broad.
                 let expansion = Expansion {
                     label: None,
                     ..self.german(&other)?
@@ -239,7 +241,8 @@ impl Interpreter<'_> {
         Ok(readings)
     }
 
-    /// *Stromsparcheck* begins with *Strom*, although nobody knows *Sparcheck*.
+    /// Finds words by prefix, so *Strom* matches *Stromsparcheck* even though *Sparcheck* is
+    /// unknown.
     fn longer_words(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
         if word.stem.len() < BEGINNING_LETTERS {
             return Ok(Vec::new());
@@ -267,7 +270,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Compounds take long to find, and are looked for only as long as nothing else is found.
+    /// Adds thesaurus words. Their compounds are expensive to find, so they are only tried if
+    /// nothing else matches.
     fn add_similar(&self, word: &mut QueryWord, similar: &[&str]) -> tantivy::Result<()> {
         let similar = similar
             .iter()
@@ -300,8 +304,8 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// A word that a dictionary lists is only taken for a long one that sounds the same: *Flug* does
-    /// not mean *Flur*.
+    /// Adds spelling corrections. A dictionary word is only corrected if it is long and sounds like
+    /// the correction, so *Flug* does not become *Flur*.
     fn correct(&self, word: &mut QueryWord, form: &Form) -> tantivy::Result<()> {
         let is_listed = !thesaurus::official_words(&form.german).is_empty()
             || !thesaurus::similar_words(&form.german).is_empty();
@@ -337,7 +341,7 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Splits a compound into words of the index, or into any German words if that takes fewer.
+    /// Splits a compound into indexed words, or into dictionary words if that gives fewer parts.
     fn split(&self, word: &Word) -> Vec<Word> {
         let indexed = compound::parts(&word.surface, self.snapshot);
         if let Some(parts) = indexed.as_ref().filter(|parts| parts.len() == 2) {
@@ -345,7 +349,7 @@ impl Interpreter<'_> {
         }
         let listed = thesaurus::words_in(&word.surface);
         let is_word = |part: &str| {
-            // An inflected form of the whole word is not a part of it.
+            // Exclude inflections of the word itself.
             part.len() + 2 < word.surface.len()
                 && (listed.contains(part)
                     || thesaurus::is_everyday(part)
@@ -360,7 +364,7 @@ impl Interpreter<'_> {
         )
     }
 
-    /// Splits a compound of two words, one of which is misspelt.
+    /// Splits a two-part compound in which one part is misspelled.
     fn split_misspelt(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
         let german = |part: &str| stem::word(part.to_owned(), Language::German);
         let cuts = BEGINNING_LETTERS..=word.surface.len().saturating_sub(BEGINNING_LETTERS);
@@ -383,11 +387,13 @@ impl Interpreter<'_> {
         Ok(Vec::new())
     }
 
-    /// Reads *Seniorenbus* as *Senioren* and *Bus* in one entry, and less surely as either of them.
+    /// Adds readings for the parts of a compound. *Seniorenbus* matches entries with both
+    /// *Senioren* and *Bus* and, with lower certainty, entries with only one of them.
     ///
-    /// If no entry is about the other part, the compound is probably about something else
-    /// (*Winterreifen*). Then only a heading counts, and nothing if the word `is_listed` in the
-    /// thesaurus with a meaning of its own.
+    /// If some part is not the subject of any entry, the compound probably does not mean the sum of
+    /// its parts (*Winterreifen*). In that case, a part on its own matches only titles and
+    /// keywords. If the compound is also in the thesaurus (`is_listed`), a part on its own matches
+    /// nothing.
     fn add_parts(
         &self,
         word: &mut QueryWord,
@@ -441,7 +447,7 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Returns words of the index that begin like a word and that some entry is about.
+    /// Returns indexed words that share a prefix with `word` and are the subject of some entry.
     pub(crate) fn look_alikes(&self, word: &Word) -> tantivy::Result<Vec<String>> {
         let mut found = Vec::new();
         for other in self.snapshot.beginning_alike(word)? {
@@ -452,7 +458,7 @@ impl Interpreter<'_> {
         Ok(found)
     }
 
-    /// Returns whether some entry is about a meaning, and does not merely mention it.
+    /// Whether `meaning` matches the title, keywords or summary of any admitted entry.
     fn is_subject(&self, meaning: &Meaning) -> tantivy::Result<bool> {
         let mut exists = false;
         self.snapshot
@@ -463,7 +469,7 @@ impl Interpreter<'_> {
     }
 }
 
-/// The forms of a word, without its compounds.
+/// Expands a word to its stem only, without compounds.
 fn alone(word: &Word, language: Language) -> Expansion {
     Expansion {
         stems: vec![(language, word.stem.clone())],

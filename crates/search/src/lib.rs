@@ -1,16 +1,14 @@
-//! Full-text search over entries, with German and English word forms, compounds, facets and
+//! Full-text search over entries, with German and English stemming, compound matching, facets and
 //! ranking.
 //!
-//! The index can be deleted and rebuilt from the store at any time; a watermark says how far it
-//! follows the store. A [`Writer`] takes plain [`Document`]s, and a [`Searcher`] answers plain
-//! [`Query`]s. The text of a query is never read as syntax. Which publishers are members is the
-//! caller's decision and part of the query.
+//! The index can be rebuilt from the store at any time. A watermark records how much of the store
+//! has been indexed. A [`Writer`] indexes [`Document`]s, and a [`Searcher`] executes a [`Query`].
+//! Query text has no syntax. The caller selects the publishers to search in each query.
 //!
-//! The crate depends on tantivy and on no other crate of this workspace.
+//! This crate builds on tantivy and depends on no other workspace crate.
 //!
-//! Begin with the example. `search.rs` runs a query: `interpret.rs` finds the ways to read each
-//! word, `matching.rs` combines the words, and `ranking.rs` orders the hits. `analysis/` knows German
-//! and English.
+//! `search.rs` drives a query: `interpret.rs` expands each word, `matching.rs` combines the words,
+//! and `ranking.rs` orders the hits. Language-specific code is in `analysis/`.
 //!
 //! ```
 //! use kreisnetz_search::{Document, Index, LocalText, Query};

@@ -1,5 +1,7 @@
-//! Decides which documents answer the text of a query: those with all of its words, or, if there
-//! is none, those with at least half of the words that carry meaning.
+//! Selects the documents that match the query text.
+//!
+//! A document must contain all query words. If no document does, half of the significant words
+//! suffice.
 
 use tantivy::Term;
 
@@ -12,48 +14,49 @@ use crate::query::SearchError;
 use crate::query_word::{Certainty, QueryWord};
 use crate::{names, thesaurus};
 
-/// With fewer hits than this, words of similar meaning are searched too.
+/// Queries with fewer hits than this are expanded with related words.
 const FEW_HITS: usize = 3;
 
-/// Factor on the score of a word that fits most entries.
+/// Score multiplier for generic words.
 const GENERAL_FACTOR: f32 = 0.4;
 
-/// Factor on the score of verbs and adjectives in a sentence.
+/// Score multiplier for verbs and adjectives in a natural-language query.
 const NON_NOUN_FACTOR: f32 = 0.7;
 
-/// Factor on the score that a solution takes over from a document that belongs to it.
+/// Multiplier for the score that a solution inherits from a member document.
 const INHERITED: f32 = 0.9;
 
-/// How well a document answers a query. The tier decides first.
+/// Quality of a match. Ordered by tier first.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
 pub(crate) struct Match {
     pub(crate) tier: Tier,
-    /// Whether a specific word of the query is missing, or only vaguely there.
+    /// Whether a significant query word is missing or matches only vaguely.
     pub(crate) is_partial: bool,
     pub(crate) score: f32,
-    /// The document that has the words: this one, or one that belongs to it.
+    /// The document that contains the words: this one or one of its members.
     pub(crate) source: u32,
 }
 
-/// Classes of matches, the worst first.
+/// Match classes, from worst to best.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum Tier {
-    /// A word is missing, or another stands for it.
+    /// A word is missing or was substituted.
     Approximate,
-    /// It has all words as they were typed.
+    /// All words match literally.
     Literal,
-    /// The query is its publisher and its name.
+    /// The query is exactly the document's publisher plus its slug or title.
     Named,
 }
 
-/// The words of a query and what they find.
+/// The query words and the resulting match for each document.
 pub(crate) struct Matches {
     pub(crate) words: Vec<QueryWord>,
     pub(crate) by_document: Vec<Option<Match>>,
 }
 
 impl Matches {
-    /// Blank text matches every document, and text without a meaningful word none.
+    /// Matches `text` against the index. Blank text matches everything, and text with only stop
+    /// words matches nothing.
     pub(crate) fn of(text: &str, interpreter: &Interpreter<'_>) -> Result<Self, SearchError> {
         if text.len() > QUERY_BYTES_MAX {
             return Err(SearchError::TooLong { bytes: text.len() });
@@ -76,7 +79,7 @@ impl Matches {
         Ok(matches)
     }
 
-    /// Lets each admitted solution match nearly as well as its best member.
+    /// Propagates each member's match to its admitted solution, with a slightly reduced score.
     pub(crate) fn inherit(&mut self, members: &[Member], admitted: &[bool]) {
         for member in members.iter().filter(|member| admitted[member.solution]) {
             let Some(found) = self.by_document[member.document] else {
@@ -100,7 +103,7 @@ impl Matches {
     }
 
     fn find(&mut self, is_sentence: bool, interpreter: &Interpreter<'_>) -> tantivy::Result<()> {
-        // General words count in full where the query has little else.
+        // Give generic words full weight if the query consists mostly of them.
         let is_useless = |word: &QueryWord| word.readings.is_empty() && !is_sentence;
         let general = self.words.iter().filter(|word| word.is_general).count();
         if 2 * general > self.words.len()
@@ -128,8 +131,10 @@ impl Matches {
         Ok(())
     }
 
-    /// Finds the documents with all words, and returns how many have them for sure.
-    /// Keywords were chosen one by one, so even the general ones among them are required.
+    /// Matches documents containing all words, and returns how many do so with high certainty.
+    ///
+    /// Generic words are optional in a sentence, but required in a keyword query, where each was
+    /// chosen deliberately.
     fn find_complete(&mut self, is_sentence: bool) -> usize {
         let mut sure = 0;
         let is_required = |word: &QueryWord| !(is_sentence && word.is_general);
@@ -154,8 +159,10 @@ impl Matches {
         sure
     }
 
-    /// Finds the documents with half of the specific words. In a sentence the nouns say what it is
-    /// about: half of them are enough, and if no entry has any of them, half is too little.
+    /// Matches documents containing at least half of the significant words.
+    ///
+    /// In a sentence, the nouns carry the topic, so containing half of the nouns is also enough. If
+    /// none of the nouns occurs in the index, a document must contain more than half of the words.
     fn find_partial(&mut self, is_sentence: bool) {
         let is_noun = |word: &QueryWord| {
             is_sentence && !word.is_general && word.typed.whole.starts_with(char::is_uppercase)
@@ -181,7 +188,7 @@ impl Matches {
             .iter()
             .filter(|word| !word.is_general && !word.readings.is_empty())
             .count();
-        // A long sentence has words that mean nothing to any catalog.
+        // Long sentences contain irrelevant words, so discount those that are not in the index.
         let counted = if is_sentence {
             word_count.min(known_count.max(3))
         } else {
@@ -220,7 +227,8 @@ impl Matches {
         }
     }
 
-    /// Returns the documents that have at least so many of some words, however vaguely.
+    /// Returns the documents that match, with any certainty, at least `least` of the words selected
+    /// by `counts`.
     fn candidates(&self, counts: impl Fn(&QueryWord) -> bool, least: usize) -> Vec<usize> {
         let mut present = vec![0_u8; self.by_document.len()];
         for word in self.words.iter().filter(|word| counts(word)) {
@@ -262,7 +270,7 @@ impl Matches {
     }
 }
 
-/// Returns the words of a text without those that only ask. A single word always counts.
+/// Tokenizes the query and drops filler words, unless the query is a single word.
 fn meaningful(text: &str) -> Result<Vec<Typed>, SearchError> {
     let mut typed = analysis::typed(text);
     if text.split_whitespace().nth(1).is_some() {

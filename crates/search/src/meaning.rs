@@ -1,4 +1,4 @@
-//! What is looked up for one word of a query.
+//! The index terms that a query word expands to.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -6,16 +6,16 @@ use std::sync::Arc;
 use crate::analysis::{Language, stem};
 use crate::compound_cache::Compounds;
 
-/// One word as it is searched: its stem in each language, and the compounds it is part of.
+/// A word's stems in each language and the compounds that contain it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Expansion {
     pub(crate) stems: Vec<(Language, String)>,
-    /// Its German stem, if it is looked up among the labels of documents too.
+    /// German stem to look up in document labels, if any.
     pub(crate) label: Option<String>,
     pub(crate) compounds: Option<Arc<Compounds>>,
 }
 
-/// The meaning of a word.
+/// A boolean expression over word expansions.
 #[derive(Clone, Debug)]
 pub(crate) enum Meaning {
     Word(Expansion),
@@ -24,7 +24,7 @@ pub(crate) enum Meaning {
 }
 
 impl Meaning {
-    /// Returns the words that it consists of, in their order.
+    /// Returns the leaves of the expression, in order.
     pub(crate) fn expansions(&self) -> Vec<&Expansion> {
         match self {
             Self::Word(expansion) => vec![expansion],
@@ -35,7 +35,7 @@ impl Meaning {
     }
 }
 
-/// What makes a word of a text a match.
+/// The stems and compounds to highlight in a snippet.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct MatchingWords {
     pub(crate) stems: BTreeSet<(Language, String)>,
@@ -47,7 +47,7 @@ impl MatchingWords {
         self.stems.is_empty() && self.compounds.is_empty()
     }
 
-    /// Returns whether a folded word of a text is a match.
+    /// Whether a folded word matches.
     pub(crate) fn has(&self, language: Language, surface: String) -> bool {
         if language == Language::German
             && self

@@ -1,10 +1,10 @@
-//! The terms under which a document is found by whoever types its publisher and its name.
+//! Terms for looking up a document by its publisher plus slug or title.
 
 use crate::analysis::fold::fold;
 use crate::analysis::{Language, words};
 use crate::document::Document;
 
-/// Words that may or may not stand before the name of a county.
+/// Optional prefixes of county names, which are ignored.
 const DESIGNATIONS: [&str; 4] = ["kreis", "landkreis", "lk", "stadt"];
 
 /// Returns the terms for a document's reference and for its titles.
@@ -20,7 +20,7 @@ pub(crate) fn of_query(text: &str) -> [String; 2] {
     [term('r', text), term('t', text)]
 }
 
-/// The order of the words does not matter, nor does their repetition.
+/// Builds a term that is independent of word order and repetition.
 fn term(class: char, text: &str) -> String {
     let folded = fold(text, Language::German);
     let mut words: Vec<&str> = folded

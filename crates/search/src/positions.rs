@@ -1,8 +1,8 @@
-//! Picks documents out of an array that has a cell for each.
+//! Branchless selection from per-document arrays.
 
-/// Returns the ascending positions of the cells that pass a test.
+/// Returns the indices of the cells that satisfy `test`, in ascending order.
 ///
-/// Hits are scattered, so `filter` would mispredict a branch for most of them. This has none.
+/// Avoids `filter`, which would cause a branch misprediction for most of the scattered hits.
 pub(crate) fn positions<T>(cells: &[T], test: impl Fn(&T) -> bool) -> Vec<usize> {
     let mut positions = vec![0; cells.iter().filter(|cell| test(cell)).count() + 1];
     let mut count = 0;

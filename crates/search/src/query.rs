@@ -1,4 +1,4 @@
-//! Queries and their answers.
+//! Query and result types.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -8,133 +8,134 @@ use tantivy::TantivyError;
 use crate::document::PublisherKey;
 use crate::limits::{FILTER_VALUES_MAX, OFFSET_MAX, QUERY_BYTES_MAX, QUERY_WORDS_MAX};
 
-/// Order of the hits; ties are broken by relevance and then by reference.
+/// Sort order. Ties are broken by relevance, then by reference.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Sort {
-    /// Best match first, lifted by confirmed adopters, an independent evaluation and
-    /// freshness; these decide where there are no words.
+    /// Best match first, boosted by confirmed adopters, independent evaluation and recency. For
+    /// blank queries, the boosts alone determine the order.
     #[default]
     Relevance,
-    /// Last changed first.
+    /// Most recently updated first.
     Fresh,
     /// Most confirmed adopters first.
     Adopters,
 }
 
-/// A question to the index.
+/// A search query.
 ///
-/// The default asks for every document and returns no hit of it, because `limit` is 0.
+/// The default matches all documents but returns no hits, because `limit` is 0.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Query {
-    /// Words; quotes, brackets and other signs only separate them. Blank text matches everything.
+    /// Search words. Quotes, brackets and other punctuation act as separators. Blank text matches
+    /// everything.
     pub text: String,
-    /// Facet name to values: one value of each named facet must be present. An empty list filters
-    /// nothing.
+    /// Facet filters. A document must have at least one of the values of each facet. Empty lists
+    /// are ignored.
     pub filters: BTreeMap<String, Vec<String>>,
-    /// Only what changed at this time or later, in seconds since 1970.
+    /// Only match documents updated at or after this time, in Unix seconds.
     pub updated_since: Option<i64>,
-    /// Publishers that are searched; `None` searches all of them.
+    /// Publishers to search, or `None` for all.
     pub allowed_publishers: Option<BTreeSet<PublisherKey>>,
-    /// Entries that count as absent, also for corrections, suggestions and counts.
+    /// Entries to ignore entirely, including for corrections, suggestions and counts.
     pub excluded: Vec<(PublisherKey, String)>,
-    /// Order of the hits.
     pub sort: Sort,
-    /// Entries, by publisher and slug, that come before all other hits, the highest weight first.
+    /// Entries pinned above all other hits, as `(publisher, slug, weight)`. Higher weights rank
+    /// first.
     pub weights: Vec<(PublisherKey, String, u32)>,
-    /// Hits wanted, at most [`crate::limits::HITS_MAX`].
+    /// Maximum number of hits to return, capped at [`crate::limits::HITS_MAX`].
     pub limit: usize,
-    /// Hits skipped, at most [`crate::limits::OFFSET_MAX`].
+    /// Number of hits to skip. Must not exceed [`crate::limits::OFFSET_MAX`].
     pub offset: usize,
-    /// Publishers whose documents rank lower. This depends on the time, so it is not indexed.
+    /// Inactive publishers, whose documents rank lower. The set is passed with each query because
+    /// it depends on the current time.
     pub silent_publishers: BTreeSet<PublisherKey>,
-    /// Documents of silent publishers that keep their rank, by publisher and slug.
+    /// Documents exempt from the `silent_publishers` demotion, as `(publisher, slug)`.
     pub still_used: Vec<(PublisherKey, String)>,
-    /// Leaves out expired documents and counts them in [`Answer::hidden_expired`].
+    /// Whether to omit expired documents and count them in [`Answer::hidden_expired`].
     pub hide_expired: bool,
-    /// Shows a solution in the place of the documents that are part of it; see [`crate::Family`].
+    /// Whether to collapse documents into the solution they are part of. See [`crate::Family`].
     pub fold: bool,
-    /// The time of asking, for the lift of fresh hits; without it there is none.
+    /// Current time in Unix seconds. If `None`, there is no recency boost and nothing counts as
+    /// expired.
     pub now: Option<i64>,
-    /// Language of the snippets where the entry has it, else German, else its first.
+    /// Preferred snippet language. Falls back to German, then to the entry's first language.
     pub lang: Option<String>,
 }
 
-/// What the index found.
+/// The result of a search.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Answer {
-    /// Stems that were searched, in the order of the query's words.
+    /// The stems that were searched, in query order.
     pub terms: Vec<String>,
-    /// The words that were searched, as typed, and other words for them.
+    /// The query words that were searched, as typed, plus their synonyms.
     pub words: Vec<String>,
-    /// What took the place of typed words that are in no entry, folded; see [`crate::as_written`].
+    /// Folded words that were substituted for query words without matches. See
+    /// [`crate::as_written`].
     pub guesses: Vec<String>,
-    /// Typed words that are in no entry in any form, whatever the filters.
+    /// Query words that match no entry in any form, regardless of filters.
     pub unknown: Vec<String>,
-    /// If the text matches nothing: words that do, some of them folded.
+    /// Alternative words to try if the text matches nothing. Some may be folded.
     pub suggestions: Vec<String>,
-    /// Documents that match, those on other pages too, hidden ones not.
+    /// Number of matches across all pages, excluding hidden ones.
     pub total: u64,
-    /// Documents that match but have expired and were left out.
+    /// Number of matches hidden because they have expired.
     pub hidden_expired: u64,
-    /// Facet name to values with counts, most frequent first, then by value.
+    /// Value counts by facet name, sorted by descending count, then by value.
     ///
-    /// The count of a value is the `total` of the same query with this facet's filter replaced by
-    /// that value alone.
+    /// Each count is the `total` that the query would have if this facet were filtered by that
+    /// value alone.
     pub facets: BTreeMap<String, Vec<(String, u64)>>,
-    /// Hits of this page in order.
+    /// The requested page of hits.
     pub hits: Vec<Hit>,
 }
 
-/// One document found.
+/// A matching document.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Hit {
-    /// Publisher of the entry.
     pub publisher: PublisherKey,
-    /// Slug of the entry.
     pub slug: String,
-    /// Name people type, such as `uelzen/kuubu`.
+    /// Human-readable name such as `uelzen/kuubu`.
     pub reference: String,
-    /// Relevance; comparable within one answer only.
+    /// Relevance score. Not comparable across queries.
     pub score: f64,
-    /// Passage that shows why it was found.
+    /// Excerpt showing the match.
     pub snippet: Snippet,
-    /// Words that it has in the place of typed ones.
+    /// Query words that matched through a substitute.
     pub substitutes: Vec<Substitute>,
-    /// Typed words that it does not have.
+    /// Query words that did not match.
     pub missing: Vec<String>,
-    /// Publisher and slug of the document that has the words, if that is one that belongs to the hit.
+    /// Publisher and slug of the member document that matched, if the hit inherited its match.
     pub found_in: Option<(PublisherKey, String)>,
-    /// Number of matching documents that this hit stands for besides itself.
+    /// Number of other matching documents collapsed into this hit.
     pub folded: u64,
 }
 
-/// Words that were found in the place of a typed one.
+/// Words that matched in place of a query word.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Substitute {
-    /// The word of the query.
+    /// The original query word.
     pub typed: String,
-    /// The words that stand for it, some of them folded; see [`crate::as_written`].
+    /// The substitutes, possibly folded. See [`crate::as_written`].
     pub found: Vec<String>,
-    /// Why they stand for it.
     pub relation: Relation,
 }
 
-/// Why a word stands for another.
+/// How a substitute relates to the query word.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Relation {
-    /// The list of synonyms says so.
+    /// A listed synonym.
     Synonym,
-    /// The typed word seems to be misspelt.
+    /// A spelling correction.
     Correction,
-    /// It is a part of the typed compound.
+    /// A part of the compound in the query.
     Part,
-    /// Its meaning is similar.
+    /// A word with a similar meaning.
     Related,
 }
 
-/// A passage of plain text and where the words of the query stand in it.
+/// A plain-text excerpt with the positions of the matches.
 ///
-/// It is text of others: escape it for the medium it is shown on.
+/// The text is untrusted and must be escaped for display.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Snippet {
     /// One line of text.
@@ -143,33 +144,24 @@ pub struct Snippet {
     pub matches: Vec<Range<usize>>,
 }
 
-/// Why a query has no answer.
+/// Error executing a query.
 #[derive(Debug, thiserror::Error)]
 pub enum SearchError {
     /// The text is too long.
     #[error("the query has {bytes} bytes, at most {QUERY_BYTES_MAX} are searched")]
-    TooLong {
-        /// Bytes of the text.
-        bytes: usize,
-    },
+    TooLong { bytes: usize },
     /// The text has too many words.
     #[error("the query has {words} words, at most {QUERY_WORDS_MAX} are searched")]
-    TooManyWords {
-        /// Words of the text.
-        words: usize,
-    },
+    TooManyWords { words: usize },
     /// Too many values in the filters.
     #[error("the query filters by {values} values, at most {FILTER_VALUES_MAX} are allowed")]
     TooManyFilters {
-        /// Values over all filters.
+        /// Total number of filter values.
         values: usize,
     },
-    /// More hits are to be skipped than can be.
+    /// The offset is too large.
     #[error("{offset} hits are to be skipped, at most {OFFSET_MAX} can be")]
-    TooFar {
-        /// Hits to be skipped.
-        offset: usize,
-    },
+    TooFar { offset: usize },
     /// The index cannot be read.
     #[error("the index cannot be read: {0}")]
     Unreadable(String),

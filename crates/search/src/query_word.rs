@@ -1,27 +1,28 @@
-//! One word of a query, with the ways to read it and the documents that these find.
+//! A query word with its readings and per-document scores.
 
 use crate::analysis::{Typed, Word};
 use crate::meaning::Meaning;
 use crate::query::Relation;
 use crate::scores::Scope;
 
-/// One way to read a word.
+/// One interpretation of a query word.
 pub(crate) struct Reading {
     pub(crate) meaning: Meaning,
-    /// `None` for the word as it was typed.
+    /// `None` for the literal reading.
     pub(crate) relation: Option<Relation>,
-    /// What is looked for; folded, unless the query or a list has its spelling.
+    /// The words searched for. Folded, unless the query or a word list provides the original
+    /// spelling.
     pub(crate) words: Vec<String>,
     pub(crate) certainty: Certainty,
     pub(crate) scope: Scope,
 }
 
-/// How sure it is that a reading is what was meant.
+/// Confidence that a reading reflects the user's intent.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum Certainty {
-    /// A word of the thesaurus, or one part of a compound: it counts as half a word.
+    /// A thesaurus word or a single part of a compound. Counts as half a matched word.
     Vague,
-    /// What offices write for it.
+    /// For example, the administrative term for an everyday word.
     Likely,
     /// A synonym, a correction, or all parts of a compound.
     Close,
@@ -29,7 +30,7 @@ pub(crate) enum Certainty {
 }
 
 impl Certainty {
-    /// Returns the factor on the score of a match.
+    /// Returns the score multiplier.
     pub(crate) fn factor(self) -> f32 {
         match self {
             Self::Vague => 0.35,
@@ -40,23 +41,23 @@ impl Certainty {
     }
 }
 
-/// What was typed without a blank.
+/// A query token and its matches.
 pub(crate) struct QueryWord {
     pub(crate) typed: Typed,
-    /// Whether it fits most entries, as *digital* does.
+    /// Whether the word is generic, like *digital*.
     pub(crate) is_general: bool,
-    /// Whether words of similar meaning have been added.
+    /// Whether related words have been added.
     pub(crate) is_widened: bool,
-    /// The readings that find something, at most 255.
+    /// Readings that match at least one document. Indexed by `u8`.
     pub(crate) readings: Vec<Reading>,
-    /// The score of each document; 0 without a match.
+    /// Score per document, or 0 if it does not match.
     pub(crate) scores: Vec<f32>,
-    /// For each document with a score, the number of the surest reading that finds it.
+    /// Per matching document, the index of the most certain reading that matches it.
     pub(crate) found_by: Vec<u8>,
 }
 
 impl QueryWord {
-    /// Returns whether a reading looks for a word already.
+    /// Whether an existing reading already covers `word`.
     pub(crate) fn searches(&self, word: &Word) -> bool {
         let mut searched = self
             .readings
@@ -71,7 +72,7 @@ impl QueryWord {
         })
     }
 
-    /// Returns the surest reading that finds a document.
+    /// Returns the most certain reading that matches `document`.
     pub(crate) fn reading(&self, document: usize) -> Option<&Reading> {
         (self.scores[document] > 0.0).then(|| &self.readings[usize::from(self.found_by[document])])
     }

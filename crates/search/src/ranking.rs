@@ -1,4 +1,4 @@
-//! Orders the hits: by how well they match, lifted by use, evaluations and freshness.
+//! Ranks hits by relevance, boosted by adoption, evaluation and recency.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -11,40 +11,43 @@ use crate::query::{Query, Sort};
 use crate::schema::column;
 use crate::snapshot::Snapshot;
 
-/// Lift of a relevance score by each doubling of the confirmed adopters, and its bound. A
-/// keyword of what two counties use outweighs a title, but a mention in a description never does.
+/// Boost for each doubling of the number of confirmed adopters, up to `LIFT_BY_ADOPTERS_MAX`.
+///
+/// A keyword match with two adopters outranks a title match with none. A match in the description
+/// never outranks a title match.
 const LIFT_PER_DOUBLING: f64 = 0.8;
 const LIFT_BY_ADOPTERS_MAX: f64 = 2.0;
 
-/// Lift of what is in operation somewhere, but not confirmed; less than one confirmed adopter gives.
+/// Boost for unconfirmed use. Smaller than the boost for one confirmed adopter.
 const LIFT_BY_UNCONFIRMED_USE: f64 = 0.6;
 
-/// Lift of what somebody independent evaluated.
+/// Boost for an independent evaluation.
 const LIFT_BY_EVALUATION: f64 = 0.1;
 
-/// Lift of what changed just now; it fades to nothing within [`FRESH_SECONDS`].
+/// Boost for a just-updated entry. Decays to zero over [`FRESH_SECONDS`].
 const LIFT_BY_FRESHNESS: f64 = 0.1;
 const FRESH_SECONDS: f64 = 365.0 * 86_400.0;
 
-/// Factor for an entry of a silent publisher that nobody confirms using. It falls behind comparable
-/// hits, but stays ahead of those that only mention the words.
+/// Score multiplier for entries with a silent publisher and no confirmed use. They rank below
+/// comparable hits, but above entries that merely mention the words.
 const ABANDONED_FACTOR: f64 = 0.8;
 
-/// Scores are compared in steps of this size, so that rounding within the engine decides no order.
+/// Scores are rounded to multiples of `1 / SCORE_STEPS`, so floating-point noise cannot affect the
+/// order.
 const SCORE_STEPS: f64 = 1_000.0;
 
-/// The place of a hit in the order; greater is better.
+/// Sort key of a hit. Greater is better.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 struct SortKey {
     weight: u32,
-    /// What the query sorts by, if not by relevance.
+    /// The requested sort field, or 0 when sorting by relevance.
     chosen: i64,
     tier: Tier,
     score: i64,
 }
 
-/// Returns the documents of the page that a query asks for, with their scores. Equal ones follow
-/// their references. `hits` must be ascending.
+/// Returns the requested page as `(document, score)` pairs. Ties are broken by reference. `hits`
+/// must be sorted in ascending order.
 pub(crate) fn page(
     snapshot: &Snapshot,
     query: &Query,
@@ -73,7 +76,7 @@ pub(crate) fn page(
             };
             let row = &rows[document];
             let lift = lift(row, query.now);
-            // Use says little for an entry that may be about something else.
+            // Dampen the boost for partial matches, which may be off topic.
             let lift = if found.is_partial { lift.sqrt() } else { lift };
             let lift = if abandoned[document] {
                 lift * ABANDONED_FACTOR
@@ -117,7 +120,7 @@ pub(crate) fn page(
         .collect())
 }
 
-/// Returns [`Query::weights`] by document, up to the last one that has a weight.
+/// Returns [`Query::weights`] indexed by document, omitting trailing zeros.
 fn weights(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<u32>> {
     let mut weights = Vec::new();
     for (publisher, slug, weight) in &query.weights {
@@ -129,7 +132,7 @@ fn weights(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<u32>> {
     Ok(weights)
 }
 
-/// Returns by how much use by others, an evaluation and freshness lift a score.
+/// Returns the score multiplier for adoption, evaluation and recency.
 #[allow(clippy::cast_precision_loss)]
 fn lift(row: &Row, now: Option<i64>) -> f64 {
     let by_adopters = match row.adopters {

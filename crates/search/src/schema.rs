@@ -1,4 +1,4 @@
-//! The fields of the index with their weights, and the version of the index format.
+//! Index schema, field weights and format version.
 
 use tantivy::Term;
 use tantivy::schema::{
@@ -8,26 +8,25 @@ use tantivy::schema::{
 use crate::analysis::Language;
 use crate::document::PublisherKey;
 
-/// Raised with every change of the fields, of the analysis or of what goes into them: what an older
-/// version wrote is rebuilt, not read.
+/// Index format version. Bump it whenever the fields, their contents or the analysis change. An
+/// index with a different version is rebuilt.
 pub(crate) const INDEX_VERSION: u32 = 7;
 
-/// Stands between the name of a facet and its value.
+/// Separates a facet's name from its value.
 pub(crate) const FACET_SEPARATOR: char = '\u{1f}';
 
-/// Words are analysed before; the index only takes them apart at blanks.
+/// Text is analyzed before indexing, so tantivy only needs to split at whitespace.
 const TOKENIZER: &str = "whitespace";
 
-/// One class of text: its two fields, by language, and how it weighs.
+/// A class of text, such as title or summary, with its per-language fields and scoring parameters.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TextClass {
     pub(crate) german: Field,
     pub(crate) english: Field,
-    /// Factor on the score of a match.
+    /// Score multiplier.
     pub(crate) weight: f32,
-    /// Words such a text has as a rule: BM25 compares with this and not with the average of the
-    /// moment, so that an index that was rebuilt, or still carries deleted documents, gives the
-    /// same scores.
+    /// Typical length in words. BM25 uses this instead of the actual average, so scores are
+    /// unaffected by rebuilds and deleted documents.
     pub(crate) usual_words: f32,
 }
 
@@ -40,38 +39,37 @@ impl TextClass {
     }
 }
 
-/// A set of the classes of text, the title highest.
+/// A bit set of text classes, with the title in the highest bit.
 ///
-/// The index keeps it as the number of times that a German word stands in the vocabulary of a
-/// document.
+/// Stored in the index as the term frequency of a word in the German vocabulary field.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub(crate) struct ClassMask(u8);
 
 impl ClassMask {
-    /// Sets there are.
+    /// Number of possible masks.
     pub(crate) const COUNT: usize = 1 << CLASSES;
 
-    /// Returns the set with one class, by its place in [`Fields::classes`].
+    /// Returns the mask for the class at index `place` in [`Fields::classes`].
     pub(crate) const fn of_class(place: usize) -> Self {
         Self(1 << (CLASSES - 1 - place))
     }
 
-    /// Returns the set that a number of times stands for.
+    /// Decodes a mask from a term frequency.
     pub(crate) fn of_count(count: u32) -> Self {
         Self(u8::try_from(count).unwrap_or_default() & (Self::COUNT as u8 - 1))
     }
 
-    /// Returns how many times a word is written for it.
+    /// Encodes the mask as a term frequency.
     pub(crate) fn count(self) -> usize {
         self.0.into()
     }
 
-    /// Returns its place among all sets.
+    /// Converts the mask to an array index.
     pub(crate) fn place(self) -> usize {
         self.0.into()
     }
 
-    /// Returns the set at a place.
+    /// Converts an array index to a mask.
     pub(crate) fn at(place: usize) -> Self {
         Self::of_count(u32::try_from(place).unwrap_or_default())
     }
@@ -85,40 +83,40 @@ impl ClassMask {
     }
 }
 
-/// Classes of text.
+/// Number of text classes.
 pub(crate) const CLASSES: usize = 4;
 
-/// Handles of all fields.
+/// Handles to the schema's fields.
 #[derive(Clone, Debug)]
 pub(crate) struct Fields {
-    /// Publisher and slug, the key for replacing and removing.
+    /// Primary key: publisher and slug.
     pub(crate) key: Field,
-    /// 32 bytes; for removing all of a publisher, and for admission.
+    /// The 32-byte publisher key, for filtering and deleting by publisher.
     pub(crate) publisher: Field,
     pub(crate) slug: Field,
     pub(crate) reference: Field,
     /// `name U+001F value`, one term each.
     pub(crate) facet: Field,
-    /// No facet: there are about as many links as entries, and each search walks over the names of
-    /// all facets.
+    /// The document's links. They are not stored as a facet, because there are about as many links
+    /// as entries and every search iterates over all facet values.
     pub(crate) link: Field,
     pub(crate) updated: Field,
     pub(crate) expires: Field,
     pub(crate) adopters: Field,
     pub(crate) evaluated: Field,
     pub(crate) was_in_use: Field,
-    /// Stems of the labels of a document. They are in no vocabulary: *Wald* is not to find
-    /// whatever the county Waldeck publishes.
+    /// Stems of the document's labels. Excluded from the vocabulary, so that *Wald* does not match
+    /// everything published by the county of Waldeck.
     pub(crate) labels: Field,
-    /// Publisher with slug or title, as one term.
+    /// Publisher plus slug or title, as a single term.
     pub(crate) name: Field,
     pub(crate) anchor: Field,
     pub(crate) part_of: Field,
     pub(crate) report_on: Field,
-    /// `language newline text`, one value per passage: the source of snippets.
+    /// Source text for snippets, one `language\ntext` value per passage.
     pub(crate) passage: Field,
-    /// Folded words as written: compounds and corrections are looked up in its dictionary. A German
-    /// word stands there as often as its [`ClassMask`] says.
+    /// Folded, unstemmed words, used to look up compounds and corrections. The term frequency of a
+    /// German word encodes its [`ClassMask`].
     pub(crate) vocabulary_german: Field,
     pub(crate) vocabulary_english: Field,
     /// Title, other, summary, description.
@@ -133,7 +131,7 @@ impl Fields {
         }
     }
 
-    /// Returns the key of one entry.
+    /// Returns the primary key term of an entry.
     pub(crate) fn key_term(&self, publisher: &PublisherKey, slug: &str) -> Term {
         Term::from_field_text(self.key, &key(publisher, slug))
     }
@@ -144,7 +142,7 @@ impl Fields {
     }
 }
 
-/// Names of the fast fields, as the columns are opened by name.
+/// Names of the fast fields.
 pub(crate) mod column {
     pub(crate) const PUBLISHER: &str = "publisher";
     pub(crate) const REFERENCE: &str = "reference";
@@ -174,7 +172,7 @@ pub(crate) fn facet(name: &str, value: &str) -> String {
     format!("{name}{FACET_SEPARATOR}{value}")
 }
 
-/// Returns the schema of [`INDEX_VERSION`] and the handles into it.
+/// Builds the schema for [`INDEX_VERSION`] and its field handles.
 pub(crate) fn schema() -> (Schema, Fields) {
     let mut builder = Schema::builder();
     let mut class = |name: &str, weight: f32, usual_words: f32| TextClass {
@@ -217,7 +215,8 @@ pub(crate) fn schema() -> (Schema, Fields) {
     (builder.build(), fields)
 }
 
-/// Words with the number of times, which is no measure of the text's length.
+/// Indexes term frequencies but no field norms, since the frequencies encode masks rather than text
+/// length.
 fn counted() -> TextOptions {
     let indexing = TextFieldIndexing::default()
         .set_tokenizer(TOKENIZER)

@@ -1,7 +1,7 @@
-//! Scores the documents that contain a word, by BM25.
+//! BM25 scoring of query words.
 //!
-//! A word of a query can stand for dozens of terms. Their postings are read one after the other
-//! into an array with a cell for each document, which is faster than merging them.
+//! A query word can expand to dozens of terms. Accumulating their postings term by term in a
+//! per-document array is faster than merging them.
 
 use tantivy::Term;
 use tantivy::query::Bm25Weight;
@@ -13,35 +13,35 @@ use crate::positions::positions;
 use crate::schema::{CLASSES, ClassMask, TextClass};
 use crate::snapshot::{Snapshot, for_each_posting};
 
-/// A match inside a compound counts this much of a match of the word itself, which BM25 lifts up to
-/// 1.7-fold in a short text.
+/// Score multiplier for a match inside a compound. For comparison, BM25 multiplies a direct match
+/// in a short text by up to 1.7.
 const COMPOUND_FACTOR: f32 = 0.9;
 
-/// What a further match of the same word adds to the best one.
+/// Weight of additional matches of the same word, relative to the best match.
 const TIE_BREAKER: f32 = 0.2;
 
-/// Weight of a match in a label: less than that of any class of text.
+/// Weight of a label match. Lower than that of any text class.
 const LABEL_WEIGHT: f32 = 0.5;
 
-/// Where a word is looked for.
+/// The fields to search.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Scope {
     /// Title and keywords.
     Heading,
-    /// Title, keywords and summary: what an entry is about.
+    /// Title, keywords and summary.
     Subject,
-    /// Also the description and the labels.
+    /// All texts and labels.
     Everywhere,
 }
 
-/// Returns the score of two matches of one word.
+/// Combines the scores of two matches of the same word.
 pub(crate) fn joined(one: f32, other: f32) -> f32 {
     one.max(other) + TIE_BREAKER * one.min(other)
 }
 
 impl Snapshot {
-    /// Calls back with each match of a meaning: the number of a document, and a positive score.
-    /// A document can come several times, and deleted ones come too.
+    /// Calls `found` with the document number and positive score of each match. Documents may
+    /// repeat, and deleted ones are included.
     pub(crate) fn for_each_match(
         &self,
         meaning: &Meaning,
@@ -88,8 +88,8 @@ impl Snapshot {
             Scope::Subject => &self.fields.classes[..CLASSES - 1],
             Scope::Everywhere => &self.fields.classes,
         };
-        // Compounds and labels are never taken for rarer than the word itself, or they would come
-        // before it.
+        // Score compounds and labels as if they were at least as frequent as the word itself.
+        // Otherwise their rarity could make them outrank a direct match.
         let mut frequency = 0;
         for (language, stem) in &word.stems {
             frequency = frequency.max(self.stem_matches(*language, stem, classes, found)?);
@@ -106,7 +106,7 @@ impl Snapshot {
         Ok(())
     }
 
-    /// Returns the frequency of the stem.
+    /// Reports the matches of a stem and returns its document frequency.
     fn stem_matches(
         &self,
         language: Language,
@@ -134,7 +134,8 @@ impl Snapshot {
         Ok(frequency)
     }
 
-    /// Scores all compounds as one word: each alone would be rarer than the word itself.
+    /// Scores all compounds together as a single term, since each compound alone would be rarer
+    /// than the query word.
     fn compound_matches(
         &self,
         compounds: &Compounds,
@@ -157,8 +158,7 @@ impl Snapshot {
         }
     }
 
-    /// The inverse document frequency of BM25 (Robertson and Zaragoza 2009, with 1 added as Lucene
-    /// does).
+    /// BM25 inverse document frequency (Robertson and Zaragoza 2009), with 1 added as in Lucene.
     fn rarity(&self, frequency: u64) -> f32 {
         let without = self.searcher.num_docs().saturating_sub(frequency);
         ((without as f32 + 0.5) / (frequency as f32 + 0.5)).ln_1p()

@@ -1,4 +1,4 @@
-//! Runs one query: matches, filters, folds, ranks, and explains the hits.
+//! Query execution: matching, filtering, collapsing, ranking and explaining hits.
 
 use tantivy::TantivyDocument;
 use tantivy::schema::{Field, Value};
@@ -18,14 +18,14 @@ use crate::snapshot::Snapshot;
 use crate::synonyms::Synonyms;
 use crate::{ranking, snippet};
 
-/// One query over one snapshot, with the documents that match its text.
+/// State of one query against one snapshot.
 struct Search<'a> {
     snapshot: &'a Snapshot,
     query: &'a Query,
     matches: Matches,
-    /// The age of each document that matches and is recent enough for `updated_since`.
+    /// Visibility per document. `None` if it does not match or fails `updated_since`.
     ages: Vec<Option<Age>>,
-    /// Empty where nothing is folded.
+    /// Empty unless `query.fold` is set.
     members: &'a [Member],
 }
 
@@ -82,7 +82,7 @@ pub(crate) fn answer(
 }
 
 impl Search<'_> {
-    /// Applies all filters but that of one facet.
+    /// Applies all facet filters except the one named by `without`.
     fn select(&self, without: Option<&str>) -> tantivy::Result<Selection> {
         let mut passing = self.ages.clone();
         for (name, values) in self
@@ -127,12 +127,12 @@ impl Search<'_> {
             .filter(|(_, values)| !values.is_empty())
     }
 
-    /// A filtered facet is counted as if it were not filtered: its other values stay in sight, with
-    /// what they would lead to.
+    /// Counts facet values. Each facet ignores its own filter, so that alternative values remain
+    /// visible with their hit counts.
     fn facets(&self, selection: &Selection) -> tantivy::Result<FacetCounts> {
         let table = self.snapshot.facet_table()?;
         let mut facets = table.count(&selection.shown, &selection.folded);
-        // If the filters removed nothing, there is nothing more to count without them.
+        // No need to recount if the filters removed nothing.
         if selection.shown.len() + selection.folded.len()
             == self
                 .ages
@@ -149,7 +149,7 @@ impl Search<'_> {
         Ok(facets)
     }
 
-    /// Returns an answer that tells what was searched, and nothing else.
+    /// Returns an `Answer` with only the fields that describe the searched words filled in.
     fn wording(&self) -> Answer {
         let mut answer = Answer::default();
         for word in &self.matches.words {

@@ -1,4 +1,4 @@
-//! Answers queries from the last commit.
+//! Read access to the index.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, PoisonError, RwLock};
@@ -14,9 +14,9 @@ use crate::search;
 use crate::snapshot::Snapshot;
 use crate::synonyms::Synonyms;
 
-/// Searches the last commit; clones share one state and cost nothing.
+/// A handle for searching the last commit. Clones are cheap and share state.
 ///
-/// A search is blocking work of milliseconds on the caller's thread.
+/// Searches block the calling thread, typically for milliseconds.
 #[derive(Clone)]
 pub struct Searcher {
     reader: IndexReader,
@@ -46,8 +46,7 @@ impl Searcher {
         })
     }
 
-    /// Returns the searcher with other words that stand for each other; the built-in ones are its
-    /// own without it.
+    /// Replaces the synonym list, which defaults to the built-in one.
     #[must_use]
     pub fn with_synonyms(self, synonyms: Synonyms) -> Self {
         Self {
@@ -56,11 +55,11 @@ impl Searcher {
         }
     }
 
-    /// Goes on to the last commit; the writer of this process does it by itself.
+    /// Switches to the latest commit. A writer in the same process does this automatically.
     ///
     /// # Errors
     ///
-    /// [`SearchError::Unreadable`]; the state before stays.
+    /// Returns [`SearchError::Unreadable`] on failure, and keeps the previous snapshot.
     pub fn reload(&self) -> Result<(), SearchError> {
         self.reader.reload()?;
         let mut current = self.current.write().unwrap_or_else(PoisonError::into_inner);
@@ -72,28 +71,30 @@ impl Searcher {
         Ok(())
     }
 
-    /// Returns how many documents there are, those of publishers that are not admitted too.
+    /// Returns the number of documents, including those of non-admitted publishers.
     pub fn documents(&self) -> u64 {
         self.snapshot().searcher.num_docs()
     }
 
-    /// Answers a query.
+    /// Executes a query.
     ///
     /// # Errors
     ///
-    /// See [`SearchError`]; all but the last are the asker's.
+    /// See [`SearchError`]. All variants except `Unreadable` indicate an invalid query.
     pub fn search(&self, query: &Query) -> Result<Answer, SearchError> {
         check(query)?;
         search::answer(&self.snapshot(), &self.synonyms, query)
     }
 
-    /// Returns publisher and slug of entries with a link, at most `limit`, in no order; `admits`
-    /// says of each publisher whether its entry is wanted. Costs what is found, however many
-    /// entries there are.
+    /// Returns the publisher and slug of up to `limit` entries that have `link`, in no particular
+    /// order.
+    ///
+    /// `admits` filters by publisher. The cost depends on the number of matches rather than the
+    /// index size.
     ///
     /// # Errors
     ///
-    /// [`SearchError::Unreadable`].
+    /// Returns [`SearchError::Unreadable`] if the index cannot be read.
     pub fn linked(
         &self,
         link: &str,

@@ -1,4 +1,4 @@
-//! The words of one segment of the index, held in memory to be scanned.
+//! In-memory vocabulary of an index segment.
 
 use std::ops::Range;
 
@@ -11,8 +11,8 @@ use crate::analysis::ending_filter::Endings;
 use crate::analysis::hashes::{Hashes, beginning, hash};
 use crate::schema::Fields;
 
-/// Letters from which on any word of the index may be part of a compound; shorter ones must be
-/// listed.
+/// Minimum length for an indexed word to count as a compound part. Shorter words must be in the
+/// built-in list.
 pub(crate) const UNLISTED_PART_LETTERS_MIN: usize = 5;
 
 const _: () = assert!(
@@ -20,15 +20,15 @@ const _: () = assert!(
     "a beginning stands for every longer word"
 );
 
-/// The words of one segment, a line each, in one piece of memory so that a scan is fast.
+/// A segment's words, stored as contiguous newline-separated strings for fast scanning.
 pub(crate) struct SegmentWords {
     german: String,
     english: String,
-    /// Hashes of the German words that may be parts of compounds, and of how they begin: nearly all
-    /// that is asked for is no word, and that is said without the index.
+    /// Hashes of the German words that can be compound parts, and of their prefixes. Most lookups
+    /// are for unknown words, which the hashes rule out without reading the index.
     pub(crate) parts: Hashes,
     pub(crate) beginnings: Hashes,
-    /// How these words end.
+    /// Endings of the same words.
     pub(crate) endings: Endings,
 }
 
@@ -62,14 +62,15 @@ impl SegmentWords {
         })
     }
 
-    /// Returns the words with a beginning; they stand together.
+    /// Returns the words that start with `beginning`.
     pub(crate) fn beginning_with<'a>(
         &'a self,
         beginning: &'a str,
         language: Language,
     ) -> impl Iterator<Item = &'a str> {
         let lines = self.of(language);
-        // A binary search over the sorted lines; `low` and `high` are beginnings of lines.
+        // Binary search over the sorted lines. `low` and `high` always point to the start of a
+        // line.
         let (bytes, mut low, mut high) = (lines.as_bytes(), 1, lines.len());
         while low < high {
             let start = memrchr(b'\n', &bytes[..low.midpoint(high)]).map_or(low, |at| at + 1);
@@ -92,8 +93,10 @@ impl SegmentWords {
     }
 }
 
-/// Calls back with the place of each line that has one of the bases, by one scan where the shortest
-/// is part of the others, as it mostly is.
+/// Calls `found` with the byte range of each line that contains one of `bases`.
+///
+/// Usually one scan suffices: if a base contains the shortest base, scanning for the shortest
+/// already finds its lines.
 pub(crate) fn for_each_line_with(
     lines: &str,
     bases: &[String],

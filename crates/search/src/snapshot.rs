@@ -1,4 +1,4 @@
-//! One state of the index: its open segments and, once they are needed, their words.
+//! A point-in-time view of the index, with lazily built caches.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock};
@@ -16,15 +16,15 @@ use crate::families::{self, Member};
 use crate::schema::Fields;
 use crate::segment_words::SegmentWords;
 
-/// The words of segments by segment: a segment never changes, so its words are read once.
+/// Vocabulary by segment. Segments are immutable, so each is read only once.
 pub(crate) type WordsBySegment = BTreeMap<SegmentId, Arc<SegmentWords>>;
 
-/// The index as of one commit. Its documents are numbered across all segments.
+/// The index as of one commit. Documents are numbered consecutively across all segments.
 pub(crate) struct Snapshot {
     pub(crate) searcher: tantivy::Searcher,
     pub(crate) fields: Arc<Fields>,
     words: OnceLock<WordsBySegment>,
-    /// How the words of all segments and the listed parts of compounds end.
+    /// Endings of all indexed words and listed compound parts.
     endings: OnceLock<Endings>,
     earlier_words: WordsBySegment,
     members: OnceLock<Vec<Member>>,
@@ -34,7 +34,7 @@ pub(crate) struct Snapshot {
 }
 
 impl Snapshot {
-    /// Takes over the words that an earlier snapshot has already read.
+    /// Creates a snapshot, reusing the vocabularies already loaded by `earlier`.
     pub(crate) fn new(
         searcher: tantivy::Searcher,
         fields: Arc<Fields>,
@@ -54,8 +54,8 @@ impl Snapshot {
         }
     }
 
-    /// Returns the words of every segment, read at the first call: a node that nobody searches
-    /// keeps none in memory.
+    /// Returns the vocabulary of each segment. Loaded on first use, to save memory on nodes that
+    /// are never searched.
     pub(crate) fn words(&self) -> tantivy::Result<&WordsBySegment> {
         if let Some(words) = self.words.get() {
             return Ok(words);
@@ -94,7 +94,7 @@ impl Snapshot {
         Ok(false)
     }
 
-    /// Returns how many live documents have a term.
+    /// Counts the live documents that contain `term`.
     pub(crate) fn documents_with(&self, term: &Term) -> tantivy::Result<u64> {
         self.searcher
             .segment_readers()
@@ -103,8 +103,10 @@ impl Snapshot {
             .sum()
     }
 
-    /// Returns how many live documents have a stem, in the class of text that has it most: a common
-    /// word that happens to be rare in summaries gains nothing there.
+    /// Returns a stem's highest document frequency across all text classes.
+    ///
+    /// Using the maximum keeps a common word from scoring high in a class where it happens to be
+    /// rare.
     pub(crate) fn frequency(&self, language: Language, stem: &str) -> tantivy::Result<u64> {
         self.fields.classes.iter().try_fold(0, |most: u64, class| {
             Ok(most.max(self.documents_with(&Term::from_field_text(class.field(language), stem))?))
@@ -118,7 +120,7 @@ impl Snapshot {
             .sum()
     }
 
-    /// Returns the segments, each with the number of its first document.
+    /// Returns the segments, each paired with its first document number.
     pub(crate) fn segments(&self) -> impl Iterator<Item = (usize, &SegmentReader)> {
         self.searcher
             .segment_readers()
@@ -130,7 +132,7 @@ impl Snapshot {
             })
     }
 
-    /// Calls back with each document that has a term, deleted ones too.
+    /// Calls `found` for each document that contains `term`, including deleted ones.
     pub(crate) fn for_each_with(
         &self,
         term: &Term,
@@ -185,7 +187,7 @@ fn cached<T>(cell: &OnceLock<T>, read: impl FnOnce() -> tantivy::Result<T>) -> t
     }
 }
 
-/// Calls back with each document of a segment that has a term, and with how often it has it.
+/// Calls `found` with the document ID and term frequency of each posting in a segment.
 pub(crate) fn for_each_posting(
     segment: &SegmentReader,
     term: &Term,
@@ -204,7 +206,7 @@ pub(crate) fn for_each_posting(
     Ok(())
 }
 
-/// Counts the live documents of a segment with a term, up to a limit.
+/// Counts a segment's live documents that contain `term`. May stop counting at `limit`.
 fn live_documents(segment: &SegmentReader, term: &Term, limit: u64) -> tantivy::Result<u64> {
     let index = segment.inverted_index(term.field())?;
     if !segment.has_deletes() {

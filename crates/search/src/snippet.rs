@@ -1,4 +1,4 @@
-//! Chooses the passage of an entry that shows why it was found.
+//! Snippet selection and highlighting.
 
 use std::ops::Range;
 
@@ -8,11 +8,13 @@ use crate::limits::SNIPPET_CHARS_MAX;
 use crate::meaning::MatchingWords;
 use crate::query::Snippet;
 
-/// Characters shown before the first match when the passage has to be cut.
+/// Characters of context before the first match in a truncated passage.
 const CHARS_BEFORE_MATCH: usize = 40;
 
-/// Returns the snippet from stored passages (`language newline text`): of the preferred language if
-/// there is one, the first passage with a match, else the first.
+/// Builds a snippet from stored `language\ntext` passages.
+///
+/// Passages are tried in the preferred language first, then in German. Uses the first one with a
+/// match, or the first one overall if none matches.
 pub(crate) fn of(passages: &[&str], wanted: &MatchingWords, preferred: Option<&str>) -> Snippet {
     let mut passages: Vec<(&str, String)> = passages
         .iter()
@@ -31,7 +33,8 @@ pub(crate) fn of(passages: &[&str], wanted: &MatchingWords, preferred: Option<&s
     }
 }
 
-/// Joins the lines of a text. Signs stay: a star or `>` may be part of what the text says.
+/// Collapses whitespace. Markdown characters such as `*` and `>` are kept, since they may be
+/// literal text.
 fn plain(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
@@ -72,7 +75,7 @@ fn matches_in(
     }
 }
 
-/// Cuts a passage to length around its first match, at blanks.
+/// Truncates a passage at word boundaries around its first match.
 fn cut(text: &str, matches: Vec<Range<usize>>) -> Snippet {
     if text.chars().count() <= SNIPPET_CHARS_MAX {
         return Snippet {
@@ -135,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_passage_with_a_match_is_shown_and_the_match_marked() {
+    fn highlights_first_matching_passage() {
         let snippet = of(
             &[
                 "de\nPlan für alle.",
@@ -156,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_passage_is_cut_at_blanks_around_the_match() {
+    fn truncates_around_match() {
         let text = format!(
             "de\n{}Bürger-Bus{}",
             "wörter davor ".repeat(30),
@@ -173,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn without_a_match_the_preferred_language_speaks() {
+    fn falls_back_to_preferred_language() {
         let passages = ["de\nEin Plan.", "en\nA plan."];
         assert_eq!(
             of(&passages, &MatchingWords::default(), Some("en")).text,

@@ -1,9 +1,9 @@
-//! Restores the usual spelling of a word that the index has folded.
+//! Restores the original spelling of folded words.
 
 use crate::analysis::{Language, fold, groups, stem};
 
-/// Returns a word of [`crate::Answer::guesses`] as it stands in a text, in whatever form:
-/// *burgerbus* as *Bürgerbusse*.
+/// Finds a folded word from [`crate::Answer::guesses`] in `text`, in any inflection, and returns
+/// its spelling there. For example, *burgerbus* finds *Bürgerbusse*.
 #[must_use]
 pub fn as_written<'a>(word: &str, text: &'a str) -> Option<&'a str> {
     let is_same = |written: &str| {
@@ -23,8 +23,8 @@ pub fn as_written<'a>(word: &str, text: &'a str) -> Option<&'a str> {
         .find(|written| is_same(written))
 }
 
-/// Returns a folded part of a compound as a noun in the compound's spelling: *borse* of
-/// *Ehrenamtsbörse* as *Börse*.
+/// Restores the spelling of a folded compound part and capitalizes it. For example, *borse* in
+/// *Ehrenamtsbörse* becomes *Börse*.
 #[must_use]
 pub fn as_part(part: &str, compound: &str) -> String {
     let folded = |text| fold::fold(text, Language::German);
@@ -50,7 +50,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_folded_word_gets_its_umlauts_from_a_text_that_has_it() {
+    fn restores_umlauts_from_text() {
         assert_eq!(
             as_written("burgerbus", "Bürgerbusse im Landkreis"),
             Some("Bürgerbusse")

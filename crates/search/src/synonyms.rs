@@ -1,53 +1,54 @@
-//! Synonyms from a file that counties can edit. Each line is a group of words separated by commas;
-//! `#` begins a comment, and `=` before a word excludes its compounds.
+//! User-editable synonym lists.
+//!
+//! Each line is a comma-separated group of synonyms. `#` starts a comment, and a `=` prefix
+//! excludes a word's compounds.
 
 use std::collections::BTreeMap;
 
 use crate::analysis::{self, Form};
 
-/// Bytes of a file at most.
+/// Maximum size of a synonym file in bytes.
 pub const SYNONYMS_BYTES_MAX: usize = 256 * 1024;
-/// Words of one group at most: each is searched.
+/// Maximum number of words per group, since each one is searched.
 const GROUP_WORDS_MAX: usize = 12;
-/// Stands before a word whose compounds are not meant.
+/// Prefix that excludes a word's compounds.
 const ALONE: char = '=';
-/// The list that comes with the program.
 const BUILT_IN: &str = include_str!("synonyms.txt");
 
-/// Words that stand for each other.
+/// A set of synonym groups.
 #[derive(Clone, Debug, Default)]
 pub struct Synonyms {
-    /// From the German stem of a word to the other words of its groups.
+    /// Maps a word's German stem to its synonyms.
     groups: BTreeMap<String, Vec<Synonym>>,
 }
 
-/// A word that stands for others.
 #[derive(Clone, Debug)]
 pub(crate) struct Synonym {
     pub(crate) form: Form,
-    /// Whether the compounds that it is part of are not meant.
+    /// Whether to exclude compounds that contain this word.
     pub(crate) is_alone: bool,
 }
 
-/// Why a line was left out.
+/// An invalid line in a synonym file.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("line {line}: {reason}")]
 pub struct SynonymsError {
-    /// Line, from 1.
+    /// 1-based line number.
     pub line: usize,
-    /// What is wrong with it.
     pub reason: &'static str,
 }
 
 impl Synonyms {
-    /// Returns the words that come with the program.
+    /// Returns the built-in synonyms.
     #[must_use]
     pub fn built_in() -> Self {
         Self::read(BUILT_IN).0
     }
 
-    /// Reads groups, and says which lines are none of 2 to 12 single words; these are left out. A
-    /// text of more than [`SYNONYMS_BYTES_MAX`] is left out whole.
+    /// Parses a synonym file, skipping invalid lines and returning an error for each.
+    ///
+    /// A valid line has 2 to 12 single words. A file larger than [`SYNONYMS_BYTES_MAX`] is ignored
+    /// entirely.
     #[must_use]
     pub fn read(text: &str) -> (Self, Vec<SynonymsError>) {
         let (mut synonyms, mut wrong) = (Self::default(), Vec::new());
@@ -60,7 +61,7 @@ impl Synonyms {
                 }],
             );
         }
-        // Editors of Windows begin a file with a mark.
+        // Strip the byte order mark added by Windows editors.
         for (number, line) in text.trim_start_matches('\u{feff}').lines().enumerate() {
             let line = line.split('#').next().unwrap_or_default().trim();
             match group(line) {
@@ -88,7 +89,7 @@ impl Synonyms {
         }
     }
 
-    /// Returns this list with the groups of another.
+    /// Merges `other` into this list.
     #[must_use]
     pub fn and(mut self, other: Self) -> Self {
         for (stem, words) in other.groups {
@@ -97,13 +98,13 @@ impl Synonyms {
         self
     }
 
-    /// Returns the other words for a word, by its German stem.
+    /// Returns the synonyms for a German stem.
     pub(crate) fn of(&self, stem: &str) -> &[Synonym] {
         self.groups.get(stem).map(Vec::as_slice).unwrap_or_default()
     }
 }
 
-/// Returns the words of a line.
+/// Parses one line.
 fn group(line: &str) -> Result<Vec<Synonym>, &'static str> {
     let words: Vec<&str> = line.split(',').map(str::trim).collect();
     if !(2..=GROUP_WORDS_MAX).contains(&words.len()) {
@@ -130,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_bad_line_is_named_and_the_others_count() {
+    fn reports_and_skips_invalid_lines() {
         let (built_in, wrong) = Synonyms::read(BUILT_IN);
         assert!(built_in.groups.len() > 30 && wrong.is_empty(), "{wrong:?}");
         let (own, wrong) = Synonyms::read(
@@ -147,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn a_word_in_any_form_leads_to_the_others() {
+    fn inflected_word_finds_synonyms() {
         let synonyms = Synonyms::read("Müll, Abfall").0;
         let typed = analysis::typed("Abfälle");
         let found = synonyms.of(&typed[0].parts[0].german.stem);

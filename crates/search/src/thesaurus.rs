@@ -1,5 +1,5 @@
-//! Words of similar meaning: OpenThesaurus, and this project's list of what offices call everyday
-//! things.
+//! Related words, from OpenThesaurus and from our own mapping of everyday words to administrative
+//! terms.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -9,17 +9,17 @@ use memchr::{memchr, memchr_iter, memrchr};
 use crate::analysis::fold::fold;
 use crate::analysis::{Language, Word, stem};
 
-/// Source and licence of the thesaurus that is part of the program.
+/// Attribution and licence of the bundled thesaurus.
 pub const THESAURUS_NOTICE: &str = concat!(
     include_str!("../thesaurus/README.md"),
     "\n",
     include_str!("../thesaurus/LICENSE")
 );
 
-/// One group of folded words a line, each word between semicolons.
+/// One group of folded words per line, with each word enclosed in semicolons.
 static GROUPS: &str = include_str!("../thesaurus/groups.txt");
 
-/// The position of each word in [`GROUPS`], in buckets by its first three bytes: about 0.4 MB.
+/// Offsets of all words in [`GROUPS`], bucketed by their first three bytes. About 0.4 MB.
 static POSITIONS: LazyLock<Vec<Vec<u32>>> = LazyLock::new(|| {
     let mut buckets = vec![Vec::new(); BUCKETS];
     for start in memchr_iter(b';', GROUPS.as_bytes()).map(|semicolon| semicolon + 1) {
@@ -31,7 +31,7 @@ static POSITIONS: LazyLock<Vec<Vec<u32>>> = LazyLock::new(|| {
 });
 const BUCKETS: usize = 2_039;
 
-/// Endings of inflected words, each with the ending of the form that a dictionary lists.
+/// Pairs of an inflected suffix and the corresponding dictionary-form suffix.
 const INFLECTIONS: [(&str, &str); 11] = [
     ("", ""),
     ("n", ""),
@@ -46,7 +46,7 @@ const INFLECTIONS: [(&str, &str); 11] = [
     ("chen", ""),
 ];
 
-/// The words of offices, by the stem of an everyday word.
+/// Maps the stem of an everyday word to administrative terms.
 static OFFICIAL: LazyLock<BTreeMap<String, Vec<&str>>> = LazyLock::new(|| {
     let mut official: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     let lines = include_str!("../words/related.txt").lines();
@@ -66,23 +66,23 @@ static OFFICIAL: LazyLock<BTreeMap<String, Vec<&str>>> = LazyLock::new(|| {
     official
 });
 
-/// Returns what offices write for a word, the closest first.
+/// Returns the administrative terms for a word, best match first.
 pub(crate) fn official_words(word: &Word) -> &'static [&'static str] {
-    // Snowball does not take *Firmen* for a form of *Firma*.
+    // Snowball gives *Firmen* and *Firma* different stems.
     let found = OFFICIAL
         .get(&word.stem)
         .or_else(|| OFFICIAL.get(&format!("{}a", word.stem)));
     found.map_or(&[], Vec::as_slice)
 }
 
-/// Returns whether a text is the stem of an everyday word. Shorter ones than four letters are
-/// mostly abbreviations, which occur in other words by chance.
+/// Whether `text` is the stem of a listed everyday word. Stems under four letters are excluded,
+/// since they are mostly abbreviations that occur in other words by chance.
 pub(crate) fn is_everyday(text: &str) -> bool {
     text.len() >= 4 && OFFICIAL.contains_key(text)
 }
 
-/// Returns the folded words that share a group with a word. Small groups come first, because
-/// their words are closer to each other.
+/// Returns the folded words that share a thesaurus group with `word`. Smaller groups come first,
+/// since their words are more closely related.
 pub(crate) fn similar_words(word: &Word) -> Vec<&'static str> {
     let listed = INFLECTIONS.iter().filter_map(|(ending, listed)| {
         let base = word.surface.strip_suffix(ending)?;
@@ -97,7 +97,7 @@ pub(crate) fn similar_words(word: &Word) -> Vec<&'static str> {
     words.filter(|word| seen.insert(word)).collect()
 }
 
-/// Returns the words of at least four letters that occur in a folded text.
+/// Returns the thesaurus words of at least four letters that are substrings of the folded `text`.
 pub(crate) fn words_in(text: &str) -> BTreeSet<&'static str> {
     let mut words = BTreeSet::new();
     for beginning in (0..text.len()).filter_map(|at| text.get(at..at + 4)) {
@@ -107,7 +107,8 @@ pub(crate) fn words_in(text: &str) -> BTreeSet<&'static str> {
     words
 }
 
-/// Returns the positions of the words that begin with a text of at least three bytes.
+/// Returns the offsets of the words that start with `text`, which must be at least three bytes
+/// long.
 fn beginning_with(text: &str) -> impl Iterator<Item = usize> {
     let positions = POSITIONS[bucket(text)].iter().map(|at| *at as usize);
     positions.filter(move |at| GROUPS[*at..].starts_with(text))
@@ -131,7 +132,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_thesaurus_is_spelled_as_the_index_is() {
+    fn thesaurus_is_folded_like_index() {
         for (typed, similar) in [("Fördermitteln", "Unterstützung"), ("Bußgeld", "Geldbuße")] {
             let word = stem::word(fold(typed, Language::German), Language::German);
             assert!(similar_words(&word).contains(&fold(similar, Language::German).as_str()));

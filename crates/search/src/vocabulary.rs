@@ -1,4 +1,4 @@
-//! Looks up words of the index, to split compounds and to suggest corrections.
+//! Vocabulary lookups for compound splitting and spelling correction.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -13,8 +13,8 @@ use crate::segment_words::{SegmentWords, UNLISTED_PART_LETTERS_MIN};
 use crate::snapshot::Snapshot;
 
 impl Snapshot {
-    /// Returns the German words of the index that share the longest beginning with a word, of at
-    /// least [`BEGINNING_LETTERS`].
+    /// Returns the indexed German words that share the longest prefix with `word`. The prefix must
+    /// have at least [`BEGINNING_LETTERS`] letters.
     pub(crate) fn beginning_alike(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
         let typed = word.surface.as_str();
         let mut alike = BTreeSet::new();
@@ -40,7 +40,7 @@ impl Snapshot {
         Ok(distinct_stems(best.collect(), Language::German))
     }
 
-    /// Returns the shortest German words of the index that begin with a stem, whatever follows it.
+    /// Returns the shortest indexed German words that extend `stem` by three or more bytes.
     pub(crate) fn beginning_with(&self, stem: &str) -> tantivy::Result<Vec<Word>> {
         let mut found = BTreeSet::new();
         for words in self.words()?.values() {
@@ -56,8 +56,8 @@ impl Snapshot {
         Ok(distinct_stems(shortest.collect(), Language::German))
     }
 
-    /// Returns the words of the index, and in German the listed ones, that are one typing error
-    /// away.
+    /// Returns spelling corrections from the index and, for German, from the list of compound
+    /// parts.
     pub(crate) fn corrections_of(
         &self,
         word: &Word,
@@ -92,14 +92,15 @@ impl Snapshot {
         ))
     }
 
-    /// Says whether the words of any segment may be among some hashes of theirs. Words that cannot
-    /// be read are none that is known: the search itself will report it.
+    /// Whether any segment has `hash` in the set selected by `among`. Read errors are ignored here,
+    /// since the search itself reports them.
     fn may_have(&self, hash: u64, among: impl Fn(&SegmentWords) -> &Hashes) -> bool {
         self.words()
             .is_ok_and(|words| words.values().any(|words| among(words).contains(&hash)))
     }
 
-    /// A dictionary that cannot be read knows no word: the search itself will report it.
+    /// Whether a live document contains `word`. Read errors are ignored here, since the search
+    /// itself reports them.
     fn is_live_word(&self, word: &str, language: Language) -> bool {
         self.is_alive(&Term::from_field_text(
             self.fields.vocabulary(language),
@@ -137,8 +138,8 @@ fn distinct_stems(surfaces: Vec<String>, language: Language) -> Vec<Word> {
     words
 }
 
-/// Whether two words sound alike or are one error apart: as written or, when long enough, without
-/// their endings.
+/// Whether two words sound alike or are one edit apart. Long words are also compared without their
+/// inflection.
 fn is_close(word: &str, typed: &str) -> bool {
     if word.as_bytes().first() != typed.as_bytes().first() || word.len().abs_diff(typed.len()) > 4 {
         return false;

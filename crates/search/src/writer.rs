@@ -14,18 +14,18 @@ use crate::limits::WRITER_BYTES;
 use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
 
-/// Ends the payload of a commit while a purge is due.
+/// Suffix of the commit payload while a purge is pending.
 const PURGE_MARK: &str = " purge";
-/// Failed merges after which a purge gives up.
+/// Number of failed merges after which a purge is aborted.
 const PURGE_FAILURES_MAX: u32 = 16;
 
-/// Why something could not be written; the index on disk is still that of the last commit.
+/// Error writing to the index. The last commit remains intact on disk.
 #[derive(Debug, thiserror::Error)]
 pub enum WriteError {
-    /// Another writer has the directory.
+    /// Another writer holds the directory lock.
     #[error("another writer has this index open")]
     Locked,
-    /// The disk or the library refused.
+    /// An I/O or tantivy error.
     #[error("the index cannot be written: {0}")]
     Failed(String),
 }
@@ -39,15 +39,15 @@ impl From<TantivyError> for WriteError {
     }
 }
 
-/// Changes the index; belongs to one thread.
+/// Exclusive write access to the index.
 ///
-/// One indexing thread and one merging thread of tantivy's stand behind it. What was not committed
-/// is gone when it is dropped.
+/// Uses one tantivy indexing thread and one merge thread. Uncommitted changes are discarded on
+/// drop.
 pub struct Writer {
     inner: IndexWriter<TantivyDocument>,
     fields: Fields,
     searcher: Searcher,
-    /// Stored with each commit, so that a restart does not forget it.
+    /// Persisted with each commit to survive restarts.
     needs_purge: bool,
 }
 
@@ -60,8 +60,8 @@ impl std::fmt::Debug for Writer {
 impl Writer {
     pub(crate) fn open(index: &tantivy::Index, searcher: Searcher) -> Result<Self, WriteError> {
         let inner = index.writer_with_options(options())?;
-        // A process that was killed within a commit leaves files whose names the next commit would
-        // choose again, and find taken.
+        // Remove files left by an interrupted commit, whose names would collide with the next
+        // commit's.
         inner.garbage_collect_files().wait()?;
         let payload = index.load_metas()?.payload;
         Ok(Self {
@@ -72,12 +72,13 @@ impl Writer {
         })
     }
 
-    /// Puts a document into the index in place of the one with its publisher and slug; visible
-    /// after [`Writer::commit`].
+    /// Adds a document, replacing any with the same publisher and slug. Takes effect at
+    /// [`Writer::commit`].
     ///
     /// # Errors
     ///
-    /// [`WriteError::Failed`] when the indexing thread has stopped; open the index anew.
+    /// Returns [`WriteError::Failed`] if the indexing thread has stopped. The index must then be
+    /// reopened.
     pub fn replace(&mut self, document: &Document) -> Result<(), WriteError> {
         self.remove(&document.publisher, &document.slug);
         self.inner
@@ -85,13 +86,13 @@ impl Writer {
         Ok(())
     }
 
-    /// Takes one entry out of the index; an unknown one is no error.
+    /// Removes an entry, if present.
     pub fn remove(&mut self, publisher: &PublisherKey, slug: &str) {
         self.inner
             .delete_term(self.fields.key_term(publisher, slug));
     }
 
-    /// Takes all entries of a publisher out of the index.
+    /// Removes all entries of a publisher.
     pub fn remove_publisher(&mut self, publisher: &PublisherKey) {
         self.inner
             .delete_term(Term::from_field_bytes(self.fields.publisher, publisher));
@@ -108,14 +109,14 @@ impl Writer {
         Ok(())
     }
 
-    /// Makes all changes durable and visible at once, with a number that says how far the index
-    /// follows the store.
+    /// Atomically persists all changes and makes them visible. `watermark` records how much of the
+    /// store has been indexed.
     ///
-    /// Costs some milliseconds for syncing, whatever the number of changes: commit in batches.
+    /// Syncing takes a few milliseconds regardless of the number of changes, so commit in batches.
     ///
     /// # Errors
     ///
-    /// [`WriteError::Failed`]; the last commit stays as it was.
+    /// Returns [`WriteError::Failed`] on failure. The previous commit remains intact.
     pub fn commit(&mut self, watermark: u64) -> Result<(), WriteError> {
         let mut prepared = self.inner.prepare_commit()?;
         let mark = if self.needs_purge { PURGE_MARK } else { "" };
@@ -126,7 +127,8 @@ impl Writer {
             .map_err(|error| WriteError::Failed(error.to_string()))
     }
 
-    /// Records with the next commit that a removed document must also leave the disk.
+    /// Marks that removed documents must also be erased from disk. The flag is persisted by the
+    /// next commit.
     pub fn request_purge(&mut self) {
         self.needs_purge = true;
     }
@@ -136,12 +138,13 @@ impl Writer {
         self.needs_purge
     }
 
-    /// Commits, and rewrites the segments that have removed documents: until then their words and
-    /// passages stay in the files. Blocks, for about as long as copying these segments takes.
+    /// Commits, then rewrites all segments with deletions to erase the removed documents from disk.
+    ///
+    /// Blocks for about as long as it takes to copy those segments.
     ///
     /// # Errors
     ///
-    /// [`WriteError::Failed`]; a requested purge is still due afterwards.
+    /// Returns [`WriteError::Failed`] on failure. A requested purge then remains pending.
     pub fn purge(&mut self, watermark: u64) -> Result<(), WriteError> {
         self.commit(watermark)?;
         let mut failures = 0;
@@ -165,12 +168,12 @@ impl Writer {
         Ok(found.map(SegmentMeta::id))
     }
 
-    /// Waits until merging of segments has ended and closes the writer; for measurements and
-    /// orderly ends.
+    /// Waits for background merges and closes the writer. Used for benchmarks and graceful
+    /// shutdown.
     ///
     /// # Errors
     ///
-    /// [`WriteError::Failed`] if a merge failed; nothing is lost by that.
+    /// Returns [`WriteError::Failed`] if a merge failed. This causes no data loss.
     pub fn finish(self) -> Result<(), WriteError> {
         self.inner.wait_merging_threads()?;
         self.searcher
@@ -179,7 +182,7 @@ impl Writer {
     }
 }
 
-/// Few threads and little memory: hundreds of nodes may share a machine.
+/// Minimizes threads and memory, since hundreds of nodes may share a machine.
 pub(crate) fn options() -> IndexWriterOptions {
     IndexWriterOptions::builder()
         .num_worker_threads(1)
@@ -196,10 +199,10 @@ const _: fn() = || {
     is_shared::<Arc<Fields>>();
 };
 
-/// Begins the text that a commit carries; the version and the watermark follow.
+/// First word of the commit payload.
 pub(crate) const MARK: &str = "kreisnetz-search";
 
-/// Returns what a commit carries: who wrote it, in which version, and how far it got.
+/// Builds the commit payload from the marker, format version and watermark.
 pub(crate) fn payload(watermark: u64) -> String {
     format!("{MARK} {INDEX_VERSION} {watermark}")
 }

@@ -1,7 +1,8 @@
-//! The alarm for foreign heads: heads under the own delegation that this machine did not sign.
+//! Alarm for foreign heads, i.e. heads under this node's delegation that this machine did not sign.
 //!
-//! They come from a restored snapshot, a clone or a thief, and only a person can tell which. Until
-//! one acknowledges them, the catalog without their changes is kept for `recover`.
+//! A foreign head comes from a restored snapshot, a cloned node or a stolen key. Only the operator
+//! can determine the cause. Until the alarm is acknowledged, a copy of the catalog without the
+//! foreign changes is kept for `recover`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,44 +16,45 @@ use crate::rows::{blocked_slugs, decode_leaf, leaves_of, masked, stored_head};
 use crate::tables::{BLOCKED, Id, LEAVES, LOST, META, META_ALARM, OWN_HEADS, TRUSTED};
 use crate::{ReadError, Reader, StorageFault, entries, record};
 
-/// Maximum number of listed foreign heads; further ones are counted.
+/// Maximum number of foreign heads to list. Additional ones are only counted.
 const LISTED_MAX: usize = 32;
-/// Maximum length of a head's lists of changed and of lost slugs.
+/// Maximum length of each foreign head's lists of changed and lost slugs.
 const SLUGS_MAX: usize = 100;
-/// Limit on losing entries saved as drafts per alarm, so that a thief cannot fill the disk.
+/// Maximum number of entries per alarm that are saved as drafts after losing a merge. Prevents an
+/// attacker with a stolen key from filling the disk.
 const LOST_MAX: usize = 1_000;
 const ALARM_BYTES_MAX: usize = LISTED_MAX * (2 * SLUGS_MAX * 66 + 256) + 64;
 
 /// The unacknowledged foreign heads.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHeads {
-    /// Number of foreign heads; 0 if there is no alarm. Beyond those listed, only merged ones count.
+    /// Number of foreign heads, or 0 if there is no alarm. Once `listed` is full, further heads are
+    /// counted only if they have been merged.
     pub count: u64,
-    /// The first 16 and the last 16, oldest first.
+    /// The first 16 and the last 16 foreign heads, oldest first.
     pub listed: Vec<ForeignHead>,
 }
 
-/// A head under the own delegation that this machine did not sign.
+/// A head under this node's delegation that this machine did not sign.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHead {
-    /// The first 100 slugs whose change lost the merge: an entry, which is saved as a draft, or a
-    /// withdrawal.
+    /// The first 100 slugs whose entry or withdrawal lost the merge. Losing entries are saved as
+    /// drafts.
     pub lost: Vec<Slug>,
-    /// Epoch, number and digest.
     pub rank: Rank,
-    /// When this node first saw it.
+    /// When this node first saw the head.
     pub seen: Timestamp,
-    /// The time that the head claims.
+    /// Issue time claimed by the head.
     pub issued: Timestamp,
-    /// The first 100 slugs that the merge changed in the catalog of this machine.
+    /// The first 100 slugs that the merge changed in the local catalog.
     pub changed: Vec<Slug>,
-    /// Number of heads between the stored one and this one, whose changes were never seen here.
+    /// Number of heads between the stored head and this one. This node never saw their changes.
     pub skipped: u64,
-    /// Whether its catalog has arrived. Until then nothing is known of its changes.
+    /// Whether the head's catalog has been received and merged. Until then its changes are unknown.
     pub is_merged: bool,
-    /// Number of all changes that have lost.
+    /// Total number of changes that lost the merge.
     pub lost_count: u64,
-    /// Number of all changed slugs.
+    /// Total number of changed slugs.
     pub changed_count: u64,
 }
 
@@ -61,21 +63,21 @@ struct Alarm {
     /// Number of losing entries so far.
     lost: usize,
     heads: ForeignHeads,
-    /// Whether [`TRUSTED`] is valid. It is not if no catalog was stored when the alarm began.
+    /// Whether [`TRUSTED`] is valid. False if no catalog was stored when the alarm was raised.
     has_trusted: bool,
 }
 
 /// The effect of merging a foreign head.
 pub(crate) struct Merged<'a> {
     pub(crate) changed: Vec<Slug>,
-    /// Entries of either side that are not in the result, and withdrawals that it undoes.
+    /// Entries and withdrawals from either side that lost the merge.
     pub(crate) lost: Vec<Leaf>,
-    /// Entries that came with the foreign catalog.
+    /// Entries received with the foreign catalog.
     pub(crate) entries: &'a BTreeMap<Digest, Vec<u8>>,
 }
 
-/// Records a foreign head, and returns whether anything was written. The stored catalog must not
-/// contain its changes yet.
+/// Records a foreign head and returns whether anything was written. Must be called before the
+/// head's changes are applied to the stored catalog.
 pub(crate) fn record(
     transaction: &WriteTransaction,
     head: &Verified<Head>,
@@ -92,7 +94,8 @@ pub(crate) fn record(
     }
     own_heads.insert(head.digest().as_bytes(), merged.is_some())?;
     if let Some(prev) = head.prev.filter(|_| merged.is_some()) {
-        // Otherwise anybody could offer it to revive a recall that its successor has lifted.
+        // Mark the previous head as merged too. Otherwise a peer could replay the previous head to
+        // restore a recall that the new head has lifted.
         own_heads.insert(prev.as_bytes(), true)?;
     }
     let stored = stored_head(transaction, &head.publisher)?;
@@ -142,7 +145,7 @@ pub(crate) fn record(
     Ok(true)
 }
 
-/// Adds the changes of a person on this machine to the trusted catalog, if there is one.
+/// Applies locally published changes to the trusted catalog, if there is one.
 pub(crate) fn published(
     transaction: &WriteTransaction,
     own: &PublisherId,
@@ -154,7 +157,8 @@ pub(crate) fn published(
     Ok(())
 }
 
-/// Ends the alarm, unless a count is given and differs. Returns whether it did.
+/// Clears the alarm and returns `true`. If `count` is given and differs from the number of foreign
+/// heads, returns `false` instead.
 pub(crate) fn end(
     transaction: &WriteTransaction,
     count: Option<u64>,
@@ -200,7 +204,7 @@ fn keep_lost(transaction: &WriteTransaction, merged: &Merged<'_>) -> Result<(), 
     entries::retain(transaction, &added, merged.entries)
 }
 
-/// Adds leaves whose entries are stored or blocked to the trusted catalog.
+/// Adds leaves to the trusted catalog. Their entries must be either stored or blocked.
 fn trust(
     transaction: &WriteTransaction,
     own: &PublisherId,
@@ -221,8 +225,8 @@ fn trust(
     entries::release(transaction, &replaced)
 }
 
-/// Marks the bytes of these slugs as omitted from the trusted catalog. Returns the leaves whose uses
-/// the caller has to release.
+/// Marks the entries with these slugs as omitted from the trusted catalog. Returns the leaves whose
+/// references the caller must release.
 pub(crate) fn omit_trusted(
     transaction: &WriteTransaction,
     slugs: &BTreeSet<Slug>,
@@ -246,7 +250,7 @@ pub(crate) fn drop_lost(
     forget_lost(transaction, &lost)
 }
 
-/// Returns each leaf, and whether it counts as a use of its entry.
+/// Returns each trusted leaf and whether it holds a reference to its entry.
 fn trusted_rows(
     table: &impl ReadableTable<&'static str, (&'static [u8], bool)>,
 ) -> Result<Vec<(Leaf, bool)>, StorageFault> {
@@ -295,9 +299,11 @@ impl Reader {
         Ok(read(&self.begin()?.open_table(META)?)?.heads)
     }
 
-    /// During an alarm, returns the own catalog from before the first foreign head, with everything
-    /// that this machine has published since. Sorted by slug. The entries are stored, except that
-    /// erased ones are in the [quarantine](Self::quarantined) until it ends.
+    /// Returns the trusted catalog, sorted by slug, if an alarm is active.
+    ///
+    /// This is the local catalog from before the first foreign head, plus everything this machine
+    /// has published since. Its entries remain stored. Erased entries are only available until
+    /// their [quarantine](Self::quarantined) ends.
     ///
     /// # Errors
     ///

@@ -1,7 +1,7 @@
-//! Writes one verified catalog into the tables, within a transaction that the caller commits.
+//! Writes a verified catalog to the tables. The caller commits the transaction.
 //!
-//! Refusals are found before the first write, so other updates in the same transaction can
-//! continue. The module `difference` computes what changes.
+//! An update is rejected before its first write, so other updates in the same transaction are
+//! unaffected. The `difference` module computes the changes.
 
 use std::collections::BTreeSet;
 use std::ops::Bound;
@@ -19,49 +19,50 @@ use crate::tables::{
 };
 use crate::{Base, LOSERS_MAX, StorageFault, changes, entries, erasure, identities, past, record};
 
-/// What became of an update.
+/// Outcome of an accepted update.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Applied {
-    /// It is the newest head of its publisher now.
+    /// The update is now the publisher's newest head.
     Newer {
-        /// Number of the last change in the store.
+        /// Sequence number of the last change in the store.
         sequence: u64,
-        /// Leaves that changed or went.
+        /// Number of changed or removed leaves.
         changed: usize,
         /// Whether the previous catalog lost a fork and is kept.
         has_loser: bool,
     },
-    /// The very same head was held already; nothing was written.
+    /// This head was already stored. Nothing was written.
     Held,
 }
 
-/// Why an update was not taken; nothing of it was written.
+/// Reason for rejecting an update. Nothing was written.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Refusal {
-    /// A higher head of the publisher is held.
+    /// A higher head of the publisher is already stored.
     #[error("a higher head is held, of epoch {} and number {}", .held.epoch, .held.seq)]
     Superseded {
-        /// Epoch and number of the head held.
+        /// Position of the stored head.
         held: Position,
     },
-    /// The bytes of an entry were held when the update was verified, and are not any more: pull
-    /// again.
+    /// An entry was deleted after the update was verified. The caller should pull again.
     #[error("the bytes of the entry {0} are not held any more")]
     EntryMissing(Slug),
-    /// The identity that the head was verified with was never stored.
+    /// The publisher's identity is not stored.
     #[error("the identity of the publisher is not stored")]
     IdentityMissing,
 }
 
-/// How to treat a catalog that is replaced by one that does not descend from it.
+/// How to handle the stored catalog if the update does not descend from it.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum OnFork {
     KeepLoser,
     Replace,
 }
 
-/// Writes the update, or says why not. What the update says has changed is believed only where it
-/// was verified on top of the very catalog that is held; otherwise the whole catalogs are compared.
+/// Writes an update, or returns the reason for rejecting it.
+///
+/// The update's list of changes is only used if `base` matches the stored catalog. Otherwise the
+/// two catalogs are compared in full.
 pub(crate) fn apply(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,
@@ -120,7 +121,7 @@ pub(crate) fn apply(
         update.entries(),
         &difference.uses,
     )?;
-    // Only now, because the update may name entries that only an old loser retained.
+    // Drop old losing catalogs last, because the update may refer to entries that only they retain.
     if has_loser {
         past::trim(transaction, LOSERS, &head.publisher, LOSERS_MAX)?;
     } else if is_new_epoch {
@@ -146,7 +147,7 @@ fn keep_if_forked(
     update: &VerifiedUpdate,
 ) -> Result<bool, StorageFault> {
     let head = update.head();
-    // Spares the usual update the cost of reading all leaves.
+    // Fast path: a direct successor cannot be a fork, so skip reading the leaves.
     if head.prev == Some(stored.digest()) {
         return Ok(false);
     }
@@ -162,8 +163,8 @@ fn keep_if_forked(
     Ok(is_loser)
 }
 
-/// Finds a live leaf that is new and whose bytes neither came along nor are held. Those of the
-/// leaves that stay are held already.
+/// Finds a new live leaf whose entry is neither included in the update nor stored. Entries of
+/// unchanged leaves are always stored.
 fn missing_entry(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,
@@ -182,8 +183,8 @@ fn missing_entry(
     Ok(None)
 }
 
-/// Writes the leaves of a publisher that has none yet. A cursor fills pages several times as fast as
-/// single inserts.
+/// Writes a publisher's first leaves. Uses a cursor, which is several times faster than individual
+/// inserts.
 fn append_leaves(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,

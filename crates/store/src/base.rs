@@ -1,14 +1,13 @@
-//! The stored state of a catalog that an update was verified on.
+//! The stored catalog state against which an update was verified.
 
 use kreisnetz_catalog::{Leaf, LeafTree};
 use kreisnetz_identity::Digest;
 
-/// Names the state of one publisher's catalog in the store: the head that was the newest then.
+/// Identifies a stored version of a publisher's catalog by its head.
 ///
-/// A store that still holds that state can take an update's own word for what changes; any other
-/// compares whole catalogs. Either way the result is the same, so a base that does not fit costs
-/// time and nothing else; but the base must come from the same [`HeldCatalog`] as the leaves that the
-/// update was verified on.
+/// If the store is still at this version, it uses the update's list of changes. Otherwise it
+/// compares the catalogs in full, which is slower but gives the same result. The base must come
+/// from the [`HeldCatalog`] whose leaves were used to verify the update.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Base(State);
 
@@ -20,18 +19,18 @@ enum State {
 }
 
 impl Base {
-    /// Nobody knows; whole catalogs are compared.
+    /// An unknown base, which forces a full comparison.
     pub const UNKNOWN: Self = Self(State::Unknown);
-    /// No catalog was held.
+    /// No catalog was stored.
     pub(crate) const NOTHING: Self = Self(State::Nothing);
 
-    /// The head with these bytes was held.
+    /// Creates a base from the encoded head.
     pub(crate) fn on(head: &[u8]) -> Self {
         Self(State::Head(Digest::of(head)))
     }
 }
 
-/// A catalog as it is held: its leaves, and which state of it they are.
+/// The leaves of a stored catalog, together with its version.
 #[derive(Clone, Debug)]
 pub struct HeldCatalog {
     base: Base,
@@ -43,19 +42,18 @@ impl HeldCatalog {
         Self { base, tree }
     }
 
-    /// Returns which state of the catalog this is.
     #[must_use]
     pub const fn base(&self) -> Base {
         self.base
     }
 
-    /// Returns the leaves, sorted by slug; none where no catalog is held.
+    /// Returns the leaves, sorted by slug. Empty if no catalog is stored.
     #[must_use]
     pub fn leaves(&self) -> &[Leaf] {
         self.tree.leaves()
     }
 
-    /// Returns the leaves with their hashes, as far as these are known.
+    /// Returns the leaves along with any cached hashes.
     #[must_use]
     pub const fn tree(&self) -> &LeafTree {
         &self.tree

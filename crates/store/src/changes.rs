@@ -1,7 +1,6 @@
-//! The log of changes, from which an index learns what to read again.
+//! Change log for incremental index updates.
 //!
-//! A stored catalog appends one row for up to a thousand leaves, so that a first sync does not
-//! write a row for each of them.
+//! Each row contains up to 1,000 changes, so that an initial sync does not write one row per leaf.
 
 use std::collections::BTreeSet;
 
@@ -14,41 +13,39 @@ use crate::difference::Difference;
 use crate::tables::{CHANGES, LoggedChange, META, META_SEQUENCE};
 use crate::{StorageFault, record};
 
-/// Changes kept at least; an index that lags by more has to be made anew, at the latest when it
-/// lags by a row more.
+/// Minimum number of changes to retain. The log is trimmed a row at a time, and an index that falls
+/// behind the oldest row must be rebuilt.
 pub const CHANGES_MAX: u64 = 65_536;
-/// Maximum number of changes in a row, about 100 bytes each: a row stays far below a megabyte.
+/// Maximum number of changes per row. At about 100 bytes each, a row stays well below 1 MB.
 const SLUGS_PER_ROW: usize = 1_000;
 
 /// A leaf that was added, changed or removed.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Changed {
-    /// Number of the change, from 1.
+    /// Sequence number, starting at 1.
     pub sequence: u64,
-    /// The publisher of the catalog.
     pub publisher: PublisherId,
-    /// Which leaf.
     pub slug: Slug,
-    /// Issue time of the head that brought the change.
+    /// Issue time of the head that introduced the change.
     pub issued: Timestamp,
     /// `rev` of the new leaf; `None` if the leaf was removed or its content is unchanged.
     pub rev: Option<u64>,
     /// Whether a live entry with this slug was stored before.
     pub replaces: bool,
-    /// The reason, if the new leaf is a tombstone or blocked.
+    /// The withdrawal reason, if the new leaf is a tombstone or blocked.
     pub withdrawn: Option<String>,
 }
 
-/// What happened since a watermark.
+/// Result of reading the log from a watermark.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Changes {
-    /// These changes, oldest first; none if the watermark is up to date.
+    /// The changes after the watermark, oldest first. Empty if it is up to date.
     Since(Vec<Changed>),
-    /// The log does not reach back so far, or the watermark comes from another store: begin anew.
+    /// The watermark is too old or belongs to another store. The index must be rebuilt.
     Rebuild,
 }
 
-/// Numbers the changes, and forgets those that are too old. Returns the last number.
+/// Appends changes to the log and trims old rows. Returns the last sequence number.
 pub(crate) fn append(
     transaction: &WriteTransaction,
     head: &Head,
@@ -140,7 +137,7 @@ pub(crate) fn since(
     Ok(Changes::Since(changes))
 }
 
-/// Returns the number of the first change in a row.
+/// Returns the sequence number of the first change in a row.
 const fn first_of(last: u64, count: usize) -> u64 {
     last.saturating_sub(count as u64) + 1
 }

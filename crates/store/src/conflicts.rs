@@ -1,4 +1,4 @@
-//! Stores one conflict for each publisher, of the epoch of its catalog.
+//! Stores one conflict per publisher, for the epoch of its current catalog.
 
 use kreisnetz_catalog::{Conflict, Head, parse_head};
 use kreisnetz_identity::{Identity, PublisherId, Verified};
@@ -8,7 +8,7 @@ use crate::rows::verified_head;
 use crate::tables::{CONFLICTS, HEAD_HISTORY, HEADS, IDENTITIES, Id};
 use crate::{ReadError, Reader, StorageFault, identities};
 
-/// Returns whether the conflict is kept instead of the previous one.
+/// Stores a conflict if it supersedes the stored one. Returns whether it was stored.
 pub(crate) fn keep(
     transaction: &WriteTransaction,
     conflict: &Conflict,
@@ -41,7 +41,7 @@ fn read(
 }
 
 impl Reader {
-    /// Returns the conflict of a publisher, verified again.
+    /// Reads and verifies a publisher's conflict.
     ///
     /// # Errors
     ///
@@ -50,7 +50,7 @@ impl Reader {
         Ok(read(&self.begin()?.open_table(CONFLICTS)?, identity)?)
     }
 
-    /// Returns the conflicts of all publishers, verified again.
+    /// Reads and verifies the conflicts of all publishers.
     ///
     /// # Errors
     ///
@@ -65,7 +65,7 @@ impl Reader {
         Ok(conflicts)
     }
 
-    /// Returns the conflict between a head and the one at its position in the history.
+    /// Returns a conflict if the history contains a different head at the same position.
     pub(crate) fn find_conflict(
         &self,
         head: &Verified<Head>,

@@ -13,10 +13,10 @@ use redb::{
 
 use crate::{OpenError, StorageFault};
 
-/// Bytes of file pages kept in memory: small, since hundreds of nodes may share a machine.
+/// Size of the page cache. Kept small because hundreds of nodes may share a machine.
 const CACHE_BYTES: usize = 8 * 1024 * 1024;
 
-/// Dropping the last clone closes the file, which fails the reads that are still under way.
+/// Shared database handle. Dropping the last clone closes the file and fails any ongoing reads.
 pub(crate) type OpenDatabase = Arc<dyn ReadableDatabase + Send + Sync>;
 
 fn builder() -> Builder {
@@ -27,8 +27,8 @@ fn builder() -> Builder {
     builder
 }
 
-/// Makes a new file that only its owner reads, fills it, and only then gives it its name; one that
-/// is there is left alone.
+/// Creates a database with mode 0600 under a temporary name, initializes it with `fill`, then moves
+/// it to `path`. Fails if `path` exists.
 pub(crate) fn create(
     path: &Path,
     fill: impl FnOnce(&Database) -> Result<(), OpenError>,
@@ -39,14 +39,14 @@ pub(crate) fn create(
     let unfinished = unfinished_name(path);
     let database = create_unfinished(&unfinished)?;
     fill(&database)?;
-    // A link, not a rename: it refuses a name that was taken meanwhile.
+    // Unlike a rename, a hard link fails if `path` has been created in the meantime.
     std::fs::hard_link(&unfinished, path).map_err(StorageFault::from)?;
     std::fs::remove_file(&unfinished).map_err(StorageFault::from)?;
     sync_folder(path)?;
     Ok(database)
 }
 
-/// Creates an empty database in place of whatever an earlier attempt left.
+/// Creates an empty database, replacing any file left by an earlier attempt.
 pub(crate) fn create_unfinished(path: &Path) -> Result<Database, OpenError> {
     match std::fs::remove_file(path) {
         Err(error) if error.kind() != ErrorKind::NotFound => {
@@ -73,13 +73,13 @@ fn create_empty(path: &Path) -> Result<(), StorageFault> {
     Ok(())
 }
 
-/// Opens a file for writing, repairs it after a crash and checks all of it.
+/// Opens a database for writing, repairs it if needed and runs a full integrity check.
 pub(crate) fn open(path: &Path) -> Result<Database, OpenError> {
     require_file(path)?;
     Ok(builder().open(path)?)
 }
 
-/// Refuses what is no ordinary file: opening a pipe waits for a writer that may never come.
+/// Rejects anything but a regular file. Opening a FIFO could block forever.
 fn require_file(path: &Path) -> Result<(), OpenError> {
     match std::fs::metadata(path) {
         Ok(found) if !found.is_file() => {
@@ -89,19 +89,19 @@ fn require_file(path: &Path) -> Result<(), OpenError> {
     }
 }
 
-/// Opens what another storage holds, or makes it there.
+/// Opens or creates a database on a custom backend.
 pub(crate) fn open_backend(backend: impl StorageBackend) -> Result<Database, OpenError> {
     Ok(builder().create_with_backend(backend)?)
 }
 
-/// Opens a file for reading alone. redb does not check or repair it then; digests and signatures
-/// are checked on each read.
+/// Opens a database read-only. redb skips the integrity check and repair in this mode, but digests
+/// and signatures are still verified on each read.
 pub(crate) fn open_read_only(path: &Path) -> Result<ReadOnlyDatabase, OpenError> {
     require_file(path)?;
     Ok(builder().open_read_only(path)?)
 }
 
-/// Begins a transaction that is on the disk once it is committed.
+/// Begins a write transaction with a durable two-phase commit.
 pub(crate) fn begin_write(database: &Database) -> Result<WriteTransaction, StorageFault> {
     let mut transaction = database.begin_write()?;
     transaction.set_durability(Durability::Immediate)?;
@@ -109,7 +109,7 @@ pub(crate) fn begin_write(database: &Database) -> Result<WriteTransaction, Stora
     Ok(transaction)
 }
 
-/// Makes the name of a new file durable, not only its content.
+/// Syncs the parent directory so that a new file's directory entry is durable.
 pub(crate) fn sync_folder(path: &Path) -> Result<(), StorageFault> {
     let Some(folder) = path.parent() else {
         return Ok(());

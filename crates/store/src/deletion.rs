@@ -20,12 +20,12 @@ use crate::{
 };
 
 impl Store {
-    /// Blocks entries for good and deletes all their versions. Returns those that were not blocked
-    /// before.
+    /// Permanently blocks entries and deletes all their versions. Returns the newly blocked
+    /// entries.
     ///
     /// # Errors
     ///
-    /// A failing disk: nothing was written.
+    /// If storage fails. Nothing is written.
     pub fn block_entries(
         &mut self,
         blocked: &BTreeSet<(PublisherId, Slug)>,
@@ -53,15 +53,18 @@ impl Store {
         Ok(added)
     }
 
-    /// Deletes all versions of a former member's entries, because the county's current identity
-    /// has lost the same slugs. They count as blocked until the catalog is deleted.
+    /// Deletes all versions of the given entries of a former member.
     ///
-    /// `erased` is the time of an erasure, whose bytes leave the file when its quarantine ends.
-    /// `None` stands for a block, which [needs a rewrite](Reader::needs_rewrite) at once.
+    /// Used when the same slugs were erased or blocked under the county's current identity. The
+    /// entries count as blocked until the catalog is deleted.
+    ///
+    /// For an erasure, pass its time as `erased`. The bytes are then removed from the file when the
+    /// quarantine ends. For a block, pass `None`. The store then [needs a
+    /// rewrite](Reader::needs_rewrite) immediately.
     ///
     /// # Errors
     ///
-    /// A failing disk: nothing was written.
+    /// If storage fails. Nothing is written.
     pub fn inherit_blocks(
         &mut self,
         publisher: &PublisherId,
@@ -93,12 +96,14 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
-    /// Deletes everything of a publisher except its identity. Returns the slugs that its catalog
-    /// had, or `None` if no catalog is stored or it is the own one, which is never deleted.
+    /// Deletes all data of a publisher except its identity, and returns the catalog's slugs.
+    ///
+    /// Returns `None` if no catalog is stored or if it is this node's catalog, which is never
+    /// deleted.
     ///
     /// # Errors
     ///
-    /// A failing disk: nothing was written.
+    /// If storage fails. Nothing is written.
     pub fn delete_catalog(
         &mut self,
         publisher: &PublisherId,
@@ -132,7 +137,7 @@ impl Store {
     ///
     /// # Errors
     ///
-    /// A failing disk: nothing was written.
+    /// If storage fails. Nothing is written.
     pub fn set_former_members(
         &mut self,
         former: &BTreeMap<PublisherId, Timestamp>,
@@ -163,7 +168,7 @@ impl Reader {
         Ok(table.get((publisher.as_bytes(), slug.as_str()))?.is_some())
     }
 
-    /// Returns the publishers with inherited blocks, and the heads that they had at the time.
+    /// Returns the publishers with inherited blocks, each with its head at the time of the block.
     ///
     /// # Errors
     ///
@@ -182,7 +187,7 @@ impl Reader {
         Ok(heads)
     }
 
-    /// Returns the publishers with a stored catalog that are no members, and since when.
+    /// Returns the non-members that still have a stored catalog, and when their membership ended.
     ///
     /// # Errors
     ///

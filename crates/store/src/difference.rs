@@ -1,4 +1,4 @@
-//! Computes which leaves of a catalog change, and how often each entry is used afterwards.
+//! Computes the leaf changes and entry reference count changes of an update.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,23 +11,23 @@ use crate::StorageFault;
 use crate::rows::{decode_leaf, leaf_range};
 use crate::tables::LEAVES;
 
-/// What has to be written of an update.
+/// The changes to write for an update.
 #[derive(Default)]
 pub(crate) struct Difference<'a> {
     /// New or changed leaves, sorted by slug.
     pub(crate) put: Vec<&'a Leaf>,
-    /// Slugs that are not listed any more.
+    /// Slugs removed from the catalog.
     pub(crate) gone: Vec<Slug>,
     /// Slugs whose live entry is replaced or removed.
     pub(crate) replaced: BTreeSet<Slug>,
-    /// Slugs of which only the `rev` changes, as at the start of an epoch.
+    /// Slugs whose `rev` changes but whose content does not, e.g. at the start of an epoch.
     pub(crate) renumbered: BTreeSet<Slug>,
-    /// By how many leaves more, or fewer, a digest is named.
+    /// Change in the reference count of each entry.
     pub(crate) uses: BTreeMap<Digest, i64>,
 }
 
 impl<'a> Difference<'a> {
-    /// Takes all leaves, for a publisher of which nothing is held.
+    /// Treats all leaves as new. Used for a publisher's first catalog.
     pub(crate) fn of_first(update: &'a VerifiedUpdate, blocked: &BTreeSet<Slug>) -> Self {
         let put: Vec<&Leaf> = update.leaves().iter().collect();
         Self {
@@ -39,8 +39,8 @@ impl<'a> Difference<'a> {
         }
     }
 
-    /// Takes what the update says: right where it was verified on top of the very leaves that are
-    /// held. Costs no more than the change.
+    /// Uses the update's list of changes, in time proportional to its length. Only correct if the
+    /// update was verified against the currently stored leaves.
     pub(crate) fn as_verified(
         transaction: &WriteTransaction,
         update: &'a VerifiedUpdate,
@@ -69,8 +69,8 @@ impl<'a> Difference<'a> {
         })
     }
 
-    /// Compares the whole catalog with the leaves that are held: the catalog moved on since the
-    /// update was verified.
+    /// Compares all leaves of the update with the stored ones. Needed if the stored catalog has
+    /// changed since verification.
     pub(crate) fn found(
         transaction: &WriteTransaction,
         update: &'a VerifiedUpdate,
@@ -110,7 +110,7 @@ fn live_slugs(leaves: &[Leaf]) -> BTreeSet<Slug> {
     live.map(|leaf| leaf.slug().clone()).collect()
 }
 
-/// `new` is sorted by slug.
+/// `new` must be sorted by slug.
 fn renumbered(new: &[&Leaf], old: &[Leaf]) -> BTreeSet<Slug> {
     let is_kept = |old: &&Leaf| {
         let found = new.binary_search_by_key(&old.slug(), |leaf| leaf.slug());

@@ -1,5 +1,4 @@
-//! Stores the bytes of entries: each once, found by digest, and deleted when no leaf uses it any
-//! more.
+//! Content-addressed, reference-counted storage for entries.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;
@@ -11,9 +10,11 @@ use redb::{ReadableTable, WriteTransaction};
 use crate::StorageFault;
 use crate::tables::{ENTRIES, ENTRY_PLACES, Id};
 
-/// Takes over by how many leaves more, or fewer, each digest is named; `came` has the bytes of
-/// those that are new. Where these lie follows the leaves that name them, so that a catalog is
-/// handed out by reading on.
+/// Applies reference count changes, inserting new entries from `came` and deleting unreferenced
+/// ones.
+///
+/// New entries are written in the order of `named_by`, so that serving a catalog is a sequential
+/// read.
 pub(crate) fn count<'a>(
     transaction: &WriteTransaction,
     named_by: impl IntoIterator<Item = &'a Leaf>,
@@ -24,7 +25,7 @@ pub(crate) fn count<'a>(
         transaction.open_table(ENTRY_PLACES)?,
         transaction.open_table(ENTRIES)?,
     );
-    // In the order of their digests, in which the table of places is filled fastest.
+    // Iterate in digest order, which is the fastest insertion order for `ENTRY_PLACES`.
     let mut new = Vec::new();
     for (digest, by) in changes.iter().filter(|(_, by)| **by != 0) {
         let key = digest.as_bytes();
@@ -52,7 +53,7 @@ pub(crate) fn count<'a>(
         }
     }
     let mut next = entries.last()?.map_or(0, |(place, _)| place.value() + 1);
-    // All are placed before any is written, since writing pushes `new` out of the processor's cache.
+    // Assign all positions before writing, because writing evicts `new` from the CPU cache.
     let mut placed = Vec::with_capacity(new.len());
     for (digest, _) in named_by.into_iter().filter_map(Leaf::entry) {
         if let Ok(at) = new.binary_search_by(|entry| entry.digest.cmp(&digest))
@@ -77,7 +78,8 @@ pub(crate) fn count<'a>(
     Ok(())
 }
 
-/// Adds a reference to the entry of each live leaf. `came` has the bytes that are not stored yet.
+/// Adds a reference to the entry of each live leaf. `came` must contain any entries that are not
+/// stored yet.
 pub(crate) fn retain(
     transaction: &WriteTransaction,
     leaves: &[Leaf],
@@ -91,7 +93,7 @@ pub(crate) fn release(transaction: &WriteTransaction, leaves: &[Leaf]) -> Result
     count(transaction, [], &BTreeMap::new(), &references(leaves, -1))
 }
 
-/// Adds up `each` for the entry of every live leaf.
+/// Sums references per entry, counting `each` for every live leaf.
 pub(crate) fn references(leaves: &[Leaf], each: i64) -> BTreeMap<Digest, i64> {
     let mut references = BTreeMap::new();
     for (digest, _) in leaves.iter().filter_map(Leaf::entry) {
@@ -107,7 +109,7 @@ struct NewEntry<'a> {
     place: Option<u64>,
 }
 
-/// Says whether the bytes of a digest are held.
+/// Returns whether an entry is stored.
 pub(crate) fn is_held(
     places: &impl ReadableTable<Id, (u64, u64)>,
     digest: &Digest,

@@ -1,8 +1,9 @@
 //! Erases entries that are withdrawn for `personal-data` or `legal`.
 //!
-//! All versions leave the normal tables with the withdrawal. Because a thief may have signed it, a
-//! snapshot of the catalog from before is kept for [`QUARANTINE_SECONDS`], and its erased entries
-//! are moved into the quarantine. Only an export for `recover` and `recover` itself read them.
+//! The withdrawal removes all versions of the entry from the regular tables. However, the
+//! withdrawal may have been signed with a stolen key. A snapshot of the previous catalog is
+//! therefore kept for [`QUARANTINE_SECONDS`], and the erased entries are quarantined. Only
+//! `recover` and its export read the quarantine.
 
 use std::collections::BTreeSet;
 
@@ -20,18 +21,20 @@ use crate::tables::{
 use crate::{ReadError, Reader, Serving, StorageFault, alarm, entries, kept, past, record};
 
 const DAY: u64 = 24 * 60 * 60;
-/// Time from the receipt of an erasure to the destruction of the bytes: 30 days.
+/// Delay between receiving an erasure and destroying the data (30 days).
 pub const QUARANTINE_SECONDS: u64 = 30 * DAY;
-/// When one quarantine ends, so do all that would end within this time. A member can thus cause at
-/// most four rewrites a day, and nothing is kept too long.
+/// When a quarantine expires, all others that would expire within this interval end too. A member
+/// can therefore cause at most four rewrites of the store per day, and no data is kept past its
+/// deadline.
 pub const QUARANTINE_SLACK_SECONDS: u64 = DAY / 4;
-/// Maximum number of snapshots of one publisher, of which there is at most one a day. The oldest
-/// stay, so that a thief cannot displace them.
+/// Maximum number of snapshots per publisher. At most one is taken per day. The oldest are kept, so
+/// that an attacker with a stolen key cannot evict them.
 pub const SNAPSHOTS_MAX: usize = 8;
-/// 2020-01-01. An earlier time comes from a clock that has not been set.
+/// 2020-01-01. An earlier timestamp indicates an unset clock.
 const TIME_MIN: u64 = 1_577_836_800;
 
-/// Handles the erasures of an update, before it replaces the catalog of the head `previous`.
+/// Processes the erasures in an update. Must run before the update replaces the catalog of
+/// `previous`.
 pub(crate) fn erase(
     transaction: &WriteTransaction,
     previous: &Signed<Head>,
@@ -57,8 +60,8 @@ pub(crate) fn erase(
     entries::release(transaction, &recoverable)
 }
 
-/// Ends all uses of these slugs outside the current catalog. Returns the leaves of snapshots and of
-/// the trusted catalog, whose uses the caller has to release.
+/// Drops all references to these slugs from outside the current catalog. Returns the affected
+/// leaves of snapshots and of the trusted catalog, which the caller must release.
 pub(crate) fn detach(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
@@ -82,7 +85,7 @@ pub(crate) fn is_own(
     Ok(record::read(&transaction.open_table(META)?, META_OWN)? == Some(*publisher.as_bytes()))
 }
 
-/// Notes that freed pages contain bytes that have to be destroyed.
+/// Flags the store for a rewrite because freed pages contain data that must be destroyed.
 pub(crate) fn require_rewrite(transaction: &WriteTransaction) -> Result<(), StorageFault> {
     record::write(&mut transaction.open_table(META)?, META_REWRITE, &[])
 }
@@ -130,14 +133,14 @@ fn quarantine(
     Ok(())
 }
 
-/// Deletes what has been in quarantine long enough. Returns whether anything was written, and when
-/// the next quarantine ends.
+/// Deletes data whose quarantine has expired. Returns whether anything was written, and when the
+/// next quarantine ends.
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,
 ) -> Result<(bool, Option<Timestamp>), StorageFault> {
     let now = now.as_seconds();
-    // A time of receipt from a wrong clock starts the quarantine again.
+    // Restart the quarantine if its start time is implausible.
     let corrected = |since| Some(since).filter(|since| (TIME_MIN..=now).contains(since));
     let end_of = |since| corrected(since).unwrap_or(now) + QUARANTINE_SECONDS;
     let mut erasures = transaction.open_table(ERASURES)?;
@@ -198,7 +201,7 @@ fn read_quarantined(
 }
 
 impl Reader {
-    /// Returns when the first quarantine ends, if there is one.
+    /// Returns the earliest end of a quarantine, if any.
     ///
     /// # Errors
     ///
@@ -211,7 +214,7 @@ impl Reader {
         Ok(ends.into_iter().min())
     }
 
-    /// Returns the bytes of an erased entry. Only a recovery may use them.
+    /// Returns the bytes of an erased entry. Must only be used for recovery.
     ///
     /// # Errors
     ///
@@ -224,8 +227,7 @@ impl Reader {
         read_quarantined(&self.begin()?.open_table(QUARANTINE)?, publisher, leaf)
     }
 
-    /// Returns when each snapshot of a publisher was taken, and the digest of its head. The oldest
-    /// comes first.
+    /// Returns the time and head digest of each snapshot of a publisher, oldest first.
     ///
     /// # Errors
     ///

@@ -1,26 +1,26 @@
-//! Errors of reading and writing the database.
+//! Database read and write errors.
 
 use std::io::{self, ErrorKind};
 
-/// The file could not be read or written, or holds what was never written.
+/// An I/O error or data corruption.
 ///
-/// After [`DiskFull`](Self::DiskFull) or [`Io`](Self::Io) the file takes no more writes until it is
-/// opened again.
+/// After [`DiskFull`](Self::DiskFull) or [`Io`](Self::Io), all writes fail until the database is
+/// reopened.
 #[derive(Debug, thiserror::Error)]
 pub enum StorageFault {
-    /// No space is left, or the quota is used up.
+    /// The disk is full or the quota is exceeded.
     #[error("no space is left on the disk")]
     DiskFull,
-    /// The operating system refused to read or write.
+    /// Any other I/O error.
     #[error("the disk does not read or write: {0}")]
     Io(#[source] io::Error),
-    /// The file holds other bytes than were written.
+    /// The file is corrupt.
     #[error("the file is damaged: {0}")]
     Damaged(String),
 }
 
 impl StorageFault {
-    /// Says that something read does not have the form that only this crate writes.
+    /// Creates an error for malformed stored data, described by `what`.
     pub(crate) fn damaged(what: &str) -> Self {
         Self::Damaged(what.to_owned())
     }
@@ -30,7 +30,7 @@ impl From<io::Error> for StorageFault {
     fn from(error: io::Error) -> Self {
         match error.kind() {
             ErrorKind::StorageFull | ErrorKind::QuotaExceeded => Self::DiskFull,
-            // redb says so of a file that is none of its own, and of one that ends early.
+            // redb reports these for a file that is truncated or not a redb database.
             ErrorKind::InvalidData | ErrorKind::UnexpectedEof => Self::Damaged(error.to_string()),
             _ => Self::Io(error),
         }
@@ -69,14 +69,13 @@ from_redb!(
     redb::SetDurabilityError
 );
 
-/// Why something could not be read.
+/// Error reading from the store.
 #[derive(Debug, thiserror::Error)]
 pub enum ReadError {
-    /// What is stored is not what was stored: a digest, a signature or a form does not hold.
-    /// Nothing of it was returned.
+    /// Stored data is malformed or has an invalid digest or signature.
     #[error("the store is damaged: {0}")]
     Damaged(String),
-    /// The disk fails.
+    /// An I/O error.
     #[error(transparent)]
     Storage(StorageFault),
 }
@@ -107,7 +106,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_full_disk_and_a_used_up_quota_are_told_apart_from_other_failures() {
+    fn distinguishes_disk_full_from_other_errors() {
         for kind in [ErrorKind::StorageFull, ErrorKind::QuotaExceeded] {
             assert!(
                 matches!(

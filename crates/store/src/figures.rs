@@ -1,4 +1,4 @@
-//! Counts the contents of the store.
+//! Store statistics.
 
 use kreisnetz_catalog::parse_head;
 use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata};
@@ -6,23 +6,23 @@ use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata};
 use crate::tables::{ENTRY_PLACES, HEADS, KEPT, LEAVES, LOSERS, META, META_SEQUENCE, SNAPSHOTS};
 use crate::{ReadError, Reader, StorageFault, alarm, entries, kept, past, record};
 
-/// How much the store holds.
+/// Statistics about the contents of the store.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub struct Figures {
-    /// Publishers whose head is held.
+    /// Number of publishers with a stored head.
     pub catalogs: u64,
-    /// Leaves of all catalogs, tombstones too.
+    /// Number of leaves in all catalogs, including tombstones.
     pub leaves: u64,
-    /// Different entries that catalogs list; versions that are kept besides do not count.
+    /// Number of distinct entries in current catalogs, excluding retained old versions.
     pub entries: u64,
-    /// Sum of the lengths that the heads state.
+    /// Total size of the entries, as declared by the heads.
     pub entry_bytes: u64,
-    /// Number of the last change.
+    /// Sequence number of the last change.
     pub sequence: u64,
 }
 
 impl Reader {
-    /// Returns how much is held.
+    /// Returns statistics about the store.
     ///
     /// # Errors
     ///
@@ -56,7 +56,7 @@ impl Reader {
     }
 }
 
-/// Counts the entries that a catalog lists, as opposed to those that are only retained.
+/// Counts the entries in current catalogs, excluding those that are only retained.
 fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
     let retained = [
         past::retained(transaction, LOSERS)?,

@@ -1,4 +1,4 @@
-//! Groups changes into one commit, so that they share the cost of writing to disk.
+//! Group commit: batches changes into one transaction to share the cost of syncing.
 
 use kreisnetz_catalog::VerifiedUpdate;
 use kreisnetz_identity::{Identity, Timestamp};
@@ -8,8 +8,7 @@ use crate::apply::OnFork;
 use crate::leaf_cache::LeafCache;
 use crate::{Applied, Base, Refusal, StorageFault, apply, identities};
 
-/// A transaction of the one writer. Dropped without [`commit`](Self::commit), nothing of it was
-/// stored.
+/// A write transaction. Dropping it without calling [`commit`](Self::commit) discards all changes.
 pub struct Group<'store> {
     transaction: WriteTransaction,
     is_changed: bool,
@@ -31,24 +30,26 @@ impl<'store> Group<'store> {
         }
     }
 
-    /// Stores an identity, and returns whether it is new.
+    /// Stores an identity and returns whether it is new.
     ///
     /// # Errors
     ///
-    /// A failing disk: drop the group.
+    /// If storage fails. The group must then be dropped.
     pub fn put_identity(&mut self, identity: &Identity) -> Result<bool, StorageFault> {
         let is_new = identities::insert(&self.transaction, identity)?;
         self.is_changed |= is_new;
         Ok(is_new)
     }
 
-    /// Takes a verified catalog, with the state of the store on which it was verified; or says why
-    /// not. Where that state still stands, the cost follows what changed; a base that does not fit
-    /// costs time and nothing else.
+    /// Stores a verified catalog, or returns the reason for rejecting it.
+    ///
+    /// `base` is the stored version that the update was verified against. If it is still current,
+    /// the cost is proportional to the size of the change. An outdated base is slower but still
+    /// correct.
     ///
     /// # Errors
     ///
-    /// A failing disk: drop the group.
+    /// If storage fails. The group must then be dropped.
     pub fn put(
         &mut self,
         update: &VerifiedUpdate,
@@ -57,7 +58,8 @@ impl<'store> Group<'store> {
         self.apply(update, base, OnFork::KeepLoser)
     }
 
-    /// Stores an own catalog into which the previous one has been merged.
+    /// Stores a version of this node's catalog that already includes the previous one, so no loser
+    /// is kept.
     pub(crate) fn put_merged(
         &mut self,
         update: &VerifiedUpdate,
@@ -86,11 +88,11 @@ impl<'store> Group<'store> {
         &self.transaction
     }
 
-    /// Makes all of it durable; where nothing changed, nothing is flushed.
+    /// Commits all changes durably. Skips the flush if nothing changed.
     ///
     /// # Errors
     ///
-    /// A failing disk: none of it was stored, or all that was taken.
+    /// If storage fails. Either all accepted changes were stored or none.
     pub fn commit(self) -> Result<(), StorageFault> {
         if self.is_changed {
             Ok(self.transaction.commit()?)

@@ -1,10 +1,10 @@
-//! Keeps the bytes of entries of others that this publisher's adoptions and evaluations refer to,
-//! even if their publisher changes or removes them.
+//! Pins versions of other publishers' entries while this node's adoptions or evaluations refer to
+//! them.
 //!
-//! A catalog contains only the current version of an entry. Whoever adopted or evaluated an earlier
-//! version keeps its bytes, to show what changed since or what was recalled, and to publish the own
-//! entry again. Keeping an entry counts as one more use in [`ENTRY_PLACES`], so nothing is stored
-//! twice, and readers find it by its digest.
+//! A catalog only contains the current version of an entry. A node that adopted or evaluated an
+//! earlier version still needs that version to show later changes or recalls, and to republish its
+//! own entry. A pin is an extra reference in [`ENTRY_PLACES`], so the entry is stored only once and
+//! can be looked up by digest as usual.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,7 +19,7 @@ use crate::{StorageFault, entries};
 /// One version of an entry: its publisher, slug and digest.
 pub type KeptVersion = (PublisherId, Slug, Digest);
 
-/// Entries that are kept at most: one for each entry that a catalog can have.
+/// Maximum number of pinned versions, equal to the maximum number of entries in a catalog.
 pub const KEPT_MAX: usize = kreisnetz_catalog::ENTRIES_MAX;
 
 pub(crate) fn make_table(transaction: &WriteTransaction) -> Result<(), StorageFault> {
@@ -33,8 +33,8 @@ pub(crate) fn versions(
     table.iter()?.map(|row| decode(row?.0.value())).collect()
 }
 
-/// Keeps exactly the first [`KEPT_MAX`] of these, as far as they are held. Returns whether anything
-/// changed.
+/// Replaces the pinned set with the first [`KEPT_MAX`] versions in `wanted`, skipping any that are
+/// not stored. Returns whether anything changed.
 pub(crate) fn keep(
     transaction: &WriteTransaction,
     wanted: &BTreeSet<KeptVersion>,
@@ -57,7 +57,7 @@ pub(crate) fn keep(
     Ok(!changes.is_empty())
 }
 
-/// Releases the kept versions of a publisher's entries whose slug passes a test.
+/// Unpins the versions of a publisher's entries whose slug matches `is_affected`.
 pub(crate) fn release(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
@@ -76,7 +76,8 @@ pub(crate) fn release(
     entries::count(transaction, [], &BTreeMap::new(), &changes)
 }
 
-/// The bytes of an erased or blocked entry can still be held, if another publisher lists them too.
+/// Whether a version can be pinned. Erasure and blocking need explicit checks, because the same
+/// bytes may still be stored for another publisher.
 fn can_keep(transaction: &WriteTransaction, version: &KeptVersion) -> Result<bool, StorageFault> {
     let entry = (version.0.as_bytes(), version.1.as_str());
     let leaves = transaction.open_table(LEAVES)?;

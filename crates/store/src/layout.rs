@@ -1,4 +1,4 @@
-//! Reads the layout version of a store without migrating it, whichever version wrote it.
+//! Reads the layout version of any store without migrating it.
 
 use std::path::Path;
 
@@ -8,11 +8,12 @@ use crate::open::needs_migration;
 use crate::tables::{FORMAT, META, META_FORMAT};
 use crate::{OpenError, StorageFault, database, record};
 
-/// Returns the layout of a store that nobody has open for writing. Repairs it first after a crash.
+/// Returns the layout version of a store, repairing it first if needed. The store must not be open
+/// for writing.
 ///
 /// # Errors
 ///
-/// [`OpenError`], but never for the layout.
+/// [`OpenError`]. An unsupported layout version is not an error.
 pub fn layout_of(path: &Path) -> Result<u64, OpenError> {
     Ok(match database::open_read_only(path) {
         Err(OpenError::NeedsRepair) => read(&database::open(path)?)?,

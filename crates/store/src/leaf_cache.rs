@@ -1,5 +1,5 @@
-//! Keeps the leaves of the large catalogs that were stored last, so that the next change of one need
-//! not read, decode and hash them all again.
+//! Caches the leaves of recently stored large catalogs, so that the next update does not have to
+//! read, decode and hash them again.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -9,17 +9,17 @@ use kreisnetz_identity::PublisherId;
 
 use crate::base::{Base, HeldCatalog};
 
-/// Fewer leaves are read in less time than a commit takes.
+/// Smaller catalogs are not cached, because reading them takes less time than a commit.
 const LEAVES_MIN: usize = 256;
 
-/// At most [`LEAVES_MAX`] leaves in all, about 5 MiB. Clones share them.
+/// Cache of up to [`LEAVES_MAX`] leaves (about 5 MiB), shared between clones.
 ///
-/// Leaves are looked up by their head, whose root they were verified against. They cannot become
-/// stale, even if the transaction that brought them is never committed.
+/// Leaves are keyed by the head they were verified against, so they cannot become stale even if
+/// their transaction is never committed.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LeafCache(Arc<Mutex<Catalogs>>);
 
-/// The oldest first.
+/// Cached catalogs, oldest first.
 type Catalogs = VecDeque<(PublisherId, HeldCatalog)>;
 
 impl LeafCache {

@@ -8,13 +8,13 @@ use crate::rows::verified_head;
 use crate::tables::LOSERS;
 use crate::{ReadError, Reader, Serving, StorageFault, past};
 
-/// Time for which a losing catalog is kept: 30 days.
+/// Retention period of a losing catalog (30 days).
 pub const LOSER_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Maximum number of losing catalogs of one publisher. The oldest is dropped first.
 pub const LOSERS_MAX: usize = 4;
 
-/// Starts the 30 days of new losers and removes those whose time is over. Returns how many were
-/// started and how many were removed.
+/// Starts the retention period of new losers and removes expired ones. Returns the number started
+/// and the number removed.
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,
@@ -27,7 +27,7 @@ pub(crate) fn expire(
                 past::remove(transaction, LOSERS, key)?;
                 removed += 1;
             }
-            // A time in the future was taken from a wrong clock.
+            // A start time in the future indicates a wrong clock and is reset below.
             Some(since) if since <= now => {}
             _ => {
                 past::set_since(transaction, LOSERS, key, now.as_seconds())?;

@@ -9,7 +9,7 @@ use redb::WriteTransaction;
 use crate::tables::{FORMAT, META, META_FORMAT};
 use crate::{OpenError, StorageFault, record};
 
-/// One step: leads from the layout of its place in the list, counted from 1, to the next.
+/// A migration step. The step at index `i` migrates from layout `i + 1` to `i + 2`.
 type Migration = fn(&WriteTransaction) -> Result<(), StorageFault>;
 
 const STEPS: &[Migration] = &[];
@@ -18,7 +18,7 @@ const _: () = assert!(
     "each step leads to the next layout"
 );
 
-/// Brings the tables to the present layout; the caller commits.
+/// Migrates the tables to the current layout. The caller commits.
 pub(crate) fn migrate(transaction: &WriteTransaction, found: u64) -> Result<(), OpenError> {
     migrate_by(STEPS, transaction, found)
 }
@@ -54,7 +54,7 @@ mod tests {
     }
 
     #[test]
-    fn an_older_layout_takes_only_the_steps_that_it_lacks() {
+    fn runs_only_pending_steps() {
         let steps: &[Migration] = &[
             |transaction| mark(transaction, "first"),
             |transaction| mark(transaction, "second"),
@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn a_layout_from_which_no_step_leads_is_refused() {
+    fn rejects_layout_without_migration() {
         let database = redb::Builder::new()
             .create_with_backend(redb::backends::InMemoryBackend::new())
             .unwrap();

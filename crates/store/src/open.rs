@@ -1,41 +1,41 @@
-//! Errors of opening the store.
+//! Errors from opening the store.
 
 use crate::{FORMAT, StorageFault};
 
 /// Error opening or creating a store.
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
-    /// There is no file.
+    /// The file does not exist.
     #[error("there is no such file")]
     Missing,
-    /// A new file was to be made, and there is one.
+    /// The file to be created already exists.
     #[error("the file exists already")]
     Exists,
-    /// Another process has it open.
+    /// Another process has the file open.
     #[error("another process has the file open")]
     AlreadyOpen,
-    /// It was not closed in order and is to be repaired first: open it for writing under the lock
-    /// of the home, then again.
+    /// The store was not closed cleanly. To repair it, open it for writing while holding the home
+    /// lock, then retry.
     #[error("the file was not closed in order and needs a repair first")]
     NeedsRepair,
-    /// A later version of the program wrote it.
+    /// The store was written by a newer version of the program.
     #[error("the file has layout {found}, this program knows up to {known}")]
     StoreNewer {
-        /// Layout of the file.
+        /// Layout version of the file.
         found: u64,
-        /// Newest layout that is known here.
+        /// Newest supported layout version.
         known: u64,
     },
-    /// An earlier version of the program wrote it, and it was opened for reading only, or no
-    /// migration leads from there.
+    /// The store has an older layout, and was either opened without migration or cannot be
+    /// migrated.
     #[error("the file has layout {found} and must be migrated to {known} first")]
     MigrationNeeded {
-        /// Layout of the file.
+        /// Layout version of the file.
         found: u64,
-        /// Layout that is read here.
+        /// Required layout version.
         known: u64,
     },
-    /// The disk fails, or the file is damaged.
+    /// An I/O error or data corruption.
     #[error(transparent)]
     Storage(#[from] StorageFault),
 }
@@ -56,7 +56,7 @@ impl From<redb::DatabaseError> for OpenError {
     }
 }
 
-/// Says whether a store of this layout must be migrated before it is read.
+/// Returns whether a store with this layout version must be migrated before use.
 ///
 /// # Errors
 ///

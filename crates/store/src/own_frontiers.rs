@@ -1,9 +1,8 @@
-//! Stores the frontier behind the `seen_root` of each recent own head, so that this node can act as
-//! a witness for others.
+//! Stores the frontiers of this node's recent heads, so that the node can act as a witness for
+//! other publishers. Each head commits to its frontier through `seen_root`.
 //!
-//! The oldest head has its complete frontier, each later one only the changes since the head
-//! before. Most heads see few new heads of others, so 64 frontiers of 400 publishers take little
-//! more space than one.
+//! Only the oldest frontier is stored in full. Each later one is a diff against its predecessor.
+//! Diffs are usually small, so 64 frontiers of 400 publishers take little more space than one.
 
 use std::collections::BTreeMap;
 
@@ -16,18 +15,18 @@ use crate::tables::{
 };
 use crate::{ReadError, Reader, StorageFault, rows};
 
-/// Maximum size of one item: up to three digests of 34 and two numbers of 9.
+/// Maximum encoded size of an item: up to three 34-byte digests and two 9-byte integers.
 const ITEM_BYTES_MAX: usize = 128;
-/// Sorts before and after every publisher.
+/// Lowest and highest possible publisher IDs.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
-/// What own heads saw of one publisher, by epoch and number of the head.
+/// One publisher's frontier item in each of our heads, keyed by that head's `(epoch, seq)`.
 type Sights = Vec<((u64, u64), FrontierItem)>;
 
 /// Encoded items by publisher.
 type Frontier = BTreeMap<[u8; 32], Vec<u8>>;
 
-/// Makes the tables, so that readers find them.
+/// Creates the tables so that readers can open them.
 pub(crate) fn make_tables(transaction: &WriteTransaction) -> Result<(), StorageFault> {
     transaction.open_table(OWN_FRONTIERS)?;
     transaction.open_table(OWN_FRONTIER_BASE)?;
@@ -35,7 +34,8 @@ pub(crate) fn make_tables(transaction: &WriteTransaction) -> Result<(), StorageF
     Ok(())
 }
 
-/// Keeps the frontier of a new own head, and forgets that of the oldest where there are too many.
+/// Stores the frontier of a newly signed head, evicting the oldest frontier if the limit is
+/// exceeded.
 pub(crate) fn keep(
     transaction: &WriteTransaction,
     head: &Verified<Head>,
@@ -96,7 +96,7 @@ fn write_changes(
     Ok(())
 }
 
-/// Makes a head the oldest kept one: its changes go into the base.
+/// Folds the diff of a head into the base frontier. Called when that head becomes the oldest one.
 fn merge_into_base(
     transaction: &WriteTransaction,
     (epoch, seq): (u64, u64),
@@ -121,7 +121,7 @@ fn merge_into_base(
     Ok(())
 }
 
-/// Puts the frontier of a kept head together.
+/// Reconstructs the frontier of a retained head.
 fn frontier_at(
     base: &impl ReadableTable<Id, &'static [u8]>,
     changes: &impl ReadableTable<(u64, u64, Id), &'static [u8]>,
@@ -145,12 +145,12 @@ fn frontier_at(
 }
 
 impl Reader {
-    /// Returns what the own head at this position saw of others, sorted by publisher; none where it
-    /// is not kept (any more).
+    /// Returns the frontier of this node's head at the given position, sorted by publisher, or
+    /// `None` if it is not stored.
     ///
     /// # Errors
     ///
-    /// [`ReadError::Damaged`] where it is not the frontier that the head names.
+    /// [`ReadError::Damaged`] if the frontier does not match the head's `seen_root`.
     pub fn own_frontier(&self, head: Position) -> Result<Option<Vec<FrontierItem>>, ReadError> {
         let (transaction, key) = (self.begin()?, (head.epoch, head.seq));
         if transaction.open_table(OWN_FRONTIERS)?.get(key)?.is_none() {
@@ -159,8 +159,8 @@ impl Reader {
         Ok(Some(self.kept(&transaction, key)?.1))
     }
 
-    /// Returns the newest own word about a publisher: that of the newest own head among those that
-    /// saw its newest head seen.
+    /// Returns this node's witness for the highest head it has seen from `publisher`. If that head
+    /// appears in several of our frontiers, the latest frontier is used.
     ///
     /// # Errors
     ///
@@ -168,7 +168,7 @@ impl Reader {
     pub fn witness(&self, publisher: &PublisherId) -> Result<Option<VerifiedWitness>, ReadError> {
         let transaction = self.begin()?;
         let sights = sights(&transaction, publisher)?;
-        // Of equal ones the last is taken.
+        // On a tie, `max_by_key` returns the last element.
         let newest = sights
             .iter()
             .max_by_key(|(_, item)| item.rank)
@@ -176,8 +176,7 @@ impl Reader {
         self.word(&transaction, newest, publisher)
     }
 
-    /// Returns the earliest own word about a head: that of the first own head kept that saw it, or
-    /// a later one of its epoch.
+    /// Returns this node's earliest retained witness for `head` or a later head of the same epoch.
     ///
     /// # Errors
     ///
@@ -207,7 +206,7 @@ impl Reader {
         Ok(VerifiedWitness::of(head, &frontier, publisher))
     }
 
-    /// Returns an own head and the frontier that it names, both checked again.
+    /// Reads and verifies one of this node's heads and its frontier.
     fn kept(
         &self,
         transaction: &ReadTransaction,
@@ -235,8 +234,8 @@ impl Reader {
     }
 }
 
-/// Returns what each own head kept saw of one publisher, oldest first, without putting whole
-/// frontiers together.
+/// Returns one publisher's item from each retained frontier, oldest first, without reconstructing
+/// the frontiers.
 fn sights(transaction: &ReadTransaction, publisher: &PublisherId) -> Result<Sights, ReadError> {
     let changes = transaction.open_table(OWN_FRONTIER_CHANGES)?;
     let base = transaction

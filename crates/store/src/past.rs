@@ -1,5 +1,4 @@
-//! Complete catalogs that have been replaced and are kept for a while: losers of a fork, and
-//! snapshots from before an erasure.
+//! Superseded catalogs that are retained temporarily: fork losers and pre-erasure snapshots.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,7 +18,7 @@ pub(crate) type PastTable = TableDefinition<'static, (Id, Id), PastRow<'static>>
 pub(crate) type Key = (PublisherId, Digest);
 
 pub(crate) struct Past {
-    /// Unix time since when it is kept.
+    /// Start of the retention period, in Unix time.
     pub(crate) since: Option<u64>,
     pub(crate) head: Vec<u8>,
     pub(crate) leaves: Vec<Leaf>,
@@ -38,7 +37,7 @@ impl Past {
         })
     }
 
-    /// Returns the leaves that count as uses of their entries.
+    /// Returns the leaves that hold a reference to their entry.
     fn retained(&self) -> Vec<Leaf> {
         let leaves = self.leaves.iter();
         let retained = leaves.filter(|leaf| !self.omitted.contains(leaf.slug()));
@@ -72,7 +71,7 @@ pub(crate) fn read(
     row.map(|row| Past::decode(row.value())).transpose()
 }
 
-/// Keeps a catalog whose entries are still stored.
+/// Retains a catalog. Its entries must still be stored.
 pub(crate) fn keep(
     transaction: &WriteTransaction,
     table: PastTable,
@@ -90,7 +89,7 @@ pub(crate) fn keep(
     past.write(transaction, table, key)
 }
 
-/// Returns the catalogs of one publisher or of all, each with the time since when it is kept.
+/// Lists the catalogs of one or all publishers, each with the start of its retention period.
 pub(crate) fn list(
     table: &impl ReadableTable<(Id, Id), PastRow<'static>>,
     publisher: Option<&PublisherId>,
@@ -125,8 +124,8 @@ pub(crate) fn set_since(
     past.write(transaction, table, key)
 }
 
-/// Marks slugs as omitted in all catalogs of a publisher. Returns the leaves whose uses the caller
-/// has to release.
+/// Marks slugs as omitted in all retained catalogs of a publisher. Returns the leaves whose
+/// references the caller must release.
 pub(crate) fn omit(
     transaction: &WriteTransaction,
     table: PastTable,
@@ -177,7 +176,7 @@ pub(crate) fn trim(
         .try_for_each(|(key, _)| remove(transaction, table, *key))
 }
 
-/// Returns the leaves of all catalogs that count as uses of their entries.
+/// Returns all leaves in the table that hold a reference to their entry.
 pub(crate) fn retained(
     transaction: &ReadTransaction,
     table: PastTable,

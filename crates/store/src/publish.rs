@@ -1,5 +1,7 @@
-//! Signs and stores a head of the own catalog. A head leaves this module only once it is durable,
-//! so a crash cannot lead to two heads with one number.
+//! Signs and stores new heads of this node's catalog.
+//!
+//! A head is only returned once it is durable, so a crash cannot produce two heads with the same
+//! sequence number.
 
 use kreisnetz_catalog::{
     Change, FrontierItem, Head, Leaf, LeafTree, Revision, RevisionError, TOMBSTONE_SECONDS,
@@ -17,16 +19,19 @@ use crate::{
 /// The content of a new head.
 #[derive(Debug)]
 pub struct Publication {
-    /// May be empty, for a sign of life.
+    /// May be empty for a heartbeat.
     pub changes: Vec<Change>,
     /// The current time.
     pub issued: Timestamp,
-    /// The frontier of all other publishers. The head names its root, and the store keeps it.
+    /// The newest known heads of all other publishers. The store keeps this frontier, and the new
+    /// head commits to its root.
     pub seen: Vec<FrontierItem>,
 }
 
-/// Error changing the own catalog. Nothing was stored, except that after
-/// [`Storage`](Self::Storage) only reopening the store tells.
+/// Error changing this node's catalog.
+///
+/// Nothing was stored, except after [`Storage`](Self::Storage), where the outcome is unknown until
+/// the store is reopened.
 #[derive(Debug, thiserror::Error)]
 pub enum PublishError {
     /// The stored catalog was signed under another delegation.
@@ -35,24 +40,24 @@ pub enum PublishError {
         /// Epoch of the stored catalog.
         epoch: u64,
     },
-    /// A charter has blocked this slug, which can only be withdrawn.
+    /// The charter blocks this slug, so it can only be withdrawn.
     #[error("the entry {0} is blocked")]
     Blocked(Slug),
     /// The changes are invalid or exceed a limit.
     #[error(transparent)]
     Revision(#[from] RevisionError),
-    /// The store refuses the catalog.
+    /// The store rejected the catalog.
     #[error(transparent)]
     Refused(#[from] Refusal),
     /// Stored data cannot be read.
     #[error(transparent)]
     Read(#[from] ReadError),
-    /// The disk fails.
+    /// An I/O error or data corruption.
     #[error(transparent)]
     Storage(#[from] StorageFault),
 }
 
-/// Publishes changes to the own catalog, and purges tombstones that are older than 180 days.
+/// Publishes changes to this node's catalog and purges tombstones older than 180 days.
 ///
 /// # Errors
 ///
@@ -184,8 +189,10 @@ fn mark_own(group: &mut Group<'_>, signer: &Signer) -> Result<(), StorageFault> 
     record::write(&mut meta, META_OWN, signer.publisher().as_bytes())
 }
 
-/// Returns the `rev` of the newest tombstone that is old enough to be purged. The floor rises no
-/// further than that, because a merge drops entries that one side lacks below its floor.
+/// Returns the new purge floor, i.e. the `rev` of the newest tombstone old enough to be purged.
+///
+/// The floor is raised no further than necessary, because it affects merges: if one catalog lacks
+/// an entry whose `rev` is at or below that catalog's floor, the merge drops the entry.
 fn purge_floor(
     reader: &Reader,
     prev: &Head,

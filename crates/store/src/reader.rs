@@ -1,4 +1,4 @@
-//! Reads the store, from any number of threads.
+//! Thread-safe read access to the store.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -23,8 +23,8 @@ use crate::{
     entries, identities, kept, record,
 };
 
-/// The ground state, open for reading. Each method sees one state of it; several calls may see
-/// several.
+/// Read handle to the store. Each method call sees a consistent snapshot, but separate calls may
+/// see different ones.
 #[derive(Clone)]
 pub struct Reader {
     /// Replaced when the store is rewritten.
@@ -38,17 +38,17 @@ pub struct Reader {
 #[derive(Default)]
 struct Hidden {
     entries: BTreeSet<(PublisherId, Slug)>,
-    /// Kept versions, which readers find by their digest alone.
+    /// Digests of hidden pinned versions, needed because entries are looked up by digest alone.
     versions: BTreeSet<Digest>,
 }
 
 impl Reader {
-    /// Opens a store for reading while no node has it open.
+    /// Opens a store read-only. It must not be in use by a running node.
     ///
     /// # Errors
     ///
-    /// [`OpenError::NeedsRepair`] after a crash, [`OpenError::AlreadyOpen`] beside a writer, and
-    /// the others.
+    /// [`OpenError::NeedsRepair`] after a crash, [`OpenError::AlreadyOpen`] if a writer has it
+    /// open, or any other error from opening the file.
     pub fn open_read_only(path: &Path) -> Result<Self, OpenError> {
         let database = database::open_read_only(path)?;
         require_current(&database)?;
@@ -66,8 +66,8 @@ impl Reader {
         })
     }
 
-    /// Hides blocked entries, and the kept versions of blocked publishers, while the node that will
-    /// delete them is stopped.
+    /// Hides blocked entries and the pinned versions of blocked publishers. Used to read the store
+    /// of a stopped node that has not deleted this data yet.
     ///
     /// # Errors
     ///
@@ -87,13 +87,14 @@ impl Reader {
         Ok(self)
     }
 
-    /// Returns the network whose data this is.
+    /// Returns the network this store belongs to.
     #[must_use]
     pub const fn network(&self) -> NetworkId {
         self.network
     }
 
-    /// Returns the publisher whose heads are all kept.
+    /// Returns this node's publisher ID, if set. The head history of this publisher is never
+    /// trimmed.
     ///
     /// # Errors
     ///
@@ -110,7 +111,7 @@ impl Reader {
         Ok(own.map(PublisherId::from_bytes))
     }
 
-    /// Returns all publishers whose identity is stored, in the order of their ids.
+    /// Returns all publishers with a stored identity, sorted by ID.
     ///
     /// # Errors
     ///
@@ -122,7 +123,7 @@ impl Reader {
             .collect()
     }
 
-    /// Returns a publisher's identity, verified again.
+    /// Reads and verifies a publisher's identity.
     ///
     /// # Errors
     ///
@@ -134,7 +135,7 @@ impl Reader {
         )?)
     }
 
-    /// Returns a publisher's newest head, verified again through its identity.
+    /// Reads a publisher's newest head and verifies it against the stored identity.
     ///
     /// # Errors
     ///
@@ -146,7 +147,7 @@ impl Reader {
         }
     }
 
-    /// Returns the newest head of an identity that the caller has read already, verified again.
+    /// Reads a publisher's newest head and verifies it against the given identity.
     ///
     /// # Errors
     ///
@@ -159,8 +160,7 @@ impl Reader {
         }
     }
 
-    /// Returns the newest heads of all publishers in the order of their ids, each verified again:
-    /// for the start of a node.
+    /// Reads and verifies the newest head of every publisher, sorted by ID. Used at node startup.
     ///
     /// # Errors
     ///
@@ -174,7 +174,7 @@ impl Reader {
         Ok(heads.into_iter().flatten().collect())
     }
 
-    /// Returns at most `limit` heads of a publisher as signed, the newest first.
+    /// Returns up to `limit` encoded heads of a publisher, newest first.
     ///
     /// # Errors
     ///
@@ -193,7 +193,7 @@ impl Reader {
         Ok(heads)
     }
 
-    /// Returns at most `limit` heads of an identity, the newest first, each verified again.
+    /// Reads and verifies up to `limit` heads of a publisher, newest first.
     ///
     /// # Errors
     ///
@@ -210,8 +210,9 @@ impl Reader {
             .collect()
     }
 
-    /// Walks the history of `newest`'s epoch from the number `from`, and returns the last number
-    /// before the first head that is younger than `age` seconds.
+    /// Scans the heads in the epoch of `newest`, starting at sequence number `from`, and stops at
+    /// the first head that is less than `age` seconds old. Returns the sequence number of the last
+    /// head that was old enough.
     pub(crate) fn last_issued_before(
         &self,
         newest: &Head,
@@ -232,8 +233,9 @@ impl Reader {
         Ok(last)
     }
 
-    /// Returns all leaves of a publisher, sorted by slug: at most 20,000. A blocked entry appears as
-    /// a tombstone; [`held`](Self::held) returns the leaves as they were signed.
+    /// Returns all leaves of a publisher (up to 20,000), sorted by slug.
+    ///
+    /// Blocked entries appear as tombstones. Use [`held`](Self::held) to get the leaves as signed.
     ///
     /// # Errors
     ///
@@ -242,8 +244,8 @@ impl Reader {
         self.leaves_named(publisher, |_| true)
     }
 
-    /// Returns the leaves of a publisher whose slug passes a test, sorted by slug. The others are
-    /// not decoded.
+    /// Returns a publisher's leaves whose slug matches `is_wanted`, sorted by slug. Other leaves
+    /// are not decoded.
     ///
     /// # Errors
     ///
@@ -268,7 +270,7 @@ impl Reader {
         Ok(leaves)
     }
 
-    /// Returns the catalog of a publisher as it is held: what an update is verified on.
+    /// Returns a publisher's catalog exactly as stored, for verifying updates against.
     ///
     /// # Errors
     ///
@@ -323,11 +325,11 @@ impl Reader {
         Ok(blocked)
     }
 
-    /// Returns the bytes of an entry, checked against the digest.
+    /// Reads an entry and verifies it against its digest.
     ///
     /// # Errors
     ///
-    /// [`ReadError::Damaged`] where they do not have it.
+    /// [`ReadError::Damaged`] if the digest does not match.
     pub fn entry(&self, digest: &Digest) -> Result<Option<Vec<u8>>, ReadError> {
         if self.hidden.versions.contains(digest) {
             return Ok(None);
@@ -340,7 +342,7 @@ impl Reader {
         )
     }
 
-    /// Says whether the bytes of an entry are held; they are not looked at.
+    /// Returns whether an entry is stored, without reading or verifying it.
     ///
     /// # Errors
     ///
@@ -352,10 +354,10 @@ impl Reader {
         )?)
     }
 
-    /// Returns what turns the catalog of an earlier head into the held one: head and leaves at
-    /// once, entries one by one.
+    /// Returns the delta from an earlier head to the stored catalog.
     ///
-    /// All of it is one state of the store, however long it takes to read.
+    /// The head and leaves are loaded eagerly and the entries are streamed. All of them come from
+    /// one consistent snapshot.
     ///
     /// # Errors
     ///
@@ -371,8 +373,8 @@ impl Reader {
         }
     }
 
-    /// Returns what [`delta`](Self::delta) does, of an identity that the caller has read already:
-    /// verifying it costs more than to find a small catalog.
+    /// Like [`delta`](Self::delta), but takes an already verified identity. Verifying an identity
+    /// costs more than looking up a small catalog.
     ///
     /// # Errors
     ///
@@ -402,8 +404,8 @@ impl Reader {
         Serving::new(&transaction, database, head, leaves, blocked).map(Some)
     }
 
-    /// Returns at most `limit` changes after `watermark`, the number of the last change that the
-    /// caller has seen; 0 is before all.
+    /// Returns up to `limit` changes after `watermark`, the last sequence number the caller has
+    /// seen. Pass 0 to start at the beginning.
     ///
     /// # Errors
     ///
@@ -412,7 +414,7 @@ impl Reader {
         Ok(changes::since(&self.begin()?, watermark, limit)?)
     }
 
-    /// Returns the number of the last change.
+    /// Returns the sequence number of the last change.
     ///
     /// # Errors
     ///
@@ -424,7 +426,7 @@ impl Reader {
         )?)
     }
 
-    /// Returns what [`Store::remember`](crate::Store::remember) kept under a name.
+    /// Returns the value saved under `name` by [`Store::remember`](crate::Store::remember).
     ///
     /// # Errors
     ///
@@ -441,13 +443,14 @@ impl Reader {
         Ok(self.begin_long()?.0)
     }
 
-    /// Begins a transaction that may outlast a rewrite, as long as the database is held with it.
+    /// Begins a transaction that stays valid across a rewrite, as long as the returned database
+    /// handle is kept alive.
     pub(crate) fn begin_long(&self) -> Result<(ReadTransaction, OpenDatabase), StorageFault> {
         let database = self.database.read().unwrap_or_else(PoisonError::into_inner);
         Ok((database.begin_read()?, Arc::clone(&database)))
     }
 
-    /// Directs this reader and all its clones to another file.
+    /// Switches this reader and all its clones to another database.
     pub(crate) fn redirect(&self, database: OpenDatabase) {
         *self
             .database

@@ -1,10 +1,10 @@
-//! Reads and writes values of fixed size in tables that are indexed by name.
+//! Fixed-size values in tables with string keys.
 
 use redb::{ReadableTable, Table};
 
 use crate::StorageFault;
 
-/// Reads a value that has exactly this many bytes.
+/// Reads a value of exactly `N` bytes.
 pub(crate) fn read<const N: usize>(
     table: &impl ReadableTable<&'static str, &'static [u8]>,
     name: &'static str,
@@ -19,7 +19,7 @@ pub(crate) fn read<const N: usize>(
         .map_err(|_| StorageFault::damaged(name))
 }
 
-/// Reads a value that is always there.
+/// Reads a value, treating its absence as corruption.
 pub(crate) fn read_required<const N: usize>(
     table: &impl ReadableTable<&'static str, &'static [u8]>,
     name: &'static str,
@@ -27,7 +27,7 @@ pub(crate) fn read_required<const N: usize>(
     read(table, name)?.ok_or_else(|| StorageFault::damaged(name))
 }
 
-/// Reads a number that is always there.
+/// Reads a required big-endian `u64`.
 pub(crate) fn read_number(
     table: &impl ReadableTable<&'static str, &'static [u8]>,
     name: &'static str,
@@ -35,7 +35,6 @@ pub(crate) fn read_number(
     read_required(table, name).map(u64::from_be_bytes)
 }
 
-/// Writes a value.
 pub(crate) fn write(
     table: &mut Table<'_, &'static str, &'static [u8]>,
     name: &'static str,

@@ -1,5 +1,5 @@
-//! Handles heads of the own publisher that come from outside (docs/protocol.md, "Two heads with one
-//! number").
+//! Handles heads that arrive from peers but belong to this node's own publisher. See "Two heads
+//! with one number" in `docs/protocol.md`.
 
 use std::collections::BTreeSet;
 
@@ -14,26 +14,26 @@ use crate::alarm::{self, Merged};
 use crate::publish::OwnUpdate;
 use crate::{Applied, Base, PublishError, Refusal, Store};
 
-/// Result of [`repair`]. An update is relative to the catalog that was stored before.
+/// Result of [`repair`]. Updates are relative to the previously stored catalog.
 #[derive(Debug)]
 pub enum Repair {
-    /// The stored catalog stays.
+    /// The stored catalog is unchanged.
     Unchanged,
-    /// The foreign head is the catalog now: there was nothing to add, or it is under a newer
-    /// delegation.
+    /// The foreign head became the current head, because the merge added nothing or the head has a
+    /// newer delegation.
     Adopted(VerifiedUpdate),
-    /// The merged catalog was signed and is to be announced.
+    /// The merged catalog was signed and should be announced.
     Signed(VerifiedUpdate),
-    /// The delta does not give the catalog of its head.
+    /// The delta does not match its head.
     Invalid(BadCatalog),
 }
 
 /// Result of [`examine`].
 #[derive(Debug)]
 pub struct Examined {
-    /// The conflict with a head in the history. It is not stored.
+    /// A conflict with a head in the history, if any. It has not been stored.
     pub conflict: Option<Conflict>,
-    /// Whether it is a foreign head whose catalog has not been merged.
+    /// Whether this is a foreign head whose catalog has not been merged.
     pub is_unmerged: bool,
 }
 
@@ -66,10 +66,12 @@ pub fn examine(
     })
 }
 
-/// Verifies a catalog of the own publisher, and merges it if it is under the own delegation.
+/// Verifies a received catalog that belongs to this node's own publisher. Merges the catalog if its
+/// head was signed under the same delegation as the signer's.
 ///
-/// Lower epochs and heads that were signed or merged before are ignored. If the merged catalog
-/// cannot be signed, because it is too large or no number is left, the higher head stays as it is.
+/// Heads from lower epochs are ignored, as are heads that this machine has already signed or
+/// merged. If the merged catalog is too large or the sequence numbers are exhausted, the higher
+/// head is kept without merging.
 ///
 /// # Errors
 ///
@@ -98,7 +100,7 @@ pub fn repair(
     let is_move = !delta.head.is_under(signer.delegation()) || has_moved(own.as_ref(), signer);
     let mut omitted = reader.blocked_slugs(&signer.publisher())?;
     if !is_move {
-        // Holders do not serve what has been erased, and the erasure wins the merge anyway.
+        // Peers do not serve erased entries, and the erasure wins the merge anyway.
         let is_erased = |slug: &Slug| find(held.leaves(), slug).is_some_and(Leaf::is_erased);
         omitted.extend(delta.absent().into_iter().filter(is_erased));
     }
@@ -164,7 +166,8 @@ fn has_moved(held: Option<&Verified<Head>>, signer: &Signer) -> bool {
     held.is_some_and(|held| held.epoch >= signer.epoch() && !held.is_under(signer.delegation()))
 }
 
-/// Stores the catalog as any other node would. The root keys were used, which settles the alarm.
+/// Stores a catalog from another delegation without merging. Clears the alarm, since that
+/// delegation was signed with the root key.
 fn follow_move(
     store: &mut Store,
     update: VerifiedUpdate,
@@ -186,7 +189,7 @@ fn find<'a>(leaves: &'a [Leaf], slug: &Slug) -> Option<&'a Leaf> {
     leaves.get(leaves.binary_search_by_key(&slug, Leaf::slug).ok()?)
 }
 
-/// Returns the sorted slugs whose content differs. A purged tombstone is no change.
+/// Returns the slugs whose content differs, sorted. Purging a tombstone does not count as a change.
 fn changed_slugs(before: &[Leaf], after: &[Leaf]) -> Vec<Slug> {
     let put = after
         .iter()
@@ -199,8 +202,8 @@ fn changed_slugs(before: &[Leaf], after: &[Leaf]) -> Vec<Slug> {
     slugs
 }
 
-/// Returns the entries that are not in the result and the withdrawals that it undoes, those of this
-/// machine first. Blocked and erased entries are left out, since they must not become drafts.
+/// Returns the entries and withdrawals that lost the merge, local ones first. Blocked and erased
+/// entries are excluded because they must not become drafts.
 fn lost_leaves(sides: [&[Leaf]; 2], result: &[Leaf], omitted: &BTreeSet<Slug>) -> Vec<Leaf> {
     let is_lost = |leaf: &&Leaf| {
         let winner = find(result, leaf.slug());

@@ -1,8 +1,8 @@
-//! Destroys deleted bytes by copying all rows into a new file, which then replaces the old one.
+//! Destroys deleted data by copying all rows to a new file that replaces the old one.
 //!
-//! redb leaves old bytes in freed pages and in the unused ends of live ones, and its compaction
-//! moves pages without clearing them. The need for a rewrite is stored in the transaction that
-//! deletes, and only the new file lacks it, so a rewrite that a crash interrupts is repeated.
+//! redb leaves old data in freed pages and in the unused tails of live pages, and its compaction
+//! moves pages without clearing them. A transaction that deletes such data sets a rewrite flag. The
+//! flag is only cleared in the new file, so a rewrite is retried if a crash interrupts it.
 
 use std::ops::Bound;
 use std::path::{Path, PathBuf};
@@ -23,15 +23,15 @@ pub struct Rewritten<'store> {
     path: PathBuf,
 }
 
-/// The replaced file, which has no name any more. Hold it until the reads that had begun on it are
-/// over; a [`Serving`](crate::Serving) holds it by itself.
+/// Handle to the old, unlinked file. Keep it alive until ongoing reads have finished. A
+/// [`Serving`](crate::Serving) has its own handle.
 #[derive(Debug)]
 pub struct Replaced {
     _database: Arc<Database>,
 }
 
 impl Reader {
-    /// Whether the file may contain blocked or expired bytes, until it is
+    /// Returns whether the file may contain blocked or expired data and must be
     /// [rewritten](Store::rewrite).
     ///
     /// # Errors
@@ -43,22 +43,23 @@ impl Reader {
 }
 
 impl Store {
-    /// Returns the bytes of the pages in use, which estimates the size of a rewritten file. This
-    /// reads every page.
+    /// Returns the total size of all allocated pages, as an estimate of the file size after a
+    /// rewrite. Reads every page.
     ///
     /// # Errors
     ///
-    /// A failing disk.
+    /// If storage fails.
     pub fn used_bytes(&mut self) -> Result<u64, StorageFault> {
         let stats = database::begin_write(self.database())?.stats()?;
         Ok(stats.allocated_pages() * stats.page_size() as u64)
     }
 
-    /// Copies the store into a new file beside `path`, which must be its own.
+    /// Copies the store to a new file next to `path`, which must be the store's path.
     ///
     /// # Errors
     ///
-    /// A full or failing disk. The store is unchanged and usable, and the copy is removed.
+    /// If the disk is full or fails. The copy is removed, and the store remains unchanged and
+    /// usable.
     pub fn rewrite(&mut self, path: &Path) -> Result<Rewritten<'_>, OpenError> {
         let unfinished = database::unfinished_name(path);
         let copied = database::create_unfinished(&unfinished).and_then(|database| {
@@ -78,11 +79,12 @@ impl Store {
 }
 
 impl Rewritten<'_> {
-    /// Puts the copy in the place of the old file. The store and all its readers use it from now on.
+    /// Replaces the old file with the copy, and switches the store and all its readers to it.
     ///
     /// # Errors
     ///
-    /// A failing disk: drop the store, as after any [`StorageFault`]. Both files have the same rows.
+    /// If storage fails. Drop the store, as after any [`StorageFault`]. Both files contain the same
+    /// rows.
     pub fn install(self) -> Result<Replaced, StorageFault> {
         std::fs::rename(database::unfinished_name(&self.path), &self.path)?;
         let replaced = self.store.redirect(self.database);

@@ -1,4 +1,4 @@
-//! Decodes rows of the tables and checks them: heads by their signature, entries by their digest.
+//! Decodes table rows, verifying head signatures and entry digests.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -11,7 +11,8 @@ use redb::{ReadableTable, WriteTransaction};
 use crate::tables::{HEADS, Id};
 use crate::{ReadError, StorageFault};
 
-/// Bytes of one leaf at most: slug 64, kind and reason 32 each, digest and numbers.
+/// Maximum encoded size of a leaf: 64 bytes of slug, 32 each of kind and reason, plus the digest
+/// and integers.
 const LEAF_BYTES_MAX: usize = 256;
 
 /// Sorts after every slug.
@@ -29,7 +30,7 @@ pub(crate) fn version_range(
     (publisher.as_bytes(), "", &[0; 32])..=(publisher.as_bytes(), AFTER_SLUGS, &[0; 32])
 }
 
-/// Returns all keys that begin with a publisher and end with an id or a digest.
+/// Returns the key range of a publisher in tables keyed by publisher and ID or digest.
 pub(crate) fn id_range(publisher: &PublisherId) -> RangeInclusive<(&[u8; 32], &'static [u8; 32])> {
     (publisher.as_bytes(), &[0; 32])..=(publisher.as_bytes(), &[u8::MAX; 32])
 }
@@ -68,7 +69,6 @@ pub(crate) fn stored_head(
         .map_err(|_| StorageFault::damaged("a head"))
 }
 
-/// Reads a leaf that this crate wrote.
 pub(crate) fn decode_leaf(bytes: &[u8]) -> Result<Leaf, StorageFault> {
     kreisnetz_canonical::decode(bytes, LEAF_BYTES_MAX).map_err(|_| StorageFault::damaged("a leaf"))
 }
@@ -82,7 +82,7 @@ pub(crate) fn leaves_of(
     rows.map(|row| decode_leaf(row?.1.value())).collect()
 }
 
-/// Verifies a stored head again.
+/// Parses and verifies a stored head.
 pub(crate) fn verified_head(
     bytes: &[u8],
     identity: &Identity,
@@ -108,7 +108,7 @@ pub(crate) fn read_entry(
     }
 }
 
-/// Returns the bytes if they have the digest.
+/// Verifies an entry against its digest and returns a copy.
 pub(crate) fn checked_entry(digest: &Digest, bytes: &[u8]) -> Result<Vec<u8>, ReadError> {
     if Digest::of(bytes) == *digest {
         Ok(bytes.to_vec())

@@ -1,5 +1,4 @@
-//! Reads a catalog, or its changes, from one state of the store and in bounded memory, in order to
-//! send it to a peer.
+//! Streams a catalog or delta from a consistent snapshot, in bounded memory, for sending to a peer.
 
 use std::collections::BTreeSet;
 
@@ -13,10 +12,9 @@ use crate::rows::checked_entry;
 use crate::tables::{ENTRIES, ENTRY_PLACES, Id};
 use crate::{ReadError, StorageFault};
 
-/// A delta as the store gives it: the head, the leaves, and the entries of the live ones as an
-/// iterator.
+/// A delta read from the store: a head, its leaves, and an iterator over the live entries.
 ///
-/// As long as it lives the store keeps the pages of its state, so a slow taker needs a deadline.
+/// The snapshot's pages cannot be freed while this value exists, so slow consumers need a deadline.
 pub struct Serving {
     head: Verified<Head>,
     leaves: Vec<Leaf>,
@@ -25,26 +23,28 @@ pub struct Serving {
     run: Run,
     next: usize,
     omitted: BTreeSet<Slug>,
-    /// Entries from the quarantine, which follow the others.
+    /// Quarantined entries, yielded last.
     pub(crate) quarantined: Vec<Vec<u8>>,
     /// Keeps the file open if the store is rewritten meanwhile.
     _database: OpenDatabase,
 }
 
-/// Entries in the order in which they lie. Those of a catalog that came at once lie in the order of
-/// its leaves, and each is known by its digest, which is to be computed anyway: nothing has to be
-/// looked up for it. Later ones lie elsewhere.
+/// A sequential scan over the entries table.
+///
+/// Entries that arrived together are stored in leaf order, so a scan avoids one lookup per entry.
+/// Scanned entries are matched to leaves by digest, which must be computed anyway. Entries that
+/// arrived later are stored elsewhere in the table.
 #[derive(Default)]
 struct Run {
     rest: Option<Range<'static, u64, &'static [u8]>>,
-    /// The next one, if it has been read.
+    /// The next entry, if already read ahead.
     read: Option<(Digest, Vec<u8>)>,
-    /// Leaves since the last one whose entry was the next one.
+    /// Number of consecutive leaves that did not match the next entry.
     missed: u32,
 }
 
-/// Leaves whose entries lie elsewhere, one after the other, after which the run goes on where the
-/// last of them lies.
+/// After this many consecutive misses, the scan restarts just after the last entry that was looked
+/// up.
 const MISSED_MAX: u32 = 2;
 
 impl Run {
@@ -94,20 +94,19 @@ impl Serving {
         })
     }
 
-    /// Whether the iterator has the entry of every live leaf: none is blocked or erased.
+    /// Returns whether every live leaf has its entry, i.e. none is blocked or erased.
     #[must_use]
     pub fn is_complete(&self) -> bool {
         let mut live = self.leaves.iter().filter(|leaf| leaf.entry().is_some());
         !live.any(|leaf| self.omitted.contains(leaf.slug()))
     }
 
-    /// Returns the head.
     #[must_use]
     pub const fn head(&self) -> &Verified<Head> {
         &self.head
     }
 
-    /// Returns the leaves that were asked for, sorted by slug.
+    /// Returns the requested leaves, sorted by slug.
     #[must_use]
     pub fn leaves(&self) -> &[Leaf] {
         &self.leaves
@@ -140,8 +139,8 @@ impl Serving {
     }
 }
 
-/// The bytes of the entries in the order of their leaves, each checked against its digest;
-/// tombstones, blocked and erased entries have none.
+/// Yields the entries in leaf order, each verified against its digest. Skips tombstones and blocked
+/// or erased entries.
 impl Iterator for Serving {
     type Item = Result<Vec<u8>, ReadError>;
 

@@ -1,4 +1,4 @@
-//! Opens the store for writing. There is one writer at a time.
+//! Exclusive write access to the store.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -20,11 +20,11 @@ use crate::{
     own_frontiers, record, witnesses,
 };
 
-/// The ground state, open for writing. There is one in a process, and one process for a file.
+/// Write handle to the store. Only one can exist per file.
 ///
-/// Every method that writes returns when the change is on the disk. After a [`StorageFault`] drop
-/// the store and all its readers, and open it again: what was not acknowledged is then there as a
-/// whole or not at all.
+/// Writes are durable when the method returns. After a [`StorageFault`], drop the store and all its
+/// readers, then reopen it. The failed write will have been applied either completely or not at
+/// all.
 #[derive(Debug)]
 pub struct Store {
     database: Arc<Database>,
@@ -32,62 +32,63 @@ pub struct Store {
     now: Timestamp,
 }
 
-/// Why an update was not stored; nothing of it was.
+/// Error storing an update.
 #[derive(Debug, thiserror::Error)]
 pub enum PutError {
-    /// The update does not fit what is held.
+    /// The update is incompatible with the stored state.
     #[error(transparent)]
     Refused(#[from] Refusal),
-    /// The disk fails.
+    /// An I/O error or data corruption.
     #[error(transparent)]
     Storage(#[from] StorageFault),
 }
 
 impl Store {
-    /// Makes an empty store. It stands under its name only once it is whole.
+    /// Creates an empty store. The file only appears at `path` once it is fully initialized.
     ///
     /// # Errors
     ///
-    /// [`OpenError::Exists`], or a failing disk.
+    /// [`OpenError::Exists`], or if storage fails.
     pub fn create(path: &Path, network: NetworkId) -> Result<Self, OpenError> {
         Self::begin(database::create(path, |database| {
             Ok(initialise(database, network)?)
         })?)
     }
 
-    /// Makes an empty store in another kind of storage.
+    /// Creates an empty store on a custom backend.
     ///
     /// # Errors
     ///
-    /// A failing storage.
+    /// If storage fails.
     pub fn create_in(backend: impl StorageBackend, network: NetworkId) -> Result<Self, OpenError> {
         let database = database::open_backend(backend)?;
         initialise(&database, network)?;
         Self::begin(database)
     }
 
-    /// Opens a store: repairs it after a crash, checks every page of it, and migrates an older
+    /// Opens a store, repairing it after a crash, checking every page and migrating an older
     /// layout.
     ///
     /// # Errors
     ///
-    /// [`OpenError`]; a damaged file is not touched further.
+    /// [`OpenError`]. A corrupt file is not modified further.
     pub fn open(path: &Path) -> Result<Self, OpenError> {
         Self::begin(database::open(path)?)
     }
 
-    /// Opens a store as [`open`](Self::open) does, but leaves an older layout as it is.
+    /// Like [`open`](Self::open), but does not migrate.
     ///
     /// # Errors
     ///
-    /// [`OpenError::MigrationNeeded`], and the others.
+    /// [`OpenError::MigrationNeeded`] if the layout is older, or any other error from opening the
+    /// file.
     pub fn open_current(path: &Path) -> Result<Self, OpenError> {
         let database = database::open(path)?;
         layout::require_current(&database)?;
         Self::begin(database)
     }
 
-    /// Opens a store in another kind of storage, as [`open`](Self::open) does.
+    /// Like [`open`](Self::open), but uses a custom backend.
     ///
     /// # Errors
     ///
@@ -112,8 +113,8 @@ impl Store {
         })
     }
 
-    /// Sets the time of receipt for the erasures that are stored from now on. Without it, their
-    /// quarantine starts with the next call of [`expire_erasures`](Self::expire_erasures).
+    /// Sets the time that is recorded when later erasures are received. If the time is never set,
+    /// their quarantine starts at the next call to [`expire_erasures`](Self::expire_erasures).
     pub const fn set_time(&mut self, now: Timestamp) {
         self.now = now;
     }
@@ -133,25 +134,23 @@ impl Store {
         Ok(next)
     }
 
-    /// Stores a verified catalog in one transaction: head, leaves, entries, history and change log,
-    /// all or nothing.
+    /// Atomically stores a verified catalog: head, leaves, entries, history and change log.
     ///
-    /// The publisher's identity has to be stored before, see [`put_identity`](Self::put_identity).
+    /// The publisher's identity must already be stored, see [`put_identity`](Self::put_identity).
     ///
     /// # Errors
     ///
-    /// [`PutError`]; nothing was written, except that after a failing disk the update may turn out
-    /// stored once it is opened again.
+    /// [`PutError`]. A rejected update writes nothing. After a storage error, the outcome is
+    /// unknown until the store is reopened.
     pub fn put(&mut self, update: &VerifiedUpdate) -> Result<Applied, PutError> {
         self.put_on(update, Base::UNKNOWN)
     }
 
-    /// Stores a verified catalog as [`put`](Self::put) does, with the state of the store on which
-    /// it was verified.
+    /// Like [`put`](Self::put), but takes the stored version that the update was verified against.
     ///
     /// # Errors
     ///
-    /// As [`put`](Self::put).
+    /// See [`put`](Self::put).
     pub fn put_on(&mut self, update: &VerifiedUpdate, base: Base) -> Result<Applied, PutError> {
         let mut group = self.group()?;
         let applied = group.put(update, base)??;
@@ -159,15 +158,15 @@ impl Store {
         Ok(applied)
     }
 
-    /// Keeps the word of another county about a publisher; one a county, the newest head witnessed,
-    /// and that as early as it was.
+    /// Stores another county's witness for a publisher.
     ///
-    /// The identity of the county that speaks has to be stored before, see
+    /// For each county and publisher, the store keeps only the earliest witness for the highest
+    /// head. The witnessing county's identity must already be stored, see
     /// [`put_identity`](Self::put_identity).
     ///
     /// # Errors
     ///
-    /// A failing disk.
+    /// If storage fails.
     pub fn keep_witness(&mut self, witness: &VerifiedWitness) -> Result<WitnessKept, StorageFault> {
         let transaction = database::begin_write(&self.database)?;
         let kept = witnesses::keep(&transaction, witness)?;
@@ -177,13 +176,15 @@ impl Store {
         Ok(kept)
     }
 
-    /// Keeps the bytes of exactly these entries, unless they are erased or blocked: those that own
-    /// adoptions name. At most [`KEPT_MAX`](crate::KEPT_MAX); one whose bytes are not held
-    /// is not waited for. Says whether anything changed.
+    /// Replaces the set of entry versions pinned for this node's adoptions. Returns whether
+    /// anything changed.
+    ///
+    /// Up to [`KEPT_MAX`](crate::KEPT_MAX) versions are pinned. Versions that are erased, blocked
+    /// or not currently stored are skipped.
     ///
     /// # Errors
     ///
-    /// A failing disk.
+    /// If storage fails.
     pub fn keep_entries(&mut self, versions: &BTreeSet<KeptVersion>) -> Result<bool, StorageFault> {
         let transaction = database::begin_write(&self.database)?;
         let is_changed = kept::keep(&transaction, versions)?;
@@ -193,12 +194,12 @@ impl Store {
         Ok(is_changed)
     }
 
-    /// Stores several verified catalogs in one transaction, in their order; each is taken or
-    /// refused for itself.
+    /// Stores several verified catalogs in order, in one transaction. Each is accepted or rejected
+    /// individually.
     ///
     /// # Errors
     ///
-    /// A failing disk: none of them was stored, or all that were not refused.
+    /// If storage fails. Either all accepted catalogs were stored or none.
     pub fn put_all<'a>(
         &mut self,
         updates: impl IntoIterator<Item = &'a VerifiedUpdate>,
@@ -212,11 +213,11 @@ impl Store {
         Ok(outcomes)
     }
 
-    /// Begins changes that become durable together.
+    /// Begins a group of changes that are committed together.
     ///
     /// # Errors
     ///
-    /// A failing disk.
+    /// If storage fails.
     pub fn group(&mut self) -> Result<Group<'_>, StorageFault> {
         Ok(Group::new(
             database::begin_write(&self.database)?,
@@ -225,11 +226,11 @@ impl Store {
         ))
     }
 
-    /// Stores an identity, and returns whether it is new.
+    /// Stores an identity and returns whether it is new.
     ///
     /// # Errors
     ///
-    /// A failing disk: nothing was written.
+    /// If storage fails. Nothing is written.
     pub fn put_identity(&mut self, identity: &Identity) -> Result<bool, StorageFault> {
         let mut group = self.group()?;
         let is_new = group.put_identity(identity)?;
@@ -237,12 +238,12 @@ impl Store {
         Ok(is_new)
     }
 
-    /// Removes an identity, unless a catalog of the publisher is stored. Returns whether
-    /// it did.
+    /// Removes an identity unless the publisher has a stored catalog. Returns whether it was
+    /// removed.
     ///
     /// # Errors
     ///
-    /// A failing disk: nothing was written.
+    /// If storage fails. Nothing is written.
     pub fn forget_identity(&mut self, publisher: &PublisherId) -> Result<bool, StorageFault> {
         let transaction = database::begin_write(&self.database)?;
         let is_removed = identities::remove(&transaction, publisher)?;
@@ -252,12 +253,12 @@ impl Store {
         Ok(is_removed)
     }
 
-    /// Keeps a conflict if it is of the epoch of the stored catalog and
-    /// [replaces](Conflict::replaces) the one kept before. Returns whether it did.
+    /// Stores a conflict if it belongs to the stored catalog's epoch and
+    /// [replaces](Conflict::replaces) the previous conflict. Returns whether it was stored.
     ///
     /// # Errors
     ///
-    /// A failing disk: nothing was written.
+    /// If storage fails. Nothing is written.
     pub fn put_conflict(&mut self, conflict: &Conflict) -> Result<bool, StorageFault> {
         let transaction = database::begin_write(&self.database)?;
         let is_kept = conflicts::keep(&transaction, conflict)?;
@@ -267,12 +268,13 @@ impl Store {
         Ok(is_kept)
     }
 
-    /// Deletes losing catalogs [`LOSER_SECONDS`](crate::LOSER_SECONDS) after the first call that found
-    /// them. Returns whether any were deleted.
+    /// Deletes expired losing catalogs and returns whether there were any.
+    ///
+    /// A loser expires [`LOSER_SECONDS`](crate::LOSER_SECONDS) after the first call that sees it.
     ///
     /// # Errors
     ///
-    /// A failing disk: nothing was written.
+    /// If storage fails. Nothing is written.
     pub fn expire_losers(&mut self, now: Timestamp) -> Result<bool, StorageFault> {
         let transaction = database::begin_write(&self.database)?;
         let (started, removed) = losers::expire(&transaction, now)?;
@@ -282,12 +284,14 @@ impl Store {
         Ok(removed > 0)
     }
 
-    /// Ends the alarm and releases the trusted catalog. Returns `false` and changes nothing unless
-    /// there are exactly `count` foreign heads, so that nobody acknowledges one unseen.
+    /// Clears the alarm and releases the trusted catalog.
+    ///
+    /// Returns `false` and changes nothing unless there are exactly `count` foreign heads. This
+    /// prevents acknowledging a head the operator has not seen.
     ///
     /// # Errors
     ///
-    /// A failing disk: nothing was written.
+    /// If storage fails. Nothing is written.
     pub fn acknowledge(&mut self, count: u64) -> Result<bool, StorageFault> {
         let transaction = database::begin_write(&self.database)?;
         let is_ended = alarm::end(&transaction, Some(count))?;
@@ -301,18 +305,19 @@ impl Store {
     ///
     /// # Errors
     ///
-    /// A failing disk: nothing was written.
+    /// If storage fails. Nothing is written.
     pub fn forget_lost(&mut self, saved: &[Leaf]) -> Result<(), StorageFault> {
         let transaction = database::begin_write(&self.database)?;
         alarm::forget_lost(&transaction, saved)?;
         Ok(transaction.commit()?)
     }
 
-    /// Says whose heads are all kept: one's own. Said once, when the home gets its identity.
+    /// Sets this node's publisher ID, whose head history is never trimmed. Called once, when the
+    /// home gets its identity.
     ///
     /// # Errors
     ///
-    /// A failing disk.
+    /// If storage fails.
     pub fn set_own(&mut self, publisher: &PublisherId) -> Result<(), StorageFault> {
         let transaction = database::begin_write(&self.database)?;
         record::write(
@@ -323,18 +328,18 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
-    /// Keeps bytes about peers under a name, in place of those kept before.
+    /// Saves opaque peer state under `name`, replacing any previous value.
     ///
     /// # Errors
     ///
-    /// A failing disk.
+    /// If storage fails.
     pub fn remember(&mut self, name: &str, bytes: &[u8]) -> Result<(), StorageFault> {
         let transaction = database::begin_write(&self.database)?;
         transaction.open_table(PEER_MEMORY)?.insert(name, bytes)?;
         Ok(transaction.commit()?)
     }
 
-    /// Continues in another file with the same rows, and returns the old one.
+    /// Switches to another database with the same rows and returns the old one.
     pub(crate) fn redirect(&mut self, database: Database) -> Arc<Database> {
         let database = Arc::new(database);
         self.reader.redirect(database.clone());
@@ -345,15 +350,15 @@ impl Store {
         &self.database
     }
 
-    /// Returns a reader of this store; clone it freely. The file stays open and locked until the
-    /// last one is gone.
+    /// Returns a reader, which can be cloned. The file stays open and locked until the last clone
+    /// is dropped.
     #[must_use]
     pub const fn reader(&self) -> &Reader {
         &self.reader
     }
 }
 
-/// Makes all tables, so that readers find them, and the facts that never change.
+/// Creates all tables, so that readers can open them, and writes the initial metadata.
 fn initialise(database: &Database, network: NetworkId) -> Result<(), StorageFault> {
     let transaction = database::begin_write(database)?;
     transaction.open_table(HEADS)?;

@@ -1,55 +1,59 @@
 //! The tables of `store.redb` and their formats.
 //!
-//! A changed layout is a new table with a higher number and a migration (see the module
-//! `migrations`). Numbers in values are big-endian. A publisher is the 32 bytes of its id, a digest
-//! 32 bytes of SHA-256.
+//! To change a format, add a table with a higher version suffix and a migration (see the
+//! `migrations` module). Integers in values are big-endian. Publishers are stored as 32-byte IDs,
+//! digests as 32-byte SHA-256 hashes.
 
 use redb::TableDefinition;
 
 /// Key of a publisher or of an entry.
 pub(crate) type Id = &'static [u8; 32];
 
-/// publisher → bytes of the newest head, as signed. The frontier is read from here at the start.
+/// publisher → newest signed head. The frontier is loaded from this table at startup.
 pub(crate) const HEADS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("heads_1");
 
-/// (publisher, epoch, seq) → bytes of a head, as signed. The last 64 of each publisher, and all of
-/// the own ones: they date the entries, and reveal conflicts.
+/// (publisher, epoch, seq) → signed head. Contains all of this node's heads and the last 64 of
+/// every other publisher. Used to date entries and detect conflicts.
 pub(crate) const HEAD_HISTORY: TableDefinition<'_, (Id, u64, u64), &[u8]> =
     TableDefinition::new("head_history_1");
 
-/// (publisher, slug) → canonical bytes of the leaf. All leaves of a publisher give the root of its
-/// newest head.
+/// (publisher, slug) → encoded leaf. A publisher's leaves hash to the root in its newest head.
 pub(crate) const LEAVES: TableDefinition<'_, (Id, &str), &[u8]> = TableDefinition::new("leaves_1");
 
-/// digest → (place, reference count). Live leaves in [`LEAVES`], [`LOSERS`], [`SNAPSHOTS`],
-/// [`TRUSTED`] and [`LOST`] count unless they are blocked or erased, and so do rows in [`KEPT`].
+/// digest → (key in `ENTRIES`, reference count). Each row in [`KEPT`] counts as one reference. So
+/// does each live leaf in [`LEAVES`], [`LOSERS`], [`SNAPSHOTS`], [`TRUSTED`] and [`LOST`], unless
+/// its entry is blocked or erased.
 pub(crate) const ENTRY_PLACES: TableDefinition<'_, Id, (u64, u64)> =
     TableDefinition::new("entry_places_1");
 
-/// place → bytes of an entry. Once, whoever lists it; gone with its last use. Keyed by a growing
-/// number and not by the digest: new bytes come to lie behind each other, where in the random order
-/// of digests each would have a page of old ones written anew.
+/// position → entry bytes. Each entry is stored once and deleted with its last reference.
+///
+/// The key is a counter, so new entries are appended. Keying by digest would insert at random
+/// positions and rewrite one page per entry.
 pub(crate) const ENTRIES: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("entries_1");
 
 /// Key of one version of an entry: publisher, slug, digest.
 pub(crate) type Version = (Id, &'static str, Id);
 
-/// version → nothing. Entries of others that own adoptions and judgements name. Each is a use in
-/// [`ENTRY_PLACES`], so that its bytes stay when its publisher replaces or withdraws it.
+/// Set of pinned versions, which this node's adoptions and evaluations refer to. Each holds a
+/// reference in [`ENTRY_PLACES`], so the entry survives being replaced or withdrawn.
 pub(crate) const KEPT: TableDefinition<'_, Version, ()> = TableDefinition::new("kept_entries_1");
 
-/// (publisher, slug) → nothing. Entries whose bytes are not stored. A row is permanent unless
-/// [`INHERITED`] has it too.
+/// Set of blocked (publisher, slug) pairs, whose entries are not stored. A row is permanent unless
+/// it is also in [`INHERITED`].
 pub(crate) const BLOCKED: TableDefinition<'_, (Id, &str), ()> =
     TableDefinition::new("blocked_entries_1");
 
-/// (publisher, slug) → digest of the publisher's head at the time. Rows of [`BLOCKED`] that stem from
-/// an erasure or block of the same slug at another identity of the county. They go with the catalog.
+/// (publisher, slug) → digest of the publisher's head at the time of the block. Marks rows of
+/// [`BLOCKED`] that were inherited from an erasure or block under another identity of the same
+/// county. Deleted along with the catalog.
 pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
     TableDefinition::new("inherited_blocks_1");
 
-/// version → Unix time of receipt of its erasure. Each head that erases something also has a row,
-/// with an empty slug and its own digest, since freed pages may contain earlier versions.
+/// version → Unix time at which its erasure was received.
+///
+/// An update that erases entries also adds a row with an empty slug and the digest of the replaced
+/// head. That row covers earlier versions, which may remain in freed pages.
 pub(crate) const ERASURES: TableDefinition<'_, Version, u64> = TableDefinition::new("erasures_1");
 
 /// version → bytes of an erased entry that [`SNAPSHOTS`] or [`TRUSTED`] lists.
@@ -60,37 +64,39 @@ pub(crate) const QUARANTINE: TableDefinition<'_, Version, &[u8]> =
 pub(crate) const SNAPSHOTS: TableDefinition<'_, (Id, Id), PastRow<'_>> =
     TableDefinition::new("snapshots_1");
 
-/// publisher → Unix time since when it has been no member. Only for stored catalogs.
+/// publisher → Unix time at which its membership ended. Only covers publishers with a stored
+/// catalog.
 pub(crate) const FORMER: TableDefinition<'_, Id, u64> = TableDefinition::new("former_members_1");
 
 /// publisher → bytes of its inception, as signed.
 pub(crate) const IDENTITIES: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("identities_1");
 
-/// name → opaque bytes that the node keeps about its peers: back-off, anchors, standing. Losing
-/// them costs time, never truth.
+/// name → opaque peer state, such as back-off, anchors and reputation. Losing it affects
+/// performance but not correctness.
 pub(crate) const PEER_MEMORY: TableDefinition<'_, &str, &[u8]> =
     TableDefinition::new("peer_memory_1");
 
-/// publisher → encoded conflict, of the epoch of its head in [`HEADS`].
+/// publisher → encoded conflict in the epoch of its head in [`HEADS`].
 pub(crate) const CONFLICTS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("conflicts_1");
 
 /// (publisher, digest of a head) → a catalog that lost a fork.
 pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), PastRow<'_>> =
     TableDefinition::new("losers_1");
 
-/// (Unix time since when it is kept, or `None` until the next expiry run; bytes of the head; encoded
-/// leaves; slugs whose bytes are blocked or erased).
+/// (Unix time at which retention started, or `None` until the next expiry run; signed head; encoded
+/// leaves; blocked or erased slugs).
 pub(crate) type PastRow<'a> = (Option<u64>, &'a [u8], Vec<&'a [u8]>, Vec<&'a str>);
 
-/// digest of a head under the own delegation → whether this machine has signed or merged it.
+/// digest of a head under this node's delegation → whether this machine has signed or merged it.
 pub(crate) const OWN_HEADS: TableDefinition<'_, Id, bool> = TableDefinition::new("own_heads_1");
 
-/// slug → (encoded leaf, whether it is a use in [`ENTRY_PLACES`]). During an alarm, the own catalog
-/// without the changes of foreign heads.
+/// slug → (encoded leaf, whether it holds a reference in [`ENTRY_PLACES`]). During an alarm,
+/// contains this node's catalog without the changes from foreign heads.
 pub(crate) const TRUSTED: TableDefinition<'_, &str, (&[u8], bool)> =
     TableDefinition::new("trusted_1");
 
-/// digest of an entry → encoded leaf. Own entries that lost a merge and are not saved as drafts yet.
+/// entry digest → encoded leaf. This node's entries that lost a merge and have not been saved as
+/// drafts yet.
 pub(crate) const LOST: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("lost_1");
 
 /// name → bytes: see the constants `META_…`.
@@ -105,7 +111,8 @@ pub(crate) const CHANGES: TableDefinition<'_, u64, (Id, u64, Vec<LoggedChange<'_
 /// a withdrawal).
 pub(crate) type LoggedChange<'a> = (&'a str, u64, bool, Option<&'a str>);
 
-/// (epoch, seq) → bytes of a head that this machine signed. The last [`OWN_FRONTIERS_MAX`].
+/// (epoch, seq) → bytes of a head that this machine signed. Only the last [`OWN_FRONTIERS_MAX`]
+/// heads are kept.
 pub(crate) const OWN_FRONTIERS: TableDefinition<'_, (u64, u64), &[u8]> =
     TableDefinition::new("own_frontiers_1");
 
@@ -113,14 +120,13 @@ pub(crate) const OWN_FRONTIERS: TableDefinition<'_, (u64, u64), &[u8]> =
 pub(crate) const OWN_FRONTIER_BASE: TableDefinition<'_, Id, &[u8]> =
     TableDefinition::new("own_frontier_base_1");
 
-/// (epoch, seq, publisher) → canonical bytes of the item that is new in the frontier of this own
-/// head, none where it went. A head with few changes costs few rows; the oldest has its changes in
-/// [`OWN_FRONTIER_BASE`].
+/// (epoch, seq, publisher) → encoded frontier item that changed with this head, or empty if it was
+/// removed. The oldest head's changes are folded into [`OWN_FRONTIER_BASE`].
 pub(crate) const OWN_FRONTIER_CHANGES: TableDefinition<'_, (u64, u64, Id), &[u8]> =
     TableDefinition::new("own_frontier_changes_1");
 
-/// (publisher, witness) → bytes of a witness about the publisher, as it came and was verified. At
-/// most [`WITNESSES_MAX`] a publisher.
+/// (publisher, witnessing county) → verified witness, as received. Limited to [`WITNESSES_MAX`] per
+/// publisher.
 pub(crate) const WITNESSES: TableDefinition<'_, (Id, Id), &[u8]> =
     TableDefinition::new("witnesses_1");
 
@@ -128,23 +134,23 @@ pub(crate) const WITNESSES: TableDefinition<'_, (Id, Id), &[u8]> =
 pub(crate) const META_FORMAT: &str = "format";
 /// CBOR: the unacknowledged foreign heads; absent if there are none.
 pub(crate) const META_ALARM: &str = "alarm";
-/// Empty: present while the file may contain bytes that have to be destroyed.
+/// Empty marker, present while the file may contain data that must be destroyed.
 pub(crate) const META_REWRITE: &str = "rewrite";
-/// 32 bytes: the network whose data this is.
+/// 32 bytes: the network ID.
 pub(crate) const META_NETWORK: &str = "network";
-/// 32 bytes: the publisher whose heads are all kept; absent until there is one.
+/// 32 bytes: this node's publisher ID. Absent until set.
 pub(crate) const META_OWN: &str = "own";
-/// `u64`: number of the last change, 0 before the first. The index stores it as its watermark.
+/// `u64`: sequence number of the last change, initially 0. The index stores it as its watermark.
 pub(crate) const META_SEQUENCE: &str = "sequence";
 
-/// Version of the layout that is read and written here.
+/// Current layout version.
 pub const FORMAT: u64 = 1;
 
-/// Heads kept of each publisher other than oneself.
+/// Maximum number of heads retained per remote publisher.
 pub const HISTORY_HEADS_MAX: usize = 64;
 
-/// Own heads whose frontiers are kept.
+/// Number of this node's heads whose frontiers are retained.
 pub const OWN_FRONTIERS_MAX: u64 = 64;
 
-/// Witnesses kept of one publisher: more than there are counties in Germany.
+/// Maximum number of witnesses per publisher. Exceeds the number of counties in Germany.
 pub const WITNESSES_MAX: usize = 512;

@@ -1,4 +1,4 @@
-//! Stores the statements of other counties about which heads of a publisher they had seen.
+//! Stores witnesses: statements by other counties that they have seen a publisher's head.
 
 use std::cmp::Reverse;
 
@@ -9,29 +9,30 @@ use redb::{ReadableTable, Table, WriteTransaction};
 use crate::tables::{Id, WITNESSES, WITNESSES_MAX};
 use crate::{ReadError, Reader, StorageFault, identities};
 
-/// Sorts before and after every witness.
+/// Lowest and highest possible witness IDs.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
-/// What became of a witness.
+/// Outcome of storing a witness.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum WitnessKept {
-    /// It is kept, in place of what the county said before.
+    /// The witness was stored, replacing any previous one from the same county.
     New,
-    /// The county's word of a newer head, or an earlier word of the same, is kept already.
+    /// The witness already stored for this county is preferred: it is for a newer head, or it was
+    /// signed earlier for the same head.
     Held,
-    /// There are enough witnesses of newer heads.
+    /// The publisher already has the maximum number of witnesses, and none of them is for an older
+    /// head.
     Full,
-    /// The identity of the county that speaks was never stored.
+    /// The witnessing county's identity is not stored.
     IdentityMissing,
 }
 
-/// Makes the table, so that readers find it.
+/// Creates the table so that readers can open it.
 pub(crate) fn make_table(transaction: &WriteTransaction) -> Result<(), StorageFault> {
     transaction.open_table(WITNESSES)?;
     Ok(())
 }
 
-/// Keeps a witness, or says why not.
 pub(crate) fn keep(
     transaction: &WriteTransaction,
     witness: &VerifiedWitness,
@@ -59,14 +60,15 @@ pub(crate) fn keep(
     Ok(WitnessKept::New)
 }
 
-/// A statement under a newer key of the witness comes first, since its older keys may be stolen.
-/// Then a higher head counts, and of the same head the earlier statement.
+/// Prefers the witness signed in a newer epoch, since older keys may have been stolen. Ties go to
+/// the higher witnessed head, then to the earlier statement.
 fn is_better(new: &VerifiedWitness, held: &Witness) -> bool {
     (new.head().epoch, new.item().rank, Reverse(new.issued()))
         > (held.epoch(), held.item().rank, Reverse(held.issued()))
 }
 
-/// Makes room for one more: the witness of the oldest head goes, if it is older than the new one's.
+/// Frees a slot if the publisher has the maximum number of witnesses. Evicts the witness for the
+/// oldest head, but only if the new witness is for a newer head. Returns whether a slot is free.
 fn make_room(
     table: &mut Table<'_, (Id, Id), &'static [u8]>,
     witness: &VerifiedWitness,
@@ -90,8 +92,8 @@ fn make_room(
 }
 
 impl Reader {
-    /// Returns what other counties said about a publisher, in the order of their ids, as it came:
-    /// to be verified by their identities.
+    /// Returns the encoded witnesses for a publisher, sorted by witnessing county. The caller must
+    /// verify them.
     ///
     /// # Errors
     ///

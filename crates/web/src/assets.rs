@@ -1,17 +1,15 @@
-//! Style sheet, fonts and icon. Their folder is named after their content, so that browsers can
-//! keep them for good.
+//! Style sheet, fonts and icon. Their URLs contain a content hash, so browsers can cache them
+//! indefinitely.
 
 use std::sync::LazyLock;
 
 use kreisnetz_identity::Digest;
 
-/// A file that never changes under its address.
+/// An immutable static file.
 #[derive(Clone, Copy, Debug)]
 pub struct Asset {
     name: &'static str,
-    /// The media type.
     pub content_type: &'static str,
-    /// The content.
     pub bytes: &'static [u8],
 }
 
@@ -42,7 +40,7 @@ pub(crate) static FOLDER: LazyLock<String> = LazyLock::new(|| {
     )
 });
 
-/// Returns the file at a path.
+/// Looks up a static file by URL path.
 #[must_use]
 pub fn asset(path: &str) -> Option<&'static Asset> {
     let name = path.strip_prefix(FOLDER.as_str())?;

@@ -1,7 +1,7 @@
-//! The forms with which signed-in staff propose an entry.
+//! Forms with which signed-in staff propose entries.
 //!
-//! `questions` lists what each form asks, `answers` turns what was typed into the fields of a draft,
-//! and `form` shows both. The node checks the fields by the rules for all drafts and stores them.
+//! `questions` defines the forms, `answers` converts submitted values into draft fields, and `form`
+//! renders both. The node validates the fields like any other draft and stores them.
 
 mod answers;
 mod form;
@@ -23,15 +23,15 @@ use crate::ui::Ui;
 
 const THANKS: &str = "/contribute/thanks";
 
-/// Checks and stores proposals.
+/// Validates and stores proposals.
 pub trait Proposals {
-    /// Returns the errors that a draft with these fields has.
+    /// Validates the proposal as a draft and returns its errors.
     fn check(&self, proposal: &Proposal) -> Result<Vec<Problem>, Failure>;
-    /// Stores a proposal durably. Fails with `too_large` if too many are waiting.
+    /// Stores a proposal durably. Fails with `too_large` if too many are pending.
     fn save(&self, proposal: &Proposal, author: &str) -> Result<(), Failure>;
 }
 
-/// A request of somebody who is signed in.
+/// A request from an authenticated user.
 #[derive(Clone, Debug)]
 pub struct Visit {
     /// The login name.
@@ -40,20 +40,20 @@ pub struct Visit {
     pub form: Option<Vec<u8>>,
 }
 
-/// Why a request does not get as far as a form.
+/// Why a form request was rejected.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Refusal {
-    /// The web server did not name exactly one user.
+    /// The web server did not identify exactly one user.
     Login,
-    /// The host name is not in the settings.
+    /// The host name is not configured.
     Host,
-    /// The form may have been sent by another site.
+    /// The request may be cross-site.
     Origin,
-    /// The body is not a form, or did not arrive completely.
+    /// The body is not form-encoded or is incomplete.
     Body,
-    /// The body is over the limit.
+    /// The body exceeds the size limit.
     Size,
-    /// The address does not take this method.
+    /// The method is not allowed for this path.
     Method,
 }
 
@@ -70,20 +70,19 @@ impl Refusal {
     }
 }
 
-/// The answer to a [`Visit`].
+/// The response to a [`Visit`].
 #[derive(Clone, Debug)]
 pub enum Outcome {
-    /// A page to show.
     Page(Response),
-    /// The proposal is stored. The browser is to get this address, so that a reload sends nothing.
+    /// The proposal was stored. Redirect to this URL, so that reloading does not resubmit the form.
     SeeOther(String),
 }
 
-/// Answers as [`respond`] does, but with forms under `/contribute/`. It may block.
+/// Like [`respond`], but also serves the forms under `/contribute/`. May block.
 ///
 /// # Errors
 ///
-/// Only if no page can be made, as with a damaged store.
+/// Fails only if no page can be rendered, for example because the store is damaged.
 pub fn contribute(
     source: &dyn Source,
     proposals: &dyn Proposals,
@@ -176,10 +175,10 @@ fn refused(ui: &Ui<'_>, refusal: Refusal) -> Result<Response, Failure> {
 struct Message<'a> {
     ui: &'a Ui<'a>,
     title: String,
-    /// One paragraph a line.
+    /// One paragraph per line.
     text: String,
     mailbox: Option<Link>,
-    /// Where to go on.
+    /// Link to the next page.
     link: Link,
 }
 

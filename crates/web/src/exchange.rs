@@ -1,4 +1,4 @@
-//! What the node hands to the pages, and what it gets back.
+//! The interface between the node and the web pages.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
@@ -8,38 +8,39 @@ use kreisnetz_api::{
     ShowRequest, StatusData, StatusRequest,
 };
 
-/// Answers the questions of one page from one snapshot. The errors are those of the control API.
+/// Data source for rendering one page from a single snapshot. Returns the same errors as the
+/// control API.
 pub trait Source {
     /// Returns the members and the news, which every page needs.
     fn overview(&self, request: &OverviewRequest) -> Result<Answer<OverviewData>, Failure>;
-    /// Answers as `kreisnetz search` does.
+    /// Equivalent to `kreisnetz search`.
     fn search(&self, request: &SearchRequest) -> Result<Answer<SearchData>, Failure>;
-    /// Answers as `kreisnetz show` does.
+    /// Equivalent to `kreisnetz show`.
     fn show(&self, request: &ShowRequest) -> Result<Answer<ShowData>, Failure>;
-    /// Answers the same but for the alternative and the witnesses, which take longest.
+    /// Like `show`, but skips the alternative and the witnesses, which are the slowest to compute.
     fn show_brief(&self, request: &ShowRequest) -> Result<Answer<ShowData>, Failure>;
-    /// Answers as `kreisnetz compare` does.
+    /// Equivalent to `kreisnetz compare`.
     fn compare(&self, request: &CompareRequest) -> Result<Answer<CompareData>, Failure>;
-    /// Answers as `kreisnetz paper` does.
+    /// Equivalent to `kreisnetz paper`.
     fn paper(&self, request: &PaperRequest) -> Result<Answer<PaperData>, Failure>;
-    /// Answers as `kreisnetz publisher` does.
+    /// Equivalent to `kreisnetz publisher`.
     fn publisher(&self, request: &PublisherRequest) -> Result<Answer<PublisherData>, Failure>;
-    /// Answers as `kreisnetz status` does.
+    /// Equivalent to `kreisnetz status`.
     fn status(&self, request: &StatusRequest) -> Result<Answer<StatusData>, Failure>;
     /// Returns the file that `kreisnetz proof` writes.
     fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure>;
-    /// Returns the title of an entry, if it is held.
+    /// Returns the title of an entry, if it is stored.
     fn title(&self, reference: &str, language: Language) -> Option<Foreign>;
 }
 
-/// The settings of a county that its pages depend on.
+/// Settings of the web interface.
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
-    /// The language unless the address names one; `None` follows the browser.
+    /// Language used unless the URL specifies one. `None` follows the browser's preference.
     pub language: Option<Language>,
-    /// The mailbox for feedback; if empty, the one in the county's profile.
+    /// Email address for feedback. If empty, the one in the county's profile is used.
     pub feedback: String,
-    /// Licence texts of others' data in the rest of the program.
+    /// Licence texts for third-party data in the rest of the program.
     pub notices: &'static str,
 }
 
@@ -50,7 +51,7 @@ pub struct Request {
     pub path: String,
     /// The query without its `?`, still percent-encoded.
     pub query: String,
-    /// The header `Accept-Language` (RFC 9110, 12.5.4).
+    /// The `Accept-Language` header (RFC 9110, section 12.5.4).
     pub accept_language: String,
 }
 
@@ -61,9 +62,9 @@ pub struct Response {
     pub status: u16,
     /// The media type, with its character set.
     pub content_type: &'static str,
-    /// The name under which a browser is to save it; ASCII without quotes.
+    /// File name for a download. ASCII without quotes.
     pub file_name: Option<String>,
-    /// The content, not compressed.
+    /// Uncompressed.
     pub body: Vec<u8>,
 }
 

@@ -1,13 +1,12 @@
-//! The pages that the staff of a county read: no account, no script, no request to another host.
+//! Web pages for a county's staff. They need no account, scripts or requests to other hosts.
 //!
-//! [`respond`] turns a request into a page. It asks a [`Source`] the same questions that the command
-//! line asks, and does no I/O itself; the node serves the result.
+//! [`respond`] renders a request using a [`Source`], which offers the same queries as the command
+//! line. This crate does no I/O; the node serves the result. It depends on `kreisnetz-api` for
+//! response types and wording, but not on the node.
 //!
-//! The crate depends on `kreisnetz-api` for answers and wording, and on no part of the node.
-//!
-//! Begin with `routes.rs`. Each module of `pages` fills the template of the same name in
-//! `templates/`. Text of others has no `Display`, so it reaches a template only after it was cleaned
-//! of control characters, and the template escapes it.
+//! Start reading at `routes.rs`. Each module in `pages` renders the template of the same name in
+//! `templates/`. Untrusted text does not implement `Display`, so it must be sanitised before it
+//! reaches a template, which then escapes it.
 
 mod assets;
 mod contribute;

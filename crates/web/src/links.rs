@@ -1,4 +1,4 @@
-//! Links, and the rules for addresses that others wrote.
+//! Links, and validation of untrusted URLs.
 
 use kreisnetz_api::encode_path;
 
@@ -33,7 +33,7 @@ impl Link {
     }
 }
 
-/// Returns the text of a link, or its target if a catalog left the text blank.
+/// Returns the link text, falling back to `href` if it is blank.
 pub(crate) fn label(text: String, href: &str) -> String {
     if kreisnetz_api::terminal::is_blank(&text) {
         href.to_owned()
@@ -42,8 +42,8 @@ pub(crate) fn label(text: String, href: &str) -> String {
     }
 }
 
-/// Returns the host of an address from a catalog if it may be a link: only `https:`, and only with
-/// a host that is what it looks like.
+/// Returns the host of an untrusted URL if it is safe to link to. The URL must use `https:` and
+/// have a plain ASCII host without user info.
 pub(crate) fn external_host(url: &str) -> Option<&str> {
     let host = url
         .strip_prefix("https://")?
@@ -55,7 +55,8 @@ pub(crate) fn external_host(url: &str) -> Option<&str> {
     (is_plain && !host.is_empty() && !kreisnetz_api::terminal::is_altered(url)).then_some(host)
 }
 
-/// Returns a link to one mailbox, to which nothing can add recipients or a text (RFC 6068, 2).
+/// Builds a `mailto:` link, encoded so that `address` cannot inject recipients or a body (RFC 6068,
+/// section 2).
 pub(crate) fn mailto(address: &str) -> String {
     let (name, domain) = address.rsplit_once('@').unwrap_or((address, ""));
     format!("mailto:{}@{}", encode_path(name), encode_path(domain))

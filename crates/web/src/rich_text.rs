@@ -9,7 +9,7 @@ use pulldown_cmark::{Event, Parser, Tag};
 
 use crate::links::external_host;
 
-/// A piece of a line.
+/// A run of text within a line.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Span {
     pub(crate) text: String,
@@ -34,7 +34,7 @@ impl Span {
     }
 }
 
-/// Paragraphs that follow each other, or the items of a list.
+/// Consecutive paragraphs, or the items of a list.
 pub(crate) struct Block {
     pub(crate) is_list: bool,
     pub(crate) lines: Vec<Vec<Span>>,
@@ -69,7 +69,7 @@ enum Kind {
 /// Joins wrapped lines, and removes bullets and heading marks.
 fn paragraphs(markdown: &str) -> Vec<(Kind, String)> {
     let lines = || markdown.lines().map(str::trim);
-    // A single line with a star is a footnote.
+    // A lone line starting with `*` is a footnote, not a list.
     let has_star_list = lines().filter(|line| line.starts_with("* ")).count() > 1;
     let (mut paragraphs, mut is_open) = (Vec::<(Kind, String)>::new(), false);
     for line in lines() {
@@ -98,7 +98,8 @@ fn paragraphs(markdown: &str) -> Vec<(Kind, String)> {
     paragraphs
 }
 
-/// The parser only locates bold text and links. All text is copied from the source.
+/// Splits a line into spans. The Markdown parser only locates bold text and links; all text is
+/// copied from the source.
 fn spans(text: &str) -> Vec<Span> {
     let (mut spans, mut done) = (Vec::new(), 0);
     for (event, range) in Parser::new(text).into_offset_iter() {
@@ -135,7 +136,7 @@ fn marked(tag: &Tag<'_>, source: &str) -> Option<Vec<Span>> {
         }
         Tag::Link { dest_url: url, .. } => {
             external_host(url)?;
-            // The link shows its address, so that a label cannot claim another target.
+            // Show the URL itself, so that a label cannot disguise the target.
             let link = Span::link(url, url.to_string());
             if source == format!("<{url}>") {
                 return Some(vec![link]);

@@ -1,4 +1,4 @@
-//! Which page an address leads to.
+//! URL routing.
 
 use kreisnetz_api::FetchData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -10,11 +10,12 @@ use crate::pages::{
 };
 use crate::ui::Ui;
 
-/// Returns the page or file at an address, or a page that says why there is none. It may block.
+/// Renders the page or file for `request`, or an error page. May block.
 ///
 /// # Errors
 ///
-/// Only if not even that page can be made, as with a damaged store.
+/// Fails only if the error page cannot be rendered either, for example because the store is
+/// damaged.
 pub fn respond(
     source: &dyn Source,
     settings: &Settings,
@@ -34,12 +35,12 @@ pub fn respond(
     })
 }
 
-/// Returns the page at or below `/entries/{county}/{slug}/files`. Getting `list` may need peers,
-/// so the node does that first.
+/// Renders the page at or below `/entries/{county}/{slug}/files`. The caller fetches `list`
+/// beforehand, because that may involve peers.
 ///
 /// # Errors
 ///
-/// As [`respond`].
+/// Same as [`respond`].
 pub fn respond_with_files(
     source: &dyn Source,
     settings: &Settings,

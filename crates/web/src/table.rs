@@ -1,4 +1,4 @@
-//! Tables, figures and key data, as the templates in `parts.html` show them.
+//! View models for the tables, figures and details in `parts.html`.
 
 use kreisnetz_api::ContactNote;
 use kreisnetz_api::wording::text::line;
@@ -6,7 +6,7 @@ use kreisnetz_api::wording::text::line;
 use crate::links::{label, mailto};
 use crate::rich_text::Span;
 
-/// A table whose first cell heads each row. On a narrow screen each row becomes a card.
+/// A table whose first column contains row headers. On narrow screens, rows are shown as cards.
 #[derive(Default)]
 pub(crate) struct Table {
     pub(crate) caption: String,
@@ -16,29 +16,29 @@ pub(crate) struct Table {
 
 #[derive(Default)]
 pub(crate) struct Row {
-    /// The heading of a group of rows that begins here.
+    /// Heading of the row group that starts here, if any.
     pub(crate) group: String,
     pub(crate) cells: Vec<Cell>,
-    /// Whether it is about the reader's county.
+    /// Whether the row is about the reader's county.
     pub(crate) is_ours: bool,
 }
 
-/// A cell; what is empty is left out.
+/// A table cell. Empty fields are not rendered.
 #[derive(Clone, Default)]
 pub(crate) struct Cell {
     pub(crate) text: String,
     pub(crate) href: String,
     /// Small print below the text.
     pub(crate) note: String,
-    /// "die meisten".
+    /// Badge for the best value in a row, such as "die meisten".
     pub(crate) praise: String,
-    /// A picture of what the row says in words.
+    /// A small chart that illustrates the row.
     pub(crate) bars: Vec<Bar>,
-    /// Of a heading: whether its column holds numbers.
+    /// For a heading, whether its column is numeric.
     pub(crate) is_numeric: bool,
 }
 
-/// A rectangle in a picture of 100 by 16 units, centred vertically.
+/// A vertically centred rectangle in a 100 by 16 unit chart.
 #[derive(Clone)]
 pub(crate) struct Bar {
     pub(crate) class: &'static str,
@@ -47,14 +47,14 @@ pub(crate) struct Bar {
     pub(crate) height: f64,
 }
 
-/// A large number with its meaning.
+/// A prominently displayed number with its label.
 pub(crate) struct Figure {
     pub(crate) value: String,
     pub(crate) label: String,
     pub(crate) note: String,
 }
 
-/// Key data under one heading.
+/// Lines of text under one heading.
 pub(crate) struct Detail {
     pub(crate) name: String,
     pub(crate) lines: Vec<Vec<Span>>,
@@ -100,7 +100,7 @@ impl Cell {
         }
     }
 
-    /// Adds a bar that shows a value in relation to the highest one.
+    /// Adds a bar that shows `value` relative to `highest`.
     pub(crate) fn share(self, value: u64, highest: u64) -> Self {
         let bar = |class, width, height| Bar {
             class,

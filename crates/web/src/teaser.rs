@@ -1,4 +1,4 @@
-//! An entry as lists show it.
+//! Summary of an entry for lists.
 
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::wording::text::line;
@@ -15,7 +15,7 @@ pub(crate) struct Teaser {
     pub(crate) lang: String,
     pub(crate) title: String,
     pub(crate) summary: String,
-    /// Where the words were found, unless that is the summary.
+    /// Excerpt with the matched words; empty if it would repeat the summary.
     pub(crate) passage: Vec<Span>,
     pub(crate) why: String,
     pub(crate) facts: Vec<Span>,

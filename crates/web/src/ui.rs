@@ -1,4 +1,4 @@
-//! What every page has: its language, its parameters, its head and foot, and the way to ask.
+//! Per-request context shared by all pages: language, parameters, header, footer and data access.
 
 use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_api::failure::Failure;
@@ -17,13 +17,13 @@ use crate::exchange::{Request, Settings, Source};
 use crate::links::{Link, segments};
 use crate::table::Cell;
 
-/// Parameters of an address that are read at most, and the bytes of one. Links repeat them.
+/// Limits on the number and size of query parameters, which are repeated in links.
 const PARAMETERS_MAX: usize = 32;
 const PARAMETER_BYTES_MAX: usize = 600;
 
 const DAY_SECONDS: i64 = 86_400;
 
-/// One request with everything that its page shares with all others.
+/// Rendering context for one request.
 pub(crate) struct Ui<'a> {
     pub(crate) source: &'a dyn Source,
     pub(crate) settings: &'a Settings,
@@ -31,9 +31,9 @@ pub(crate) struct Ui<'a> {
     pub(crate) overview: OverviewData,
     pub(crate) now: Moment,
     pub(crate) path: String,
-    /// Whether the address names the language. There is no cookie, so links pass it on.
+    /// Whether the URL specifies the language. There is no cookie, so links must propagate it.
     pub(crate) is_language_chosen: bool,
-    /// All but `lang`, without empty ones.
+    /// Non-empty query parameters, excluding `lang`.
     pub(crate) parameters: Vec<(String, String)>,
 }
 
@@ -67,7 +67,7 @@ impl<'a> Ui<'a> {
             language,
             overview: overview.data,
             now: overview.as_of,
-            // A link that begins with two slashes would lead to another host.
+            // A link starting with `//` would point to another host.
             path: format!("/{}", request.path.trim_matches(['/', '\\'])),
             is_language_chosen: chosen.is_some(),
             parameters,
@@ -122,7 +122,7 @@ impl<'a> Ui<'a> {
         self.address(path, [])
     }
 
-    /// Returns a link within the site; parameters without a value are left out.
+    /// Builds an internal link, omitting parameters with empty values.
     pub(crate) fn address<'p>(
         &self,
         path: &str,
@@ -152,7 +152,8 @@ impl<'a> Ui<'a> {
         self.to(&format!("/entries/{}", segments(reference)))
     }
 
-    /// Returns the members, with one for each disputed AGS: the own publisher, or else the first.
+    /// Returns one member per AGS. If an AGS is disputed, the local publisher is preferred, and
+    /// otherwise the first member.
     pub(crate) fn distinct_members(&self) -> Vec<&Publisher> {
         let members = &self.overview.members;
         let is_chosen = |member: &&Publisher| {
@@ -171,13 +172,13 @@ impl<'a> Ui<'a> {
         Cell::new(line(&publisher.name)).link(self.publisher_href(publisher))
     }
 
-    /// Returns the title of an entry with a link to it, if it is held.
+    /// Returns a link to an entry, labelled with its title, if the entry is stored.
     pub(crate) fn entry_link(&self, reference: &str) -> Option<Link> {
         let title = self.source.title(reference, self.language)?;
         Some(Link::new(line(&title), self.entry_href(reference)))
     }
 
-    /// Says in everyday words what the licence of an entry permits.
+    /// Explains in plain language what the entry's licence permits.
     pub(crate) fn licence_meaning(&self, entry: &Entry) -> Option<String> {
         let family = licence::family(entry.licence.as_ref()?.as_untrusted());
         Some(self.say(&format!("web-licence-{}", family.name())))
@@ -190,12 +191,12 @@ impl<'a> Ui<'a> {
             .find(|member| member.slug == slug)
     }
 
-    /// The language as requests name it.
+    /// Returns the `lang` value for API requests.
     pub(crate) fn lang(&self) -> Option<String> {
         Some(self.language.tag().to_owned())
     }
 
-    /// Returns a search among all entries but those that only administrators care about.
+    /// Returns a search request for all kinds except the administrative `node` and `vouch`.
     pub(crate) fn search_request(&self, limit: u64) -> SearchRequest {
         let kinds = Kind::ALL
             .iter()
@@ -222,15 +223,16 @@ impl<'a> Ui<'a> {
         }
     }
 
-    /// Returns the entry in which a publisher describes itself.
+    /// Returns the publisher's profile entry.
     pub(crate) fn profile(&self, publisher: &Publisher) -> Option<ShowData> {
-        // Asking for a missing entry would search all catalogs for similar names.
+        // Check for existence first: `show` on a missing entry would scan all catalogs for
+        // suggestions.
         self.source
             .title(&format!("{}/county", publisher.slug), self.language)?;
         Some(self.show(&format!("{}/county", publisher.id)).ok()?.data)
     }
 
-    /// Returns the mailbox of those who look after this node.
+    /// Returns the email address of the node's operators.
     pub(crate) fn feedback(&self) -> Option<String> {
         let of_profile = || Some(line(&self.profile(&self.overview.own)?.contact?.email));
         Some(self.settings.feedback.clone())
@@ -245,7 +247,7 @@ impl<'a> Ui<'a> {
     }
 }
 
-/// The head and foot of `base.html`.
+/// Helpers for the header and footer of `base.html`.
 impl Ui<'_> {
     pub(crate) fn asset(&self, name: &str) -> String {
         format!("{}{name}", *assets::FOLDER)
@@ -267,7 +269,7 @@ impl Ui<'_> {
         ]
     }
 
-    /// Returns the link to this page in the other language, whose tag is the note.
+    /// Returns a link to this page in the other language, with the language tag as its note.
     pub(crate) fn translation(&self) -> Link {
         let other = match self.language {
             Language::German => Language::English,
@@ -280,7 +282,7 @@ impl Ui<'_> {
         .note(other.tag())
     }
 
-    /// Says so if the node has just started, or its data are older than a day.
+    /// Returns a notice if the node has just started or its data is more than a day old.
     pub(crate) fn notice(&self) -> Option<String> {
         let OverviewData {
             catalogs,
@@ -323,7 +325,7 @@ pub(crate) fn county_of(publisher: &Publisher) -> Option<&'static County> {
     county::by_ags(ags.parse().ok()?)
 }
 
-/// Returns "Landkreis Uelzen".
+/// Returns the full name, such as "Landkreis Uelzen".
 pub(crate) fn full_name(publisher: &Publisher) -> String {
     let county = county_of(publisher).filter(|_| !publisher.disputed);
     county.map_or_else(|| line(&publisher.name), County::full_name)
@@ -346,7 +348,8 @@ fn address<'p>(
         .to_owned()
 }
 
-/// Returns the language with the highest weight, the first of equals; German without any.
+/// Picks the supported language with the highest `Accept-Language` weight. Ties go to the first one
+/// listed, and the default is German.
 fn preferred(accept_language: &str) -> Language {
     let weighted = accept_language.rsplit(',').filter_map(|range| {
         let (tag, weight) = range.split_once(';').unwrap_or((range, "q=1"));

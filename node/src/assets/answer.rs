@@ -1,4 +1,4 @@
-//! Fetches or plans to fetch the files of an asset, and describes what came as an answer.
+//! Handles API requests for asset files.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -14,7 +14,8 @@ use super::fetch::{Chosen, distinct_bytes};
 use super::{Assets, NamedAsset, false_checksum, write_failure};
 
 impl Assets {
-    /// Plans or makes a fetch. An entry without files is answered at once.
+    /// Fetches an asset, or only plans the fetch if `dry_run` is set. Returns immediately if the
+    /// entry has no files.
     pub(crate) async fn answer(
         &self,
         asset: NamedAsset,
@@ -89,7 +90,7 @@ impl Assets {
         })
     }
 
-    /// Returns an asset's files with what is held of each; none where their list is not here.
+    /// Lists an asset's files and how much of each is stored. Empty if the manifest is not stored.
     pub(crate) async fn known_files(
         &self,
         asset: NamedAsset,
@@ -101,12 +102,12 @@ impl Assets {
         }
     }
 
-    /// Returns the list of files of an asset that is kept here, as it was hashed.
+    /// Returns the canonical encoding of a stored manifest.
     pub(crate) async fn list_of(&self, asset: NamedAsset) -> Result<Vec<u8>, Failure> {
         Ok(self.kept_manifest(asset).await?.encode())
     }
 
-    /// Opens one file of an asset, which has to be here whole.
+    /// Opens one file of an asset. Fails unless the file is fully downloaded.
     pub(crate) async fn open_file(
         &self,
         asset: NamedAsset,
@@ -130,7 +131,8 @@ impl Assets {
         Ok(opened)
     }
 
-    /// Opens a file after checking its digests, and rejects the manifest if it lies. Blocks.
+    /// Verifies and opens a file. Marks the manifest invalid if its SHA-256 does not match.
+    /// Blocking.
     pub(super) fn read_checked(
         &self,
         manifest: &Manifest,

@@ -1,12 +1,13 @@
-//! Audits the copies of assets, and thereby brings the files to their stewards.
+//! Audits the copies of assets. Audits also help files reach their stewards.
 //!
-//! An audit asks stewards, adopters and publisher for a random group of the files and verifies it.
-//! It also connects this node to the stewards, which then fetch what they lack from it. That is
-//! how files leave a holder that nobody can dial. A steward that keeps failing is passed over, and
-//! the next county on the shortlist takes its place.
+//! An audit requests a random chunk group from the stewards, adopters and publisher, and verifies
+//! it. The stewards use the resulting connection to fetch missing files, so files spread even from
+//! a holder that cannot be dialled. A steward that keeps failing is replaced by the next county on
+//! the shortlist.
 //!
-//! A node audits daily what it holds or is shortlisted for, and the rest of the catalogs at a slow,
-//! fixed pace. Reading an entry never causes an audit, so peers do not learn what people look at.
+//! A node audits an asset daily if it stores the asset or is on its shortlist. All other assets are
+//! audited at a slow, fixed rate. Reading an entry never triggers an audit, so peers cannot learn
+//! what users view.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,34 +30,35 @@ use super::{AssetFiles, Assets, session};
 use crate::derived::copies::{self, Audit, Audits};
 use crate::storage::{StorageHandle, throttle};
 
-/// Delay after the start, in which the node connects and catches up.
+/// Initial delay, to let the node connect and catch up.
 const FIRST_AFTER: Duration = Duration::from_secs(15);
 /// Minimum pause between two rounds.
 const ROUND_PAUSE_MIN: Duration = Duration::from_secs(3);
 /// Maximum pause between two rounds.
 const ROUND_PAUSE_MAX: Duration = Duration::from_secs(60);
-/// Assets per round; keeps a guest below the limit of `Have` and `Manifest` requests.
+/// Maximum number of assets per round. Keeps a guest below the rate limit for `Have` and `Manifest`
+/// requests.
 const ROUND_ASSETS_MAX: usize = 12;
-/// Minimum pause between rounds for assets in which this node has no part.
+/// Minimum interval between audits of assets that this node neither stores nor is shortlisted for.
 const OTHERS_EVERY: Duration = Duration::from_secs(5 * 60);
-/// Maximum number of members that are asked at once.
+/// Maximum number of members challenged concurrently.
 const CONCURRENT_MAX: usize = 8;
-/// Maximum number of adopters that one audit asks.
+/// Maximum number of adopters challenged per audit.
 const ADOPTERS_MAX: usize = 8;
-/// Time for one peer to answer for all assets of a round, or for finding one manifest.
+/// Timeout for all challenges to one peer in a round, and for fetching one manifest.
 const ANSWER_WITHIN: Duration = Duration::from_secs(30);
-/// Pause after the first incomplete audit; it doubles up to [`RETRY_MAX`].
+/// Initial back-off after an incomplete audit. Doubles up to [`RETRY_MAX`].
 const RETRY_MIN: Duration = Duration::from_secs(5);
 const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
-/// Age at which an audit is repeated if this node has a part in the asset, and otherwise.
+/// Audit interval for assets that this node stores or is shortlisted for.
 const RENEW_SECONDS: u64 = 24 * 60 * 60;
 const RENEW_OTHERS_SECONDS: u64 = 21 * RENEW_SECONDS;
-/// Time after which an unreachable steward is passed over; longer than a restart.
+/// Grace period before an unreachable steward is replaced. Long enough to cover a restart.
 const UNREACHABLE_GRACE: Duration = Duration::from_secs(60);
-/// Time after which a steward that answers but lacks the files is passed over.
+/// Grace period before a reachable steward that lacks the files is replaced.
 const LACKING_GRACE: Duration = Duration::from_secs(15 * 60);
 
-/// One asset and the members to ask for it.
+/// An asset to audit and the members to challenge.
 #[derive(Debug)]
 struct Job {
     asset: AssetFiles,
@@ -64,10 +66,11 @@ struct Job {
     stewards: Vec<PublisherId>,
 }
 
-/// The schedule of an asset in which this node has a part.
+/// Audit schedule of an asset that this node stores or is shortlisted for.
 #[derive(Debug, Default)]
 struct Progress {
-    /// Members asked since the start of the node. A new one makes an audit due at once.
+    /// Members challenged since startup. An audit is due if a member to be challenged is not in
+    /// this set.
     asked: BTreeSet<PublisherId>,
     failures: u32,
     retry_at: Option<Instant>,
@@ -76,7 +79,7 @@ struct Progress {
 }
 
 impl Progress {
-    /// Records an audit. `answers` has each member that was reached, and whether it passed.
+    /// Records an audit. `answers` maps each member that was reached to whether it passed.
     fn note(&mut self, job: &Job, answers: &BTreeMap<PublisherId, bool>, now: Instant) {
         let has_passed = |id: &PublisherId| answers.get(id) == Some(&true);
         self.asked.extend(&job.targets);
@@ -94,7 +97,7 @@ impl Progress {
                 && self.passed_over.insert(*id)
                 && job.stewards.contains(id)
             {
-                // Its substitute gets the short pauses of a new steward.
+                // Reset the back-off for the substitute.
                 self.failures = 0;
             }
         }
@@ -106,7 +109,7 @@ impl Progress {
         self.failures = if is_complete { 0 } else { self.failures + 1 };
     }
 
-    /// Records an audit without any connection, which says nothing against the stewards.
+    /// Records an audit attempted while offline. It does not count against the stewards.
     fn note_offline(&mut self, job: &Job, now: Instant) {
         self.asked.extend(&job.targets);
         self.failing_since.clear();
@@ -114,12 +117,12 @@ impl Progress {
     }
 }
 
-/// The state between two rounds.
+/// State kept across audit rounds.
 #[derive(Debug, Default)]
 struct Auditor {
     known: Known,
     audits: BTreeMap<PublisherId, Audits>,
-    /// Publishers whose audits have changed and are not stored yet.
+    /// Publishers with unsaved audit results.
     unsaved: BTreeSet<PublisherId>,
     progress: BTreeMap<(PublisherId, Digest), Progress>,
     others_at: Option<Instant>,
@@ -157,7 +160,7 @@ pub(super) async fn audit(assets: Assets) {
 }
 
 impl Auditor {
-    /// Returns the audits that are due, the own assets first. Blocks.
+    /// Returns the audits that are due, our own assets first. Blocking.
     fn plan(&mut self, assets: &Assets) -> Vec<Job> {
         assets.learn(&mut self.known);
         self.forget_removed(assets);
@@ -286,7 +289,7 @@ impl Assets {
         }
     }
 
-    /// Returns for each job the members that were reached, and whether each passed.
+    /// Runs the jobs. Returns one map per job, from each member reached to whether it passed.
     async fn challenge_all(&self, jobs: &[Job]) -> Vec<BTreeMap<PublisherId, bool>> {
         let mut answers = vec![BTreeMap::new(); jobs.len()];
         if jobs.is_empty() {
@@ -338,7 +341,7 @@ impl Assets {
         }
     }
 
-    /// Checks the own copy.
+    /// Verifies the local copy.
     async fn holds(&self, sample: &Sample) -> bool {
         let (assets, sample) = (self.clone(), sample.clone());
         let check = move || {
@@ -349,7 +352,8 @@ impl Assets {
         tokio::task::spawn_blocking(check).await.unwrap_or(false)
     }
 
-    /// Returns the result for each job, or nothing if the node is unreachable.
+    /// Challenges one node. Returns one result per job, or an empty list if the node is
+    /// unreachable.
     async fn visit(&self, node: &Contact, asks: &[(usize, &Sample)]) -> Vec<(usize, bool)> {
         let Some(mut stream) = session::open(&self.net, node).await else {
             return Vec::new();
@@ -361,23 +365,24 @@ impl Assets {
             }
             Some(())
         };
-        // The results from before a timeout count.
+        // Results collected before a timeout are kept.
         let _ = timeout(ANSWER_WITHIN, asking).await;
         results
     }
 }
 
-/// What the holders of one asset have to show.
+/// The challenge that the holders of an asset must pass.
 #[derive(Clone, Debug)]
 struct Sample {
     digest: Digest,
-    /// Number of files; `None` if no manifest was found, so that nothing can be verified.
+    /// Number of files. `None` if the manifest is unavailable, in which case verification is
+    /// impossible.
     files: Option<u64>,
     /// `None` if all files are empty.
     piece: Option<(Blob, Groups)>,
 }
 
-/// Picks one group of the files, each with the same probability.
+/// Picks a chunk group uniformly at random from all files.
 fn piece(manifest: &Manifest, random: u64) -> Option<(Blob, Groups)> {
     let blobs = manifest.files().iter().map(Blob::from);
     let mut blobs = blobs.filter(|blob| blob.size() > 0);
@@ -429,7 +434,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn failing_stewards_are_passed_over_after_their_grace() {
+    fn replaces_failing_stewards_after_grace() {
         let [good, lacking, dead] = [1, 2, 3].map(|byte| PublisherId::from_bytes([byte; 32]));
         let promised = Promised {
             digest: Digest::of(b"manifest"),

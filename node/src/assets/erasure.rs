@@ -1,9 +1,9 @@
-//! Decides what happens to files whose entry is gone.
+//! Retention and deletion of files whose entry was removed.
 //!
-//! They are kept for 30 days without being served, so that `recover` can undo a thief's withdrawal:
-//! once an entry names them again, its publisher fetches them back. The files of a blocked entry are
-//! deleted at once. A file that another live entry names always stays. Those of a former member
-//! stay as long as its catalog.
+//! Such files are kept for 30 days but not served, so that `recover` can undo a withdrawal made
+//! with a stolen key: once an entry references them again, the publisher fetches them back. Files
+//! of a blocked entry are deleted immediately. A file referenced by another live entry is never
+//! deleted. A former member's files are kept for as long as its catalog is stored.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -23,12 +23,12 @@ use crate::storage::throttle;
 /// Minimum time between two checks for erased entries.
 const PAUSE: Duration = Duration::from_millis(50);
 
-/// Stops serving the files of erased and blocked entries at once, while housekeeping may be busy
-/// with a long fetch.
+/// Stops serving the files of erased and blocked entries immediately. Runs separately from
+/// housekeeping, which may be busy with a long fetch.
 pub(super) async fn withhold_at_once(assets: Assets) {
     let mut changes = assets.store_view.changes();
     let mut memberships = assets.store_view.memberships();
-    // Housekeeping may replace the set with one from an older state.
+    // Watch the set of withheld files too, since housekeeping may replace it with an outdated one.
     let mut withheld = assets.withheld.subscribe();
     loop {
         let (checking, began) = (assets.clone(), Instant::now());
@@ -65,7 +65,7 @@ impl Assets {
             gone.extend(current.manifests());
             let more = Arc::new(Withheld::new(&self.store, gone));
             self.withheld.send_if_modified(|withheld| {
-                // A newer set from housekeeping is checked in the next round.
+                // If housekeeping replaced the set meanwhile, the next iteration checks it.
                 let is_current = withheld
                     .as_ref()
                     .is_some_and(|set| Arc::ptr_eq(set, &current));
@@ -74,12 +74,13 @@ impl Assets {
         }
     }
 
-    /// Whether the entry of a manifest was erased. Records that, since its slug may be used again.
+    /// Returns whether the manifest's entry was erased. Persists the result, since the slug may be
+    /// reused.
     fn note_erasure(&self, digest: &Digest, kept: &Kept) -> bool {
         if kept.is_erased {
             return true;
         }
-        // An unreadable store is reported by everything else.
+        // Read errors are ignored here; other users of the store report them.
         let is_erased = entry_of(kept)
             .is_some_and(|entry| is_erased(&self.store_view.reader, &entry).unwrap_or(false));
         if is_erased && let Err(error) = self.store.mark_erased(digest) {
@@ -88,10 +89,10 @@ impl Assets {
         is_erased
     }
 
-    /// Retires, reinstates and discards manifests. `named` are the live and the adopted assets;
-    /// `held` are all manifests that are needed, also because of an alarm. Blocks.
+    /// Retires, reinstates and discards manifests. Blocking.
     ///
-    /// Returns whether files are to be collected.
+    /// `named` lists the live and adopted assets. `held` lists all manifests that are still needed,
+    /// including those retained during an alarm. Returns whether garbage collection is needed.
     pub(super) fn settle<'a>(
         &self,
         kept: &BTreeMap<Digest, Kept>,
@@ -129,8 +130,8 @@ impl Assets {
         self.store.reinstate(digest)
     }
 
-    /// Also discards the publisher's retired manifests that share a file with it, such as those of
-    /// the same asset under an earlier slug.
+    /// Discards a blocked manifest, and any retired manifest of the same publisher that shares a
+    /// file with it (e.g. the same asset under an earlier slug).
     fn discard_blocked(&self, digest: &Digest, kept: &Kept) -> Result<bool, WriteError> {
         let files_of = |digest: &Digest| -> Result<BTreeSet<Blob>, WriteError> {
             let manifest = self.store.manifest(digest)?;
@@ -169,7 +170,8 @@ impl Assets {
         Ok(false)
     }
 
-    /// Whether the stored catalog of a former member, which may be admitted again, names a manifest.
+    /// Whether the manifest is referenced by the stored catalog of a former member, which may be
+    /// readmitted.
     fn is_listed(&self, digest: &Digest, kept: &Kept) -> bool {
         let entry = entry_of(kept).and_then(|(publisher, slug)| {
             let reader = &self.store_view.reader;

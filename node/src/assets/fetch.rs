@@ -1,4 +1,4 @@
-//! Fetches the files of one asset by carrying out the download plan and reporting back to it.
+//! Fetches the files of one asset by driving the download state machine.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -22,19 +22,18 @@ use super::holders::Holder;
 use super::session::{Ask, Session, SessionEvent, SessionReport};
 use super::{AssetFiles, Assets, keep_failure, write_failure};
 
-/// News of all sessions that wait at most.
+/// Capacity of the event queue shared by all sessions.
 const NEWS_MAX: usize = 256;
-/// How often idle holders are asked whether they have more by now, and holders are looked for anew.
+/// Interval for polling idle holders for new data and for discovering new holders.
 const REFRESH_EVERY: Duration = Duration::from_secs(5);
-/// How long nobody may be there who gives anything.
+/// A fetch fails after this long without a usable source.
 const PATIENCE: Duration = Duration::from_secs(20);
-/// Bytes of one file after which what came of it is flushed while the rest comes.
+/// A partial file is flushed to disk each time this many bytes have been received.
 const FLUSH_BYTES: u64 = 64 * 1024 * 1024;
-/// Bytes of whole files after which they are made durable.
+/// Completed files are synced once their total size reaches this many bytes.
 const FINISH_BYTES: u64 = 64 * 1024 * 1024;
-/// Files after which they are made durable.
+/// Completed files are synced once this many are pending.
 const FINISH_FILES: usize = 64;
-/// The longest sleep.
 const SLEEP_MAX: Duration = Duration::from_secs(60);
 
 /// The files of an asset to fetch: all of them, or one.
@@ -45,7 +44,7 @@ pub(crate) enum Chosen {
 }
 
 impl Chosen {
-    /// Wants the file at a path; all where none is named.
+    /// Selects the file at `path`, or all files if `None`.
     pub(crate) fn of(path: Option<String>) -> Self {
         path.map_or(Self::All, Self::One)
     }
@@ -58,30 +57,30 @@ impl Chosen {
     }
 }
 
-/// What was fetched.
+/// Result of a fetch.
 #[derive(Clone, Debug)]
 pub(crate) struct Fetched {
     pub(crate) manifest: Manifest,
-    /// Bytes that came now.
+    /// Bytes downloaded by this fetch.
     pub(crate) fetched: u64,
-    /// Bytes that were here before.
+    /// Bytes that were already stored.
     pub(crate) resumed: u64,
-    /// Whose nodes gave something.
+    /// Members whose nodes supplied data.
     pub(crate) holders: BTreeSet<PublisherId>,
 }
 
-/// The files of an asset to fetch, what is stored of them, and who may be asked.
+/// Result of a dry run.
 #[derive(Clone, Debug)]
 pub(crate) struct FetchPlan {
     pub(crate) manifest: Manifest,
-    /// Bytes that are here.
+    /// Bytes already stored.
     pub(crate) held: u64,
-    /// Whose nodes may be asked.
+    /// Members that the files could be requested from.
     pub(crate) holders: BTreeSet<PublisherId>,
 }
 
 impl Assets {
-    /// Says what would be fetched, and of whom. Only the list of files is fetched for it.
+    /// Plans a fetch. Downloads only the manifest.
     pub(crate) async fn plan(
         &self,
         asset: &AssetFiles,
@@ -104,8 +103,8 @@ impl Assets {
         })
     }
 
-    /// Fetches what is missing of an asset, verifies it and makes it durable. What came before a
-    /// failure stays and is not fetched again.
+    /// Downloads, verifies and syncs the missing parts of an asset. Data received before a failure
+    /// is kept, so a retry resumes.
     pub(crate) async fn fetch(
         &self,
         asset: &AssetFiles,
@@ -124,7 +123,7 @@ impl Assets {
         let spare = self.spare.clone();
         let prepared = tokio::task::spawn_blocking(move || {
             if store.kept_for(&files.digest()).is_empty() {
-                // The manifest is written first, and must respect the reserve too.
+                // The manifest is written first, and must also respect the free-space reserve.
                 spare
                     .make_room(&store, 0)
                     .map_err(|error| write_failure(&error))?;
@@ -166,7 +165,7 @@ impl Assets {
         })
     }
 
-    /// Checks the SHA-256 of fetched files, which the transfer does not verify. Blocks.
+    /// Checks the SHA-256 of fetched files, which the transfer does not verify. Blocking.
     fn check_sums(&self, manifest: &Manifest, chosen: &Chosen) -> Result<(), Failure> {
         if self.store.is_valid(&manifest.digest()) == Some(true) {
             return Ok(());
@@ -183,8 +182,10 @@ impl Assets {
     }
 }
 
-/// Returns of each file its size and what is missing of those that are wanted; of files with one
-/// content only the first misses it. `settles` makes those whole of which nothing is missing.
+/// Returns the size and missing groups of every file in the manifest.
+///
+/// Unselected files, and duplicates of an earlier file, have no missing groups. If `settles` is
+/// set, files that have all their groups are marked complete.
 fn missing(
     store: &BlobStore,
     manifest: &Manifest,
@@ -199,7 +200,7 @@ fn missing(
         }
         let missing = blob.groups().difference(&store.held(&blob)?);
         if missing.is_empty() && settles {
-            // Nothing of it is missing, as of an empty file, but it is not whole yet.
+            // No data is missing (e.g. an empty file), but the file is not yet marked complete.
             store.partial(&blob)?;
             finish.push(blob);
         }
@@ -236,7 +237,7 @@ pub(super) fn distinct_bytes(manifest: &Manifest, chosen: &Chosen) -> u64 {
         .sum()
 }
 
-/// One fetch under way.
+/// A fetch in progress.
 struct Run<'a> {
     assets: &'a Assets,
     asset: &'a AssetFiles,
@@ -249,15 +250,15 @@ struct Run<'a> {
     told: (mpsc::Sender<SessionReport>, mpsc::Receiver<SessionReport>),
     begun: u64,
     start: Instant,
-    /// Files that are complete and not durable yet.
+    /// Completed files that are not yet synced.
     complete: Vec<Blob>,
     finishing: JoinSet<Result<(), Failure>>,
-    /// The large file that was asked for last, and bytes that came since its last flush.
+    /// The most recently requested large file, and the bytes received since its last flush.
     growing: Option<(Blob, u64)>,
-    /// One flush at a time: a slow disk is not to be given more of them.
+    /// Allows only one flush at a time, so that flushes do not pile up on a slow disk.
     is_flushing: Arc<AtomicBool>,
     gave: BTreeSet<PublisherId>,
-    /// Peers that sent something else than the file.
+    /// Peers that sent data that failed verification.
     wrong: BTreeSet<PeerId>,
 }
 
@@ -351,7 +352,7 @@ impl<'a> Run<'a> {
         Ok(())
     }
 
-    /// Adds fallbacks if no holder has anything to give. Returns whether there were new ones.
+    /// Adds fallback holders if the download has no usable source. Returns whether any were added.
     async fn widen(&mut self) -> bool {
         if !self.download.is_starved() {
             return false;
@@ -369,7 +370,8 @@ impl<'a> Run<'a> {
         for holder in holders {
             let peer = holder.contact.peer();
             self.holders.entry(peer).or_insert(holder);
-            // Also if it is known: the download may have had no free slot before.
+            // Report the holder even if it is already known: the download may have had no free slot
+            // for it earlier.
             self.feed(DownloadInput::Holder { peer });
         }
     }
@@ -472,8 +474,7 @@ impl<'a> Run<'a> {
         self.sessions.entry(peer).or_insert_with(begin).ask(ask);
     }
 
-    /// Lets what has come of a large file be written to disk while the rest comes: its last flush
-    /// would hold up the end otherwise.
+    /// Flushes a large file in the background during its download, so that the final sync is short.
     fn flush(&mut self, came: u64) {
         let Some((blob, bytes)) = &mut self.growing else {
             return;
@@ -494,7 +495,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Makes the complete files durable beside the fetch.
+    /// Syncs the completed files in the background.
     fn finish(&mut self) {
         let (store, complete) = (
             Arc::clone(&self.assets.store),
@@ -531,7 +532,7 @@ impl<'a> Run<'a> {
     }
 }
 
-/// Deletes what nobody keeps, and says what that was.
+/// Deletes unreferenced files and logs the result.
 pub(super) fn collect(store: &BlobStore) {
     match store.collect(SystemTime::now()) {
         Ok(collected) if collected.files > 0 => {

@@ -1,4 +1,4 @@
-//! Finds the publishers that may hold an asset's files, and the candidates for stewards.
+//! Finds the likely holders of an asset and the steward candidates.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -14,11 +14,11 @@ use super::{AssetFiles, Assets};
 use crate::derived::copies;
 use crate::network::address_book::PledgingNode;
 
-/// GiB that a member counts with whose `node` entry states none.
+/// Default storage pledge in GiB, for members whose `node` entry has none.
 const PLEDGE_UNSTATED: u64 = 1;
 
-/// How long after a start members of whom nothing is known yet count as stewards that can be
-/// reached.
+/// For this long after startup, a member counts as a reachable steward candidate even if its
+/// catalog is not yet known.
 const MEETING_TIME: Duration = Duration::from_secs(600);
 
 /// A node that may hold files.
@@ -44,8 +44,8 @@ impl Assets {
         self.in_reach(likely, false).await
     }
 
-    /// Returns the nodes to ask if the likely holders fail: all connected members, substitutes,
-    /// and the counties that were stewards before others fell silent.
+    /// Returns the nodes to try if the likely holders fail: connected members, substitute stewards,
+    /// and the counties that would be on the shortlist if no member were silent.
     pub(super) async fn fallbacks(&self, asset: &AssetFiles) -> Vec<Holder> {
         let ((publisher, digest), candidates) = (asset.key(), self.candidates());
         let as_live = candidates.iter().map(|candidate| Candidate {
@@ -59,7 +59,7 @@ impl Assets {
             .await
     }
 
-    /// Returns the nodes of these members that can be asked, the connected ones first.
+    /// Returns the connected or dialable nodes of `members`, connected ones first.
     async fn in_reach(&self, members: Vec<PublisherId>, adds_connected: bool) -> Vec<Holder> {
         let reports = self.net.peers().await.unwrap_or_default();
         let reports: BTreeMap<PeerId, PeerReport> = reports
@@ -113,7 +113,8 @@ impl Assets {
     fn candidates(&self) -> Vec<Candidate> {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let (nodes, now) = (self.nodes(), self.clock.now());
-        // A new node knows few members. If only these counted, it would be a steward of everything.
+        // A new node has the catalogs of only a few members. If only those members counted, the
+        // node would become a steward of every asset.
         let is_new_here = self.started.elapsed() < MEETING_TIME;
         let candidate = |publisher: PublisherId| {
             let known = derived.publisher(&publisher);
@@ -145,8 +146,8 @@ impl Assets {
         members.into_iter().filter_map(candidate).collect()
     }
 
-    /// The nodes of all members: as their `node` entries say. Where these name no address, as the
-    /// charter says of trustees.
+    /// Returns the nodes of all members, from their `node` entries. For a trustee without a
+    /// published address, falls back to the charter.
     pub(super) fn nodes(&self) -> BTreeMap<PublisherId, Vec<PledgingNode>> {
         let mut nodes = self.book.pledging();
         for (publisher, contact) in &self.book.trustee_nodes(&self.store_view.membership()) {

@@ -1,12 +1,12 @@
-//! Fetches the files that this node should keep and removes those that it need not keep any more.
+//! Fetches the files that this node should keep and removes those it no longer needs.
 //!
-//! The catalogs say why a file is kept: the asset is the county's own, the county adopted it, or
-//! the county is or was one of its stewards. This is checked after changes, at most every few seconds, and
-//! less often if a check takes long. Entries that break the rules, and those of publishers that are
-//! not admitted or are blocked, give no reason to fetch or serve a file.
+//! A file is kept if this county published or adopted the asset, or is or was one of its stewards.
+//! The check runs after changes, at most once every few seconds, and less often if it takes long.
+//! Files of invalid entries and of blocked or unadmitted publishers are neither fetched nor served.
 //!
-//! While own heads that this machine did not sign are unacknowledged, no own file is deleted: the
-//! catalog that `recover` restores and the entries that lost a merge need them.
+//! None of our own files are deleted while there is an unacknowledged head in our name that this
+//! machine did not sign. The catalog that `recover` restores needs those files, and so do entries
+//! that lost a merge.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -35,28 +35,28 @@ use crate::derived::{Derived, MembershipView};
 use crate::home::store::read_failure;
 use crate::storage::throttle;
 
-/// Between two looks at least.
+/// Minimum interval between housekeeping rounds.
 const LOOK_EVERY: Duration = Duration::from_secs(3);
-/// Between two looks at most: a fetch for others that failed is tried again.
+/// Maximum interval between rounds, so that failed fetches are retried.
 const LOOK_AGAIN: Duration = Duration::from_secs(120);
-/// Looks after which what nobody keeps is deleted, though no reason was taken: what was only
-/// fetched has its time.
+/// Garbage collection runs at least once in this many rounds, to expire files that were only
+/// fetched on demand.
 const COLLECT_EVERY: u64 = 30;
 /// Maximum time spent on one publisher in a round, so that a slow one cannot hold up the others.
 const TURN: Duration = Duration::from_secs(120);
 
-/// The valid assets with files of each member, as of one of its heads.
+/// Each member's valid assets with files, and the rank of the head they were read from.
 pub(super) type Known = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 
-/// What is known of assets between two looks.
+/// State kept across housekeeping rounds.
 #[derive(Debug, Default)]
 struct Memory {
     known: Known,
-    /// Manifests with a false checksum whose files are already deleted.
+    /// Manifests with a checksum mismatch whose files are already deleted.
     rejected: BTreeSet<Digest>,
 }
 
-/// Works until it is told to stop.
+/// Runs housekeeping until `stop` is cancelled.
 pub(super) async fn keep_house(assets: Assets, is_steward: bool, stop: CancellationToken) {
     let mut changes = assets.store_view.changes();
     let mut fork_changes = assets.store_view.fork_changes();
@@ -93,14 +93,15 @@ pub(super) async fn keep_house(assets: Assets, is_steward: bool, stop: Cancellat
             }
             sleep(rest).await;
         };
-        // A block takes effect at once, also in the middle of a fetch.
+        // Blocking a publisher takes effect immediately, even during a fetch.
         let has_moved = |now: &Arc<MembershipView>| {
             let derived = assets.store_view.derived();
             let mut publishers = derived.publishers.keys();
             now.charter.digest() != membership.charter.digest()
                 || publishers.any(|id| now.is_searched(id) != membership.is_searched(id))
         };
-        // So does a recovery. The pause keeps a member with ever new epochs from starving fetches.
+        // A recovery also interrupts the round, but only after a delay. Otherwise a member could
+        // starve fetches by constantly starting new epochs.
         let recovery = async {
             sleep(rest).await;
             let changed = catalogs.wait_for(|now| has_new_epoch(&before, now));
@@ -123,8 +124,8 @@ fn has_new_epoch(before: &Derived, now: &Derived) -> bool {
     })
 }
 
-/// Waits for an inbound connection. A holder that nobody can dial comes to the stewards, and does
-/// not stay for long.
+/// Waits for an inbound connection. Holders that cannot be dialled connect to the stewards
+/// themselves, and only briefly.
 async fn arrival(events: &mut broadcast::Receiver<NetworkEvent>) {
     loop {
         match events.recv().await {
@@ -139,8 +140,8 @@ async fn arrival(events: &mut broadcast::Receiver<NetworkEvent>) {
 }
 
 impl Assets {
-    /// Brings the reasons up to date, deletes what has none, and returns what is to be held and is
-    /// not here, and why.
+    /// Updates the reasons for keeping each manifest, and deletes files that are no longer needed.
+    /// Returns the assets to fetch, each with its reason.
     fn look(
         &self,
         memory: &mut Memory,
@@ -148,14 +149,16 @@ impl Assets {
         is_due: bool,
     ) -> Vec<(AssetFiles, Reason)> {
         let Memory { known, rejected } = memory;
-        // Read before the catalogs, so that it has no manifest of an entry that they lack.
+        // Read the stored manifests before the catalogs, so that no manifest is newer than the
+        // catalogs.
         let kept = self.store.kept();
         let epochs_before = known
             .iter()
             .map(|(id, (rank, _))| (*id, rank.epoch))
             .collect();
         self.learn(known);
-        // Read after the catalogs: a foreign head and its alarm are stored together.
+        // Read the alarm after the catalogs. A foreign head is stored together with its alarm, so
+        // we cannot see the head and miss the alarm.
         let trusted = self.trusted().unwrap_or_else(|failure| {
             tracing::warn!(%failure, "the trusted catalog could not be read");
             Some(BTreeSet::new())
@@ -180,7 +183,7 @@ impl Assets {
             {
                 Some(Reason::Own)
             } else {
-                // Possibly a thief's, so the quota applies.
+                // The asset may have been published with a stolen key, so the quota applies.
                 Some(Reason::Stewarded)
             };
             wanted.entry(digest).or_default().extend(reason);
@@ -192,7 +195,7 @@ impl Assets {
                 spare.push((is_silent, digest));
             }
         }
-        // Another entry may name the same files.
+        // Another entry may reference the same files.
         spare.retain(|(_, digest)| wanted.get(digest).is_none_or(BTreeSet::is_empty));
         for (_, digest) in &spare {
             wanted.entry(*digest).or_default().insert(Reason::Stewarded);
@@ -228,7 +231,7 @@ impl Assets {
                 kept.keys().copied().collect()
             });
         let withheld = kept.iter().filter(|(digest, kept)| {
-            // Own files are stored before their entry is signed.
+            // Our own files are stored before their entry is signed.
             let is_new = kept.publisher == own && kept.retired.is_none() && !kept.is_erased;
             let is_offered = is_new || offered.contains(digest);
             !is_offered || (doubted.contains(digest) && !live.contains(digest))
@@ -253,7 +256,7 @@ impl Assets {
         missing
     }
 
-    /// Returns the manifests of the trusted own catalog, or `None` if there is no alarm.
+    /// Returns the manifests in the trusted version of our catalog, or `None` if there is no alarm.
     fn trusted(&self) -> Result<Option<BTreeSet<Digest>>, Failure> {
         let reader = &self.store_view.reader;
         let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? else {
@@ -267,8 +270,9 @@ impl Assets {
         Ok(Some(manifests.collect()))
     }
 
-    /// Records the epoch of each manifest that is in use here. A steward's copies need no record:
-    /// they are served only while they are live. Blocks.
+    /// Records the epoch of each manifest in local use. Blocking.
+    ///
+    /// Stewarded copies need no record, since they are served only while their entry is live.
     fn record_sightings(
         &self,
         known: &Known,
@@ -286,7 +290,8 @@ impl Assets {
         Handle::current().block_on(self.sightings.update(|table| {
             table.retain(|_, seen| seen.is_fetched || used.contains(&seen.manifest));
             for asset in adopted {
-                // Adopted since the last look, so possibly before a recovery that came since.
+                // The adoption may predate a recovery seen in this round, so prefer the earlier
+                // epoch.
                 let publisher = &asset.subject.0;
                 let epoch = epochs_before.get(publisher).copied();
                 if let Some(epoch) = epoch.or_else(|| Some(derived.head(publisher)?.epoch)) {
@@ -305,7 +310,7 @@ impl Assets {
         }))
     }
 
-    /// Reads the assets of the publishers whose head is new.
+    /// Reloads the assets of publishers whose head changed.
     pub(super) fn learn(&self, known: &mut Known) {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         known.retain(|id, _| derived.publishers.contains_key(id) && membership.is_searched(id));
@@ -323,13 +328,13 @@ impl Assets {
                 }
             }
         }
-        // The charter blocks an entry without a new head.
+        // The charter can block an entry without a change of head.
         for (_, assets) in known.values_mut() {
             assets.retain(|asset| !membership.blocks(&asset.subject));
         }
     }
 
-    /// Returns a publisher's assets with files. Invalid entries of others are left out.
+    /// Returns a publisher's assets that have files. Skips invalid entries unless they are our own.
     pub(super) fn assets_of(&self, publisher: &PublisherId) -> Option<Vec<AssetFiles>> {
         let reader = &self.store_view.reader;
         let writer = self.store_view.derived().publisher(publisher)?.writer();
@@ -342,15 +347,15 @@ impl Assets {
                 let entry = Entry::parse(&reader.entry(&leaf.entry()?.0).ok()??).ok()?;
                 let Reading { entry, status } = entry.read(&writer);
                 let files = AssetFiles::of(*publisher, &entry)?;
-                // Stewards are chosen regardless of their version, so they keep what they cannot read.
+                // Stewards are chosen regardless of software version, so they also keep files of
+                // entries they cannot interpret.
                 let is_valid = is_own || !matches!(status, Status::Invalid(_));
                 is_valid.then_some(files)
             });
         Some(assets.collect())
     }
 
-    /// Returns the lists of files of what this county adopted and still uses, in the version that
-    /// it adopted.
+    /// Returns the assets that this county has adopted and still uses, at the adopted version.
     fn adopted(&self) -> Vec<AssetFiles> {
         let (derived, own) = (self.store_view.derived(), self.store_view.membership().own);
         let live = derived
@@ -368,8 +373,8 @@ impl Assets {
         files.collect()
     }
 
-    /// Gives and takes the reasons that follow from catalogs; pins, and what is being fetched, are
-    /// not touched. Says whether any was taken.
+    /// Adds and removes the retention reasons that derive from catalogs. Leaves pins and on-demand
+    /// fetches alone. Returns whether any reason was removed.
     fn adjust(&self, wanted: &BTreeMap<Digest, BTreeSet<Reason>>) -> bool {
         let mut is_taken = false;
         for (digest, kept) in self.store.kept() {
@@ -412,11 +417,12 @@ impl Assets {
             .all(|file| self.store.is_whole(&file.into()))
     }
 
-    /// Fetches the assets of one publisher after the other. Returns false if a turn timed out.
+    /// Fetches the missing assets, one publisher at a time. Returns `false` if any publisher timed
+    /// out.
     async fn fetch_all(&self, missing: &[(AssetFiles, Reason)], round: u64) -> bool {
         let mut is_done = true;
         for assets in missing.chunk_by(|(a, _), (b, _)| a.subject.0 == b.subject.0) {
-            // Each round starts with another asset, so that a slow one does not starve the rest.
+            // Rotate the order each round, so that a slow asset does not starve the rest.
             let (last, first) =
                 assets.split_at(usize::try_from(round).unwrap_or_default() % assets.len());
             is_done &= timeout(TURN, self.fetch_each(first.iter().chain(last)))

@@ -1,4 +1,4 @@
-//! Finds the list of an asset's files: in the store, or at a peer that has it.
+//! Loads an asset's manifest from the store or from a peer.
 
 use std::time::Duration;
 
@@ -13,16 +13,16 @@ use tokio::time::{sleep, timeout};
 use super::holders::Holder;
 use super::{AssetFiles, Assets, false_checksum, session, write_failure};
 
-/// How long one holder may take for a list.
+/// Timeout for a manifest request to one holder.
 const LIST_WITHIN: Duration = Duration::from_secs(30);
-/// How long a holder may take before the next one is asked besides.
+/// Delay before the next holder is queried in parallel.
 const ASK_NEXT_AFTER: Duration = Duration::from_secs(1);
-/// Maximum number of holders asked at once; each may send [`MANIFEST_BYTES_MAX`].
+/// Maximum number of concurrent requests. Each response can be up to [`MANIFEST_BYTES_MAX`] long.
 const ASKED_MAX: usize = 8;
 
 impl Assets {
-    /// Returns the manifest and the holders to ask for the files. If the likely holders lack the
-    /// manifest, the fallbacks are asked.
+    /// Returns the manifest and the holders to download the files from. Tries the fallbacks if the
+    /// likely holders lack the manifest.
     pub(super) async fn locate(
         &self,
         asset: &AssetFiles,
@@ -41,9 +41,11 @@ impl Assets {
         Ok((manifest, holders))
     }
 
-    /// Returns the list of an asset's files, verified against the entry. The holders are asked in
-    /// their order, the next one as soon as one has not got it, or takes long. Also returns the
-    /// holder that sent it, unless it was stored here.
+    /// Returns the manifest, verified against the entry, and the holder that sent it (`None` if it
+    /// was stored locally).
+    ///
+    /// Holders are queried in order. The next request starts when the previous one fails or is
+    /// slow.
     pub(super) async fn manifest(
         &self,
         asset: &AssetFiles,
@@ -76,8 +78,8 @@ impl Assets {
             };
             match accept_manifest(&document, &asset.promised) {
                 Ok(manifest) => return Ok((manifest, Some(holder.clone()))),
-                // Whoever sends another list is to blame; for a list that is signed as it is, its
-                // publisher is.
+                // A digest mismatch is the sender's offence. Any other error is in signed data, so
+                // the publisher caused it.
                 Err(ManifestRefused::Digest) => {
                     let _ = self
                         .net

@@ -1,5 +1,5 @@
-//! Copies the county's own files from the folder of drafts into the store. They are durable before
-//! the entry that lists them is signed.
+//! Imports our own files from the drafts folder into the blob store. They are synced to disk before
+//! their entry is signed.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -12,7 +12,6 @@ use kreisnetz_identity::PublisherId;
 
 use super::{keep_failure, write_failure};
 
-/// Copies the files of own assets into the store.
 #[derive(Clone, Debug)]
 pub(crate) struct OwnFiles {
     store: Arc<BlobStore>,
@@ -23,12 +22,13 @@ impl OwnFiles {
         Self { store }
     }
 
-    /// Copies the files of an asset, those that are not here; blocks. `drafts` is the folder in
-    /// which the asset has a folder of its own.
+    /// Imports the files of an asset that are not yet stored, from its subfolder of `drafts`.
+    /// Blocking.
     ///
     /// # Errors
     ///
-    /// `draft_invalid` for a file that changed since it was listed, `disk_full`, `store_damaged`.
+    /// `draft_invalid` if a file changed since the manifest was built; `disk_full` or
+    /// `store_damaged` if writing fails.
     pub(crate) fn take_over(
         &self,
         own: PublisherId,
@@ -36,8 +36,8 @@ impl OwnFiles {
         slug: &Slug,
         manifest: &Manifest,
     ) -> Result<(), Failure> {
-        // Noted first, and once more as wanted: what is kept is not collected, though no signed
-        // entry lists it yet.
+        // Register the manifest first, also as `Wanted`, so that the files are not garbage
+        // collected before a signed entry references them.
         for reason in [Reason::Own, Reason::Wanted] {
             self.store
                 .keep(own, manifest, reason)

@@ -1,5 +1,5 @@
-//! Serves files to peers. Each stream answers one question after the other, reads ahead by one
-//! answer, and never sends faster than the peer reads.
+//! Serves files to peers. Each stream handles requests in order, prepares one response ahead, and
+//! applies backpressure.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -24,12 +24,12 @@ use tokio::time::{Instant, sleep_until, timeout_at};
 
 use super::withheld::{self, Withheld};
 
-/// When a peer may come again while all places are taken, in milliseconds.
+/// Retry delay sent to a peer when all slots are in use, in milliseconds.
 const BUSY_MS: u64 = 1_000;
-/// Bytes that a peer has to take within the time for one step.
+/// Size of one write. The peer must accept each write within the idle timeout.
 const PIECE_BYTES: usize = 128 * 1024;
 
-/// Serves the files of a store.
+/// Serves files from the blob store.
 #[derive(Clone, Debug)]
 pub(crate) struct FileServing {
     store: Arc<BlobStore>,
@@ -42,7 +42,7 @@ pub(crate) struct FileServing {
 }
 
 impl FileServing {
-    /// Serves a store; `upload_rate` is in bytes a second, for all peers together.
+    /// `upload_rate` limits the total for all peers, in bytes per second.
     pub(crate) fn new(store: Arc<BlobStore>, upload_rate: Option<u64>) -> Self {
         Self {
             store,
@@ -54,7 +54,8 @@ impl FileServing {
         }
     }
 
-    /// Returns the channel for the files to withhold. Nothing is served before its first value.
+    /// Returns the channel that sets the files to withhold. No files are served until the first set
+    /// has been sent.
     pub(crate) fn withheld(&self) -> withheld::Shared {
         self.withheld.clone()
     }
@@ -86,33 +87,32 @@ impl FileSource for FileServing {
     }
 }
 
-/// Why a stream ended before the peer ended it.
+/// Reason why a stream ended before the peer closed it.
 enum Ended {
     Offence(Offence),
     Broken,
 }
 
-/// The head of an answer, and the bytes that follow it.
+/// A response header and body.
 struct Answer {
     head: TransferAnswer,
     body: Vec<u8>,
 }
 
-/// An answer with the place that it holds until it is sent: a stream on which nobody asks holds
-/// none.
+/// A response and the slot it occupies until it is sent. Idle streams occupy no slot.
 struct Ready {
     answer: Answer,
     _place: Option<Slot>,
 }
 
-/// How many answers are under way.
+/// Limits the number of responses in flight.
 #[derive(Clone, Debug)]
 struct Slots {
     all: Arc<Semaphore>,
     for_guests: Arc<Semaphore>,
 }
 
-/// A place of all, and for a guest one of those that guests may take.
+/// A global permit, plus a guest permit if the peer is a guest.
 type Slot = (OwnedSemaphorePermit, Option<OwnedSemaphorePermit>);
 
 impl Slots {
@@ -123,7 +123,7 @@ impl Slots {
         }
     }
 
-    /// Takes a place, where there is one.
+    /// Acquires a slot, if one is free.
     fn take(&self, is_member: bool) -> Option<Slot> {
         let as_guest = if is_member {
             None
@@ -140,7 +140,7 @@ impl FileServing {
         let mut lists = Lists::default();
         let mut answer = self.next(guest, &mut reading, &mut lists).await?;
         while let Some(ready) = answer {
-            // The next answer is read from the disk while this one is on its way.
+            // Read the next response from disk while sending this one.
             let (sent, next) = tokio::join!(
                 self.send(&mut writing, ready),
                 self.next(guest, &mut reading, &mut lists)
@@ -229,7 +229,7 @@ impl FileServing {
 impl From<FrameError> for Ended {
     fn from(error: FrameError) -> Self {
         match translate::request_offence(&error) {
-            // A stream that is kept open for further questions is no fault.
+            // Leaving a stream open for further requests is not an offence.
             Some(offence) if !matches!(error, FrameError::Deadline) => Self::Offence(offence),
             _ => Self::Broken,
         }
@@ -281,7 +281,7 @@ fn answer(store: &BlobStore, withheld: &Withheld, request: &TransferRequest) -> 
     }
 }
 
-/// Says which files of a list are here, whole or in part.
+/// Returns which files of a manifest are stored, fully or partially.
 fn have(store: &BlobStore, digest: &Digest) -> Have {
     let Ok(Some(manifest)) = store.manifest(digest) else {
         return Have::default();
@@ -300,7 +300,7 @@ fn have(store: &BlobStore, digest: &Digest) -> Have {
     have.fitting()
 }
 
-/// Tests with real nodes need one that sends wrong groups; no release can be made to.
+/// Whether to send corrupt data, for integration tests. Always `false` in release builds.
 fn is_hostile() -> bool {
     cfg!(debug_assertions)
         && std::env::var_os("KREISNETZ_TEST_FILES").is_some_and(|value| value == "corrupt")
@@ -310,7 +310,8 @@ fn idle() -> Instant {
     Instant::now() + Duration::from_millis(IDLE_MS_MAX)
 }
 
-/// Counts the costly requests of a guest, or on one stream of a member.
+/// Rate limiter for `Have` and `Manifest` requests. There is one per guest, and one for each stream
+/// that a member opens.
 #[derive(Debug, Default)]
 struct Lists {
     since: Option<Instant>,
@@ -335,7 +336,7 @@ impl Lists {
     }
 }
 
-/// Spreads what is sent over time, so that all streams together stay under a rate.
+/// Limits the combined upload rate of all streams.
 #[derive(Clone, Debug)]
 struct Pace {
     bytes_per_second: Option<u64>,
@@ -370,7 +371,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn all_streams_together_stay_under_the_rate() {
+    async fn streams_share_rate_limit() {
         let pace = Pace::new(Some(1_000_000));
         let begin = Instant::now();
         tokio::join!(pace.wait(100_000), pace.wait(50_000), pace.wait(1));
@@ -383,7 +384,7 @@ mod tests {
     }
 
     #[test]
-    fn guests_leave_half_of_the_places_to_members() {
+    fn reserves_slots_for_members() {
         let slots = Slots::new();
         let guests: Vec<_> = (0..FILE_ANSWERS_MAX)
             .map_while(|_| slots.take(false))
@@ -398,7 +399,7 @@ mod tests {
     }
 
     #[test]
-    fn costly_questions_are_counted() {
+    fn rate_limits_list_requests() {
         let mut lists = Lists::default();
         let answered = (0..100).filter(|_| lists.may()).count();
         assert_eq!(answered, TRANSFER_LISTS_PER_TEN_SECONDS as usize);

@@ -1,5 +1,4 @@
-//! One stream to a peer that holds files. Answers are verified and written on a thread that may
-//! block.
+//! A download stream to one peer. Responses are verified and written on a blocking thread.
 
 use std::io::{self, Read};
 use std::sync::Arc;
@@ -25,27 +24,27 @@ use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, timeout_at};
 
-/// Questions that wait to be sent at most: all that may be open, and one for what is held.
+/// Capacity of the request queue. Covers all outstanding group requests and a `Have` request.
 const ASKS_MAX: usize = REQUESTS_PER_HOLDER + 4;
-/// Bytes that are read from a stream at once: yamux's initial window, so that one read frees all of it.
+/// Read buffer size. Equals yamux's initial window, so that one read can drain it.
 const PIECE_BYTES: usize = 256 * 1024;
-/// Pieces between the stream and the thread that verifies them.
+/// Capacity of the queue between the stream and the verifier thread.
 const PIECES_MAX: usize = 4;
-/// Groups after which is told that they came.
+/// Progress is reported each time this many groups have been verified.
 const TELL_EVERY: u64 = 16;
-/// How long a peer that has to be dialled may take; it has an address.
+/// Timeout for dialling a peer and opening a stream.
 const DIAL_WITHIN: Duration = Duration::from_secs(8);
-/// A dial can cross with one of the peer's, and both be given up.
+/// Redial interval. If both sides dial simultaneously, both attempts may be dropped.
 const DIAL_AGAIN: Duration = Duration::from_secs(2);
-/// How often is looked whether it is connected.
+/// Interval for polling the connection while dialling.
 const LOOK_EVERY: Duration = Duration::from_millis(100);
 
 /// A request to the peer of a session.
 #[derive(Debug)]
 pub(super) enum Ask {
-    /// Which files of this list?
+    /// Asks which files of this manifest the peer has.
     Have(Digest),
-    /// These groups.
+    /// Requests chunk groups of one file.
     Groups {
         request: TransferId,
         blob: Blob,
@@ -57,12 +56,12 @@ pub(super) enum Ask {
 #[derive(Debug)]
 pub(super) enum SessionEvent {
     Happened(DownloadInput<PeerId>),
-    /// Our own disk failed.
+    /// Writing to the local disk failed.
     NotWritten(WriteError),
 }
 
-/// A session's event with its peer and number. Reports of a session that was dropped are ignored by
-/// that number.
+/// An event with its peer and session number. The number is used to ignore events from dropped
+/// sessions.
 pub(super) type SessionReport = (PeerId, u64, SessionEvent);
 
 /// A stream to a peer, open or being opened. Dropping it closes the stream.
@@ -93,7 +92,8 @@ impl Session {
         Self { number, asks, task }
     }
 
-    /// Asks; an ask that finds no room is dropped, and missed by the plan's deadlines.
+    /// Queues a request. If the queue is full, the request is dropped and times out in the download
+    /// state machine.
     pub(super) fn ask(&self, ask: Ask) {
         if self.asks.try_send(ask).is_err() {
             tracing::debug!("a question for files found no room");
@@ -107,7 +107,7 @@ impl Drop for Session {
     }
 }
 
-/// Opens a stream of files, and dials first where there is no connection.
+/// Opens a file transfer stream, dialling the peer first if necessary.
 pub(super) async fn open(net: &NetworkHandle, contact: &Contact) -> Option<SyncStream> {
     let deadline = Instant::now() + DIAL_WITHIN;
     let mut dialled: Option<Instant> = None;
@@ -136,7 +136,7 @@ pub(super) async fn open(net: &NetworkHandle, contact: &Contact) -> Option<SyncS
     }
 }
 
-/// Asks one question on a stream, and returns the head of the answer.
+/// Sends one request and returns the response header.
 pub(super) async fn ask(
     stream: &mut SyncStream,
     request: &TransferRequest,
@@ -230,7 +230,7 @@ fn request(ask: &Ask) -> TransferRequest {
     }
 }
 
-/// Verifies and writes what comes, on a thread that may block.
+/// Verifies and stores responses on a blocking thread.
 struct Taker {
     peer: PeerId,
     number: u64,
@@ -238,7 +238,7 @@ struct Taker {
     told: mpsc::Sender<SessionReport>,
 }
 
-/// The session is over.
+/// The session has ended.
 struct Over;
 
 impl Taker {
@@ -277,9 +277,11 @@ impl Taker {
             ) if bytes == blob.slice_bytes(groups) => {
                 self.take_groups(*request, blob, groups, incoming)
             }
-            // Bytes of an unknown length may follow, so the stream is useless. That is no offence.
+            // A body of unknown length may follow, so the stream is unusable. This is not an
+            // offence.
             (_, Err(MessageError::UnknownType(_))) => Err(Over),
-            // Whoever answers with something else cannot be trusted with the next answer either.
+            // After a response that does not match its request, later ones cannot be trusted
+            // either.
             _ => {
                 self.tell(DownloadInput::WrongGroup { peer })?;
                 Err(Over)
@@ -344,14 +346,14 @@ impl Taker {
     }
 }
 
-/// What comes on the stream, as a reader that waits.
+/// Blocking reader for the stream's incoming bytes.
 struct Incoming {
     pieces: mpsc::Receiver<Bytes>,
     current: Bytes,
 }
 
 impl Incoming {
-    /// Reads the head of an answer.
+    /// Reads a length-prefixed response header.
     fn frame(&mut self) -> io::Result<Vec<u8>> {
         let mut length = [0; frames::LENGTH_BYTES];
         self.read_exact(&mut length)?;

@@ -1,8 +1,9 @@
-//! Finds files that a thief may have published.
+//! Detects files that may have been published with a stolen key.
 //!
-//! A node cannot know which versions of an earlier epoch were a thief's. So it records the latest
-//! epoch in which it saw each manifest that was used here. A manifest is *unconfirmed* if its
-//! publisher has since recovered, and the new epoch has not named it.
+//! A node cannot tell which versions from an earlier epoch were published by an attacker. Instead,
+//! it records the latest epoch in which it saw each locally used manifest. A manifest is
+//! *unconfirmed* if its publisher has since run a recovery and the manifest has not appeared in the
+//! new epoch.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -20,20 +21,21 @@ use crate::derived::Derived;
 use crate::home::store::read_failure;
 use crate::storage::StorageHandle;
 
-/// Name of the list in the store.
+/// Store key of the sightings list.
 const MEMORY: &str = "file_sightings_1";
 
 /// A manifest that this county published, adopted or fetched.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub(crate) struct Sighting {
     pub(crate) slug: Slug,
-    /// The latest epoch of the publisher in which it was live.
+    /// The publisher's latest epoch in which the manifest was live.
     pub(super) epoch: u64,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) version: Option<String>,
     pub(crate) manifest: Digest,
     pub(crate) publisher: PublisherId,
-    /// Whether a person got its files. Copies outlive the file store, so this is never forgotten.
+    /// Whether a user fetched the files. Such records never expire, since the user's copies outlive
+    /// the blob store's.
     pub(crate) is_fetched: bool,
 }
 
@@ -83,7 +85,7 @@ impl Sightings {
         }
     }
 
-    /// Changes the list durably. Nothing is written if it stays the same.
+    /// Applies `change` and persists the list if it was modified.
     pub(super) async fn update(&self, change: impl FnOnce(&mut Table)) -> Result<(), Failure> {
         let mut cache = self.cache.lock().await;
         let stored = match &mut *cache {
@@ -103,7 +105,7 @@ impl Sightings {
         Ok(())
     }
 
-    /// Records that a person gets files of an asset.
+    /// Records that a user fetched files of an asset.
     pub(super) async fn note_fetch(&self, asset: &NamedAsset) -> Result<(), Failure> {
         let Some(files) = &asset.files else {
             return Ok(());
@@ -125,12 +127,12 @@ fn read(reader: &Reader) -> Result<Vec<Sighting>, Failure> {
         .map_err(|error| Failure::new(ErrorCode::StoreDamaged).with("why", error))
 }
 
-/// Returns the unconfirmed manifests.
 pub(crate) fn unconfirmed(reader: &Reader, derived: &Derived) -> Result<Vec<Sighting>, Failure> {
     let mut found = Vec::new();
     for seen in read(reader)? {
         let head = derived.head(&seen.publisher);
-        // The list lags behind the catalogs, so an entry that was carried on is looked up.
+        // The sightings lag behind the catalogs, so check whether the entry is still live in the
+        // new epoch.
         if head.is_some_and(|head| head.epoch > seen.epoch) && !is_live(reader, &seen)? {
             found.push(seen);
         }

@@ -1,4 +1,4 @@
-//! Copies of live entries that this node keeps as a former steward, until it needs the space.
+//! Spare copies: files of live entries that a former steward keeps until it needs the space.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::SystemTime;
@@ -7,12 +7,13 @@ use kreisnetz_blobs::{BlobStore, KeepError, Reason, WriteError};
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::{Digest, PublisherId};
 
-/// The manifests of the spare copies, in the order of their eviction. Clones share them.
+/// Manifests of the spare copies, in eviction order. Shared between clones.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Spare(Arc<Mutex<Vec<Digest>>>);
 
 impl Spare {
-    /// Takes each manifest with whether its publisher is silent; those are evicted last.
+    /// Replaces the list with `(publisher_is_silent, manifest)` pairs. Copies of silent publishers
+    /// are evicted last.
     pub(super) fn set(&self, mut copies: Vec<(bool, Digest)>) {
         copies.sort_unstable();
         *self.lock() = copies.into_iter().map(|(_, digest)| digest).collect();
@@ -43,7 +44,7 @@ impl Spare {
         }
     }
 
-    /// Like [`BlobStore::require_room`], but evicts spare copies while the disk is short.
+    /// Like [`BlobStore::require_room`], but evicts spare copies until there is enough free space.
     pub(super) fn make_room(&self, store: &BlobStore, bytes: u64) -> Result<(), WriteError> {
         loop {
             match store.require_room(bytes) {
@@ -93,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn copies_are_evicted_only_for_space_and_silent_ones_last() {
+    fn evicts_only_when_needed_and_silent_last() {
         let folder = tempfile::tempdir().unwrap();
         let limits = Limits {
             quota_per_publisher: 100_000,

@@ -1,4 +1,4 @@
-//! The stewards of each asset as this node sees them: the shortlist without those that fail audits.
+//! This node's view of each asset's stewards: the shortlist, minus members that fail audits.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,14 +7,15 @@ use kreisnetz_identity::{Digest, PublisherId};
 
 use super::AssetFiles;
 
-/// Maximum number of cached shortlists; replaced versions leave theirs behind.
+/// Maximum number of cached shortlists. Shortlists of replaced asset versions accumulate until the
+/// cache is cleared.
 const CACHED_MAX: usize = 1 << 18;
 
 #[derive(Debug, Default)]
 pub(super) struct Stewardship {
     /// Sorted by publisher.
     candidates: Vec<Candidate>,
-    /// Indices into `candidates`, cached because each takes one hash per member.
+    /// Indices into `candidates`. Cached because a shortlist costs one hash per member.
     shortlists: BTreeMap<(PublisherId, Digest), Vec<usize>>,
     passed_over: BTreeMap<(PublisherId, Digest), BTreeSet<PublisherId>>,
 }

@@ -1,5 +1,5 @@
-//! Files that are on disk but must not be served to peers, for example unconfirmed ones, and those
-//! of removed entries.
+//! Files that are on disk but must not be served, such as unconfirmed files and those of removed
+//! entries.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -9,7 +9,7 @@ use kreisnetz_identity::Digest;
 use kreisnetz_protocol::TransferRequest;
 use tokio::sync::watch;
 
-/// The current set; `None` until the catalogs have been read once after the start.
+/// The current set, or `None` until the catalogs have been read after startup.
 pub(crate) type Shared = watch::Sender<Option<Arc<Withheld>>>;
 
 #[derive(Debug)]
@@ -19,7 +19,7 @@ pub(crate) struct Withheld {
 }
 
 impl Withheld {
-    /// Withholds these manifests, and those of their files that no other kept manifest lists.
+    /// Withholds `manifests` and their files, except files that another stored manifest also lists.
     pub(super) fn new(store: &BlobStore, manifests: BTreeSet<Digest>) -> Self {
         let files_of = |digest: &Digest| -> Vec<Blob> {
             let manifest = store.manifest(digest).ok().flatten();

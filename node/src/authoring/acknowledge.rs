@@ -1,4 +1,4 @@
-//! `acknowledge`: ends the alarm about own heads that this machine did not sign.
+//! `acknowledge`: clears the alarm raised by heads signed with our key on another machine.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, Answer, Source};
@@ -15,7 +15,7 @@ impl<N: Announce> Authoring<N> {
     ///
     /// # Errors
     ///
-    /// `expectation_failed` if another one has arrived since the person saw the list.
+    /// `expectation_failed` if another foreign head has arrived since the user saw the list.
     pub async fn acknowledge(
         &self,
         request: AcknowledgeRequest,
@@ -31,11 +31,11 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// Like [`Authoring::acknowledge`], in the home of a stopped node.
+/// Like [`Authoring::acknowledge`], but operates on the home of a stopped node.
 ///
 /// # Errors
 ///
-/// Also `not_initialised`, `home_in_use`, and those of a failing disk.
+/// Additionally `not_initialised`, `home_in_use` and disk errors.
 pub fn acknowledge_stopped(
     home: &Home,
     request: AcknowledgeRequest,

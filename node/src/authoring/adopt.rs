@@ -1,7 +1,6 @@
-//! `adopt`: declares that this county uses an entry of another one.
+//! `adopt`: declares that this county uses another publisher's entry.
 //!
-//! The running node ([`daemon`](crate::daemon)) has fetched the files before. This module only
-//! signs.
+//! This module only signs the adoption. The [`daemon`](crate::daemon) fetches the files beforehand.
 
 use std::ops::RangeInclusive;
 
@@ -27,13 +26,13 @@ use crate::home::store::read_failure;
 use crate::query::naming_failure;
 use crate::storage::Signed;
 
-/// What the slug of an adoption begins with.
+/// Prefix of adoption slugs.
 const PREFIX: &str = "nachnutzung";
 /// Kinds that can be adopted in this version.
 const ADOPTABLE: [Kind; 4] = [Kind::Asset, Kind::Service, Kind::Training, Kind::Strategy];
-/// Bytes of a slug at most.
+/// Maximum slug length.
 const SLUG_BYTES_MAX: usize = 64;
-/// The language of the requirements if the request names none.
+/// Default language in which an asset's requirements are shown.
 const LANGUAGE: &str = "de";
 
 /// A planned adoption.
@@ -58,14 +57,15 @@ struct Declared {
 impl<N: Announce> Authoring<N> {
     /// Plans or declares an adoption.
     ///
-    /// The first time without a stage it is `interest`; run again it changes only what is named,
-    /// and confirms an operation.
+    /// The stage of a new adoption defaults to `interest`. For an existing adoption, only the
+    /// fields set in the request change; in the `operation` stage, the confirmation date is also
+    /// renewed.
     ///
     /// # Errors
     ///
-    /// `not_found`, `withdrawn`, `recalled`, `ambiguous`, `not_admitted`, `usage` for a value or
-    /// stage that cannot be, or for one's own entry, `missing_input` for what the stage requires,
-    /// and those of [`publish`](Self::publish).
+    /// `not_found`, `withdrawn`, `recalled`, `ambiguous`, `not_admitted`, and the errors of
+    /// [`publish`](Self::publish). `usage` if a value or stage is invalid or the entry is our own.
+    /// `missing_input` if a field required by the stage is missing.
     pub async fn adopt(&self, request: AdoptRequest) -> Result<Answer<AdoptData>, Failure> {
         let wish = std::sync::Arc::new(Wish::of(&request)?);
         let (told, shown, dry_run) = (
@@ -236,7 +236,7 @@ fn plan(
         digest: adopted.about.digest().to_string(),
         entry: entry.digest().to_string(),
         stage: entry.state().unwrap_or_default().to_owned(),
-        // Nothing is needed any more at the end.
+        // An ended adoption needs no files.
         file_bytes: adopted
             .files
             .filter(|_| entry.state() != Some("ended") && !files_unconfirmed)
@@ -257,8 +257,8 @@ fn plan(
     Ok((plan, declared))
 }
 
-/// Says whether an adoption begins, or comes nearer to operation; confirming and ending it are no
-/// such steps.
+/// Whether the change starts or restarts an adoption, or advances its stage. Confirming and ending
+/// do not count.
 fn goes_on(before: Option<&Entry>, after: &Entry) -> bool {
     let place = |entry: &Entry| {
         STAGE
@@ -270,7 +270,7 @@ fn goes_on(before: Option<&Entry>, after: &Entry) -> bool {
         && (was.is_none() || was < is || before.and_then(Entry::state) == Some("ended"))
 }
 
-/// Returns the entry that a reference leads to, with its publisher.
+/// Resolves a reference to an entry and its publisher.
 fn provider<'v>(
     view: &'v View,
     reference: &Reference,
@@ -303,8 +303,8 @@ fn provider<'v>(
     }
 }
 
-/// What is adopted now: what was adopted before, unless a version is named or the present one is
-/// asked for.
+/// Selects the entry version to adopt. An existing adoption keeps its version unless the request
+/// pins a version or asks for an update.
 fn adopted(
     sources: &PlanSources,
     view: &View,
@@ -337,8 +337,8 @@ fn adopted(
         Content::Live { digest, .. } => *digest,
         Content::Withdrawn { reason } => {
             let recalled = reason == RECALL;
-            // What was adopted can still be ended or confirmed; what was recalled is taken up again
-            // only by who says so, in the version that others who use it have signed.
+            // An existing adoption can still be ended or confirmed. Newly adopting a recalled entry
+            // requires `despite_recall` and uses the newest version that other adopters signed.
             let others = || {
                 (recalled && wish.despite_recall)
                     .then(|| last_adopted(view, &(publisher, reference.slug().clone()), leaf.rev()))
@@ -399,7 +399,8 @@ fn adopted(
             .with("ref", name)
             .with("version", version)
     })?;
-    // An adoption moves to a successor's entry by itself if version and files are the same.
+    // If the successor's entry has the same version and files, the adoption moves to it
+    // automatically.
     let is_copy = match &held {
         Some((about, version)) if about.publisher() != publisher => {
             let files = |entry: &Entry| entry.asset()?.manifest();
@@ -429,7 +430,7 @@ fn adopted(
     let needs = needs
         .and_then(|needs| needs.best(wish.lang.as_deref().unwrap_or(LANGUAGE)))
         .map(|(_, text)| text.to_owned());
-    // Only the files of the version in use are of any.
+    // Only the files of the adopted version are relevant.
     let adopted = entry_of(sources, &about)?
         .filter(|entry| version.is_none() || entry.content_version() == version.as_deref());
     let files = adopted
@@ -450,13 +451,15 @@ fn adopted(
     })
 }
 
-/// Returns the version that a reference names: the one that is offered, by its name or by the
-/// number of a head that has it, or another one of which only the name is known here.
+/// Resolves `pin` to a version name.
+///
+/// The result is `offered` if the pin equals that name or is a sequence number in `seqs`. Any other
+/// pin is treated as the name of a version that is not stored locally.
 ///
 /// # Errors
 ///
-/// The name, where it can be no version: the entry has none, or is one head among others that do
-/// not have it.
+/// Returns the pin's text if it cannot be a version name. That is the case if the entry has no
+/// version, or if the pin is a number outside `seqs` while `offered` is not numeric.
 fn pinned<'a>(
     pin: &'a Pin,
     offered: Option<&'a str>,
@@ -471,7 +474,7 @@ fn pinned<'a>(
     }
 }
 
-/// Returns the entry that is referred to, where its bytes are held here.
+/// Loads the referenced entry, or returns `None` if it is not stored locally.
 fn entry_of(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, Failure> {
     let Some(bytes) = sources
         .store_view
@@ -486,7 +489,7 @@ fn entry_of(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, Fa
         .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", about.slug()))
 }
 
-/// Returns the newest version of an entry that an adopter of the network signed for.
+/// Among the versions of an entry that members have adopted, returns the newest.
 fn last_adopted(view: &View, subject: &Subject, recall_rev: u64) -> Option<EntryRef> {
     let recall = Position {
         epoch: view.derived.head(&subject.0)?.epoch,
@@ -504,7 +507,7 @@ fn last_adopted(view: &View, subject: &Subject, recall_rev: u64) -> Option<Entry
     Some(about.with_ags(view.derived.publisher(&publisher)?.identity.ags()))
 }
 
-/// `nachnutzung-<slug>`, with the provider's name where another adoption has that.
+/// Returns `nachnutzung-<slug>`, or a variant with the provider's name if that slug is taken.
 fn free_slug(
     sources: &PlanSources,
     view: &View,
@@ -529,8 +532,8 @@ fn cut(name: &str) -> &str {
     name[..name.len().min(SLUG_BYTES_MAX)].trim_end_matches('-')
 }
 
-/// The rules are those of every reader; what a stage requires and nobody named is asked for by its
-/// flag.
+/// Validates the entry with the same rules that readers apply. If the stage requires a missing
+/// field, the error names the flag that sets it.
 fn check(entry: &Entry, own: &KnownPublisher, name: &str) -> Result<(), Failure> {
     let writer = own.writer();
     let Conformance::Broken(faults) =

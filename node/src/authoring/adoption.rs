@@ -1,6 +1,7 @@
-//! Builds the entry of an adoption. An update changes only the fields that the request names.
+//! Builds adoption entries. An update changes only the fields set in the request.
 //!
-//! The entry is edited as a tree of its signed bytes, so all other fields keep their exact value.
+//! The entry is edited as a tree decoded from its signed bytes, so all other fields keep their
+//! exact values.
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -13,29 +14,29 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE, Vocabulary};
 use kreisnetz_entries::{Slug, person, text, typed};
 
-/// Costs that an adoption states at most.
+/// Maximum number of cost items in an adoption.
 const COSTS_MAX: usize = 8;
-/// Person days at most.
+/// Maximum effort in person-days.
 const EFFORT_DAYS_MAX: u64 = 5000;
 
 /// The entry to adopt.
 pub(super) struct Adopted {
     pub(super) about: EntryRef,
-    /// The version in use, where it is known.
+    /// Adopted version, if known.
     pub(super) version: Option<String>,
-    /// The version that is offered now.
+    /// Version that the publisher currently offers.
     pub(super) offered: Option<String>,
     pub(super) files: Option<ManifestSummary>,
-    /// Its licence, where it is an asset.
+    /// Only set for assets.
     pub(super) licence: Option<String>,
-    /// What a county must bring.
+    /// Requirements that an adopter must meet.
     pub(super) needs: Option<String>,
-    /// Whether its publisher recalled it.
+    /// Whether the publisher has recalled the entry.
     pub(super) recalled: bool,
     pub(super) discontinued: bool,
 }
 
-/// The checked fields of an adoption request.
+/// Validated fields of an adoption request.
 pub(super) struct Wish {
     pub(super) stage: Option<String>,
     operating_model: Option<String>,
@@ -46,7 +47,7 @@ pub(super) struct Wish {
     effort_days: Option<u64>,
     pub(super) update: bool,
     pub(super) despite_recall: bool,
-    /// The reader's language, where it is known.
+    /// The user's language, if known.
     pub(super) lang: Option<String>,
 }
 
@@ -92,7 +93,8 @@ impl Wish {
     }
 }
 
-/// Refuses what would be a warning in a draft, because a note is signed without a review.
+/// Rejects a note that contains a personal name or a phone number. In a draft, such data only
+/// causes a warning, but a note is signed without review.
 fn require_impersonal(note: &str) -> Result<(), Failure> {
     let number = || {
         let first = person::telephone_numbers(note).into_iter().next()?;
@@ -136,7 +138,7 @@ fn wrong(flag: &str, value: &str, allowed: &str) -> Failure {
         .with("allowed", allowed)
 }
 
-/// Returns the tree of the adoption as it is to be; whether it keeps the rules is asked elsewhere.
+/// Builds the tree of the new or updated adoption. The caller validates it.
 pub(super) fn compose(
     slug: &Slug,
     adopted: &Adopted,
@@ -191,8 +193,8 @@ fn begin(slug: &Slug, today: Date) -> TreeMap {
     .collect()
 }
 
-/// The stage with its day. Going back, or beginning again, takes away the days of what now lies
-/// ahead.
+/// Sets the stage and its date. Moving back clears the dates of later stages; restarting an ended
+/// adoption clears all dates.
 fn set_stage(
     body: &mut TreeMap,
     before: Option<&str>,
@@ -214,7 +216,7 @@ fn set_stage(
     for later in STAGE.values().filter(|later| place(later) > place(stage)) {
         dates.remove(later);
     }
-    // A clock that once ran ahead must not block later changes.
+    // Clamp future dates, so that a clock that once ran fast does not block later changes.
     for reached in STAGE.values() {
         if dates.text(reached) > Some(today.to_string().as_str()) {
             dates.insert(reached, Tree::from(today.to_string()));
@@ -233,7 +235,8 @@ fn set_stage(
     Ok(())
 }
 
-/// Returns the stage of `before` if returning to it restores that entry, with all its dates and costs.
+/// Returns the stage of `before`, but only if setting `after` back to that stage would restore
+/// `before` exactly, including dates and costs.
 pub(super) fn previous_stage<'a>(before: &'a Entry, after: &Entry, today: Date) -> Option<&'a str> {
     let stage = before.state()?;
     let mut body = after.body()?.clone();
@@ -256,13 +259,12 @@ fn set_end(body: &mut TreeMap, stage: &str, wish: &Wish) -> Result<(), Failure> 
     Ok(())
 }
 
-/// The amount takes the place of the one that was stated so for the same year; other years stay.
-/// With more than an adoption may have, the oldest year of the same way goes.
+/// Sets the current year's cost for `basis`, keeping other years. If the list is full, drops the
+/// oldest cost with the same basis.
 ///
 /// # Errors
 ///
-/// `usage` where a draft states the costs of this year item by item: one amount cannot take their
-/// place.
+/// `usage` if a draft has itemised this year's costs, since a single amount cannot replace them.
 fn set_cost(
     body: &mut TreeMap,
     basis: &str,

@@ -1,33 +1,34 @@
-//! The trait through which authoring tells the network of a new head and learns who holds it.
+//! Interface between authoring and the network: announces new heads and tracks their replication.
 
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 
 use crate::storage::Signed;
 
-/// Announces new own heads to the network.
+/// Announces our new heads to the network.
 pub trait Announce: Clone + Send + Sync + 'static {
-    /// Announces a head that is durable; does not wait.
+    /// Announces a head that has been persisted. Does not block.
     fn announce(&self, signed: &Signed);
 
-    /// Greets everybody besides, so that what was just announced does not depend on gossip alone.
+    /// Sends a greeting to every peer, so that delivery of the last announcement does not rely on
+    /// gossip alone.
     fn urge(&self);
 
-    /// Returns how many other nodes were seen to hold the newest own head; asks nobody.
+    /// Returns the number of other nodes known to have our latest head. Sends no requests.
     fn holders(&self) -> usize;
 
-    /// Returns whose connected nodes are known to hold this head, or a newer one.
+    /// Returns the publishers whose connected nodes are known to have this head or a newer one.
     fn held_by(&self, head: &Verified<Head>) -> Vec<PublisherId>;
 
-    /// Returns how many other publishers have the files of an own asset by now, given the digest of
-    /// their list.
+    /// Returns the number of other publishers that have the files of one of our assets, identified
+    /// by its manifest digest.
     fn files_held_by(&self, manifest: &Digest) -> u64;
 
     /// Whether any peer is connected.
     fn is_connected(&self) -> impl Future<Output = bool> + Send;
 }
 
-/// An implementation without a network, for a node on its own and for tests.
+/// No-op implementation for standalone nodes and tests.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct NoNetwork;
 

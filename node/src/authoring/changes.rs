@@ -1,4 +1,4 @@
-//! The changes that a command makes to the own catalog, collected before anything is signed.
+//! Collects a command's changes to our catalog before they are signed.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Operation, PlannedFile, Problem, ProblemLevel};
@@ -11,7 +11,7 @@ use kreisnetz_store::Reader;
 use super::View;
 use crate::home::store::read_failure;
 
-/// Changes of the own catalog, with their description for the answer.
+/// Pending changes to our catalog, along with their descriptions for the response.
 #[derive(Default)]
 pub(super) struct ChangeSet {
     pub(super) changes: Vec<Change>,
@@ -20,7 +20,7 @@ pub(super) struct ChangeSet {
     pub(super) manifests: Vec<(EntrySlug, Manifest)>,
 }
 
-/// Returns the own entry that is published under a slug now.
+/// Returns the entry currently published under `slug` in our catalog.
 pub(super) fn published(
     reader: &Reader,
     view: &View,
@@ -35,14 +35,14 @@ pub(super) fn published(
 }
 
 impl ChangeSet {
-    /// Says whether a draft has errors, or any of them.
+    /// Whether the draft `file` has errors. If `file` is `None`, checks all drafts.
     pub(super) fn has_faults(&self, file: Option<&str>) -> bool {
         self.problems.iter().any(|problem| {
             problem.level == ProblemLevel::Error && file.is_none_or(|file| problem.file == file)
         })
     }
 
-    /// Adds an entry that is withdrawn.
+    /// Records a withdrawal.
     pub(super) fn withdraw(
         &mut self,
         county: &str,
@@ -69,7 +69,7 @@ impl ChangeSet {
         });
     }
 
-    /// Adds an entry that is new or changed.
+    /// Records a new or changed entry.
     pub(super) fn put(
         &mut self,
         county: &str,

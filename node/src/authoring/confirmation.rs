@@ -1,8 +1,8 @@
-//! The digest that binds a confirmation to the plan that the person saw.
+//! Digest that binds a confirmation to the plan the user saw.
 //!
-//! The node may sign a head of its own while the person reads: it updates the `node` entry and
-//! renews the catalog. The digest therefore omits what that changes: the `node` entry, and the head
-//! numbers in references to own entries. It also omits the dates that publishing sets.
+//! While the user reviews the plan, the node may sign a head automatically to update the `node`
+//! entry or renew the catalog. The digest therefore excludes the `node` entry and the sequence
+//! numbers in references to our own entries. It also excludes the dates set during publishing.
 
 use kreisnetz_catalog::{Change, Leaf};
 use kreisnetz_entries::ENTRY_BYTES_MAX;
@@ -11,7 +11,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_identity::{Digest, PublisherId};
 
-/// Returns the digest of `changes` to the catalog with the leaves `held`.
+/// Returns the digest of `changes`. `held` contains the current leaves of the catalog.
 pub(super) fn digest(own: PublisherId, held: &[Leaf], changes: &[Change]) -> String {
     let is_node = |kind: &str| kind == Kind::Node.name();
     let lines = changes.iter().filter_map(|change| match change {
@@ -32,7 +32,7 @@ pub(super) fn digest(own: PublisherId, held: &[Leaf], changes: &[Change]) -> Str
     Digest::of(lines.collect::<String>().as_bytes()).to_string()
 }
 
-/// Extends a digest by the text of the `node` draft, which stands in for the omitted entry.
+/// Mixes the text of the `node` draft into `digest`, in place of the excluded `node` entry.
 pub(super) fn with_node_draft(digest: &str, text: &str) -> String {
     Digest::of(format!("{digest}{text}").as_bytes()).to_string()
 }
@@ -46,7 +46,7 @@ fn content(own: PublisherId, entry: &[u8]) -> Digest {
     Digest::of(&unpinned(own, &Tree::Map(root)).encode())
 }
 
-/// Removes head number and digest from references to own entries.
+/// Strips `seq` and `digest` from references to our own entries.
 fn unpinned(own: PublisherId, tree: &Tree) -> Tree {
     match tree {
         Tree::List(items) => Tree::List(items.iter().map(|item| unpinned(own, item)).collect()),

@@ -1,5 +1,5 @@
-//! The data that a draft is checked against while it is published: the own catalog, the stored
-//! catalogs of others, the files beside the draft, and today's date.
+//! Context for validating drafts during publishing: our catalog, other stored catalogs, the draft's
+//! files and the current date.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +20,7 @@ use super::files::FileLister;
 use crate::derived::{KnownPublisher, NamingError};
 use crate::storage::versions_named;
 
-/// Answers the questions that come up while drafts are resolved to entries.
+/// Provides the lookups needed to resolve drafts into entries.
 pub(crate) struct DraftContext {
     view: View,
     reader: Reader,
@@ -28,17 +28,17 @@ pub(crate) struct DraftContext {
     today: Date,
     files: FileLister,
     predecessors: BTreeSet<Ags>,
-    /// Number of the head that this run will sign.
+    /// Sequence number of the head that this run will sign.
     next_seq: u64,
-    /// The node that publishes, where the program keeps its entry true.
+    /// The publishing node, if its entry is maintained automatically.
     node: Option<ThisNode>,
-    /// Entries that drafts of this run have become.
+    /// Entries resolved so far in this run.
     made: RefCell<BTreeMap<Slug, Entry>>,
 }
 
 impl DraftContext {
-    /// Takes the view of one run; `files` is the folder below which each asset has a folder of
-    /// files.
+    /// Creates the context for one run. `files` is the folder that contains one subfolder per
+    /// asset.
     pub(crate) fn new(
         view: View,
         reader: Reader,
@@ -61,38 +61,37 @@ impl DraftContext {
         }
     }
 
-    /// Has the entry `node` name the node that publishes as it is now.
+    /// Fills in the `node` entry from the current state of the publishing node.
     pub(crate) fn with_node(self, node: Option<ThisNode>) -> Self {
         Self { node, ..self }
     }
 
-    /// Lets later drafts of the run refer to this entry.
+    /// Registers an entry so that later drafts in this run can refer to it.
     pub(crate) fn made(&self, entry: Entry) {
         self.made.borrow_mut().insert(entry.slug().clone(), entry);
     }
 
-    /// Says whether the part of a reference before `/` names the own catalog.
+    /// Whether `name`, the part of a reference before the `/`, resolves to our own publisher.
     pub(crate) fn is_own(&self, name: &str) -> bool {
         self.resolve(name)
             .is_ok_and(|(id, _)| id == self.view.own())
     }
 
-    /// Says whether an own entry of this slug is published now.
+    /// Whether our catalog has a live entry for `slug`.
     pub(crate) fn is_published(&self, slug: &Slug) -> bool {
         self.reader
             .leaf(&self.view.own(), slug)
             .is_ok_and(|leaf| leaf.is_some_and(|leaf| leaf.entry().is_some()))
     }
 
-    /// Says whether an own entry of this slug was withdrawn, as far as the catalog still lists
-    /// that.
+    /// Whether our catalog has a tombstone for `slug`.
     pub(crate) fn is_withdrawn(&self, slug: &Slug) -> bool {
         self.reader
             .leaf(&self.view.own(), slug)
             .is_ok_and(|leaf| leaf.is_some_and(|leaf| leaf.entry().is_none()))
     }
 
-    /// Whether an own entry was withdrawn for a reason that is never purged.
+    /// Whether our catalog has a permanent tombstone for `slug`.
     pub(crate) fn is_recalled(&self, slug: &Slug) -> bool {
         self.reader
             .leaf(&self.view.own(), slug)
@@ -109,8 +108,9 @@ impl DraftContext {
         }
     }
 
-    /// Returns an earlier version that an own entry speaks of already: whoever adopted or judged it
-    /// publishes its draft again, though its publisher has gone on.
+    /// Looks for `pin` among the older versions that our published entries already refer to. This
+    /// way, the draft of an adoption or evaluation can be republished after the entry it is about
+    /// has changed.
     fn named_before(
         &self,
         publisher: &PublisherId,
@@ -242,14 +242,15 @@ impl Context for DraftContext {
     }
 }
 
-/// A version is meant first, then the number of a head in which the entry had these bytes.
+/// Whether `pin` matches the entry's version name, or the sequence number of a head that contains
+/// this revision.
 fn is_pinned(entry: &Entry, rev: u64, newest: u64, pin: &Pin) -> bool {
     entry.content_version() == Some(pin.version())
         || pin.seq().is_some_and(|seq| (rev..=newest).contains(&seq))
 }
 
-/// A file of an asset, as the author named it or below a folder that he named; a goal or a measure
-/// of a strategy by its id.
+/// Whether `part` exists in the entry. For a strategy, it is the ID of a goal or measure. For an
+/// asset, it is a listed path or a path inside a listed folder.
 fn has_part(entry: &Entry, part: &str) -> bool {
     if entry.kind() == Some(Kind::Strategy) {
         let lists = entry

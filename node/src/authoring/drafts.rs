@@ -1,5 +1,4 @@
-//! Lists, creates, checks and imports drafts on the disk, without a running node and without
-//! signing.
+//! Lists, creates, checks and imports drafts on disk. Needs no running node and signs nothing.
 
 mod checkout;
 mod confirm;
@@ -32,12 +31,12 @@ use crate::home::Home;
 use crate::home::proposals::ProposalFolder;
 use crate::system::clock::Clock;
 
-/// Where drafts lie, for whom, and on which day.
+/// Settings and clock needed to work on the drafts folder.
 #[derive(Clone, Copy, Debug)]
 pub struct DraftsFolder<'a> {
-    /// The settings, with the home.
+    /// Loaded settings, including the home path.
     pub loaded: &'a Loaded,
-    /// The clock that dates new drafts.
+    /// Used to date new drafts.
     pub clock: Clock,
 }
 

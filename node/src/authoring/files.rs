@@ -1,4 +1,4 @@
-//! Lists the files of an asset in the folder beside its draft.
+//! Lists the files of an asset, which are stored in a folder next to its draft.
 
 use std::ffi::OsString;
 use std::io::Read;
@@ -11,11 +11,11 @@ use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_interop::publiccode::{self, BYTES_MAX};
 
-/// Bytes of a file that are searched for a secret.
+/// Number of bytes at the start of each file that are scanned for secrets.
 const BEGINNING_BYTES: u64 = 64 * 1024;
 
-/// Lists and hashes the files of assets. Each asset has a folder named after its slug below the
-/// folder of drafts.
+/// Lists and hashes asset files. Each asset has a subfolder of the drafts folder, named after its
+/// slug.
 pub(crate) struct FileLister {
     drafts: PathBuf,
 }
@@ -25,8 +25,8 @@ impl FileLister {
         Self { drafts }
     }
 
-    /// Returns the lines of the manifest for a file, or for the files of a folder; paths are those
-    /// from the asset's own folder.
+    /// Returns the manifest entries for the file or folder at `path`. Paths are relative to the
+    /// asset's folder.
     pub(crate) fn list(&self, slug: &Slug, path: &SafePath) -> Result<Found, FilesError> {
         let folder = self.drafts.join(slug.as_str());
         let scanned = kreisnetz_blobs::scan_without(&folder, &[path.as_str()], is_left_out, |_| {});
@@ -58,8 +58,8 @@ impl FileLister {
         };
         let (mut files, mut left_out) = (Vec::new(), left_out);
         for scanned in scanned {
-            // The copy that an import makes names nobody; one that lies in a folder of the project
-            // may.
+            // The copy written by an import is anonymised, but a project's own publiccode.yml may
+            // contain personal data.
             let is_named = scanned.path() == path.as_str();
             if is_publiccode(scanned.path()) && self.names_somebody(&folder, scanned.path()) {
                 if is_named {
@@ -73,7 +73,8 @@ impl FileLister {
         Ok(Found { files, left_out })
     }
 
-    /// Returns the files and non-empty folders of an entry that none of the `named` paths covers.
+    /// Returns the files and non-empty folders of an entry that are not covered by any path in
+    /// `named`.
     pub(crate) fn unnamed(&self, slug: &Slug, named: &[&str]) -> Vec<String> {
         let folder = self.drafts.join(slug.as_str());
         let named: Vec<&Path> = named.iter().map(Path::new).collect();
@@ -134,7 +135,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_folder_gives_what_people_see_in_it_and_no_key() {
+    fn listing_excludes_hidden_and_sensitive_files() {
         let drafts = tempfile::tempdir().unwrap();
         let folder = drafts.path().join("kuubu/quellen");
         fs::create_dir_all(folder.join(".git")).unwrap();

@@ -1,4 +1,4 @@
-//! Saves the entries that lost a merge as drafts in `conflicts/`, where `publish` does not look.
+//! Saves entries that lost a merge as drafts in `conflicts/`, which `publish` ignores.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -20,22 +20,22 @@ use crate::home::{self, Home, PLAIN_MODE};
 
 const FOLDER: &str = "conflicts";
 const FOLDER_MODE: u32 = 0o750;
-/// Hex digits of the entry's digest in a file name.
+/// Number of hex digits of the entry's digest used in file names.
 const NAME_DIGITS: usize = 8;
-/// Covers the first line of a draft, which names the entry's digest.
+/// Enough bytes to read the first line of a draft, which contains the entry's digest.
 const FIRST_LINE_BYTES: u64 = 128;
 
-/// Writes each lost entry durably to `conflicts/SLUG.DIGEST8.toml`, and its files, if they are
-/// stored here, to a folder of the same name. Existing files stay as they are. Blocks.
+/// Durably writes each lost entry to `conflicts/SLUG.DIGEST8.toml`, and any locally stored files to
+/// a folder of the same name. Never overwrites existing files. Performs blocking I/O.
 ///
-/// Returns the leaves that the store may now forget.
+/// Returns the leaves that the store may now drop.
 ///
 /// # Errors
 ///
-/// Those of a failing disk. The call can be repeated.
+/// Fails on disk errors. The call is safe to retry.
 pub fn save_lost_entries(home: &Home, reader: &Reader) -> Result<Vec<Leaf>, Failure> {
     let lost = reader.lost_entries().map_err(read_failure)?;
-    // The node keeps its `node` entry up to date by itself.
+    // The `node` entry is maintained automatically.
     for leaf in lost.iter().filter(|leaf| leaf.kind() != Kind::Node.name()) {
         let Some((digest, _)) = leaf.entry() else {
             continue;
@@ -54,7 +54,8 @@ fn save(home: &Home, reader: &Reader, entry: &Entry) -> Result<(), Failure> {
     let folder = home.conflicts();
     home::create_folder(&folder, FOLDER_MODE)?;
     home::sync_folder_of(&folder)?;
-    // Short digests can collide, and a thief can make them.
+    // Fall back to the full digest: short ones can collide, and an attacker with a stolen key can
+    // force a collision.
     for name in [&digest[..NAME_DIGITS], &digest].map(|digits| format!("{slug}.{digits}")) {
         let path = folder.join(format!("{name}.toml"));
         if path.symlink_metadata().is_ok() {
@@ -126,7 +127,7 @@ struct Converter<'a> {
 }
 
 impl Converter<'_> {
-    /// Returns the values in the order of the schema, without those that publishing sets.
+    /// Returns the values in schema order, omitting those that are set during publishing.
     fn table<'t>(&self, map: &'t TreeMap, fields: &[Field]) -> Vec<(&'t str, Value)> {
         let index = |key: &str| fields.iter().position(|field| field.name == key);
         let mut pairs: Vec<_> = map.iter().collect();
@@ -172,8 +173,8 @@ impl Converter<'_> {
         }
     }
 
-    /// A statement `about` a version that has since been replaced stays pinned to it. Other
-    /// references follow their target.
+    /// Formats a reference. An `about` reference to a superseded version stays pinned to that
+    /// version. All other references are written without a pin.
     fn reference(&self, key: &str, to: &EntryRef) -> String {
         let publisher = to.publisher();
         let name = match self.reader.identity(&publisher) {

@@ -1,4 +1,4 @@
-//! Writes drafts for entries that were published without one: by `recover` and `publish --from`.
+//! Writes drafts for entries that `recover` or `publish --from` published without one.
 
 use std::path::Path;
 
@@ -13,9 +13,9 @@ use super::drafts::published::Published;
 use super::lost_entries::to_draft;
 use crate::home::{FOLDER_MODE, PLAIN_MODE, create_folder, replace};
 
-/// Writes a draft for each published entry that has none, except for the kinds that have a
-/// command of their own. The drafts count as unedited, so `publish` skips them even if their
-/// files are missing.
+/// Writes a draft for each entry that lacks one, except for `node`, adoption and vouch entries.
+///
+/// The drafts are recorded as unedited, so `publish` skips them even if their files are missing.
 pub(crate) fn write_missing_drafts(
     entries: impl IntoIterator<Item = Entry>,
     reader: &Reader,
@@ -52,7 +52,7 @@ pub(crate) fn write_missing_drafts(
     let mut warnings = Vec::new();
     if !texts.is_empty() {
         create_folder(drafts, FOLDER_MODE)?;
-        // The list comes first: after a crash, no draft may count as edited.
+        // Write the checksum list before the drafts, so that no draft appears edited after a crash.
         published.write(drafts)?;
         for (path, text) in texts {
             replace(&path, PLAIN_MODE, text.as_bytes())?;

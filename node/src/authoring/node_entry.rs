@@ -1,4 +1,4 @@
-//! Keeps the published entry `node` up to date: the addresses and the peer id of this node.
+//! Keeps the addresses and peer ID in the published `node` entry up to date.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Leaf, Position};
@@ -13,21 +13,20 @@ use crate::authoring::problems;
 use crate::home::store::read_failure;
 use crate::init::{Holder, node_draft};
 
-/// ErrorCode of the entry, and name of its draft.
+/// Slug of the entry and of its draft.
 const NODE: &str = "node";
 
 impl<N: Announce> Authoring<N> {
-    /// Signs a new head where the published entry `node` names another peer id or other addresses
-    /// than this node has now. Everything else stays as it was published; the draft is neither read
-    /// nor written. Returns the number of the head, or nothing where none was needed.
+    /// Signs a new head if the peer ID or addresses in the published `node` entry are out of date.
+    /// Returns the head's sequence number, or `None` if no update was needed.
     ///
-    /// A catalog without a head gets none, since the first one is for a person to sign, and an
-    /// entry that was withdrawn stays withdrawn.
+    /// All other fields keep their published values, and the draft is neither read nor written.
+    /// Does nothing if the entry was withdrawn. Also does nothing if the catalog has no head yet,
+    /// since a user must publish the first one.
     ///
     /// # Errors
     ///
-    /// Those of [`publish`](Self::publish): whatever keeps a person from publishing keeps this
-    /// back, too.
+    /// Fails under the same conditions as [`publish`](Self::publish).
     pub(crate) async fn correct_node_entry(&self) -> Result<Option<u64>, Failure> {
         let sources = self.sources.clone();
         let is_true =
@@ -61,7 +60,8 @@ fn correction(sources: &PlanSources, view: &View) -> Result<ChangeSet, Failure> 
                 .reader
                 .leaf(&view.own(), &slug)
                 .map_err(read_failure)?;
-            // Tombstones below the purge floor are gone: it may have been withdrawn long ago.
+            // Tombstones below the purge floor are gone, so after a purge assume that the entry was
+            // withdrawn.
             let was_withdrawn = leaf
                 .as_ref()
                 .is_some_and(|leaf| Leaf::entry(leaf).is_none())
@@ -79,7 +79,7 @@ fn correction(sources: &PlanSources, view: &View) -> Result<ChangeSet, Failure> 
     Ok(change_set)
 }
 
-/// Makes the entry that the draft of `init` would have become.
+/// Builds the `node` entry from the default draft that `init` writes.
 fn first(sources: &PlanSources, view: &View) -> Result<Option<Entry>, Failure> {
     let own = view
         .derived

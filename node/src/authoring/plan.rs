@@ -1,4 +1,5 @@
-//! Plans what publishing drafts would change. Every draft is checked before anything is signed.
+//! Computes the changes that publishing drafts would make. All drafts are validated before anything
+//! is signed.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +20,7 @@ use super::{DraftContext, PlanSources, View, confirmation};
 use crate::authoring::problems;
 use crate::home::store::read_failure;
 
-/// The checked changes of one command, ready to be signed.
+/// The validated changes of one command, ready to be signed.
 pub(super) struct Plan {
     pub(super) view: View,
     pub(super) based_on: Option<Rank>,
@@ -29,17 +30,17 @@ pub(super) struct Plan {
     /// See [`confirmation`].
     pub(super) shown: String,
     pub(super) problems: Vec<Problem>,
-    /// The lists of files of the drafts.
+    /// File manifests of the drafts.
     pub(super) manifests: Vec<(Slug, Manifest)>,
-    /// Members that would lapse because the changes end vouches.
+    /// Members that would lapse because these changes end vouches.
     pub(super) lapsing: Vec<Publisher>,
-    /// Root and number of leaves after it.
+    /// Merkle root and leaf count of the resulting catalog.
     pub(super) root: String,
     pub(super) count: u64,
 }
 
 impl Plan {
-    /// Plans the drafts that are named; all of them where none is.
+    /// Plans the drafts named in `slugs`, or all drafts if `slugs` is empty.
     pub(super) fn of_drafts(
         sources: &PlanSources,
         drafts: &[DraftText],
@@ -83,7 +84,7 @@ impl Plan {
         Ok(plan)
     }
 
-    /// Puts changes on top of the catalog that is held.
+    /// Plans `change_set` on top of the stored catalog.
     pub(super) fn of(
         sources: &PlanSources,
         view: View,
@@ -99,7 +100,7 @@ impl Plan {
             .to_vec();
         let head = view.derived.head(&view.own());
         let floor = head.map_or(0, |head| head.purge_floor);
-        // Too many or too long entries are found here; whoever signs checks again.
+        // Enforce the limits on entry count and size early. They are checked again when signing.
         let changes = change_set.changes.clone();
         let revision = Revision::after(head, &LeafTree::new(&held), changes, floor);
         let revision = revision.map_err(|error| match error {
@@ -125,7 +126,7 @@ impl Plan {
     }
 }
 
-/// Returns the own vouches after `changes`, in slug order.
+/// Returns our vouches after applying `changes`, in slug order.
 pub(super) fn vouches_after(view: &View, changes: &[Change]) -> Vec<Vouch> {
     let own = view.own();
     let given = view.derived.vouches.of(&own);
@@ -142,7 +143,8 @@ pub(super) fn vouches_after(view: &View, changes: &[Change]) -> Vec<Vouch> {
     vouches.into_values().collect()
 }
 
-/// A new vouch can end another one too, because the first slugs count.
+/// Returns the members that would lapse after `changes`. Even adding a vouch can have this effect:
+/// vouches with earlier slugs take precedence, so a new one can displace an existing one.
 fn lapsing(view: &View, changes: &[Change]) -> Vec<Publisher> {
     let after = vouches_after(view, changes);
     if after == vouches_after(view, &[]) {
@@ -157,7 +159,7 @@ fn choose<'d>(drafts: &'d [DraftText], slugs: &[String]) -> Result<Vec<&'d Draft
         .find(|slug| !drafts.iter().any(|draft| draft.slug == **slug))
     {
         let failure = Failure::new(ErrorCode::NotFound).with("draft", missing);
-        // People also type the name of the file, or the reference.
+        // Users may type a file name or a full reference instead of the slug.
         let name = missing
             .rsplit('/')
             .next()
@@ -176,8 +178,8 @@ fn choose<'d>(drafts: &'d [DraftText], slugs: &[String]) -> Result<Vec<&'d Draft
         .collect())
 }
 
-/// Reads all drafts and makes their entries; every fault of every draft is told at once. Where all
-/// are published, the sound ones go on without the others.
+/// Resolves drafts into entries, collecting all errors. When publishing all drafts, the valid ones
+/// proceed even if others are invalid.
 fn resolve(
     texts: &[&DraftText],
     context: &DraftContext,
@@ -204,7 +206,7 @@ fn resolve(
         change_set
             .problems
             .extend(faults.into_iter().filter_map(problems::problem));
-        // The faults of each are told all the same.
+        // Continue in input order, so that each draft's own errors are still reported.
         (0..drafts.len()).collect()
     });
     for place in places {

@@ -1,11 +1,12 @@
-//! Turns errors in drafts into problems of the API.
+//! Converts draft diagnostics into API problems.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Problem, ProblemLevel};
 use kreisnetz_entries::draft;
 use kreisnetz_entries::schema::Level;
 
-/// Returns a fault as documents show it; nothing for a note, which is not about the draft itself.
+/// Converts a draft diagnostic into an API problem. Returns `None` for notes, which do not concern
+/// the draft itself.
 pub(crate) fn problem(fault: draft::Problem) -> Option<Problem> {
     let level = match fault.level {
         Level::Error => ProblemLevel::Error,
@@ -21,12 +22,12 @@ pub(crate) fn problem(fault: draft::Problem) -> Option<Problem> {
     let mut problem = Problem::new(level, fault.file, fault.slug, args)
         .at(place(fault.line), place(fault.column));
     problem.key = Some(fault.key).filter(|key| !key.is_empty());
-    // The sentence may name the field.
+    // Render the message after setting `key`, which it may mention.
     problem.message = problem.text(kreisnetz_api::i18n::Language::English);
     Some(problem)
 }
 
-/// Says that drafts are not accepted, with every fault.
+/// Builds a `draft_invalid` error that lists all `problems`.
 pub(super) fn invalid(problems: Vec<Problem>) -> Failure {
     let errors = problems
         .iter()

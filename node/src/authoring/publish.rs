@@ -15,23 +15,24 @@ use super::{Announce, Authoring, PLANS_MAX, PlanSources, blocking};
 use crate::derived::SILENT_AFTER_SECONDS;
 use crate::storage::{PublishOrder, Signed};
 
-/// Time between two looks at who holds a head.
+/// Interval for polling which peers have a head.
 const LOOK_EVERY: Duration = Duration::from_millis(100);
-/// How long a publication waits for its first holder if none is required. Allows three comparisons.
+/// How long to wait for the first peer to store a head, if the caller did not ask to wait for
+/// peers. Long enough for three comparisons with peers.
 const FIRST_HOLDER_WITHIN: Duration = Duration::from_millis(2_500);
-/// How long a publication waits for others at most.
+/// Maximum time to wait for peers to store a head.
 const WAIT_MAX: Duration = Duration::from_secs(60);
-/// Changes for which the commands that take them back are spelled out, at most.
+/// Maximum number of changes for which undo commands are generated.
 const UNDO_MAX: usize = 50;
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or publishes drafts. Where nothing changes, no head is signed.
+    /// Plans or publishes drafts. If nothing changed, no head is signed unless a renewal is due.
     ///
     /// # Errors
     ///
-    /// `timeout` where too few others hold the head that was signed; `draft_invalid` with every
-    /// fault, `expectation_failed`, `not_found` for a draft that is named and not there,
-    /// `too_large`, `moved`, `seq_exhausted`, `disk_full`.
+    /// `timeout` if the head was signed but too few peers stored it. `draft_invalid`, listing all
+    /// problems. `not_found` if a requested draft does not exist. Also `expectation_failed`,
+    /// `too_large`, `moved`, `seq_exhausted` and `disk_full`.
     pub async fn publish(&self, request: PublishRequest) -> Result<Answer<PublishData>, Failure> {
         let (expect, dry_run, wait) = (request.expect, request.dry_run, request.wait);
         let request = Arc::new(request);
@@ -44,8 +45,7 @@ impl<N: Announce> Authoring<N> {
         self.report(plan, signed, dry_run, wait).await
     }
 
-    /// Plans and signs; plans again where the catalog moved on in between, unless a number was
-    /// expected.
+    /// Plans and signs. Retries if the catalog changed in between, unless `expect` is set.
     pub(super) async fn carry_out(
         &self,
         expect: Option<Expected>,
@@ -85,7 +85,8 @@ impl<N: Announce> Authoring<N> {
         }
     }
 
-    /// Copies the files that the plan lists into the store: whoever hears of them can ask for them.
+    /// Copies the plan's files into the store, so that peers can fetch them as soon as the head is
+    /// announced.
     async fn take_files_over(&self, plan: &Plan) -> Result<(), Failure> {
         let Some(files) = self.files.clone().filter(|_| !plan.manifests.is_empty()) else {
             return Ok(());
@@ -103,7 +104,7 @@ impl<N: Announce> Authoring<N> {
         .await
     }
 
-    /// Says what was published, or would be.
+    /// Builds the response for a publication or dry run, waiting for replication if requested.
     pub(super) async fn report(
         &self,
         plan: Plan,
@@ -155,7 +156,7 @@ impl<N: Announce> Authoring<N> {
         let too_few = wait
             .is_some_and(|wait| !dry_run && head.is_some() && (data.held_by.len() as u64) < wait);
         if too_few {
-            // The sentence says that the head is signed and kept.
+            // The error message explains that the head was still signed and stored.
             let failure = Failure::new(ErrorCode::Timeout)
                 .with("held_by", data.held_by.len())
                 .with("wait", wait.unwrap_or_default());
@@ -164,7 +165,7 @@ impl<N: Announce> Authoring<N> {
         Ok(self.sources.answer(data))
     }
 
-    /// Waits until `enough` other publishers hold the head, or `limit` has passed.
+    /// Waits until `enough` other publishers have the head, or until `limit` elapses.
     async fn wait_for(
         &self,
         head: &Verified<Head>,
@@ -173,7 +174,7 @@ impl<N: Announce> Authoring<N> {
     ) -> Vec<Publisher> {
         let deadline = tokio::time::Instant::now() + limit;
         loop {
-            // First, so that peers have stored the head when they are asked.
+            // Sleep first, to give peers time to store the head before they are queried.
             tokio::time::sleep(LOOK_EVERY).await;
             let (view, holders) = (self.sources.view(), self.network.held_by(head));
             let known: Vec<_> = holders
@@ -191,7 +192,7 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// Fails where a person has agreed to something else than what would be signed.
+/// Fails if the plan differs from the one that the user confirmed.
 pub(super) fn require_shown(
     shown: Option<&str>,
     planned: impl FnOnce() -> String,
@@ -206,23 +207,24 @@ pub(super) fn require_shown(
     }
 }
 
-/// Says whether people write entries of a kind as drafts, and do not declare them by a command.
+/// Whether entries of this kind are written as drafts rather than created by a command.
 fn has_draft(kind: &str) -> bool {
     !matches!(kind.parse(), Ok(Kind::Adoption | Kind::Vouch))
 }
 
-/// Returns the commands that take it back; nothing where the bytes before are gone.
+/// Returns a command line that reverts `changes`, or `None` if they cannot be reverted or there are
+/// too many.
 fn undo(changes: &[Change]) -> Option<String> {
     let mut commands = Vec::new();
     for change in changes {
         let slug = change.reference.rsplit('/').next().unwrap_or_default();
         commands.push(match change.op {
-            // Every publisher needs these two entries.
+            // Every publisher needs its `county` and `node` entries.
             Operation::Add if matches!(change.kind.parse(), Ok(Kind::County | Kind::Node)) => {
                 return None;
             }
             Operation::Add => format!("kreisnetz withdraw {slug} --reason mistake"),
-            // Without bytes it was withdrawn before, and only the reason changes.
+            // Zero bytes means that the entry was already withdrawn and only the reason changed.
             Operation::Withdraw if change.bytes > 0 && has_draft(&change.kind) => {
                 format!("kreisnetz publish {slug}")
             }

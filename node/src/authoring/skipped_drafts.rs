@@ -1,8 +1,9 @@
-//! Decides which drafts `publish` skips, so that publishing everything does not undo a later
+//! Decides which drafts `publish` skips, so that publishing all drafts does not undo an earlier
 //! `withdraw` or `adopt`.
 //!
-//! Those commands, a merge and `recover` change the published entry and not its draft. A draft that
-//! is named on the command line is always published, with a warning if it undoes such a change.
+//! Those commands, as well as merges and `recover`, change the published entry without updating its
+//! draft. A draft named on the command line is always published, with a warning if it reverts such
+//! a change.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,27 +17,28 @@ use kreisnetz_identity::FIRST_EPOCH;
 use super::{DraftContext, View};
 use crate::authoring::problems;
 
-/// What is said of a draft whose entry was withdrawn.
+/// Problem code for a draft whose entry was withdrawn.
 pub const WITHDRAWN: &str = "draft_withdrawn";
-/// What is said of a draft whose entry another command changed since.
+/// Problem code for a draft whose entry has since been changed by another command.
 pub const OVERTAKEN: &str = "draft_overtaken";
-/// What is said of a draft that was changed on top of an older version of its entry.
+/// Problem code for an edited draft that is based on an outdated version of its entry.
 pub const BEHIND: &str = "draft_behind";
-/// Warning for a named draft that replaces a version which was published from elsewhere.
+/// Warning code for an explicitly named draft that replaces a version published from elsewhere.
 pub const REPLACES: &str = "draft_replaces";
-/// Warning for a named draft whose entry was withdrawn for `recall`, `legal` or `personal-data`.
+/// Warning code for an explicitly named draft whose entry was withdrawn for `recall`, `legal` or
+/// `personal-data`.
 pub const RECALLED: &str = "draft_recalled";
 
-/// Decides for each draft of one run whether it is skipped.
+/// Decides which drafts to skip in one `publish` run.
 pub(super) struct SkippedDrafts<'a> {
     context: &'a DraftContext,
-    /// Slugs of drafts that lie as they were when they were last published.
+    /// Slugs of drafts that are unchanged since they were last published.
     untouched: BTreeSet<&'a str>,
-    /// Digests of the entries that drafts became when they were last published, by slug.
+    /// Digest of the entry last published from each draft, by slug.
     became: BTreeMap<&'a str, &'a str>,
-    /// Whether all drafts are published, and none is named.
+    /// Whether skipping is allowed, which is only the case if no draft was named explicitly.
     is_possible: bool,
-    /// Whether an entry may have gone without a tombstone, by a purge or by `recover`.
+    /// Whether a purge or `recover` may have removed entries without leaving tombstones.
     has_forgotten: bool,
 }
 
@@ -69,13 +71,12 @@ impl<'a> SkippedDrafts<'a> {
         }
     }
 
-    /// Says whether drafts may be set aside at all.
+    /// Whether this run may skip drafts.
     pub(super) const fn is_possible(&self) -> bool {
         self.is_possible
     }
 
-    /// Returns what is to be said of a draft that is set aside; nothing where it is to be
-    /// published.
+    /// Returns the problems to report if `draft` is skipped, or `None` if it should be published.
     pub(super) fn reason_to_skip(
         &self,
         draft: &Draft,
@@ -100,7 +101,8 @@ impl<'a> SkippedDrafts<'a> {
                 }])
             }
             _ if !is_untouched => None,
-            // It was sound when it was published, and what it says is still published.
+            // The draft was valid when published and its entry is still live, so downgrade errors
+            // to warnings.
             Err(faults) => Some(
                 faults
                     .iter()
@@ -110,8 +112,8 @@ impl<'a> SkippedDrafts<'a> {
                     .collect(),
             ),
             Ok(resolved) if !resolved.is_changed() => None,
-            // Files beside the draft changed, unless the entry is a newer one than this draft ever
-            // was.
+            // Only the files changed. Publish them, unless the entry has since been published from
+            // elsewhere.
             Ok(resolved)
                 if has_other_files(&before, resolved) && !self.is_behind(draft, &before) =>
             {
@@ -123,7 +125,7 @@ impl<'a> SkippedDrafts<'a> {
 }
 
 impl SkippedDrafts<'_> {
-    /// Returns the warning for a draft that is published although it undoes another change.
+    /// Returns a warning if publishing `draft` reverts another change.
     pub(super) fn warning(&self, draft: &Draft) -> Option<Problem> {
         let slug = match self.context.previous(draft.slug()) {
             Some(before) => self.is_behind(draft, &before).then_some(REPLACES),
@@ -135,8 +137,8 @@ impl SkippedDrafts<'_> {
         })
     }
 
-    /// Says whether the entry was published since from elsewhere. The program itself keeps the
-    /// entry `node` true.
+    /// Whether the entry was published from elsewhere after this draft was last published. Never
+    /// true for the `node` entry, which is updated automatically.
     fn is_behind(&self, draft: &Draft, published: &Entry) -> bool {
         let became = self.became.get(draft.slug().as_str());
         draft.kind() != Some(Kind::Node)
@@ -144,7 +146,7 @@ impl SkippedDrafts<'_> {
     }
 }
 
-/// Says whether files beside the draft changed, which its text does not show.
+/// Whether the draft's files differ from those of the published entry.
 fn has_other_files(before: &Entry, resolved: &Resolved) -> bool {
     let held = before.asset().and_then(|asset| asset.manifest());
     held.map(|held| held.digest()) != resolved.manifest().map(Manifest::digest)

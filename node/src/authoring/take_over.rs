@@ -1,7 +1,8 @@
-//! `publish --from`: takes over the entries of a predecessor county or of an earlier identity.
+//! `publish --from`: copies the entries of a predecessor county or an earlier identity into our
+//! catalog.
 //!
-//! Entries are copied as signed, so a reference that no longer resolves does not stop them. They
-//! name the same files, which the node fetches after signing.
+//! Entries are copied in their signed form, so dangling references do not block the copy. The
+//! copies list the same files, which the node fetches after signing.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -24,20 +25,20 @@ use crate::derived::{KnownPublisher, NamingError};
 use crate::home::store::read_failure;
 use crate::query::naming_failure;
 
-/// What a plan found besides its changes.
+/// Additional results of planning.
 #[derive(Default)]
 struct Outcome {
-    /// The own entries that stand for old ones, those of earlier runs included.
+    /// Our copies of the old entries, including those from earlier runs.
     entries: Vec<Entry>,
-    /// Old entries that would be invalid in the own catalog, or that have no free slug.
+    /// Old entries that would be invalid in our catalog or have no free slug.
     left_out: Vec<String>,
-    /// Predecessors and successors of an earlier identity that the own `county` entry lacks.
+    /// Whether our predecessors or successors differ from those of the earlier identity.
     lost_lineage: bool,
 }
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or publishes the entries of `from`. Also returns the own entries that stand for them,
-    /// so that a second run can fetch the files that the first one missed.
+    /// Plans or publishes copies of the entries of `from`. Also returns all our copies, so that a
+    /// second run can fetch files that the first one missed.
     pub(crate) async fn take_over(
         &self,
         from: String,
@@ -89,7 +90,7 @@ fn plan(
         outcome: Outcome::default(),
     };
     let mut waiting = copier.select(named)?;
-    // An entry waits for those that it refers to, because it pins their new bytes.
+    // Copy in dependency order, because a reference pins the digest of its target's new copy.
     while !waiting.is_empty() {
         let is_ready = |(_, entry): &(EntryRef, Entry)| {
             let mut targets = references(entry.root()).into_iter();
@@ -100,7 +101,8 @@ fn plan(
         let ready = waiting.iter().filter(|(_, item)| is_ready(item));
         let mut ready: Vec<Slug> = ready.map(|(slug, _)| slug.clone()).collect();
         if ready.is_empty() {
-            // In a cycle, one reference stays with the old entry, and readers follow it.
+            // The remaining entries form a cycle. Break it by letting one reference keep pointing
+            // to the old entry. Readers are redirected from there to the copy.
             ready.extend(waiting.keys().next().cloned());
         }
         for (reference, entry) in ready.iter().filter_map(|slug| waiting.remove(slug)) {
@@ -125,7 +127,8 @@ fn plan(
     Ok((Plan::of(sources, view.clone(), next, change_set)?, outcome))
 }
 
-/// Finds the old publisher. The own name means the other identity with the own AGS.
+/// Resolves the publisher to copy from. If `name` is our own name, it means our earlier identity,
+/// which has the same AGS.
 fn source<'v>(
     view: &'v View,
     own: &KnownPublisher,
@@ -185,19 +188,19 @@ struct Copier<'a> {
     reader: &'a Reader,
     own: &'a KnownPublisher,
     old: &'a KnownPublisher,
-    /// False for a new identity of the same county.
+    /// `false` if we are a new identity of the same county.
     is_successor: bool,
     today: String,
-    /// Number of the head that will be signed.
+    /// Sequence number of the head that will be signed.
     seq: u64,
-    /// By old slug: the reference to the old entry, and that to the own one.
+    /// Maps each old slug to references to the old entry and to our copy.
     moved: BTreeMap<Slug, (EntryRef, EntryRef)>,
     change_set: ChangeSet,
     outcome: Outcome,
 }
 
 impl Copier<'_> {
-    /// Returns the old entries that are still to be copied, and records those that already are.
+    /// Returns the old entries that still need copying, and records those already copied.
     fn select(&mut self, named: &[String]) -> Result<BTreeMap<Slug, (EntryRef, Entry)>, Failure> {
         let (old, copies) = (self.old.identity.publisher(), self.existing_copies()?);
         let mut selected = BTreeMap::new();
@@ -225,8 +228,8 @@ impl Copier<'_> {
         }
     }
 
-    /// Returns the own slugs by the old slugs that they stand for. For a new identity, a tombstone
-    /// counts too: what it has withdrawn does not come back.
+    /// Maps old slugs to the slugs of our existing copies. For a new identity, tombstones count as
+    /// copies, so that withdrawn entries are not revived.
     fn existing_copies(&self) -> Result<BTreeMap<Slug, Slug>, Failure> {
         let (own, succession) = (self.view.own(), &self.view.derived.succession);
         let leaves = self.reader.leaves(&own).map_err(read_failure)?;
@@ -246,9 +249,9 @@ impl Copier<'_> {
         let subject = (self.old.identity.publisher(), entry.slug().clone());
         match entry.kind() {
             Some(Kind::County | Kind::Node) => false,
-            // A merged county's vouches keep counting, and must not count twice.
+            // The vouches of a merged county remain valid, so copies would count twice.
             Some(Kind::Vouch) => !self.is_successor,
-            // Another successor has it.
+            // Another successor has already copied this entry.
             _ if derived.is_continued(&subject) && !is_named => false,
             Some(Kind::Adoption) => derived.ledger.about(&subject).is_some_and(|about| {
                 let mut adoptions = derived.ledger.of(about).into_iter();
@@ -294,8 +297,9 @@ impl Copier<'_> {
         Ok(())
     }
 
-    /// Returns the old slug or, if that is taken, `OLDCOUNTY-SLUG`. An own tombstone may be that
-    /// of an earlier copy, which must not come back.
+    /// Chooses the slug for a copy: the old slug or, if that is taken, `OLDCOUNTY-SLUG`. Returns
+    /// `None` if the slug has a tombstone, because it may belong to a withdrawn copy that must not
+    /// be revived.
     fn free_slug(&self, old: &Slug) -> Result<Option<Slug>, Failure> {
         let prefixed = format!("{}-{old}", self.old.stable_slug()).parse().ok();
         for slug in std::iter::once(old.clone()).chain(prefixed) {
@@ -320,7 +324,7 @@ impl Copier<'_> {
         root.insert("modified", Tree::from(self.today.as_str()));
         if self.is_successor {
             root.insert("continues", old.to_tree());
-            // Without an area, a service would claim all of the successor's territory.
+            // Without an area, the service would appear to cover the successor's entire territory.
             if let (Some(Kind::Service), Some(ags)) = (entry.kind(), old.ags())
                 && let Some(Tree::Map(body)) = root.get_mut("body")
                 && body.get("area").is_none()
@@ -331,7 +335,8 @@ impl Copier<'_> {
         Tree::Map(root)
     }
 
-    /// Points references at the own copies. A statement `about` an earlier version stays with it.
+    /// Rewrites references to old entries so that they point to our copies. `about` references to
+    /// an older version are left unchanged.
     fn repinned(&self, map: &TreeMap) -> TreeMap {
         let mut copy = TreeMap::default();
         for (key, value) in map.iter() {

@@ -1,5 +1,5 @@
-//! A county writes its catalog: drafts, withdrawals, adoptions; its network is a delta handed over
-//! by hand.
+//! Tests for publishing, withdrawing and adopting. Replication is simulated by passing deltas
+//! directly.
 #![allow(clippy::unwrap_used)]
 
 mod cancelled;
@@ -23,7 +23,7 @@ use crate::home::{Home, own_identity};
 use crate::init::test_home;
 use crate::storage;
 
-/// Polls of the index, 10 ms apart, before a test fails.
+/// Maximum number of index polls, 10 ms apart, before a test fails.
 const POLLS_MAX: usize = 40_000;
 const SERVICE: &str = r#"
 kind = "service"
@@ -59,7 +59,7 @@ cost = "free"
 valid_until = 2027-06-30
 "#;
 
-/// A county with its home and its storage thread.
+/// A test county with its home and storage thread.
 struct Place {
     folder: TempDir,
     authoring: Authoring<NoNetwork>,
@@ -71,12 +71,12 @@ fn clock() -> Clock {
     Clock::standing("2026-11-23T13:00:00Z").unwrap()
 }
 
-/// Makes homes of these counties in one network that names them all.
+/// Creates a network in which all `counties` are founders.
 fn network<const N: usize>(counties: [&str; N]) -> [Place; N] {
     network_founded_by(N, counties)
 }
 
-/// Makes homes of these counties in one network that names so many of them, the first ones.
+/// Creates a network in which the first `founders` counties are founders.
 fn network_founded_by<const N: usize>(founders: usize, counties: [&str; N]) -> [Place; N] {
     let folders = counties.map(|county| {
         let folder = TempDir::new().unwrap();
@@ -131,7 +131,7 @@ impl Place {
         fs::write(self.drafts().join(format!("{slug}.toml")), text).unwrap();
     }
 
-    /// Reads all drafts as the command line does.
+    /// Reads all drafts, like the CLI.
     fn request(&self) -> PublishRequest {
         let mut drafts: Vec<DraftText> = fs::read_dir(self.drafts())
             .unwrap()
@@ -158,7 +158,7 @@ impl Place {
         }
     }
 
-    /// Reads all drafts, as they lie since they were published.
+    /// Reads all drafts and marks them as unchanged since publication.
     fn untouched(&self) -> PublishRequest {
         let request = self.request();
         PublishRequest {
@@ -179,7 +179,7 @@ impl Place {
         view.derived.head(&view.own()).map_or(0, |head| head.seq)
     }
 
-    /// Searches as a query does: members of the network only.
+    /// Searches the catalogs of members only, like a real query.
     fn found(&self, text: &str) -> Vec<String> {
         let membership = self.store_view.membership();
         let allowed = self
@@ -207,8 +207,7 @@ impl Place {
             .collect()
     }
 
-    /// Waits until a search finds as many: what was pulled is answered for before the index shows
-    /// it.
+    /// Waits until a search returns `number` hits. Pulled catalogs are indexed asynchronously.
     async fn finds(&self, text: &str, number: usize) -> Vec<String> {
         for _ in 0..POLLS_MAX {
             let found = self.found(text);
@@ -220,7 +219,7 @@ impl Place {
         self.found(text)
     }
 
-    /// Hands the whole catalog over to another county, as a pull does.
+    /// Copies the entire catalog to `other`, simulating a pull.
     async fn hand_to(&self, other: &Self) -> StoreOutcome {
         let view = self.authoring.sources.view();
         let identity = view
@@ -257,7 +256,7 @@ impl Place {
             .unwrap()
     }
 
-    /// Stops the node in order and returns its folder.
+    /// Shuts the node down cleanly and returns its folder.
     async fn stop(self) -> TempDir {
         let Self {
             folder,
@@ -293,7 +292,7 @@ async fn adopt(
 }
 
 #[tokio::test]
-async fn the_drafts_of_init_are_published_as_they_are() {
+async fn publishes_initial_drafts() {
     let [uelzen] = network(["uelzen"]);
     let answer = uelzen
         .authoring
@@ -323,7 +322,7 @@ async fn the_drafts_of_init_are_published_as_they_are() {
 }
 
 #[tokio::test]
-async fn nothing_new_signs_no_head_and_a_change_signs_one() {
+async fn signs_head_only_on_change() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -381,7 +380,7 @@ async fn nothing_new_signs_no_head_and_a_change_signs_one() {
 }
 
 #[tokio::test]
-async fn what_is_published_is_found_at_once_and_what_is_withdrawn_is_not() {
+async fn search_reflects_publish_and_withdraw() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -461,7 +460,7 @@ fn told(data: &kreisnetz_api::PublishData) -> Vec<(&str, &str)> {
 }
 
 #[tokio::test]
-async fn publishing_all_drafts_undoes_no_adoption_that_a_command_has_changed_since() {
+async fn publish_all_does_not_undo_adopt() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -506,7 +505,7 @@ async fn publishing_all_drafts_undoes_no_adoption_that_a_command_has_changed_sin
 }
 
 #[tokio::test]
-async fn a_draft_that_was_sound_when_it_was_published_keeps_no_other_from_publication() {
+async fn stale_draft_does_not_block_others() {
     let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -565,7 +564,7 @@ async fn a_draft_that_was_sound_when_it_was_published_keeps_no_other_from_public
 }
 
 #[tokio::test]
-async fn every_fault_of_every_draft_is_told_at_once_and_nothing_is_signed() {
+async fn reports_all_draft_errors_without_signing() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write(
         "buergerbus",
@@ -597,7 +596,7 @@ async fn every_fault_of_every_draft_is_told_at_once_and_nothing_is_signed() {
 }
 
 #[tokio::test]
-async fn an_entry_over_32_kib_is_refused_with_its_limit() {
+async fn rejects_oversized_entry() {
     let [uelzen] = network(["uelzen"]);
     let languages = ["de", "en", "fr", "nl", "pl"];
     let long: Vec<_> = languages
@@ -633,7 +632,7 @@ async fn an_entry_over_32_kib_is_refused_with_its_limit() {
 }
 
 #[tokio::test]
-async fn the_files_of_an_asset_are_hashed_and_listed() {
+async fn hashes_and_lists_asset_files() {
     let [uelzen] = network(["uelzen"]);
     let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../testnet/content/uelzen");
     fs::copy(
@@ -679,7 +678,7 @@ async fn the_files_of_an_asset_are_hashed_and_listed() {
 }
 
 #[tokio::test]
-async fn an_older_copy_of_a_draft_and_its_files_does_not_take_the_newer_version_back() {
+async fn restored_files_do_not_revert_entry() {
     let [uelzen] = network(["uelzen"]);
     let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../testnet/content/uelzen");
     let draft = fs::read_to_string(content.join("kuubu.toml")).unwrap();
@@ -744,7 +743,7 @@ async fn an_older_copy_of_a_draft_and_its_files_does_not_take_the_newer_version_
 }
 
 #[tokio::test]
-async fn only_what_a_person_was_shown_is_signed() {
+async fn signs_only_confirmed_plan() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     let plan = uelzen
@@ -783,7 +782,7 @@ async fn only_what_a_person_was_shown_is_signed() {
 }
 
 #[tokio::test]
-async fn an_adoption_goes_its_way_and_its_provider_counts_it() {
+async fn count_follows_adoption_lifecycle() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -871,7 +870,7 @@ async fn an_adoption_goes_its_way_and_its_provider_counts_it() {
 }
 
 #[tokio::test]
-async fn what_cannot_be_adopted_is_refused_by_name() {
+async fn rejects_unadoptable_entries() {
     let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -918,12 +917,12 @@ async fn what_cannot_be_adopted_is_refused_by_name() {
 }
 
 #[tokio::test]
-async fn a_restarted_node_goes_on_with_its_number_and_its_index() {
+async fn restart_keeps_seq_and_rebuilds_index() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     let folder = uelzen.stop().await;
-    // The index is derived: without it the node makes it anew.
+    // The index is derived data, so the node rebuilds it.
     fs::remove_dir_all(folder.path().join("home/index")).unwrap();
     let uelzen = open(folder);
     assert_eq!((uelzen.seq(), uelzen.found("Bürgerbus").len()), (1, 1));
@@ -933,7 +932,7 @@ async fn a_restarted_node_goes_on_with_its_number_and_its_index() {
 }
 
 #[tokio::test]
-async fn an_index_that_lags_far_follows_while_the_node_runs() {
+async fn lagging_index_catches_up_in_background() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -948,7 +947,7 @@ async fn an_index_that_lags_far_follows_while_the_node_runs() {
 }
 
 #[tokio::test]
-async fn a_node_that_stops_at_once_has_shown_its_index_what_it_stored() {
+async fn shutdown_flushes_index() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -961,7 +960,7 @@ async fn a_node_that_stops_at_once_has_shown_its_index_what_it_stored() {
 }
 
 #[tokio::test]
-async fn an_own_entry_is_found_at_once_whatever_waits_for_the_index() {
+async fn own_entry_indexed_despite_backlog() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -976,7 +975,7 @@ async fn an_own_entry_is_found_at_once_whatever_waits_for_the_index() {
 }
 
 #[tokio::test]
-async fn catalogs_that_come_together_are_stored_each_for_itself() {
+async fn stores_concurrent_catalogs_independently() {
     let [uelzen, coesfeld, luechow] = network(["uelzen", "coesfeld", "luechow-dannenberg"]);
     for county in [&uelzen, &coesfeld] {
         county.authoring.publish(county.request()).await.unwrap();
@@ -994,7 +993,7 @@ async fn catalogs_that_come_together_are_stored_each_for_itself() {
 }
 
 #[tokio::test]
-async fn a_catalog_that_is_not_the_one_of_its_head_is_not_stored() {
+async fn rejects_catalog_not_matching_head() {
     let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     let view = uelzen.authoring.sources.view();
@@ -1034,7 +1033,7 @@ async fn a_catalog_that_is_not_the_one_of_its_head_is_not_stored() {
     assert!(coesfeld.store_view.derived().head(&view.own()).is_none());
 }
 
-/// Uelzen offers its bus, Lüchow-Dannenberg knows of it.
+/// Uelzen publishes its bus service, and Lüchow-Dannenberg has a copy.
 async fn with_bus() -> [Place; 2] {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
@@ -1047,7 +1046,7 @@ async fn with_bus() -> [Place; 2] {
     [uelzen, luechow]
 }
 
-/// The own entry under a slug, as it is published.
+/// Returns the entry that `place` has published under `slug`.
 fn own(place: &Place, slug: &str) -> kreisnetz_entries::entry::Entry {
     changes::published(
         &place.store_view.reader,
@@ -1068,7 +1067,7 @@ async fn recall(place: &Place, slug: &str) {
 }
 
 #[tokio::test]
-async fn a_plan_to_adopt_signs_nothing_and_says_how_to_undo_each_step() {
+async fn adopt_supports_dry_run_and_undo() {
     let [_, luechow] = with_bus().await;
     let before = luechow.seq();
     let plan = adopt(&luechow, "uelzen/buergerbus", |wish| wish.dry_run = true)
@@ -1153,7 +1152,7 @@ async fn confirmation_survives_a_node_entry_update() {
         authoring.publish(request).await.map(|answer| answer.data)
     };
 
-    // The offer refers to the service by the number of the next head.
+    // The offer refers to the service, and that reference contains the next head's sequence number.
     uelzen.write("buergerbus", SERVICE);
     uelzen.write("hospitation", OFFER);
     node.send_modify(|node| node.addresses = vec!["/ip4/192.0.2.1/tcp/4000".to_owned()]);
@@ -1198,7 +1197,7 @@ async fn confirmation_survives_a_node_entry_update() {
     withdraw(false, Some(plan.shown)).await.unwrap();
 }
 
-/// A guide in this version.
+/// Returns the draft of a guide with the given version.
 fn guide(version: &str) -> String {
     let words = SERVICE
         .split("state =")
@@ -1218,7 +1217,7 @@ requirements = { de = "Zwei Fahrzeuge", en = "Two vehicles" }
 }
 
 #[tokio::test]
-async fn luechow_reads_what_a_guide_of_uelzen_needs_in_the_language_that_it_asks_in() {
+async fn adopt_shows_requirements_in_requested_language() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("leitfaden", &guide("2.2.0"));
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -1236,7 +1235,7 @@ async fn luechow_reads_what_a_guide_of_uelzen_needs_in_the_language_that_it_asks
 }
 
 #[tokio::test]
-async fn every_stage_is_an_entry_with_its_day_and_no_step_is_taken_that_the_life_does_not_have() {
+async fn adopt_records_dates_and_rejects_invalid_transitions() {
     let [_, luechow] = with_bus().await;
     for stage in ["interest", "alignment", "agreed", "rollout", "operation"] {
         let before = luechow.seq();
@@ -1277,7 +1276,7 @@ async fn every_stage_is_an_entry_with_its_day_and_no_step_is_taken_that_the_life
 }
 
 #[tokio::test]
-async fn run_again_it_changes_only_what_is_named() {
+async fn repeated_adopt_changes_only_given_fields() {
     let [_, luechow] = with_bus().await;
     let first = adopt(&luechow, "uelzen/buergerbus", |wish| {
         wish.stage = Some("operation".into());
@@ -1318,7 +1317,7 @@ async fn run_again_it_changes_only_what_is_named() {
 }
 
 #[tokio::test]
-async fn the_adopted_version_stays_until_an_update_takes_the_present_one() {
+async fn adopted_version_pinned_until_update() {
     let [uelzen, luechow] = with_bus().await;
     let first = adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
     uelzen.write(
@@ -1338,7 +1337,8 @@ async fn the_adopted_version_stays_until_an_update_takes_the_present_one() {
     .await
     .unwrap();
     assert_eq!(again.digest, first.digest);
-    // A restart keeps them, and so does a node that was killed between signing and keeping.
+    // The adopted version survives a restart, even if the node was killed after signing the
+    // adoption but before pinning that version.
     let luechow = open(luechow.stop().await);
     assert!(luechow.store_view.reader.entry(&digest).unwrap().is_some());
     let updated = adopt(&luechow, "uelzen/buergerbus", |wish| wish.update = true)
@@ -1352,7 +1352,7 @@ async fn the_adopted_version_stays_until_an_update_takes_the_present_one() {
 }
 
 #[tokio::test]
-async fn a_county_says_which_version_it_runs_whatever_is_offered_now() {
+async fn adopts_older_version_by_name() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     let offer = |version: &str| uelzen.write("leitfaden", &guide(version));
     offer("2.2.0");
@@ -1404,7 +1404,7 @@ async fn a_county_says_which_version_it_runs_whatever_is_offered_now() {
 }
 
 #[tokio::test]
-async fn one_amount_does_not_take_the_place_of_costs_that_a_draft_states_item_by_item() {
+async fn single_amount_cannot_replace_itemised_costs() {
     let [_, luechow] = with_bus().await;
     let items = r#"costs = [{ what = "Hosting", basis = "per-year", eur = 1000, year = 2026, confidence = "actual" }]"#;
     luechow.write(
@@ -1437,7 +1437,7 @@ async fn one_amount_does_not_take_the_place_of_costs_that_a_draft_states_item_by
 }
 
 #[tokio::test]
-async fn a_recall_stops_new_adoption_and_further_steps_unless_the_adopter_says_so() {
+async fn recall_blocks_adoption_unless_overridden() {
     let [uelzen, luechow] = with_bus().await;
     adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
     recall(&uelzen, "buergerbus").await;
@@ -1465,7 +1465,7 @@ async fn a_recall_stops_new_adoption_and_further_steps_unless_the_adopter_says_s
     );
     assert!(!found(luechow.finds("Bürgerbus", 1).await));
 
-    // Who never had it adopts it only in the version that others have signed for.
+    // A new adopter can only adopt a version that other adopters have signed.
     let [coesfeld, _] = network(["coesfeld", "loerrach"]);
     assert_eq!(
         adopt(&coesfeld, "loerrach/county", |wish| wish.despite_recall =
@@ -1483,7 +1483,7 @@ async fn a_recall_stops_new_adoption_and_further_steps_unless_the_adopter_says_s
 }
 
 #[tokio::test]
-async fn a_draft_about_an_earlier_version_is_published_again_though_its_publisher_has_gone_on() {
+async fn republishes_draft_about_superseded_version() {
     let [uelzen, luechow] = with_bus().await;
     let opinion = |text: &str| {
         format!(
@@ -1532,7 +1532,7 @@ async fn a_draft_about_an_earlier_version_is_published_again_though_its_publishe
 }
 
 #[tokio::test]
-async fn an_entry_is_found_by_the_rural_type_that_its_county_states_afterwards() {
+async fn rural_type_change_reindexes_entries() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();

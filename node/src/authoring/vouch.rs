@@ -1,7 +1,7 @@
-//! `vouch`: confirms in the own catalog that an identity is who it claims to be.
+//! `vouch`: attests in our catalog that an identity is genuine.
 //!
-//! Every node computes which vouches count (docs/protocol.md, "Members"). A vouch that would not
-//! count is refused here, before it is signed.
+//! Each node computes for itself which vouches count (docs/protocol.md, "Members"). A vouch that
+//! would not count is rejected here, before it is signed.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
@@ -25,18 +25,18 @@ use super::{Announce, Authoring, PlanSources, View};
 use crate::derived::{KnownPublisher, NamingError};
 use crate::query::{naming_failure, vouch_notes};
 
-/// Default method of comparing the check digits.
+/// Default method by which the check digits were compared.
 const METHOD: &str = "phone";
-/// Hex digits of a partner's id in the slug of a vouch.
+/// Number of hex digits of a partner's ID used in the slug of a vouch.
 const SLUG_ID_DIGITS: usize = 16;
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or gives a vouch. It replaces the own vouch for another identity of the same AGS.
+    /// Plans or publishes a vouch, replacing our vouch for any other identity with the same AGS.
     ///
     /// # Errors
     ///
-    /// `usage` if the vouch could not count, `not_found` for an identity that is not known here,
-    /// `ambiguous`, `blocked`, `vouch_limit`, and those of [`publish`](Self::publish).
+    /// `usage` if the vouch would not count, `not_found` if the identity is unknown to this node,
+    /// `ambiguous`, `blocked`, `vouch_limit`, and the errors of [`publish`](Self::publish).
     pub async fn vouch(&self, request: VouchRequest) -> Result<Answer<VouchData>, Failure> {
         let (county, methods) = (request.county, methods(&request.method)?);
         let planned = Arc::new(Mutex::new(None));
@@ -151,7 +151,8 @@ fn unique_name(view: &View, known: &KnownPublisher) -> String {
     }
 }
 
-/// Unlike other commands, this does not prefer a member to a new identity of the same AGS.
+/// Resolves the identity to vouch for. Unlike other commands, this does not prefer a member over a
+/// new identity with the same AGS.
 fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPublisher, Failure> {
     let (id, known) = (view.membership.resolve(&view.derived, county)).map_err(|error| {
         let failure = naming_failure(county, error);
@@ -198,12 +199,13 @@ fn permit(view: &View, own: &KnownPublisher, known: &KnownPublisher) -> Result<(
     Ok(())
 }
 
-/// An author has one vouch for each AGS or partner.
+/// Whether two vouches are for the same AGS or partner. An author has only one vouch per subject.
 fn has_same_subject(one: &Vouch, other: &Vouch) -> bool {
     one.ags() == other.ags() && (one.ags().is_some() || one.publisher() == other.publisher())
 }
 
-/// Returns the slug of the vouch that counts for this subject, or else `vouch-<AGS or id>`.
+/// Returns the slug of our existing vouch for this subject, or `vouch-<AGS or id>` if there is
+/// none.
 fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     let own = view.own();
     let mut given = view.derived.vouches.of(&own);
@@ -213,7 +215,8 @@ fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     }
 }
 
-/// Identifies the subject without quoting a name, which could not be erased from this catalog.
+/// Identifies the subject by AGS or ID. Names are not used, because the subject would have no way
+/// to erase its name from our catalog.
 fn subject(vouch: &Vouch) -> String {
     vouch.ags().map_or_else(
         || (vouch.publisher().to_string().chars().take(SLUG_ID_DIGITS)).collect(),
@@ -252,7 +255,7 @@ fn compose(slug: &Slug, vouch: &Vouch, methods: &[String], today: Date) -> Resul
     Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)
 }
 
-/// Refuses a vouch that is beyond the limit, or that pushes another one beyond it.
+/// Rejects a vouch that exceeds the limit or pushes another vouch over it.
 fn require_capacity(view: &View, vouch: &Vouch, changes: &[Change]) -> Result<(), Failure> {
     let own = view.own();
     let mut register = view.membership.current_register(&view.derived);

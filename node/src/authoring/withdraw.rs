@@ -1,4 +1,4 @@
-//! `withdraw`: replaces an entry by a tombstone that gives the reason.
+//! `withdraw`: replaces an entry with a tombstone that states the reason.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -26,19 +26,20 @@ enum Target {
 }
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or makes a withdrawal.
+    /// Plans or publishes a withdrawal.
     ///
     /// # Errors
     ///
-    /// `not_found`, `withdrawn` if it was done before and the reason is not a new permanent one,
-    /// `usage` for an unknown reason, and those of [`publish`](Self::publish).
+    /// `not_found`; `withdrawn` if the entry is already withdrawn, unless the new reason is a
+    /// different, permanent one; `usage` for an unknown reason; and the errors of
+    /// [`publish`](Self::publish).
     pub async fn withdraw(&self, request: WithdrawRequest) -> Result<Answer<PublishData>, Failure> {
         let wrong = || {
             Failure::new(ErrorCode::Usage)
                 .detail("slug")
                 .with("value", &request.slug)
         };
-        // `uelzen/kuubu` is what every command prints.
+        // Also accept a full reference such as `uelzen/kuubu`, since all commands print that form.
         let own = self.sources.view().own_publisher()?.slug;
         let slug = request
             .slug
@@ -86,8 +87,8 @@ impl<N: Announce> Authoring<N> {
         Ok(answer)
     }
 
-    /// Names the live entries that an erasure does not reach: the one that it continues, and those
-    /// with its slug at other members with the own AGS.
+    /// Warns about live entries that the erasure does not affect: the predecessor's original, and
+    /// entries with the same slug published by other members with our AGS.
     fn remaining_originals(&self, slug: &str) -> Result<Option<Warning>, Failure> {
         let (view, Ok(slug)) = (self.sources.view(), slug.parse::<Slug>()) else {
             return Ok(None);
@@ -110,7 +111,7 @@ impl<N: Announce> Authoring<N> {
         Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
     }
 
-    /// Warns that a predecessor's entry comes back when the one that continues it is withdrawn.
+    /// Warns if withdrawing this entry makes the predecessor's original visible again.
     fn continued_entry(&self, slug: &str) -> Option<Warning> {
         let view = self.sources.view();
         let own = (view.own(), slug.parse().ok()?);
@@ -121,14 +122,15 @@ impl<N: Announce> Authoring<N> {
             .then(|| Warning::new("predecessor_returns", Some(name)))
     }
 
-    /// Returns a warning that says where the drafts are now, if there were any.
+    /// Moves the drafts aside and returns a warning with their new location, if there were any.
     async fn set_drafts_aside(&self, slugs: BTreeSet<Slug>) -> Result<Option<Warning>, Failure> {
         let (drafts, now) = (self.sources.drafts.clone(), self.sources.clock.now());
         blocking(move || {
             let warning = |name, path: &Path| Warning::new(name, Some(path.display().to_string()));
             let moved = withdrawn::set_aside(&drafts, &slugs, now).and_then(|()| {
                 match Vec::from_iter(&slugs)[..] {
-                    // The running node may have moved it first.
+                    // Look up the location, since the periodic check may have moved the draft
+                    // earlier.
                     [slug] => withdrawn::latest(&drafts, slug),
                     _ => Ok(Some(drafts.join(WITHDRAWN_FOLDER))),
                 }
@@ -189,7 +191,8 @@ fn plan(sources: &PlanSources, slug: &Slug, reason: &str, next: Position) -> Res
             .with("ref", &reference)
             .with_suggestions(own)
     })?;
-    // Otherwise a thief could block a recall by withdrawing the entry first.
+    // Allow changing the reason to a permanent one. Otherwise an attacker with a stolen key could
+    // block a recall by withdrawing the entry first.
     let wanted = Leaf::withdrawn(
         slug.clone(),
         leaf.kind().to_owned(),

@@ -1,4 +1,4 @@
-//! Writes and reads the tar file of a backup, with the list of checksums at its end.
+//! Tar container of a backup, with trailing checksums.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -9,21 +9,20 @@ use sha2::{Digest as _, Sha256};
 
 use super::{MEMBERS_MAX, SIGNATURE, SUMS, SUMS_BYTES_MAX};
 
-/// Mode of every member: a backup is for its owner.
+/// File mode of all members: accessible to the owner only.
 const MODE: u32 = 0o600;
-/// Bytes of the blocks that a tar file consists of (POSIX.1-2017, pax, "ustar Interchange Format").
+/// Tar block size (POSIX.1-2017, pax, "ustar Interchange Format").
 const BLOCK_BYTES: u64 = 512;
-/// Bytes of a member's path at most (`PATH_MAX` of Linux).
+/// Maximum length of a member's path (`PATH_MAX` on Linux).
 const PATH_BYTES_MAX: u64 = 4_096;
-/// Bytes of the signature at most.
 const SIGNATURE_BYTES_MAX: u64 = 1_024;
 
 /// The checksums at the end of a backup, with their signature.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(super) struct Sums {
-    /// The list that `sha256sum -c` reads.
+    /// Checksums in `sha256sum` format.
     pub(super) text: String,
-    /// The signature over it, unverified.
+    /// Unverified signature over `text`.
     pub(super) signature: Option<Vec<u8>>,
 }
 
@@ -35,7 +34,7 @@ pub(super) struct Writer<W: Write> {
 }
 
 impl<W: Write> Writer<W> {
-    /// Begins; `moment`, in Unix seconds, is the time that all members bear.
+    /// Creates a writer. `moment` is the mtime of all members, in Unix seconds.
     pub(super) fn new(target: W, moment: u64) -> Self {
         Self {
             tar: tar::Builder::new(target),
@@ -44,11 +43,11 @@ impl<W: Write> Writer<W> {
         }
     }
 
-    /// Appends so many bytes of a source under a name.
+    /// Appends the first `bytes` bytes of `source` as member `name`.
     ///
     /// # Errors
     ///
-    /// Source or target fails; `UnexpectedEof` where the source has fewer bytes.
+    /// I/O errors, including `UnexpectedEof` if `source` is too short.
     pub(super) fn member(&mut self, name: &str, bytes: u64, source: impl Read) -> io::Result<()> {
         let mut source = Summing {
             source: source.take(bytes),
@@ -69,11 +68,12 @@ impl<W: Write> Writer<W> {
         Ok(())
     }
 
-    /// Appends the sums with the signature that `sign` gives them, and returns the target.
+    /// Appends the checksums and the signature returned by `sign`, and returns the underlying
+    /// writer.
     ///
     /// # Errors
     ///
-    /// The target fails.
+    /// Fails if writing fails.
     pub(super) fn finish(mut self, sign: impl FnOnce(&str) -> Option<Vec<u8>>) -> io::Result<W> {
         let sums = std::mem::take(&mut self.sums);
         self.append(SUMS, sums.len() as u64, sums.as_bytes())?;
@@ -93,39 +93,37 @@ impl<W: Write> Writer<W> {
     }
 }
 
-/// The reasons why a file is not a complete backup.
+/// Error reading a backup archive.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum ArchiveError {
-    /// It is no tar file, or holds what no backup of ours holds.
+    /// The file is not a tar archive or has unexpected contents.
     #[error("{0}")]
     Foreign(String),
-    /// The sums are missing, or a member that they name is.
+    /// The checksum list, or a member listed in it, is missing.
     #[error("it was cut off")]
     CutOff,
-    /// A member has another sum.
+    /// Checksum mismatch.
     #[error("{0} was altered")]
     Altered(String),
-    /// It cannot be read.
     #[error(transparent)]
     Read(#[from] io::Error),
 }
 
-/// Goes through the members of a backup in order; `take` sees each with its size, and the sums are
-/// compared at the end.
+/// Calls `take` with the name, size and contents of each member, then verifies the checksums.
 ///
 /// # Errors
 ///
-/// [`ArchiveError`], or what `take` fails with.
+/// An [`ArchiveError`], or the error returned by `take`.
 pub(super) fn walk<E: From<ArchiveError>>(
     file: &File,
     mut take: impl FnMut(&str, u64, &mut dyn Read) -> Result<(), E>,
 ) -> Result<Sums, E> {
     let mut tar = tar::Archive::new(io::BufReader::new(file));
     let (mut found, mut sums, mut long_name, mut listed) = (BTreeMap::new(), None::<Sums>, None, 0);
-    // Raw, for the library reads whatever describes a member into memory, and a file of 4 KB on the
-    // disk can have 2 GB of that.
+    // Use raw mode: otherwise `tar` reads extension headers into memory, and a file that occupies 4
+    // KB on disk can contain 2 GB of them.
     for member in tar.entries().map_err(foreign)?.raw(true) {
-        // A file that ends within the header of a later member was a backup once.
+        // EOF inside any header but the first indicates a truncated backup.
         let mut member = member.map_err(|error| {
             if found.is_empty() || is_of_whole_blocks(file) {
                 foreign(error)
@@ -162,7 +160,7 @@ pub(super) fn walk<E: From<ArchiveError>>(
             bytes: 0,
         };
         take(&name, bytes, &mut source)?;
-        // What was not looked at counts too.
+        // Hash any bytes that `take` left unread.
         io::copy(&mut source, &mut io::sink()).map_err(foreign)?;
         if source.bytes != bytes {
             return Err(ArchiveError::CutOff.into());
@@ -183,17 +181,17 @@ pub(super) fn walk<E: From<ArchiveError>>(
     Ok(sums)
 }
 
-/// Says whether a file ends where a block of a tar file does.
+/// Whether the file size is a multiple of the tar block size.
 fn is_of_whole_blocks(file: &File) -> bool {
     file.metadata()
         .is_ok_and(|found| found.len() % BLOCK_BYTES == 0)
 }
 
-/// Reads a member of `bytes` whole, as text.
+/// Reads a member of length `bytes` into a string.
 ///
 /// # Errors
 ///
-/// [`ArchiveError`] where it is longer than `limit`, cut off or no UTF-8.
+/// [`ArchiveError`] if the member exceeds `limit`, is truncated or is not UTF-8.
 pub(super) fn text(source: &mut dyn Read, bytes: u64, limit: u64) -> Result<String, ArchiveError> {
     String::from_utf8(small(source, bytes, limit)?)
         .map_err(|_| ArchiveError::Foreign("a text that is no UTF-8".to_owned()))
@@ -233,8 +231,9 @@ fn compare(found: &BTreeMap<String, String>, sums: &str) -> Result<(), ArchiveEr
     }
 }
 
-/// Returns the path of a plain file below the root, with `/` between its parts. A long one comes in
-/// a member of its own, with a zero behind.
+/// Returns the path of a member, which must be a regular file inside the archive root.
+///
+/// `long` is the NUL-terminated name from a preceding GNU long-name member, if any.
 fn name_of<R: Read>(
     member: &tar::Entry<'_, R>,
     long: Option<Vec<u8>>,
@@ -272,7 +271,7 @@ fn foreign(error: io::Error) -> ArchiveError {
     }
 }
 
-/// Reads, counts and sums up what was read.
+/// Reader that counts and hashes the bytes passing through it.
 struct Summing<R> {
     source: R,
     hasher: Sha256,
@@ -316,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_written_is_read_back_in_order() {
+    fn round_trip_preserves_order() {
         let members = walked(&written(&[
             ("backup.json", b"{}"),
             ("drafts/kuubu/a.txt", b""),
@@ -329,7 +328,7 @@ mod tests {
     }
 
     #[test]
-    fn every_cut_and_every_flipped_byte_of_a_member_is_noticed() {
+    fn detects_truncation_and_corruption() {
         let whole = written(&[("backup.json", b"{\"a\":1}"), ("config.toml", &[7; 2_000])]);
         for end in (0..whole.len() - 1_024).step_by(97) {
             let cut = walked(&whole[..end]).unwrap_err();
@@ -352,7 +351,7 @@ mod tests {
     }
 
     #[test]
-    fn members_that_lead_out_or_are_no_plain_files_are_refused() {
+    fn rejects_symlinks_and_path_traversal() {
         let mut tar = tar::Builder::new(Vec::new());
         let mut header = tar::Header::new_gnu();
         header.set_size(0);

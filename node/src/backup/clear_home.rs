@@ -1,4 +1,4 @@
-//! Makes room for a restored home. Existing files are refused or moved aside, never deleted.
+//! Clears a home before a restore. Existing files are moved aside, never deleted.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -8,14 +8,14 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 
 use crate::home::{FOLDER_MODE, Home, HomeLock, create_folder, io_failure, sync_folder_of};
 
-/// What the folder begins with into which the former content of a home is moved.
+/// Name prefix of the directory that receives the previous contents of the home.
 pub(super) const REPLACED: &str = "replaced-";
 
-/// Returns what is in the way of restoring into a home.
+/// Returns the paths that must be moved aside before a restore.
 ///
 /// # Errors
 ///
-/// `already_initialised` where it holds something that may not be replaced.
+/// `already_initialised` if there are any and `replace` is false.
 pub(super) fn in_the_way(home: &Home, replace: bool) -> Result<Vec<PathBuf>, Failure> {
     let paths = content(home)?;
     if paths.is_empty() || replace {
@@ -27,12 +27,12 @@ pub(super) fn in_the_way(home: &Home, replace: bool) -> Result<Vec<PathBuf>, Fai
         .hint("replace"))
 }
 
-/// Locks the home and empties it. Returns the folder that the former content was moved to, where
-/// there was any.
+/// Locks the home and moves `paths` aside. Returns the lock and, unless `paths` is empty, the
+/// directory they were moved to.
 ///
 /// # Errors
 ///
-/// `home_in_use` where its node runs.
+/// `home_in_use` if the node is running.
 pub(super) fn clear(
     home: &Home,
     paths: &[PathBuf],
@@ -48,7 +48,7 @@ pub(super) fn clear(
     Ok((lock, aside))
 }
 
-/// Returns what lies in a home besides sockets, logs and what was moved aside earlier.
+/// Lists the home, ignoring sockets, logs and contents moved aside by earlier restores.
 fn content(home: &Home) -> Result<Vec<PathBuf>, Failure> {
     let entries = match fs::read_dir(home.root()) {
         Ok(entries) => entries,
@@ -80,8 +80,10 @@ fn move_aside(home: &Home, paths: &[PathBuf], now: Moment) -> Result<String, Fai
     Ok(aside.display().to_string())
 }
 
-/// Makes the folder into which the former content goes. Two restores of one second get one each: a
-/// file moved into a folder that has one of its name would replace it.
+/// Creates a uniquely named directory for the previous contents.
+///
+/// Two restores within the same second must not share one, or the second would overwrite files of
+/// the first.
 fn free_folder(home: &Home, now: Moment) -> Result<PathBuf, Failure> {
     let digits: String = now
         .to_string()

@@ -1,4 +1,4 @@
-//! Writes a backup. The file gets its final name once it is on the disk and has been verified.
+//! Backup creation. The file gets its final name only after it is verified and synced to disk.
 
 use std::fs::{self, File};
 use std::io::{BufWriter, Seek, Write};
@@ -14,14 +14,14 @@ use crate::backup::verify::verify;
 use crate::config::Loaded;
 use crate::home::{AtomicFile, Home, SECRET_MODE, io_failure, open_file};
 
-/// What the names of backups begin with.
+/// Prefix of backup file names.
 const PREFIX: &str = "kreisnetz-";
-/// What they end with.
+/// Suffix of backup file names.
 const END: &str = ".tar";
-/// The form of the moment in them, with 0 for any digit.
+/// Pattern of the timestamp in a file name; `0` matches any digit.
 const MOMENT: &str = "00000000T000000Z";
 
-/// Returns the name of a county's backup of a moment; names sort by time.
+/// Returns the file name for a backup taken at `now`. A county's file names sort chronologically.
 pub fn file_name(slug: &str, now: Moment) -> String {
     let digits: String = now
         .to_string()
@@ -31,13 +31,14 @@ pub fn file_name(slug: &str, now: Moment) -> String {
     format!("{PREFIX}{slug}-{digits}{END}")
 }
 
-/// Says whether a name is one that [`file_name`] gives to backups of this county; the slug of one
-/// can begin like that of another.
+/// Whether `name` was produced by [`file_name`] for `slug`.
+///
+/// A prefix check is not enough, because one slug can be a prefix of another.
 pub fn is_of(name: &str, slug: &str) -> bool {
     moment_in(name, slug).is_some()
 }
 
-/// Returns the moment in the name of a backup of this county.
+/// Parses the timestamp from the name of one of this county's backups.
 fn moment_in(name: &str, slug: &str) -> Option<Moment> {
     let moment = name
         .strip_prefix(PREFIX)?
@@ -52,8 +53,9 @@ fn moment_in(name: &str, slug: &str) -> Option<Moment> {
     if fits { moment.parse().ok() } else { None }
 }
 
-/// Returns when the newest backup of this county in a folder was made; nothing where there is none,
-/// or the folder cannot be read. One that a wrong clock dated ahead does not count.
+/// Returns the time of the county's newest backup in `folder`, ignoring future timestamps.
+///
+/// Returns `None` if there is no backup or the directory is unreadable.
 pub fn newest(folder: &Path, slug: &str, now: Moment) -> Option<Moment> {
     let names = fs::read_dir(folder)
         .ok()?
@@ -72,13 +74,11 @@ fn fits(sign: char, form: char) -> bool {
     }
 }
 
-/// Writes a backup of a home into `target`; `catalog` is the bundle of its own catalog, from the
-/// node or from its store.
+/// Writes a backup of the home to `target`. `catalog` is the county's own catalog as a bundle.
 ///
 /// # Errors
 ///
-/// `disk_full`, what keeps a file from being read, and those of [`verify`] where the disk gives
-/// back something else.
+/// `disk_full`, read errors, and the errors of [`verify`] if the written file is corrupt.
 pub(super) fn create(
     loaded: &Loaded,
     slug: &str,
@@ -123,8 +123,8 @@ pub(super) fn create(
                 .member(&member.name, bytes, source)
                 .map_err(|error| io_failure(&member.path, &error))?;
         }
-        // Without its key the home makes a backup all the same, and the answer says that nobody
-        // signed it. Not so if the key exists and this process was merely not given it.
+        // If the signing key is unavailable, write an unsigned backup and report it as such. Fail
+        // instead if the key is a credential that was not passed to this process.
         let home = Home::new(loaded.home()).with_credential(loaded.variables());
         let key = match home.read_signing_key() {
             Err(failure) if home.uses_credential() => return Err(failure),
@@ -137,7 +137,7 @@ pub(super) fn create(
             .flush()
             .map_err(failed)?;
     }
-    // Nobody should learn on the day of need that the disk kept something else.
+    // Read the file back to detect corruption now, rather than during a restore.
     let verified = verify(unfinished.path())?.data;
     unfinished.finish(target)?;
     Ok(BackupData {
@@ -147,11 +147,11 @@ pub(super) fn create(
     })
 }
 
-/// Lists the backups of a folder, the newest first; only those with names of ours.
+/// Lists the files in `folder` that are named like backups, newest first.
 ///
 /// # Errors
 ///
-/// `not_found` and what else keeps the folder from being read.
+/// `not_found`, or another error reading the directory.
 pub fn list(folder: &Path) -> Result<Vec<BackupNote>, Failure> {
     let failed = |error: std::io::Error| io_failure(folder, &error);
     let mut notes = Vec::new();
@@ -182,7 +182,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_county_whose_slug_begins_like_another_one_is_told_from_it() {
+    fn distinguishes_slugs_with_common_prefix() {
         let now = Moment::from_unix(1_795_000_000).unwrap();
         let name = file_name("oldenburg-oldb", now);
         assert!(is_of(&name, "oldenburg-oldb"), "{name}");

@@ -1,4 +1,4 @@
-//! The list of files that a backup contains.
+//! Selects the files to back up.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -10,28 +10,26 @@ use crate::config::Loaded;
 use crate::home::{WITHDRAWN_FOLDER, charter_file, io_failure, is_absent};
 use crate::index::SYNONYMS;
 
-/// A file of a home, and its name in the backup.
+/// A file to back up and its name in the archive.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(super) struct Member {
     pub(super) name: String,
     pub(super) path: PathBuf,
 }
 
-/// The files that go into a backup, and configured files outside the home that do not.
 #[derive(Debug, Default)]
 pub(super) struct Members {
     pub(super) files: Vec<Member>,
-    /// Paths of settings that lead out of the home.
+    /// Paths skipped because they are symlinks or outside the home.
     pub(super) outside: Vec<String>,
 }
 
-/// Lists the settings, the county's synonyms, the charter, the policy, and the drafts and
-/// conflicts with their files, each under its path in the home. Links are not followed, and are
-/// reported as outside the home.
+/// Lists the settings, synonyms, charter, policy, drafts and conflicts, named by their paths
+/// relative to the home. Symlinks are not followed and are reported in `outside`.
 ///
 /// # Errors
 ///
-/// A folder cannot be read.
+/// Fails if a directory cannot be read.
 pub(super) fn of_home(loaded: &Loaded) -> Result<Members, Failure> {
     let (home, node) = (loaded.home(), &loaded.config.node);
     let mut members = Members::default();
@@ -54,7 +52,7 @@ pub(super) fn of_home(loaded: &Loaded) -> Result<Members, Failure> {
     Ok(members)
 }
 
-/// Returns the name of a path that stays in the home.
+/// Returns `path` as an archive name, or `None` if it could leave the home.
 pub(super) fn below_home(path: &Path) -> Option<String> {
     let is_below = path
         .components()
@@ -76,7 +74,7 @@ fn below(folder: &Path, name: &str, members: &mut Members) -> Result<(), Failure
         .map_err(|error| io_failure(folder, &error))?;
     paths.sort();
     for path in paths {
-        // A name that is no UTF-8 is none that a draft can have.
+        // Draft names are always UTF-8.
         let Some(part) = path.file_name().and_then(|part| part.to_str()) else {
             continue;
         };

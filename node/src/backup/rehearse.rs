@@ -1,5 +1,5 @@
-//! Rehearses a restore: restores a backup into a temporary folder and opens that as a start of the
-//! node would, without the network.
+//! Trial restore: unpacks a backup into a temporary directory and opens it as the node would at
+//! startup, but offline.
 
 use std::fs::Permissions;
 use std::os::unix::fs::PermissionsExt;
@@ -17,11 +17,11 @@ use crate::home::{FOLDER_MODE, Home, Scratch, charter_file, io_failure, store};
 use crate::network::policy;
 use crate::system::clock::{Clock, moment_of};
 
-/// Restores and opens a backup. The home of `loaded` is not changed, and nothing is left behind.
+/// Restores and opens a backup in a temporary directory. The real home is not modified.
 ///
 /// # Errors
 ///
-/// What the restore, or the start after it, would fail with.
+/// Any error that a real restore or the subsequent startup would return.
 pub(super) fn rehearse(loaded: &Loaded, backup: &WholeBackup) -> Result<BackupData, Failure> {
     let folder = tempfile::Builder::new()
         .prefix("kreisnetz-restored-")
@@ -41,7 +41,7 @@ pub(super) fn rehearse(loaded: &Loaded, backup: &WholeBackup) -> Result<BackupDa
 
 fn open(loaded: &Loaded, folder: &Path) -> Result<(), Failure> {
     let config = loaded.config_of(folder)?;
-    // What lies outside the home is in no backup, and is looked for where a real restore finds it.
+    // Files outside the home are not backed up, so read them from their real location.
     let home_of = |path| Home::new(below_home(path).map_or(loaded.home(), |_| folder));
     let charter = charter_file::of_home(&Home::new(folder))?;
     policy::read(&policy::path(&home_of(&config.node.policy_file), &config))?;

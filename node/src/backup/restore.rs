@@ -16,7 +16,7 @@ use crate::home::{
     write_new,
 };
 
-/// Names in a home that no backup may bring.
+/// Top-level names that a backup must not contain.
 const OWN_NAMES: [&str; 6] = [
     "keys",
     "run",
@@ -26,13 +26,12 @@ const OWN_NAMES: [&str; 6] = [
     "store.redb",
 ];
 
-/// Restores a backup into an empty home. With `replace`, existing content is moved aside; nothing is
-/// deleted.
+/// Restores a backup into an empty home. With `replace`, existing contents are moved aside first.
 ///
 /// # Errors
 ///
-/// `already_initialised` if the home is not empty, `home_in_use` if its node runs, `hash_mismatch`
-/// if the file changed since it was verified, `disk_full`.
+/// `already_initialised` if the home is not empty, `home_in_use` if its node is running,
+/// `hash_mismatch` if the file changed since it was verified, `disk_full`.
 pub(super) fn restore(
     root: &Path,
     backup: &WholeBackup,
@@ -53,7 +52,7 @@ pub(super) fn restore(
     unpack_missing(&home, backup)?;
     write_new(&home.identity(), PLAIN_MODE, backup.identity.bytes())?;
     let mut store = store::create(&home, &backup.identity)?;
-    // The backup has no bytes of blocked entries.
+    // Backups omit the contents of blocked entries.
     let blocked = charter.map(|charter| charter.blocked_entries.clone());
     let blocked = store.block_entries(&blocked.unwrap_or_default());
     blocked.map_err(|fault| store::fault_failure(&fault))?;
@@ -63,7 +62,7 @@ pub(super) fn restore(
     Ok(data)
 }
 
-/// Writes the settings and drafts of a backup that the home does not have.
+/// Unpacks the backup's settings and drafts, skipping files that already exist.
 pub(crate) fn unpack_missing(home: &Home, backup: &WholeBackup) -> Result<(), Failure> {
     backup.walk(|name, member| match name {
         ABOUT | CATALOG => Ok(()),

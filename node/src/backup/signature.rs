@@ -1,9 +1,9 @@
-//! Signs the list of checksums in a backup, and checks that signature.
+//! Signature over the checksum list of a backup.
 //!
-//! The catalog in a backup proves itself; settings, policy, charter and drafts do not. Without
-//! the signature, whoever stores backups for a county could change them and recompute the
-//! checksums. The head in the backup says which key must have signed, so checking needs neither
-//! a key nor a network.
+//! The catalog has its own signature, but settings, policy, charter and drafts do not. Without this
+//! signature, anyone with access to the stored backups could modify those files and recompute the
+//! checksums. The expected signer is taken from the head in the backup, so verification works
+//! offline and without local keys.
 
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::cose::{self, Payload};
@@ -12,17 +12,17 @@ use serde::{Deserialize, Serialize};
 
 use super::archive::Sums;
 
-/// What is signed.
+/// Signed payload.
 #[derive(Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 struct BackupSums {
-    /// Version of the format.
+    /// Format version.
     v: u64,
     /// SHA-256 of the member `SHA256SUMS`.
     sums: Digest,
 }
 
-/// The version that is written and read here.
+/// The only supported format version.
 const VERSION: u64 = 1;
 
 impl Payload for BackupSums {
@@ -30,7 +30,7 @@ impl Payload for BackupSums {
     const BYTES_MAX: usize = 256;
 }
 
-/// Signs the list of sums, as a `COSE_Sign1` like a head.
+/// Signs the checksum list. The result is a `COSE_Sign1`, as for heads.
 pub(super) fn sign(sums: &str, key: &SecretKey) -> Vec<u8> {
     cose::sign1(
         &BackupSums {

@@ -1,4 +1,4 @@
-//! Checks a backup: its checksums, the catalog in it, and the county's signature.
+//! Verifies a backup's checksums, catalog and signature.
 
 use std::fs::File;
 use std::io::{Read, Seek};
@@ -14,7 +14,7 @@ use super::archive::{ArchiveError, Sums, text, walk};
 use super::{ABOUT, About, CATALOG, SCHEMA, SMALL_BYTES_MAX, signature};
 use crate::home::{charter_file, io_failure, open_file};
 
-/// The error that ends the check of a backup.
+/// Error that aborts the traversal of a backup.
 #[derive(Debug)]
 enum Broken {
     Archive(ArchiveError),
@@ -34,7 +34,7 @@ impl From<Failure> for Broken {
 }
 
 impl Broken {
-    /// Says what is wrong with the file at `path`.
+    /// Converts to an API error for the file at `path`.
     fn into_failure(self, path: &Path) -> Failure {
         match self {
             Self::Failed(failure) => failure,
@@ -53,7 +53,7 @@ impl Broken {
     }
 }
 
-/// A backup that passed all checks.
+/// A backup whose checksums and catalog have been verified.
 #[derive(Debug)]
 pub(crate) struct WholeBackup {
     pub(crate) data: BackupData,
@@ -81,7 +81,7 @@ impl WholeBackup {
         Ok(())
     }
 
-    /// Returns the catalog, and the charter if the backup has one and is signed.
+    /// Returns the catalog. Also returns the charter if the backup is signed and contains one.
     pub(crate) fn read(&self) -> Result<(VerifiedUpdate, Option<Chain>), Failure> {
         let (mut update, mut charter) = (None, None);
         self.walk(|name, member| {
@@ -112,7 +112,8 @@ impl WholeBackup {
         Ok(config)
     }
 
-    /// Refuses a backup that lacks an entry, unless it is signed and its charter blocks the entry.
+    /// Rejects a backup that lacks an entry, unless the backup is signed and its charter blocks
+    /// that entry.
     pub(super) fn require_complete(self) -> Result<Self, Failure> {
         let (update, charter) = self.read()?;
         let publisher = self.identity.publisher();
@@ -136,7 +137,7 @@ impl WholeBackup {
         }
     }
 
-    /// Refuses a backup that the county's key did not sign.
+    /// Rejects a backup that is not signed with the county's key.
     ///
     /// # Errors
     ///
@@ -152,14 +153,15 @@ impl WholeBackup {
     }
 }
 
-/// Reads a backup to its end and checks every sum, and every signature of the catalog. Whether the
-/// county's key signed the sums is only reported here: a home without its signing key
-/// makes backups too.
+/// Reads the entire backup and verifies all checksums and the catalog's signatures.
+///
+/// The signature over the checksums is reported but not required, because a home without a signing
+/// key can also create backups.
 ///
 /// # Errors
 ///
-/// `not_found`, `import_invalid` for another kind of file, `hash_mismatch` for one that was cut off
-/// or altered, `proof_invalid` where its catalog does not prove itself.
+/// `not_found`; `import_invalid` if the file is not a backup; `hash_mismatch` if it is truncated or
+/// modified; `proof_invalid` if the catalog fails verification.
 pub(crate) fn verify(path: &Path) -> Result<WholeBackup, Failure> {
     let file = open_file(path).map_err(|error| io_failure(path, &error))?;
     let bytes = file

@@ -1,8 +1,6 @@
-//! Passes bytes between an async task and a blocking thread, a few pieces at a time, because a
-//! bundle may be larger than the memory.
+//! Streams bytes between an async task and a blocking thread, since a bundle may not fit in memory.
 //!
-//! The thread reads or writes as if it had a file. If the other side stops in the middle, the wait
-//! has a limit.
+//! The blocking side uses `Read` or `Write`, and times out if the async side stalls.
 
 use std::io::{self, Read, Write};
 use std::time::Duration;
@@ -13,23 +11,23 @@ use tokio::runtime::Handle;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
 
-/// A piece of bytes, or the error that ended the stream.
+/// A chunk of bytes, or the error that ended the stream.
 pub type Chunk = Result<Bytes, Failure>;
 
-/// Bytes of a piece that is written, more or less.
+/// Buffer size at which the writer sends a chunk.
 const CHUNK_BYTES: usize = 64 * 1024;
-/// Pieces on their way at most; a full queue slows the sender down.
+/// Channel capacity. A full channel applies backpressure to the sender.
 const CHUNKS_MAX: usize = 8;
-/// How long the other end may do nothing.
+/// Idle timeout for sending or receiving a chunk.
 const IDLE_MAX: Duration = Duration::from_secs(120);
 
-/// Returns a queue of pieces.
+/// Creates a bounded channel of chunks.
 #[must_use]
 pub fn queue() -> (mpsc::Sender<Chunk>, mpsc::Receiver<Chunk>) {
     mpsc::channel(CHUNKS_MAX)
 }
 
-/// Reads pieces as one stream, on a thread that may block.
+/// Blocking reader over a channel of chunks.
 #[derive(Debug)]
 pub struct ChunkReader {
     chunks: mpsc::Receiver<Chunk>,
@@ -37,7 +35,7 @@ pub struct ChunkReader {
     runtime: Handle,
 }
 
-/// Writes a stream as pieces, on a thread that may block.
+/// Blocking writer over a channel of chunks.
 #[derive(Debug)]
 pub struct ChunkWriter {
     chunks: mpsc::Sender<Chunk>,
@@ -46,7 +44,7 @@ pub struct ChunkWriter {
 }
 
 impl ChunkReader {
-    /// Returns a reader; it is made on the runtime and used beside it.
+    /// Creates a reader. Call this inside the runtime, then use the reader on a blocking thread.
     #[must_use]
     pub fn new(chunks: mpsc::Receiver<Chunk>) -> Self {
         Self {
@@ -74,7 +72,7 @@ impl Read for ChunkReader {
 }
 
 impl ChunkWriter {
-    /// Returns a writer; it is made on the runtime and used beside it.
+    /// Creates a writer. Call this inside the runtime, then use the writer on a blocking thread.
     #[must_use]
     pub fn new(chunks: mpsc::Sender<Chunk>) -> Self {
         Self {
@@ -84,7 +82,7 @@ impl ChunkWriter {
         }
     }
 
-    /// Ends the pieces with a failure; nobody may be left to be told.
+    /// Ends the stream with an error. Does nothing if the receiver is gone.
     pub fn fail(self, failure: Failure) {
         let _ = self
             .runtime
@@ -124,8 +122,7 @@ fn late() -> Failure {
     Failure::new(ErrorCode::Timeout).with("seconds", IDLE_MAX.as_secs())
 }
 
-/// Returns the failure that travelled as an error of reading or writing, else one that says what
-/// failed.
+/// Extracts the `Failure` wrapped in `error`, or creates an internal error with `what` as context.
 #[must_use]
 pub fn failure_of(error: io::Error, what: &str) -> Failure {
     match error.downcast::<Failure>() {
@@ -140,7 +137,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn what_is_written_is_read_and_a_failure_travels_behind_it() {
+    async fn delivers_data_then_error() {
         let (sender, chunks) = queue();
         let (mut writer, mut reader) = (ChunkWriter::new(sender), ChunkReader::new(chunks));
         let writing = tokio::task::spawn_blocking(move || {
@@ -163,7 +160,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_writer_without_a_reader_stops() {
+    async fn write_fails_without_reader() {
         let (sender, chunks) = queue();
         drop(chunks);
         let mut writer = ChunkWriter::new(sender);

@@ -1,4 +1,4 @@
-//! Writes a bundle from the store, one catalog after the other.
+//! Writes catalogs from the store to a bundle.
 
 use std::io::Write;
 use std::sync::Arc;
@@ -22,29 +22,29 @@ pub struct ExportPlan {
     /// Publishers of the catalogs, sorted by id.
     #[serde(skip)]
     pub publishers: Vec<PublisherId>,
-    /// For a single publisher: the head of the snapshot to write, in place of its current catalog.
+    /// Head of a snapshot to export instead of the current catalog. Only valid with a single
+    /// publisher.
     #[serde(skip)]
     pub snapshot: Option<Digest>,
     /// Number of catalogs.
     pub catalogs: u64,
-    /// Publishers that were meant and have no catalog here.
+    /// Requested publishers for which this node has no catalog.
     pub skipped: Vec<Skipped>,
 }
 
-/// A bundle that is being written, as a stream of pieces.
+/// An export in progress.
 #[derive(Debug)]
 pub struct Export {
-    /// What it is going to hold.
     pub plan: ExportPlan,
-    /// Content of the bundle.
+    /// The bytes of the bundle.
     pub chunks: mpsc::Receiver<Chunk>,
-    /// Where they come from.
+    /// Source of the data.
     pub source: Source,
-    /// When they were true.
+    /// Time at which the data was current.
     pub as_of: Moment,
 }
 
-/// Begins to write a bundle on a thread of its own; `held` is let go when that ends.
+/// Starts an export on a blocking thread. `held` is dropped when the export ends.
 pub(crate) fn start_export(
     reader: Reader,
     charter: Arc<Chain>,
@@ -81,11 +81,12 @@ pub(crate) fn start_export(
     }
 }
 
-/// Writes the catalogs as they are stored, each from one state of the store.
+/// Writes the stored catalogs to `target`. Each catalog is read from a consistent view of the
+/// store.
 ///
 /// # Errors
 ///
-/// `store_damaged` where something stored does not verify any more, or what the target says.
+/// `store_damaged` if stored data fails verification, or a write error from `target`.
 pub(crate) fn write_bundle(
     reader: &Reader,
     charter: &Chain,
@@ -103,7 +104,7 @@ pub(crate) fn write_bundle(
             Some(head) => reader.snapshot(&identity, head),
             None => reader.delta_of(&identity, Since::Nothing),
         };
-        // It may have been blocked since the plan was made.
+        // The publisher may have been blocked since the export was planned.
         let Some(catalog) = catalog.map_err(read_failure)? else {
             continue;
         };

@@ -1,9 +1,9 @@
-//! Reads a bundle into the store. Every catalog is checked and verified; those that are refused are
-//! listed in the answer.
+//! Imports a bundle into the store. Every catalog is verified, and rejected ones are listed in the
+//! response.
 //!
-//! A catalog that is already held is skipped without reading its body, so an interrupted import can
-//! be repeated and continues where it stopped. A check reads every body, and refuses a catalog that
-//! lacks entries even if this node has them.
+//! Catalogs that are already stored are skipped without reading their bodies, so repeating an
+//! interrupted import resumes it. Check mode reads every body and rejects a catalog with missing
+//! entries, even if this node has them.
 
 use std::io::Read;
 use std::sync::Arc;
@@ -20,15 +20,15 @@ use crate::derived::{Derived, MembershipView};
 use crate::home::store::read_failure;
 use crate::storage::{Import, Imported};
 
-/// Bytes of entries that are handed on at once, more or less; each lot is one transaction.
+/// Size in entry bytes at which a batch is stored. Each batch is one transaction.
 const LOT_BYTES: u64 = 8 * 1024 * 1024;
-/// Catalogs that are handed on at once at most.
+/// Maximum number of catalogs per batch.
 const LOT_CATALOGS: usize = 64;
 
 /// Stores verified parts of a bundle and returns the outcome of each.
 pub(crate) type Deliver<'a> = dyn FnMut(Vec<Import>) -> Result<Vec<Imported>, Failure> + 'a;
 
-/// The details of a catalog that the response reports with its outcome.
+/// Details of a queued catalog, kept to report its outcome.
 struct Pending {
     identity: Arc<Identity>,
     entries: u64,
@@ -42,7 +42,7 @@ pub(crate) struct Importing<'a> {
     derived: &'a Derived,
     membership: &'a MembershipView,
     deliver: Option<&'a mut Deliver<'a>>,
-    /// In a check: the charter that would be in force after the import.
+    /// In check mode, the charter that would be in force after the import.
     charter: Option<Chain>,
     lot: Vec<(Import, Pending)>,
     lot_bytes: u64,
@@ -50,7 +50,7 @@ pub(crate) struct Importing<'a> {
 }
 
 impl<'a> Importing<'a> {
-    /// Begins; without somebody to deliver to, it only checks.
+    /// Starts an import. If `deliver` is `None`, the bundle is only checked.
     pub(crate) fn new(
         store: &'a StoreReader,
         (derived, membership): (&'a Derived, &'a MembershipView),
@@ -72,11 +72,11 @@ impl<'a> Importing<'a> {
         }
     }
 
-    /// Opens a bundle of the store's network.
+    /// Opens a bundle and checks that it belongs to the store's network.
     ///
     /// # Errors
     ///
-    /// `import_invalid` for a file that is no bundle, `network_mismatch`, and those of the source.
+    /// `import_invalid` if `source` is not a bundle, `network_mismatch`, or a read error.
     pub(crate) fn open<R: Read>(store: &StoreReader, source: R) -> Result<Reader<R>, Failure> {
         let reader = Reader::open(source).map_err(open_failure)?;
         if reader.network() != store.network() {
@@ -88,11 +88,11 @@ impl<'a> Importing<'a> {
         Ok(reader)
     }
 
-    /// Reads the bundle to its end. What was verified before a source fails is stored.
+    /// Imports the entire bundle. If reading fails, the catalogs verified so far are still stored.
     ///
     /// # Errors
     ///
-    /// Those of the source and the disk.
+    /// Read errors and storage errors.
     pub(crate) fn run(mut self, mut reader: Reader<impl Read>) -> Result<ImportData, Failure> {
         if self.data.check {
             let charter = self.charter.insert(Chain::clone(&self.membership.charter));
@@ -150,7 +150,7 @@ impl<'a> Importing<'a> {
         let mut expected = Imported::Stored(head.clone());
         if let Some(held) = held.filter(|held| held.rank() >= head.rank()) {
             let is_lower = held.rank() > head.rank();
-            // A lower own head of the current epoch may be a fork with changes to merge.
+            // A lower-ranked head of our own in the current epoch may be a fork that needs merging.
             if !(is_own && is_lower && held.epoch == head.epoch) {
                 if is_lower {
                     let old =

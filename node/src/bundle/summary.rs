@@ -1,4 +1,4 @@
-//! Turns the outcome of an export or import into the documents of the API.
+//! Converts import outcomes to API types.
 
 use std::sync::Arc;
 
@@ -59,7 +59,7 @@ mod tests {
     use kreisnetz_api::i18n::Args;
 
     #[test]
-    fn every_reason_has_its_sentence_in_both_languages() {
+    fn all_refusal_codes_are_translated() {
         for code in kreisnetz_bundle::REFUSAL_CODES {
             for language in Language::ALL {
                 assert!(

@@ -1,4 +1,4 @@
-//! Checks the value of each setting.
+//! Validation of setting values.
 
 use std::net::SocketAddr;
 
@@ -13,8 +13,7 @@ use toml::Value;
 use super::keys::{Key, Kind};
 use super::units::{Rate, Share, Size, Span};
 
-/// The reason why a value is refused: the slug of a sentence and its arguments, besides `key` and
-/// `value`.
+/// Why a value was rejected: a message id, and its arguments other than `key` and `value`.
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Refusal {
     pub(super) slug: &'static str,
@@ -25,24 +24,24 @@ pub(super) fn check(key: &Key, value: &Value) -> Result<(), Refusal> {
     check_kind(key.kind, value)
 }
 
-/// Returns the built-in value of a setting; the table's literals are TOML, a test reads them all.
+/// Parses the default value of a setting. A test ensures that all defaults are valid.
 pub(super) fn default_value(key: &Key) -> Option<Value> {
     parse_literal(key.default)
 }
 
-/// Returns a value written as in a file.
+/// Parses a TOML value.
 pub(super) fn parse_literal(text: &str) -> Option<Value> {
     toml::from_str::<toml::Table>(&format!("value = {text}"))
         .ok()?
         .remove("value")
 }
 
-/// Returns the value that a variable or an argument means: a text need not be quoted.
+/// Parses a value from an environment variable or argument, where strings need no quotes.
 pub(super) fn parse_loose(key: &Key, text: &str) -> Value {
     let as_text = || Value::String(text.to_owned());
     match key.kind {
         Kind::Switch | Kind::Count(..) => parse_literal(text).unwrap_or_else(as_text),
-        // One item need not stand in brackets.
+        // A single item needs no brackets.
         Kind::List | Kind::Addresses | Kind::ListenAddresses | Kind::Peers | Kind::Ranges => {
             parse_literal(text)
                 .filter(Value::is_array)
@@ -156,14 +155,14 @@ fn duration(value: &Value, least: &'static str, limit: &'static str) -> Result<(
 }
 
 fn is_listen_address(text: &str) -> bool {
-    // Whose address it is, is said elsewhere.
+    // Listen addresses must not include a peer id.
     let is_bare =
         |address: &Multiaddr| !address.iter().any(|part| matches!(part, Protocol::P2p(_)));
     text.parse()
         .is_ok_and(|address: Multiaddr| is_bare(&address) && socket_of(&address).is_ok())
 }
 
-/// `10.1.0.0/8` is more likely a slip than a wish.
+/// Whether `text` is a CIDR range without host bits. `10.1.0.0/8` is probably a typo.
 fn is_range(text: &str) -> bool {
     text.parse()
         .is_ok_and(|range: IpNet| range == range.trunc())
@@ -211,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn limits_can_be_lowered_but_never_raised() {
+    fn limits_can_only_be_lowered() {
         assert_eq!(refused("network.connections_in", "64"), None);
         assert_eq!(
             refused("network.connections_in", "129"),
@@ -225,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bare_number_is_no_duration() {
+    fn rejects_duration_without_unit() {
         assert_eq!(
             refused("replication.reconcile_every", "300"),
             Some("config_wrong_duration")
@@ -237,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn a_proxy_is_an_address_or_one_of_two_words() {
+    fn validates_proxy_url() {
         for right in [
             "none",
             "env",
@@ -257,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn a_range_has_a_mask_that_fits_and_no_bits_behind_it() {
+    fn validates_cidr_ranges() {
         assert_eq!(
             refused("network.private_ranges", "[\"10.0.0.0/8\", \"fd00::/8\"]"),
             None
@@ -278,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn what_no_socket_could_be_opened_for_is_refused_before_the_start() {
+    fn rejects_unusable_addresses() {
         for wrong in ["8481", "127.0.0.1", "127.0.0.1:80999", ":8481", "::1"] {
             assert_eq!(
                 refused("metrics.listen", &format!("\"{wrong}\"")),
@@ -316,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn one_item_of_a_list_needs_no_brackets() {
+    fn single_list_item_needs_no_brackets() {
         let key = Key::find("network.private_ranges").unwrap();
         assert_eq!(
             parse_loose(key, "10.0.0.0/8"),

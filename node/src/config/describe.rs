@@ -1,4 +1,4 @@
-//! Describes the settings: the answer of `config show`, and their JSON Schema.
+//! Output of `config show`, and the JSON Schema of the settings.
 
 use kreisnetz_api::{ConfigData, ConfigKey, ConfigOrigin};
 use serde_json::{Map, Value, json};
@@ -9,7 +9,7 @@ use super::layer::Origin;
 use super::load::Loaded;
 
 impl Loaded {
-    /// Returns all settings with their origins, or the one asked for.
+    /// Returns all settings with their origins, or just `only` if given.
     #[must_use]
     pub fn describe(&self, only: Option<&Key>) -> ConfigData {
         let wanted = |key: &&Key| only.is_none_or(|only| only.name == key.name);
@@ -59,7 +59,7 @@ fn origin(origin: &Origin) -> ConfigOrigin {
     }
 }
 
-/// Returns the JSON Schema (2020-12) of the file.
+/// Returns the JSON Schema (2020-12) of `config.toml`.
 #[must_use]
 pub fn schema() -> Value {
     let mut sections = Map::new();

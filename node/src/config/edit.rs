@@ -1,4 +1,4 @@
-//! Changes one setting in a file and leaves the rest of the file as it is.
+//! Edits a single setting in a config file, preserving everything else.
 
 use std::io::ErrorKind;
 use std::os::unix::fs::PermissionsExt;
@@ -14,17 +14,18 @@ use super::layer::{Layers, Origin};
 use super::load::{Loaded, finish, load};
 use crate::home::{PLAIN_MODE, SECRET_MODE, create_folder, io_failure, read_text, replace};
 
-/// Mode of `/etc/kreisnetz`: everybody may read it.
+/// Mode of `/etc/kreisnetz`: world-readable.
 const SYSTEM_FOLDER_MODE: u32 = 0o755;
 
 impl Loaded {
-    /// Changes one setting in the home's file, or in the machine's, and keeps its comments; first
-    /// the whole is validated.
+    /// Sets a value in the home's config file, or in the system-wide one if `system` is true.
+    ///
+    /// Comments are preserved, and the resulting file is validated before it is written.
     ///
     /// # Errors
     ///
-    /// `not_found` for an unknown key, `config_invalid` for a value that is not accepted,
-    /// `permission_denied`, `internal`.
+    /// `not_found` for an unknown key, `config_invalid` for an invalid value, `permission_denied`,
+    /// `internal`.
     pub fn set(
         &self,
         name: &str,
@@ -46,7 +47,7 @@ impl Loaded {
         if dry_run {
             return Ok(self.clone());
         }
-        // The machine's settings are root's; the node's own user has no right to them.
+        // The system-wide settings belong to root; the node's user cannot write them.
         if system && let Some(folder) = path.parent().filter(|folder| !folder.exists()) {
             create_folder(folder, SYSTEM_FOLDER_MODE).map_err(|failure| failure.hint("system"))?;
             set_mode(folder, SYSTEM_FOLDER_MODE)?;
@@ -72,11 +73,11 @@ impl Loaded {
     }
 }
 
-/// Returns the setting of a name.
+/// Looks up a setting by name.
 ///
 /// # Errors
 ///
-/// `not_found`, with the nearest name.
+/// `not_found`, with the closest known name as a hint.
 pub fn find(name: &str) -> Result<&'static Key, Failure> {
     Key::find(name).ok_or_else(|| {
         let failure = Failure::new(ErrorCode::NotFound)
@@ -122,8 +123,7 @@ fn read(path: &Path) -> Result<String, Failure> {
     }
 }
 
-/// The new file takes the place of the old one in one step, so a reader sees either. It keeps the
-/// old one's mode.
+/// Atomically replaces the file, preserving its mode. `mode` applies only to a new file.
 fn write(path: &Path, text: &str, mode: u32) -> Result<(), Failure> {
     let mode = path
         .metadata()
@@ -135,7 +135,8 @@ fn write(path: &Path, text: &str, mode: u32) -> Result<(), Failure> {
     set_mode(path, mode)
 }
 
-/// Overrides the umask: a strict one of root would hide the machine's settings from the service.
+/// Sets the mode regardless of the umask, which could otherwise hide the system-wide settings from
+/// the service.
 fn set_mode(path: &Path, mode: u32) -> Result<(), Failure> {
     std::fs::set_permissions(path, PermissionsExt::from_mode(mode))
         .map_err(|error| io_failure(path, &error))

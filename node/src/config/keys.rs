@@ -5,33 +5,32 @@
 pub enum Kind {
     /// `true` or `false`.
     Switch,
-    /// A whole number within bounds, both included.
+    /// An integer within inclusive bounds.
     Count(u64, u64),
-    /// A duration within bounds, both included.
+    /// A duration within inclusive bounds.
     Duration(&'static str, &'static str),
-    /// A size.
+    /// A size with a unit.
     Size,
-    /// A share of the disk, or a size.
+    /// A percentage of the disk, or a size.
     Share,
-    /// A size a second, or `none`.
+    /// A size per second, or `none`.
     Rate,
-    /// A text.
     Text,
-    /// A mail address, or nothing.
+    /// An email address, or empty.
     Mailbox,
-    /// One of a few words.
+    /// One of the given strings.
     Choice(&'static [&'static str]),
-    /// A list of texts.
+    /// A list of strings.
     List,
-    /// A list of multiaddresses, which may hold names.
+    /// A list of multiaddresses. DNS names are allowed.
     Addresses,
-    /// A list of multiaddresses with an IP and the port of one of our transports.
+    /// A list of multiaddresses, each with an IP address and a port of a supported transport.
     ListenAddresses,
-    /// A list of multiaddresses that end in the id of a peer.
+    /// A list of multiaddresses that end in a peer id.
     Peers,
     /// Host and port of an HTTP listener.
     HostPort,
-    /// IP and port of an HTTP listener, or nothing.
+    /// IP address and port of an HTTP listener, or empty.
     MaybeHostPort,
     /// A list of address ranges (CIDR).
     Ranges,
@@ -41,33 +40,32 @@ pub enum Kind {
     Proxy,
 }
 
-/// A setting with its type and default, as the table lists it.
+/// Definition of a setting.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Key {
     /// Name of the setting, `section.key`.
     pub name: &'static str,
-    /// Type of the value.
     pub kind: Kind,
-    /// The built-in value, as TOML.
+    /// Default value, as a TOML literal.
     pub default: &'static str,
-    /// Whether SIGHUP puts a change into force.
+    /// Whether a change takes effect on SIGHUP.
     pub reload: bool,
 }
 
 impl Key {
-    /// Returns the setting of a name.
+    /// Looks up a setting by name.
     #[must_use]
     pub fn find(name: &str) -> Option<&'static Self> {
         KEYS.iter().find(|key| key.name == name)
     }
 
-    /// Returns section and key.
+    /// Splits the name into section and key.
     #[must_use]
     pub fn parts(&self) -> (&'static str, &'static str) {
         self.name.split_once('.').unwrap_or((self.name, ""))
     }
 
-    /// Returns the environment variable that sets it.
+    /// Returns the name of the environment variable for this setting.
     #[must_use]
     pub fn variable(&self) -> String {
         let name = self.name.to_ascii_uppercase().replace('.', "__");
@@ -95,7 +93,7 @@ const fn live(name: &'static str, kind: Kind, default: &'static str) -> Key {
 
 const LISTEN: &str = r#"["/ip4/0.0.0.0/udp/4480/quic-v1", "/ip6/::/udp/4480/quic-v1", "/ip4/0.0.0.0/tcp/4480", "/ip6/::/tcp/4480"]"#;
 
-/// Every setting, in the order of the commented file.
+/// All settings, in the order of `config/node.toml`.
 pub const KEYS: &[Key] = &[
     key("node.county", Kind::Text, r#""""#),
     key("node.contact", Kind::Text, r#""""#),

@@ -1,4 +1,4 @@
-//! Reads one layer of settings, a file or the environment, and checks it key by key.
+//! Reads and validates one layer of settings: a file or the environment.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -14,8 +14,8 @@ use super::check::{check, parse_literal, parse_loose};
 use super::keys::{KEYS, Key};
 use crate::home::{NotText, io_failure, is_absent, read_text};
 
-/// Variables with our prefix that are no settings: where the home is, what was built, and what the
-/// testnet's launcher and the tests read.
+/// `KREISNETZ_*` variables that are not settings. They select the home or are used by the build,
+/// the testnet launcher and tests.
 const OTHER_VARIABLES: &[&str] = &[
     "KREISNETZ_HOME",
     "KREISNETZ_REVISION",
@@ -23,7 +23,7 @@ const OTHER_VARIABLES: &[&str] = &[
     "KREISNETZ_PYTHON",
     "KREISNETZ_TESTNET_DIR",
 ];
-/// Variables that only builds with debug assertions read.
+/// Variables that are recognised only in builds with debug assertions.
 const TEST_VARIABLES: &[&str] = &[
     "KREISNETZ_TEST_SEED",
     "KREISNETZ_TEST_NOW",
@@ -36,11 +36,11 @@ const TEST_VARIABLES: &[&str] = &[
 pub enum Origin {
     /// The built-in default.
     Default,
-    /// A file of the machine, with the line.
+    /// A system-wide config file and line number.
     System(PathBuf, u32),
-    /// The file of the home, with the line.
+    /// The home's config file and line number.
     Home(PathBuf, u32),
-    /// A variable of the environment.
+    /// An environment variable.
     Environment(String),
 }
 
@@ -51,7 +51,7 @@ pub(super) struct Placed {
     pub(super) origin: Origin,
 }
 
-/// The merged values of all layers read so far, and the problems in them.
+/// Merged values and validation errors of the layers read so far.
 #[derive(Debug, Default)]
 pub(super) struct Layers {
     pub(super) values: BTreeMap<&'static str, Placed>,
@@ -60,7 +60,7 @@ pub(super) struct Layers {
 }
 
 impl Layers {
-    /// Puts a file over the layers before; a file that does not exist says nothing.
+    /// Applies a file on top of the previous layers. A missing file is ignored.
     pub(super) fn read(
         &mut self,
         path: &Path,
@@ -85,7 +85,7 @@ impl Layers {
         Ok(())
     }
 
-    /// Puts the text of a file over the layers before.
+    /// Applies the contents of a file on top of the previous layers.
     pub(super) fn parse(&mut self, path: &Path, text: &str, origin: fn(PathBuf, u32) -> Origin) {
         let file = path.display().to_string();
         let document = match Document::parse(text) {
@@ -132,7 +132,7 @@ impl Layers {
         }
     }
 
-    /// Puts the environment over the layers before.
+    /// Applies environment variables on top of the previous layers.
     pub(super) fn environment(&mut self, variables: &BTreeMap<String, String>) {
         for (name, text) in variables
             .iter()
@@ -155,7 +155,7 @@ impl Layers {
         }
     }
 
-    /// Puts one value over the layers before, if it is accepted.
+    /// Overrides a single value, or records a problem if it is invalid.
     pub(super) fn set(
         &mut self,
         key: &'static Key,
@@ -208,7 +208,7 @@ impl Layers {
     }
 }
 
-/// Converts an error reading a file or folder of settings.
+/// Converts an I/O error on a config file or directory into an API error.
 pub(super) fn unreadable(path: &Path, error: &io::Error) -> Failure {
     match error.kind() {
         io::ErrorKind::PermissionDenied => io_failure(path, error),
@@ -216,7 +216,7 @@ pub(super) fn unreadable(path: &Path, error: &io::Error) -> Failure {
     }
 }
 
-/// Returns the name that is written most like `wanted`, where one is near enough to be meant.
+/// Returns the name closest to `wanted` by edit distance, if it is close enough to suggest a typo.
 pub fn nearest(wanted: &str, names: impl Iterator<Item = String>) -> Option<String> {
     let near = names
         .map(|name| (strsim::osa_distance(wanted, &name), name))

@@ -16,30 +16,28 @@ use super::place::{HomeLocation, find_home, first_folder};
 use super::settings::Config;
 use crate::home::{Home, MACHINE_HOME, is_absent};
 
-/// Bytes of a path of a Unix socket at most (`sun_path` of unix(7), without its final zero).
+/// Maximum length of a Unix socket path (`sun_path` in unix(7), excluding the trailing NUL).
 const SOCKET_PATH_BYTES_MAX: usize = 107;
-/// The folder in which the machine's node has a socket for its group, as systemd makes it for
-/// `RuntimeDirectory=kreisnetz`.
+/// Runtime directory of the system-wide node, created by systemd for `RuntimeDirectory=kreisnetz`.
 const MACHINE_RUNTIME: &str = "/run/kreisnetz";
-/// The name of that socket.
+/// Name of the socket for the node's group in the runtime directory.
 const GROUP_SOCKET: &str = "read.sock";
 
-/// The places where settings are read from.
+/// Sources from which settings are loaded.
 #[derive(Clone, Debug)]
 pub struct Sources {
     /// The home folder, and how it was chosen.
     pub place: HomeLocation,
-    /// The machine's folder, `/etc/kreisnetz`.
+    /// System-wide config directory, normally `/etc/kreisnetz`.
     pub system: PathBuf,
-    /// Environment variables.
     pub variables: BTreeMap<String, String>,
 }
 
 impl Sources {
-    /// Looks at this process's environment; `home` is the flag `--home`.
+    /// Returns the sources for the current process. `home` is the value of `--home`.
     #[must_use]
     pub fn of_process(home: Option<&Path>) -> Self {
-        // A variable that is not UTF-8 is none of ours.
+        // Variables that are not UTF-8 cannot be settings.
         let variables = std::env::vars_os().filter_map(|(name, value)| {
             Some((name.into_string().ok()?, value.into_string().ok()?))
         });
@@ -53,7 +51,7 @@ impl Sources {
     }
 }
 
-/// The settings in force, with the origin of each value.
+/// The effective settings, with the origin of each value.
 #[derive(Clone, Debug)]
 pub struct Loaded {
     /// Typed values of all settings.
@@ -63,30 +61,29 @@ pub struct Loaded {
     pub(super) sources: Sources,
 }
 
-/// Reads all layers. For root, the file in another user's home is skipped.
+/// Loads all layers. When running as root, the config file in another user's home is skipped.
 ///
 /// # Errors
 ///
-/// `config_unknown_key` or `config_invalid` with every problem of every layer; `permission_denied`
-/// for a file that cannot be read.
+/// `config_unknown_key` or `config_invalid`, listing the problems of all layers;
+/// `permission_denied` if a file cannot be read.
 pub fn load(sources: Sources) -> Result<Loaded, Failure> {
     finish(layers(&sources)?, sources)
 }
 
-/// Returns the defaults, changed by the environment alone: for asking a running node about settings
-/// that it does not take.
+/// Loads only the defaults and the environment. Used to reach a running node when the config files
+/// are invalid.
 ///
 /// # Errors
 ///
-/// Problems in the environment, as [`load`].
+/// Same as [`load`], for environment variables.
 pub fn load_without_files(sources: Sources) -> Result<Loaded, Failure> {
     let mut layers = Layers::default();
     layers.environment(&sources.variables);
     finish(layers, sources)
 }
 
-/// Returns the language that the settings name, whatever else is wrong with them: what explains a
-/// fault is read in it.
+/// Returns `ui.lang` even if other settings are invalid, so that their errors can be localised.
 #[must_use]
 pub fn language(sources: &Sources) -> Option<Language> {
     layers(sources)
@@ -113,10 +110,11 @@ fn system_layers(sources: &Sources) -> Result<Layers, Failure> {
 fn layers(sources: &Sources) -> Result<Layers, Failure> {
     let mut layers = system_layers(sources)?;
     let home = Home::new(&sources.place.home);
-    // The owner controls the file and may have made it a link to one that only root can read.
+    // Root skips this file: the home's owner could have replaced it with a symlink to a file that
+    // only root can read.
     if !home.is_used_by_root() {
         match layers.read(&home.config(), Origin::Home) {
-            // The node's group may query it without access to its home.
+            // Members of the node's group may query it without having access to its home.
             Err(failure) if failure.slug() == ErrorCode::PermissionDenied && !home.is_own() => {}
             read => read?,
         }
@@ -125,7 +123,7 @@ fn layers(sources: &Sources) -> Result<Layers, Failure> {
     Ok(layers)
 }
 
-/// Returns the settings if the layers are in order.
+/// Builds the settings, or fails with all problems found in the layers.
 pub(super) fn finish(layers: Layers, sources: Sources) -> Result<Loaded, Failure> {
     let Layers {
         values,
@@ -154,21 +152,21 @@ impl Default for Config {
 }
 
 impl Loaded {
-    /// Returns the home folder.
     #[must_use]
     pub fn home(&self) -> &Path {
         &self.sources.place.home
     }
 
-    /// Returns the settings that would be in force if the home held the `config.toml` of `folder`.
-    /// Errors as [`load`].
+    /// Returns the settings that would result from using the `config.toml` in `folder`. Fails like
+    /// [`load`].
     pub(crate) fn config_of(&self, folder: &Path) -> Result<Config, Failure> {
         let mut sources = self.sources.clone();
         folder.clone_into(&mut sources.place.home);
         Ok(finish(layers(&sources)?, self.sources.clone())?.config)
     }
 
-    /// Returns the settings with `text` as the home's `config.toml`. Errors as [`load`].
+    /// Returns the settings that would result from using `text` as the home's `config.toml`. Fails
+    /// like [`load`].
     pub(crate) fn with_home_config(&self, text: &str) -> Result<Self, Failure> {
         let mut layers = system_layers(&self.sources)?;
         layers.parse(&Home::new(self.home()).config(), text, Origin::Home);
@@ -176,42 +174,46 @@ impl Loaded {
         finish(layers, self.sources.clone())
     }
 
-    /// Returns `charter.cbor` beside the machine's settings, if it exists and those apply.
+    /// Returns the path of the system-wide `charter.cbor`, if it exists and system-wide settings
+    /// apply.
     #[must_use]
     pub fn machine_charter_file(&self) -> Option<PathBuf> {
         let file = self.sources.system.join(crate::home::charter_file::NAME);
         (!self.sources.place.named && file.symlink_metadata().is_ok()).then_some(file)
     }
 
-    /// Returns the socket for everything.
+    /// Returns the path of the full-access socket.
     #[must_use]
     pub fn control_socket(&self) -> PathBuf {
         self.home().join(&self.config.control.socket)
     }
 
-    /// Returns the socket for reading.
+    /// Returns the path of the read-only socket.
     #[must_use]
     pub fn read_socket(&self) -> PathBuf {
         self.home().join(&self.config.control.read_socket)
     }
 
-    /// Returns the socket for the county's web server, if one is set.
+    /// Returns the path of the socket for the county's web server, if configured.
     #[must_use]
     pub fn web_socket(&self) -> Option<PathBuf> {
         let path = &self.config.web.socket;
         (!path.as_os_str().is_empty()).then(|| self.home().join(path))
     }
 
-    /// Returns the socket for proposals by form, if one is set.
+    /// Returns the path of the socket for the proposal form, if configured.
     #[must_use]
     pub fn proposals_socket(&self) -> Option<PathBuf> {
         let path = &self.config.web.proposals;
         (!path.as_os_str().is_empty()).then(|| self.home().join(path))
     }
 
-    /// Returns a second socket for reading, outside of the home, which the node's group cannot
-    /// enter. There is one for the machine's node, or where systemd gives a folder; not for a home
-    /// that was named, for such a variable may be inherited from another service.
+    /// Returns the path of a read-only socket for the node's group, which has no access to the
+    /// home.
+    ///
+    /// The socket exists for the system-wide node, or if systemd sets `RUNTIME_DIRECTORY`. An
+    /// explicitly named home has no such socket, since the variable may be inherited from another
+    /// service.
     #[must_use]
     pub fn group_socket(&self) -> Option<PathBuf> {
         let given = || first_folder(&self.sources.variables, "RUNTIME_DIRECTORY");
@@ -224,13 +226,13 @@ impl Loaded {
         }
     }
 
-    /// Returns the environment that was looked at.
+    /// Returns the environment variables captured at load time.
     #[must_use]
     pub const fn variables(&self) -> &BTreeMap<String, String> {
         &self.sources.variables
     }
 
-    /// Fails where two listeners would take the same place.
+    /// Checks that no two listeners share an address or socket path.
     ///
     /// # Errors
     ///
@@ -352,7 +354,7 @@ pub(super) fn typed(values: &BTreeMap<&'static str, Placed>) -> Result<Config, F
             insert(&mut table, key, value);
         }
     }
-    // Every value passed the check of its kind before, so this can only be a fault of the table.
+    // All values have been validated, so an error here is a bug in `KEYS`.
     table
         .try_into()
         .map_err(|error: toml::de::Error| Failure::internal(error.message()))
@@ -398,7 +400,7 @@ mod tests {
     }
 
     #[test]
-    fn the_commented_file_says_what_is_built_in() {
+    fn sample_config_matches_defaults() {
         let text = include_str!("../../../config/node.toml");
         let mut bare = String::new();
         for line in text.lines() {
@@ -424,7 +426,7 @@ mod tests {
     }
 
     #[test]
-    fn the_commented_file_as_it_stands_changes_nothing() {
+    fn sample_config_sets_nothing() {
         let mut layers = Layers::default();
         layers.parse(
             Path::new("node.toml"),
@@ -435,7 +437,7 @@ mod tests {
     }
 
     #[test]
-    fn every_fault_of_a_file_is_reported_at_once_with_its_line() {
+    fn reports_all_errors_with_lines() {
         let home =
             home("[network]\nlisen = []\nconnections_in = 1000\n\n[nod]\ncounty = \"03360\"\n");
         let failure = load(sources(home.path(), &[])).unwrap_err();
@@ -463,7 +465,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_key_alone_has_its_own_slug() {
+    fn unknown_key_has_own_error_code() {
         let home = home("network.lisen = []\n");
         let failure = load(sources(home.path(), &[])).unwrap_err();
         assert_eq!(
@@ -477,7 +479,7 @@ mod tests {
     }
 
     #[test]
-    fn the_environment_wins_over_the_file_and_names_itself() {
+    fn environment_overrides_file() {
         let home = home("[search]\nlimit = 5\n");
         let variables = [
             ("KREISNETZ_SEARCH__LIMIT", "7"),
@@ -497,7 +499,7 @@ mod tests {
     }
 
     #[test]
-    fn a_mistyped_variable_is_refused_with_the_nearest() {
+    fn mistyped_variable_gets_suggestion() {
         let home = home("");
         let failure = load(sources(home.path(), &[("KREISNETZ_SEARCH__LIMITS", "7")])).unwrap_err();
         assert_eq!(failure.slug(), ErrorCode::ConfigUnknownKey);
@@ -511,7 +513,7 @@ mod tests {
     }
 
     #[test]
-    fn a_named_home_does_not_see_the_machines_files() {
+    fn named_home_ignores_system_config() {
         let home = home("");
         fs::create_dir_all(home.path().join("etc/conf.d")).unwrap();
         fs::write(home.path().join("etc/config.toml"), "[search]\nlimit = 5\n").unwrap();
@@ -534,7 +536,7 @@ mod tests {
     fn unreadable_conf_d_is_an_error() {
         use std::os::unix::fs::symlink;
 
-        // Modes do not stop root, so these fail in other ways.
+        // Root ignores permissions, so make the reads fail by other means.
         let damages: [fn(&Path); 3] = [
             |folder| fs::write(folder, "").unwrap(),
             |folder| symlink("unmounted", folder).unwrap(),
@@ -555,7 +557,7 @@ mod tests {
     }
 
     #[test]
-    fn a_socket_path_that_is_too_long_is_named() {
+    fn rejects_overlong_socket_path() {
         let home = tempfile::tempdir().unwrap();
         let deep = home.path().join("x".repeat(100));
         let failure = load(sources(&deep, &[])).unwrap_err();
@@ -563,7 +565,7 @@ mod tests {
     }
 
     #[test]
-    fn the_group_has_a_socket_of_its_own_where_systemd_gives_a_folder() {
+    fn group_socket_uses_runtime_directory() {
         let home = home("");
         let of = |variables: &[(&str, &str)], named| {
             let mut sources = sources(home.path(), variables);
@@ -592,7 +594,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_keeps_comments_and_is_validated_first() {
+    fn set_validates_and_keeps_comments() {
         let text = "# our node\n[search]\nlimit = 5 # few\n";
         let home = home(text);
         let loaded = load(sources(home.path(), &[])).unwrap();
@@ -627,7 +629,7 @@ mod tests {
     }
 
     #[test]
-    fn the_schema_knows_every_key() {
+    fn schema_covers_all_keys() {
         let schema = super::super::schema();
         for key in KEYS {
             let (section, name) = key.parts();

@@ -1,4 +1,4 @@
-//! Finds the home folder if neither a flag nor the environment names one.
+//! Locates the home folder.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -7,18 +7,19 @@ use uzers::os::unix::UserExt;
 
 use crate::home::MACHINE_HOME;
 
-/// The home folder, and whether it was named.
+/// The home folder and how it was chosen.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct HomeLocation {
-    /// Path of the home folder.
     pub home: PathBuf,
-    /// Named by flag or `KREISNETZ_HOME`: then the machine's files are not read.
+    /// Whether the home was set by `--home` or `KREISNETZ_HOME`. If so, system-wide config files
+    /// are ignored.
     pub named: bool,
 }
 
-/// Finds the home: flag, `KREISNETZ_HOME`, `STATE_DIRECTORY`, `/var/lib/kreisnetz` where the
-/// machine is set up for it or has one, else the user's data folder (XDG Base Directory
-/// Specification 0.8).
+/// Locates the home folder.
+///
+/// In order of precedence: the flag, `KREISNETZ_HOME`, `STATE_DIRECTORY`, `/var/lib/kreisnetz` (if
+/// it or `system` exists), and the user's data directory (XDG Base Directory Specification 0.8).
 #[must_use]
 pub fn find_home(
     flag: Option<&Path>,
@@ -45,7 +46,7 @@ pub fn find_home(
             .then(|| PathBuf::from(MACHINE_HOME))
     };
     let user = || variable("XDG_DATA_HOME").map(|data| data.join("kreisnetz"));
-    // Never below the folder in which the program happens to be called.
+    // Never resolve relative to the working directory.
     let user_home = || {
         variable("HOME")
             .filter(|home| home.is_absolute())
@@ -60,13 +61,12 @@ pub fn find_home(
     HomeLocation { home, named: false }
 }
 
-/// Returns the folder that the system notes for whoever runs the program (passwd(5)).
+/// Returns the current user's home directory from passwd(5).
 fn home_of_user() -> Option<PathBuf> {
     uzers::get_user_by_uid(uzers::get_current_uid()).map(|user| user.home_dir().to_path_buf())
 }
 
-/// Returns the folder that systemd names in a variable, the first where there are several
-/// (systemd.exec(5)).
+/// Returns the first path in a colon-separated systemd directory variable (systemd.exec(5)).
 pub(super) fn first_folder(variables: &BTreeMap<String, String>, name: &str) -> Option<PathBuf> {
     variables
         .get(name)?
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn the_flag_wins_over_the_environment_and_both_over_the_machine() {
+    fn flag_overrides_environment() {
         let variables = variables(&[
             ("KREISNETZ_HOME", "/srv/uelzen"),
             ("STATE_DIRECTORY", "/var/lib/x"),
@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn without_a_word_it_is_the_folder_of_unit_machine_or_user() {
+    fn falls_back_to_default_homes() {
         let none = Path::new("/nonexistent");
         let unit = variables(&[("STATE_DIRECTORY", "/var/lib/x"), ("HOME", "/home/u")]);
         assert_eq!(

@@ -1,4 +1,4 @@
-//! Finds the proxy that the node goes through.
+//! Outbound proxy configuration.
 
 use std::collections::BTreeMap;
 
@@ -8,22 +8,22 @@ use kreisnetz_net::proxy::Proxy;
 use super::load::Loaded;
 use crate::home::{Home, io_failure, read_text};
 
-/// Bytes of the file with name and password at most.
+/// Maximum size of the proxy credentials file.
 const PASSWORD_BYTES_MAX: u64 = 4 * 1024;
 
-/// Variables that name a proxy, the first one counts; `curl` reads the same.
+/// Proxy variables in order of precedence. `curl` reads the same ones.
 const PROXY_VARIABLES: [&str; 4] = ["HTTPS_PROXY", "https_proxy", "ALL_PROXY", "all_proxy"];
 
-/// Variables that name what is reached without it.
+/// Variables listing the hosts that bypass the proxy.
 const EXCEPTION_VARIABLES: [&str; 2] = ["NO_PROXY", "no_proxy"];
 
 impl Loaded {
-    /// Returns the proxy that the settings name, or the environment where they leave it to that.
+    /// Returns the configured proxy, taken from the environment if `proxy.url` is `env`.
     ///
     /// # Errors
     ///
-    /// `config_invalid` where it is no address of a proxy, and what keeps the file with the password
-    /// from being read.
+    /// `config_invalid` if the proxy URL or the credentials are malformed, or an error reading the
+    /// password file.
     pub fn proxy(&self) -> Result<Proxy, Failure> {
         let settings = &self.config.proxy;
         let (key, url) = match settings.url.as_str() {
@@ -64,7 +64,7 @@ impl Loaded {
     }
 }
 
-/// Returns the first of the variables that says something.
+/// Returns the name and value of the first non-empty variable.
 fn first<'a>(
     variables: &'a BTreeMap<String, String>,
     names: &[&'static str],
@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn the_environment_names_the_proxy_unless_the_settings_do() {
+    fn settings_override_proxy_variables() {
         let is_proxied = |text: &str, variables: &[(&str, &str)]| {
             let (_home, loaded) = loaded(text, variables);
             loaded.proxy().unwrap().is_for(OUTSIDE, 443)
@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn a_password_comes_from_a_file_of_its_own() {
+    fn reads_password_from_file() {
         let with = |file: &str| format!("[proxy]\npassword_file = \"{file}\"");
         assert!(loaded(&with("proxy.txt"), &[PROXY]).1.proxy().is_ok());
         for wrong in ["empty.txt", "missing.txt"] {
@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn a_proxy_that_cannot_be_used_is_told_and_not_passed_by() {
+    fn unsupported_proxy_is_an_error() {
         let socks = ("ALL_PROXY", "socks5://proxy.intern:1080");
         assert!(loaded("", &[socks]).1.proxy().is_err());
     }

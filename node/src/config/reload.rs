@@ -1,5 +1,4 @@
-//! Reads the settings again while the node runs. Settings that can change at runtime do; the others
-//! wait for the next start.
+//! Reloads settings at runtime. Changes to non-reloadable settings take effect at the next start.
 
 use kreisnetz_api::failure::Failure;
 
@@ -7,23 +6,23 @@ use super::check::default_value;
 use super::keys::{KEYS, Key};
 use super::load::{Loaded, load, typed};
 
-/// The result of reading the settings again.
+/// Result of a reload.
 #[derive(Clone, Debug)]
 pub struct Reloaded {
-    /// The settings in force now.
+    /// The new effective settings.
     pub loaded: Loaded,
-    /// Keys whose new value is in force.
+    /// Keys whose new value has taken effect.
     pub changed: Vec<&'static str>,
     /// Keys whose new value needs a restart.
     pub waiting: Vec<&'static str>,
 }
 
 impl Loaded {
-    /// Reads all layers again and takes over what can change while the node runs ([`Key::reload`]).
+    /// Reads all layers again and applies changes to reloadable settings ([`Key::reload`]).
     ///
     /// # Errors
     ///
-    /// As [`load`], and as [`Self::proxy`]; then nothing changes.
+    /// Same as [`load`] and [`Self::proxy`]. On error, no change is applied.
     pub fn reload(&self) -> Result<Reloaded, Failure> {
         let fresh = load(self.sources.clone())?;
         fresh.proxy()?;
@@ -70,7 +69,7 @@ mod tests {
     use crate::config::{HomeLocation, Sources};
 
     #[test]
-    fn what_can_change_does_and_the_rest_is_named_until_it_is_as_before() {
+    fn applies_only_reloadable_settings() {
         let home = tempfile::tempdir().unwrap();
         let file = home.path().join("config.toml");
         let sources = Sources {
@@ -111,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn the_commented_file_marks_what_can_change() {
+    fn sample_config_marks_reloadable_keys() {
         let text = include_str!("../../../config/node.toml");
         let (mut section, mut comment) = ("", String::new());
         for line in text.lines() {

@@ -11,31 +11,18 @@ use crate::home::Home;
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Config {
-    /// The section `[node]`.
     pub node: Node,
-    /// The section `[network]`.
     pub network: NetworkSettings,
-    /// The section `[proxy]`.
     pub proxy: Proxy,
-    /// The section `[replication]`.
     pub replication: Replication,
-    /// The section `[assets]`.
     pub assets: Assets,
-    /// The section `[search]`.
     pub search: Search,
-    /// The section `[control]`.
     pub control: Control,
-    /// The section `[web]`.
     pub web: Web,
-    /// The section `[metrics]`.
     pub metrics: Metrics,
-    /// The section `[health]`.
     pub health: Health,
-    /// The section `[log]`.
     pub log: Log,
-    /// The section `[backup]`.
     pub backup: Backup,
-    /// The section `[ui]`.
     pub ui: Ui,
 }
 
@@ -47,11 +34,11 @@ pub struct Node {
     pub county: String,
     /// Role mailbox; empty before `init`.
     pub contact: String,
-    /// The local policy, relative to the home.
+    /// Path of the local policy, relative to the home.
     pub policy_file: PathBuf,
-    /// The folder of drafts, relative to the home.
+    /// Drafts directory, relative to the home.
     pub drafts: PathBuf,
-    /// Room on the disk that is kept for own publications.
+    /// Disk space reserved for the county's own publications.
     pub reserve: Size,
 }
 
@@ -61,23 +48,24 @@ pub struct Node {
 pub struct NetworkSettings {
     /// Multiaddresses to listen on.
     pub listen: Vec<String>,
-    /// Multiaddresses that others dial, where they differ.
+    /// Addresses under which peers reach this node, if different from `listen`.
     pub external: Vec<String>,
-    /// IP and port for the county's web server, which passes `/kreisnetz/` on; empty for none.
+    /// IP address and port to which the county's web server forwards `/kreisnetz/`. Empty to
+    /// disable.
     pub https_listen: String,
-    /// Ranges (CIDR) of own web servers on other machines, whose `X-Forwarded-For` counts.
+    /// CIDR ranges of reverse proxies on other machines whose `X-Forwarded-For` is trusted.
     pub https_proxies: Vec<String>,
-    /// Whether the node keeps the published entry `node` true by itself.
+    /// Whether to keep the published `node` entry up to date automatically.
     pub publish_addresses: bool,
-    /// Multiaddresses to dial, besides those of the charter.
+    /// Multiaddresses to dial in addition to those in the charter.
     pub bootstrap: Vec<String>,
-    /// Whether others may connect.
+    /// Whether to accept inbound connections.
     pub inbound: bool,
-    /// Ranges (CIDR) that may be dialled besides public addresses.
+    /// Non-public CIDR ranges that may be dialled.
     pub private_ranges: Vec<String>,
-    /// Connections from others at most, 1 to 128.
+    /// Maximum number of inbound connections, 1 to 128.
     pub connections_in: u32,
-    /// Connections to others at most, 1 to 48.
+    /// Maximum number of outbound connections, 1 to 48.
     pub connections_out: u32,
 }
 
@@ -87,9 +75,9 @@ pub struct NetworkSettings {
 pub struct Proxy {
     /// `env`, `none`, or an address.
     pub url: String,
-    /// Hosts that are dialled without it.
+    /// Hosts that bypass the proxy.
     pub except: Vec<String>,
-    /// File of name and password.
+    /// File containing `user:password`.
     pub password_file: PathBuf,
 }
 
@@ -97,33 +85,33 @@ pub struct Proxy {
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Replication {
-    /// Time between two comparisons with a peer.
+    /// Interval between reconciliations with a peer.
     pub reconcile_every: Span,
-    /// Age at which the own head is renewed.
+    /// Age at which the node renews its head.
     pub head_renew: Span,
 }
 
-/// The section `[assets]`: limits for the files of assets.
+/// The section `[assets]`: limits for asset files.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Assets {
-    /// Bytes of one publisher at most.
+    /// Storage quota per publisher.
     pub quota_per_publisher: Size,
-    /// Bytes in all at most.
+    /// Total storage quota.
     pub total: Size,
-    /// Whether files are held for others.
+    /// Whether to store files for other publishers.
     pub steward: bool,
-    /// Bytes a second to others.
+    /// Upload limit in bytes per second.
     pub upload_rate: Rate,
-    /// What stays free on the disk.
+    /// Disk space to keep free.
     pub free_min: Share,
 }
 
-/// The section `[search]`: defaults of searches.
+/// The section `[search]`: search defaults.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Search {
-    /// Items in an answer, 1 to 1000.
+    /// Maximum number of results per response, 1 to 1000.
     pub limit: u32,
 }
 
@@ -131,11 +119,11 @@ pub struct Search {
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Control {
-    /// The socket for everything.
+    /// Path of the full-access socket.
     pub socket: PathBuf,
-    /// The socket for reading.
+    /// Path of the read-only socket.
     pub read_socket: PathBuf,
-    /// Requests at once, 1 to 1024.
+    /// Maximum number of concurrent requests, 1 to 1024.
     pub requests: u32,
 }
 
@@ -143,17 +131,17 @@ pub struct Control {
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Web {
-    /// Whether they are served at `listen`.
+    /// Whether to serve on `listen`.
     pub enabled: bool,
     /// Address and port to listen on.
     pub listen: String,
-    /// A Unix socket for the county's web server, relative to the home; empty for none.
+    /// Unix socket for the county's web server, relative to the home. Empty to disable.
     pub socket: PathBuf,
-    /// A Unix socket for proposals by form, relative to the home; empty for none.
+    /// Unix socket for the proposal form, relative to the home. Empty to disable.
     pub proposals: PathBuf,
-    /// Names it answers to, besides those of the loopback.
+    /// Accepted host names, in addition to loopback names.
     pub allowed_hosts: Vec<String>,
-    /// Language of the page.
+    /// Language of the pages.
     pub lang: String,
     /// Mailbox for feedback.
     pub feedback: String,
@@ -163,11 +151,11 @@ pub struct Web {
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Metrics {
-    /// Whether figures are offered.
+    /// Whether to serve metrics.
     pub enabled: bool,
     /// Address and port to listen on.
     pub listen: String,
-    /// File of the bearer token.
+    /// File containing the bearer token.
     pub token_file: PathBuf,
 }
 
@@ -175,15 +163,15 @@ pub struct Metrics {
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Health {
-    /// Connected peers below which the node is degraded.
+    /// Minimum number of connected peers for the node to be healthy.
     pub peers_min: u32,
-    /// How long that may last.
+    /// Grace period before having too few peers counts as degraded.
     pub no_peers_after: Span,
-    /// Time without a comparison after which the node is degraded.
+    /// Time without a reconciliation after which the node is degraded.
     pub lag_max: Span,
-    /// What has to be free on the disk.
+    /// Minimum free disk space.
     pub disk_free_min: Share,
-    /// Age of a backup after which the node is degraded.
+    /// Age of the newest backup after which the node is degraded.
     pub backup_max_age: Span,
 }
 
@@ -193,9 +181,7 @@ pub struct Health {
 pub struct Log {
     /// `error`, `warn`, `info`, `debug` or `trace`.
     pub level: String,
-    /// Format of log lines.
     pub format: LogFormat,
-    /// How addresses look in it.
     pub addresses: LogAddresses,
 }
 
@@ -205,11 +191,11 @@ pub struct Log {
 pub enum LogFormat {
     /// Journal under systemd, else text.
     Auto,
-    /// Lines for people.
+    /// Human-readable text.
     Text,
-    /// One document a line.
+    /// One JSON object per line.
     Json,
-    /// With the priority in front.
+    /// Text with a priority prefix for journald.
     Journal,
 }
 
@@ -229,14 +215,14 @@ pub enum LogAddresses {
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Backup {
-    /// The folder; empty for none.
+    /// Backup directory. Empty if not configured.
     pub dir: PathBuf,
     /// Number of backups to keep.
     pub keep: u32,
 }
 
 impl Backup {
-    /// Returns the folder, relative to the home; nothing where none is set.
+    /// Returns the backup directory resolved against the home, or `None` if not configured.
     #[must_use]
     pub fn folder(&self, home: &Home) -> Option<PathBuf> {
         (!self.dir.as_os_str().is_empty()).then(|| home.root().join(&self.dir))

@@ -1,4 +1,4 @@
-//! Durations and sizes with a unit. A bare number is an error, because its unit would be a guess.
+//! Durations and sizes. The unit is mandatory, since a bare number is ambiguous.
 
 use std::fmt;
 use std::str::FromStr;
@@ -28,7 +28,7 @@ const SIZES: [(&str, u64); 5] = [
     ("B", 1),
 ];
 
-/// A duration, written `30s`, `5min`, `12h` or `7d`; kept in milliseconds.
+/// A duration such as `30s`, `5min`, `12h` or `7d`, with millisecond precision.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub struct Span(Duration);
 
@@ -39,7 +39,7 @@ pub struct Size(u64);
 /// Space on a disk, written as a percentage, `5%`, or as a size.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Share {
-    /// Of the whole, 0 to 100.
+    /// A percentage of the disk size, 0 to 100.
     Percent(u8),
     /// An absolute size.
     Bytes(Size),
@@ -50,7 +50,6 @@ pub enum Share {
 pub struct Rate(Option<Size>);
 
 impl Span {
-    /// Returns the duration.
     #[must_use]
     pub const fn duration(self) -> Duration {
         self.0
@@ -58,7 +57,6 @@ impl Span {
 }
 
 impl Size {
-    /// Returns the bytes.
     #[must_use]
     pub const fn bytes(self) -> u64 {
         self.0
@@ -66,7 +64,7 @@ impl Size {
 }
 
 impl Rate {
-    /// Returns the bytes a second, or `None` for no limit.
+    /// Returns the limit in bytes per second, or `None` if unlimited.
     #[must_use]
     pub fn bytes(self) -> Option<u64> {
         self.0.map(Size::bytes)
@@ -198,7 +196,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_duration_has_a_unit() {
+    fn parses_durations() {
         assert_eq!(
             "5min".parse::<Span>().unwrap().duration(),
             Duration::from_secs(300)
@@ -220,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn a_size_has_a_unit_of_1024() {
+    fn parses_sizes_with_binary_units() {
         assert_eq!("2GiB".parse::<Size>().unwrap().bytes(), 2 << 30);
         assert_eq!("64MiB".parse::<Size>().unwrap().to_string(), "64MiB");
         assert_eq!("2GB".parse::<Size>(), Err(UnitError));

@@ -1,7 +1,7 @@
-//! Runs admission again after a change of identities, vouches or the local policy.
+//! Recomputes admission when identities, vouches or the local policy change.
 //!
-//! The storage thread computes the result. This module decides when, and asks peers for missing
-//! identities: of publishers that members vouch for, and of those that people here ask about.
+//! The storage thread does the computation; this module schedules it. It also requests missing
+//! identities from peers, for publishers that members vouch for or that local users look up.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -19,15 +19,14 @@ use crate::home::Home;
 use crate::network::policy;
 use crate::storage::{StorageHandle, StoreView};
 
-/// Changes of this time are admitted together: while catalogs stream in, each of them may be a
-/// change.
+/// Debounce interval. During a sync, every incoming catalog may affect admission.
 const GATHERED: Duration = Duration::from_secs(1);
 /// Interval for rereading the policy file.
 const LOOK_EVERY: Duration = Duration::from_secs(60);
-/// Publishers that are asked for by id at the same time at most.
+/// Maximum number of pending lookups by publisher id.
 const ASKED_FOR_MAX: usize = 16;
 
-/// The local policy: the path from the settings in force, and the policy as it was last read.
+/// The local policy as last read, and the settings that determine its path.
 #[derive(Clone, Debug)]
 pub(super) struct PolicyFile {
     pub(super) home: Home,
@@ -36,8 +35,7 @@ pub(super) struct PolicyFile {
 }
 
 impl PolicyFile {
-    /// Reads it again. One that cannot be read leaves the one before in force: a slip of the pen
-    /// must admit nobody who was blocked.
+    /// Rereads the policy. Keeps the previous one on error, so that a typo cannot unblock anyone.
     fn reread(&mut self) -> Policy {
         match policy::read(&policy::path(
             &self.home,
@@ -52,7 +50,7 @@ impl PolicyFile {
     }
 }
 
-/// Publishers that people here asked for by id although no member vouches for them.
+/// Publishers that local users looked up by id and that no member vouches for.
 #[derive(Clone, Debug)]
 pub(super) struct AskedFor(watch::Sender<VecDeque<PublisherId>>);
 
@@ -63,7 +61,7 @@ impl Default for AskedFor {
 }
 
 impl AskedFor {
-    /// Notes one more; of more than [`ASKED_FOR_MAX`] the last ones.
+    /// Adds a publisher, evicting the oldest if there are more than [`ASKED_FOR_MAX`].
     pub(super) fn add(&self, publisher: PublisherId) {
         self.0.send_if_modified(|asked| {
             if asked.contains(&publisher) {
@@ -76,7 +74,7 @@ impl AskedFor {
     }
 }
 
-/// Runs admission whenever it may have changed, until told to stop.
+/// Recomputes admission whenever it may have changed, until `stop` is cancelled.
 pub(super) async fn follow(
     (store_view, storage, net, asked_for): (StoreView, StorageHandle, NetworkHandle, AskedFor),
     mut policy: PolicyFile,
@@ -155,7 +153,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn people_ask_for_a_few_at_a_time() {
+    fn pending_lookups_are_bounded() {
         let asked = AskedFor::default();
         (0..20)
             .chain([19])

@@ -1,4 +1,4 @@
-//! Announces own heads to the network, and counts the peers that hold the newest one.
+//! Announces our heads and tracks which peers have the latest one.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
@@ -18,18 +18,17 @@ use crate::derived::copies;
 use crate::network::address_book::AddressBook;
 use crate::storage::{Signed, StoreView};
 
-/// Heads signed and not announced yet at most; each takes a disk write to make.
+/// Capacity of the announcement queue. It fills slowly, since each head requires a disk write.
 const HEADS_MAX: usize = 64;
-/// After this time a new head has mostly arrived: peers are asked who holds it, for whoever looks
-/// at the status.
+/// Delay before checking which peers have a new head, for the status report. Most have it by then.
 const ARRIVED_AFTER: Duration = Duration::from_secs(5);
-/// They are asked again after twice the time while some do not hold it; from here on the usual
-/// comparisons are enough.
+/// Maximum delay between checks. The delay doubles while some peers lack the head; beyond this
+/// limit, regular reconciliation suffices.
 const ASKED_AGAIN_MAX: Duration = Duration::from_secs(80);
-/// Time between two comparisons with all peers while somebody waits.
+/// Interval for reconciling with all peers while a caller waits for confirmations.
 const COMPARE_EVERY: Duration = Duration::from_secs(1);
 
-/// Passes own heads to the network task.
+/// Forwards our heads to the network task.
 #[derive(Clone, Debug)]
 pub(super) struct Announcer {
     heads: mpsc::Sender<Step>,
@@ -46,7 +45,7 @@ enum Step {
     Compare,
 }
 
-/// Connected peers that hold the newest own head, as they said since.
+/// Connected peers that have confirmed our latest head.
 #[derive(Debug, Default)]
 struct Holders {
     peers: BTreeSet<PeerId>,
@@ -54,7 +53,7 @@ struct Holders {
 }
 
 impl Announcer {
-    /// Returns the announcer, and the task that works for it.
+    /// Returns the announcer and its background task.
     pub(super) fn new(
         network: NetworkHandle,
         book: AddressBook,
@@ -153,7 +152,8 @@ async fn work(
                 let are_all = ask_after > ARRIVED_AFTER && seen >= status.connected as u64;
                 ask_after *= 2;
                 ask_at = (!are_all && ask_after <= ASKED_AGAIN_MAX).then(|| Instant::now() + ask_after);
-                // A node that is catching up compares anyway, and each list is long.
+                // Skip the comparison while catching up: the node reconciles anyway, and the lists
+                // to exchange are long.
                 if are_all || status.is_catching_up {
                     continue;
                 }

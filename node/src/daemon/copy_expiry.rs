@@ -1,4 +1,4 @@
-//! Counts the hours after a migration until the copy of the store is deleted.
+//! Counts hours of uptime until the pre-migration copy of the store can be deleted.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! Asks connected nodes whether they reach this one.
+//! Tests reachability by asking connected peers to dial back.
 
 use std::collections::BTreeMap;
 
@@ -10,9 +10,9 @@ use kreisnetz_net::handle::{Link, NetworkHandle, NetworkStopped};
 use kreisnetz_net::translate::Direction;
 use kreisnetz_protocol::DialledBack;
 
-/// Peers that are asked whether they reach this node.
+/// Maximum number of peers asked to dial back.
 const ASKED_MAX: usize = 4;
-/// Failures caused by the dialling peer. They are no evidence about this node.
+/// Failures on the dialling peer's side, which imply nothing about our reachability.
 const OF_THE_PEER: [DialFailure; 8] = [
     DialFailure::ProxyPassword,
     DialFailure::ProxyRefused,
@@ -24,12 +24,12 @@ const OF_THE_PEER: [DialFailure; 8] = [
     DialFailure::Unreachable,
 ];
 
-/// Has some peers dial this node, and returns where they reached it. What keeps a peer itself from
-/// dialling says nothing of this node.
+/// Asks a few peers to dial this node and returns the result for each address. An address counts as
+/// untested if all failures were on the peers' side.
 pub(super) async fn ask_peers(net: &NetworkHandle) -> Result<ReachData, NetworkStopped> {
     let mut peers = net.peers().await?;
     peers.retain(|peer| matches!(peer.link, Link::Connected { .. }));
-    // Whoever can be dialled is most likely free to dial.
+    // Prefer peers that we dialled directly: they are the most likely to be able to dial out.
     peers.sort_by_key(|peer| {
         !matches!(
             peer.link,
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn peer_without_ipv6_is_no_evidence() {
+    fn peer_without_ipv6_is_inconclusive() {
         let alone = summary(&["no_ipv6"]);
         assert_eq!((alone.unreached.len(), alone.untested.len()), (0, 1));
         assert_eq!(
@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn ignores_invented_reasons() {
+    fn ignores_unknown_reasons() {
         let expected = ReachData {
             asked: 1,
             ..ReachData::default()

@@ -1,5 +1,5 @@
-//! Watches the disk: keeps a reserve for the county's own publications, refuses catalogs of others
-//! while space is short, and notices a disk that hangs.
+//! Disk monitoring. Maintains a space reserve for our own publications, rejects other publishers'
+//! catalogs while space is low, and detects a hung disk.
 
 use std::time::Duration;
 
@@ -13,13 +13,13 @@ use super::settings::InForce;
 use crate::home::{Room, Space};
 use crate::storage::StorageHandle;
 
-/// Time between two looks.
+/// Interval between checks.
 const LOOK_EVERY: Duration = Duration::from_secs(5);
-/// After this time without an answer the storage thread counts as failed: no transaction takes so
-/// long.
+/// The storage thread counts as failed if it does not respond within this time. No transaction
+/// takes this long.
 const ANSWER_MAX: Duration = Duration::from_secs(60);
 
-/// Looks until told to stop.
+/// Monitors free space until `stop` is cancelled.
 pub(super) async fn keep_room(
     room: Room,
     settings: InForce,
@@ -68,7 +68,7 @@ pub(super) async fn keep_room(
     }
 }
 
-/// Notes whether the storage thread answers, until told to stop.
+/// Records whether the storage thread is responsive, until `stop` is cancelled.
 pub(super) async fn watch_storage(storage: StorageHandle, parts: Parts, stop: CancellationToken) {
     loop {
         tokio::select! {

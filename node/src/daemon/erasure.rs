@@ -1,7 +1,7 @@
-//! Removes the drafts of own entries that are erased or blocked, and wakes the index after a block.
+//! Removes the drafts of our erased or blocked entries, and wakes the indexer after a block.
 //!
-//! A withdrawal may be a thief's, so it moves and deletes nothing while a foreign head is
-//! unacknowledged.
+//! Drafts of withdrawn entries are left untouched while a foreign head is unacknowledged, since the
+//! withdrawal may have been signed with a stolen key.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -47,7 +47,7 @@ pub(super) async fn run(drafts: PathBuf, conflicts: PathBuf, store_view: StoreVi
 }
 
 fn check(drafts: &Path, conflicts: &Path, view: &StoreView, now: Timestamp) -> Result<(), Failure> {
-    // Only drafts that were published: a new one may reuse the slug of an erased entry.
+    // Only check published drafts: a new draft may reuse the slug of an erased entry.
     let published = Published::of(drafts);
     let published = published.slugs().filter_map(|slug| slug.parse().ok());
     let of_drafts = check_folder(drafts, published.collect(), view, now);
@@ -76,7 +76,8 @@ fn check_folder(
     for (_, slug) in blocked.filter(|(publisher, _)| *publisher == membership.own) {
         withdrawn::delete(folder, slug)?;
     }
-    // Read after the leaves: a foreign head and its alarm are stored together.
+    // Read the alarm after the leaves. A foreign head is stored together with its alarm, so we
+    // cannot see its leaves and miss the alarm.
     if view
         .reader
         .trusted_leaves()

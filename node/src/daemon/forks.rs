@@ -1,5 +1,5 @@
-//! Follows up on forks: offers losing catalogs to their publishers, and saves own entries that lost
-//! a merge as drafts.
+//! Fork handling: offers losing catalogs to their publishers, and saves our entries that lost a
+//! merge as drafts.
 
 use std::time::Duration;
 
@@ -16,7 +16,7 @@ use crate::storage::{StorageHandle, StoreView};
 
 const RETRY_AFTER: Duration = Duration::from_secs(60);
 
-/// Keeps the engine's list of losing heads equal to the store's. Never returns.
+/// Keeps the engine's list of losing heads in sync with the store. Never returns.
 pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
     let mut changes = store_view.fork_changes();
     loop {
@@ -25,7 +25,7 @@ pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
         let read = read.map_err(Failure::internal).flatten();
         let has_failed = read.is_err();
         match read {
-            // A network that has stopped ends the node.
+            // Ignore the error: if the network has stopped, the node is shutting down.
             Ok(heads) => drop(net.set_losers(heads).await),
             Err(failure) => {
                 tracing::error!(event = "integrity_failed", %failure, "the losing catalogs could not be read");
@@ -35,7 +35,7 @@ pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
     }
 }
 
-/// Saves lost entries at the start and after each repair. Never returns.
+/// Saves lost entries at startup and after each repair. Never returns.
 pub(super) async fn save_lost_entries(home: Home, store_view: StoreView, storage: StorageHandle) {
     let mut changes = store_view.fork_changes();
     loop {
@@ -57,11 +57,11 @@ async fn save(home: Home, store_view: &StoreView, storage: &StorageHandle) -> Re
     storage.forget_lost(saved).await
 }
 
-/// Waits for the next change, or for a retry after a failure.
+/// Waits for the next change. After a failure, waits no longer than the retry interval.
 async fn wait(changes: &mut watch::Receiver<()>, has_failed: bool) {
     let changed = async {
         if changes.changed().await.is_err() {
-            // The storage thread has ended, and reports why.
+            // The storage thread has exited and reports the cause itself.
             std::future::pending::<()>().await;
         }
     };

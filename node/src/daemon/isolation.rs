@@ -1,7 +1,8 @@
-//! Asks for the own head as a guest while no member's node is connected.
+//! While no member is connected, connects to peers as a guest and requests our own head.
 //!
-//! A thief has the transport key too. He can get it banned everywhere and then publish from another
-//! peer id, so that his heads never reach this node. A throwaway key is not banned.
+//! An attacker who stole our keys also has the transport key. They can get that key banned
+//! everywhere and then publish from another peer id, so that their heads never reach this node.
+//! Connecting with a throwaway key avoids the ban.
 
 use std::hash::{BuildHasher, RandomState};
 use std::sync::Arc;
@@ -39,7 +40,7 @@ impl Isolation {
     pub(super) async fn watch(self) {
         let mut interval = FIRST_AFTER;
         loop {
-            // A network that has stopped ends the node.
+            // Ignore the error: if the network has stopped, the node is shutting down.
             let status = self.net.status().await.unwrap_or_default();
             let alone = status.company.fewer_than(1).unwrap_or_default();
             if alone < FIRST_AFTER {
@@ -65,7 +66,7 @@ impl Isolation {
         }
     }
 
-    /// Returns a random sample of the other members' nodes that may be dialled.
+    /// Returns a random sample of other members' dialable nodes.
     async fn choose(&self) -> Vec<PeerReport> {
         let mut peers = self.net.peers().await.unwrap_or_default();
         let (owners, own) = (
@@ -84,7 +85,7 @@ impl Isolation {
         peers
     }
 
-    /// Reads only the first frame of the catalog.
+    /// Requests our catalog from `peer`, but reads only the first frame, which contains the head.
     async fn ask(&self, peer: &PeerReport) -> Option<Verified<Head>> {
         let mut client = Client::connect(&self.rules, &peer.addresses).await.ok()?;
         let request = Request::Delta {

@@ -1,4 +1,4 @@
-//! Sets up the log: on stderr, in English, without contents of catalogs and without secrets.
+//! Logging setup. Logs go to stderr, are in English, and contain no catalog contents or secrets.
 
 pub(super) mod flood;
 mod recent;
@@ -26,15 +26,15 @@ use stderr::{Stderr, is_journal};
 pub enum Verbosity {
     /// Only errors.
     Quiet,
-    /// As the settings say.
+    /// The configured level.
     Normal,
-    /// More details.
+    /// Debug level.
     Verbose,
-    /// Everything.
+    /// Trace level, including dependencies.
     VeryVerbose,
 }
 
-/// Changes the log while the process runs.
+/// Reconfigures logging at runtime.
 #[derive(Clone, Debug)]
 pub(super) struct LogControl {
     filter: reload::Handle<EnvFilter, Registry>,
@@ -44,11 +44,11 @@ pub(super) struct LogControl {
 }
 
 impl LogControl {
-    /// Takes over the level, and how addresses look.
+    /// Applies the log level and address masking from `settings`.
     ///
     /// # Errors
     ///
-    /// `config_invalid` for a level that is none; nothing changes then.
+    /// Returns `config_invalid` and changes nothing if the level is invalid.
     pub(super) fn set(&self, settings: &Log) -> Result<(), Failure> {
         self.filter
             .reload(filter(settings, self.verbosity)?)
@@ -58,11 +58,11 @@ impl LogControl {
     }
 }
 
-/// Starts the log of this process.
+/// Installs the global logger.
 ///
 /// # Errors
 ///
-/// `config_invalid` for a level that is none.
+/// Returns `config_invalid` if the level is invalid.
 pub(super) fn start(
     settings: &Log,
     verbosity: Verbosity,
@@ -99,7 +99,6 @@ pub(super) fn start(
     })
 }
 
-/// Returns which lines are written.
 fn filter(settings: &Log, verbosity: Verbosity) -> Result<EnvFilter, Failure> {
     let level = match verbosity {
         Verbosity::Quiet => "error",
@@ -107,8 +106,8 @@ fn filter(settings: &Log, verbosity: Verbosity) -> Result<EnvFilter, Failure> {
         Verbosity::Verbose => "debug",
         Verbosity::VeryVerbose => "trace",
     };
-    // Libraries speak only when they are in trouble, unless everything is asked for; gossip warns
-    // of every message that came twice.
+    // Dependencies log only warnings and errors, except at the highest verbosity. Gossipsub is
+    // limited to errors because it warns about every duplicate message.
     let directives = if verbosity == Verbosity::VeryVerbose || level == "error" {
         level.to_owned()
     } else {

@@ -1,5 +1,5 @@
-//! Stores what the network layer needs after a restart. It is written at shutdown, when a person
-//! adds an address, and now and then in case of a power cut.
+//! Persists network state across restarts. It is saved at shutdown, when a user adds an address,
+//! and periodically in case of power loss.
 
 use std::time::Duration;
 
@@ -9,20 +9,19 @@ use tokio_util::sync::CancellationToken;
 
 use crate::storage::{StorageHandle, StoreView};
 
-/// Name of the document in the store.
+/// Store key of the saved state.
 const NAME: &str = "network";
-/// Time between two writes of a node that runs on.
+/// Interval between periodic saves.
 const EVERY: Duration = Duration::from_secs(3600);
 
-/// Reads what was kept. Without it nobody is refused, and only files and catalogs say where peers
-/// are reached.
+/// Loads the saved state. Falls back to an empty state, with no bans and no remembered addresses.
 pub(super) fn read(store_view: &StoreView) -> NetworkMemory {
     let kept = store_view.reader.memory(NAME).ok().flatten();
     kept.and_then(|bytes| serde_json::from_slice(&bytes).ok())
         .unwrap_or_default()
 }
 
-/// Writes it durably. A failure is told in the log: nothing else depends on it.
+/// Saves the state durably. Errors are only logged, since nothing else depends on it.
 pub(super) async fn write(storage: &StorageHandle, memory: &NetworkMemory) {
     let Ok(bytes) = serde_json::to_vec(memory) else {
         return;
@@ -32,7 +31,7 @@ pub(super) async fn write(storage: &StorageHandle, memory: &NetworkMemory) {
     }
 }
 
-/// Writes what the network knows now, each hour until told to stop.
+/// Saves the state every hour until `stop` is cancelled.
 pub(super) async fn keep(network: NetworkHandle, storage: StorageHandle, stop: CancellationToken) {
     loop {
         tokio::select! {

@@ -1,4 +1,4 @@
-//! Tells systemd how the node is (sd_notify(3)). Without `NOTIFY_SOCKET` nothing is sent.
+//! Reports the node's state to systemd (sd_notify(3)). Does nothing if `NOTIFY_SOCKET` is unset.
 
 use std::collections::BTreeMap;
 use std::os::linux::net::SocketAddrExt;
@@ -13,13 +13,13 @@ use rustix::time::{ClockId, clock_gettime};
 
 use crate::system::threads::main_run_time;
 
-/// How long a message waits for room in systemd's queue.
+/// Send timeout, in case systemd's queue is full.
 const SEND_WITHIN: Duration = Duration::from_secs(5);
-/// Time between two requests for more time to start.
+/// Interval for extending the startup timeout.
 const EXTEND_EVERY: Duration = Duration::from_secs(1);
-/// How long a start may make no progress.
+/// Startup times out after this long without progress.
 const EXTEND_BY: Duration = Duration::from_secs(90);
-/// Characters of the status line at most; systemd drops messages of more than 4096 bytes.
+/// Maximum length of the status line in characters. systemd drops messages over 4096 bytes.
 const STATUS_CHARS_MAX: usize = 500;
 
 /// The connection to systemd. Clones share it.
@@ -29,7 +29,7 @@ pub(super) struct Notifier {
     watchdog: Option<Duration>,
 }
 
-/// Extends the time limit of the start until it is dropped.
+/// Guard that keeps extending the startup timeout until dropped.
 pub(super) struct Starting {
     _until_dropped: mpsc::Sender<()>,
 }
@@ -55,13 +55,14 @@ impl Notifier {
         self.socket.is_some()
     }
 
-    /// Returns how long systemd waits for [`Self::alive`] before it kills the node, if it does.
+    /// Returns the watchdog timeout, if enabled. systemd kills the node unless [`Self::alive`] is
+    /// called within this time.
     pub(super) const fn watchdog(&self) -> Option<Duration> {
         self.watchdog
     }
 
-    /// Asks for more time whenever the main thread has worked: repairing a large store can take
-    /// minutes, but a start that hangs should time out.
+    /// Extends the startup timeout as long as the main thread uses CPU time. Repairing a large
+    /// store can take minutes, but a hung startup should time out.
     pub(super) fn starting(&self) -> Starting {
         let (sender, started) = mpsc::channel();
         let notifier = self.clone();
@@ -83,7 +84,7 @@ impl Notifier {
         }
     }
 
-    /// Ends a start or a reload.
+    /// Signals that startup or a reload has finished.
     pub(super) fn ready(&self) {
         self.send("READY=1");
     }
@@ -93,7 +94,7 @@ impl Notifier {
         self.send(&format!("RELOADING=1\nMONOTONIC_USEC={}", now.as_micros()));
     }
 
-    /// Also clears the status line, which systemd would go on showing for the stopped node.
+    /// Signals shutdown and clears the status line, which systemd would otherwise keep showing.
     pub(super) fn stopping(&self) {
         self.send("STOPPING=1\nSTATUS=");
     }

@@ -1,7 +1,7 @@
-//! Supervises the tasks of the running node. A task that ends unexpectedly is started again, or
-//! ends the process.
+//! Supervises the node's tasks. A task that exits unexpectedly is either restarted or terminates
+//! the process.
 //!
-//! Parts that do not work at the moment are listed here for the status.
+//! Also tracks failed parts for the status report.
 
 use std::collections::BTreeSet;
 use std::panic::{PanicHookInfo, set_hook};
@@ -16,15 +16,15 @@ use tokio::time::{sleep, timeout};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
-/// Time between the end of a task and its next start; each further end doubles it, until the task
-/// has worked for [`STEADY_AFTER`].
+/// Initial restart delay. Doubles with each failure, and resets once the task has run for
+/// [`STEADY_AFTER`].
 const RESTART_MIN: Duration = Duration::from_millis(250);
-/// The longest time between the two.
+/// Maximum restart delay.
 const RESTART_MAX: Duration = Duration::from_secs(5 * 60);
-/// A task that failed counts as failed until it has worked for so long: long enough for a
-/// monitoring to see it.
+/// A restarted task is reported as failed until it has run this long, so that monitoring can
+/// notice.
 const STEADY_AFTER: Duration = Duration::from_secs(if cfg!(test) { 2 } else { 60 });
-/// How long answers under way may take once the node is told to stop.
+/// Grace period for in-flight work during shutdown.
 const PARTING_MAX: Duration = Duration::from_secs(10);
 
 /// Starts tasks and records which have failed. Clones share the record.
@@ -38,7 +38,7 @@ pub(super) struct Parts {
 #[derive(Debug, Default)]
 struct State {
     failed: BTreeSet<Part>,
-    /// Why the process ends; the first reason counts.
+    /// The first fatal failure, if any.
     end: Option<Failure>,
 }
 
@@ -51,8 +51,8 @@ impl Parts {
         }
     }
 
-    /// Runs a task until the node stops; whenever it ends before, by a panic too, it is started
-    /// again, each time with a clone of `with`.
+    /// Runs a task until shutdown, restarting it with a fresh clone of `with` if it exits or
+    /// panics.
     pub(super) fn keep<C, F>(
         &self,
         part: Part,
@@ -99,7 +99,7 @@ impl Parts {
         });
     }
 
-    /// Runs a task whose end ends the process: what it works with cannot be made again.
+    /// Runs a task that cannot be restarted. If it exits, the node shuts down.
     pub(super) fn require(
         &self,
         name: &'static str,
@@ -137,12 +137,12 @@ impl Parts {
         });
     }
 
-    /// Tells all of them to end.
+    /// Requests shutdown of all tasks.
     pub(super) fn stop(&self) {
         self.stop.cancel();
     }
 
-    /// Notes whether a part works.
+    /// Marks a part as working or failed.
     pub(super) fn note(&self, part: Part, works: bool) {
         let failed = &mut self.lock().failed;
         let _ = if works {
@@ -152,13 +152,12 @@ impl Parts {
         };
     }
 
-    /// Returns the parts that do not work.
     pub(super) fn failed(&self) -> Vec<Part> {
         self.lock().failed.iter().copied().collect()
     }
 
-    /// Waits until all tasks have ended, which they do once the node is told to stop, and returns
-    /// why it had to, where nobody told it.
+    /// Waits for shutdown and for all tasks to finish. Returns the failure that caused the
+    /// shutdown, or `None` if it was requested.
     pub(super) async fn ended(&self) -> Option<Failure> {
         self.tasks.close();
         self.stop.cancelled().await;
@@ -172,7 +171,8 @@ impl Parts {
         self.lock().end.take()
     }
 
-    /// What is in here is changed in one step: a panic leaves nothing half done.
+    /// Ignores poisoning: every update is a single step, so a panic cannot leave the state
+    /// inconsistent.
     fn lock(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -185,8 +185,7 @@ fn why(ended: Result<(), JoinError>) -> String {
     )
 }
 
-/// Has every panic written into the log, with the priority of an error and in the form that the
-/// settings want.
+/// Installs a panic hook that logs panics at error level, in the configured log format.
 pub(super) fn log_panics() {
     set_hook(Box::new(|panic: &PanicHookInfo<'_>| {
         let (thread, place) = (thread::current(), panic.location().map(ToString::to_string));
@@ -208,7 +207,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_task_that_panics_is_named_and_started_again() {
+    async fn reports_and_restarts_panicked_task() {
         let parts = Parts::new(CancellationToken::new());
         let starts = Arc::new(AtomicUsize::new(0));
         parts.keep(
@@ -235,7 +234,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_task_that_cannot_be_made_again_ends_the_process() {
+    async fn required_task_failure_is_fatal() {
         let parts = Parts::new(CancellationToken::new());
         parts.require("network", async { panic!("on purpose") });
         assert!(parts.ended().await.is_some());

@@ -1,4 +1,4 @@
-//! Turns the network's report of its peers into the answer of `peers`.
+//! Converts the network's peer reports into the `peers` response.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use kreisnetz_net::translate::{Carrier, Direction};
 
 use crate::system::clock::moment_of;
 
-/// Returns the peers as the interface lists them; whose node each is, where a catalog says so.
+/// Converts peer reports to API items. `owners` maps peer ids to their publishers, if known.
 pub(super) fn items(reports: &[PeerReport], owners: &BTreeMap<String, Publisher>) -> Vec<PeerItem> {
     reports.iter().map(|report| item(report, owners)).collect()
 }
@@ -70,7 +70,7 @@ fn item(report: &PeerReport, owners: &BTreeMap<String, Publisher>) -> PeerItem {
     }
 }
 
-/// Says why a peer was not reached, with the address as people write it.
+/// Converts a dial failure to its API form, with a human-readable address.
 pub(super) fn unreached(peer: &dialler::Unreached) -> Unreached {
     Unreached {
         address: peer.address.as_ref().map(written),
@@ -95,10 +95,10 @@ const fn transport(carrier: Carrier) -> PeerTransport {
     }
 }
 
-/// Standing goes down from 0 with offences; the answer counts them up.
+/// Converts a standing, which falls below 0 with each offence, into positive offence points.
 fn points(standing: f64) -> u64 {
     let lost = (-standing).max(0.0).round();
-    // At most 100 by the bounds of standing.
+    // Standing is bounded, so this is at most 100.
     format!("{lost:.0}").parse().unwrap_or(0)
 }
 
@@ -108,7 +108,7 @@ mod tests {
     use kreisnetz_net::dial_failure::DialFailure;
 
     #[test]
-    fn every_reason_has_words_in_both_languages() {
+    fn dial_failures_are_translated() {
         for (language, reason) in Language::ALL
             .into_iter()
             .flat_map(|language| DialFailure::ALL.map(|reason| (language, reason)))

@@ -1,4 +1,5 @@
-//! Deletes old proposals, also after the forms were switched off: they hold their authors' names.
+//! Deletes old proposals. Runs even if the forms are disabled, because proposals contain their
+//! authors' names.
 
 use std::time::Duration;
 

@@ -1,5 +1,4 @@
-//! Finds out at which addresses others can reach this node, and keeps them up to date in the
-//! published entry `node`.
+//! Determines this node's reachable addresses and keeps the published `node` entry up to date.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -20,12 +19,12 @@ use super::parsed;
 use crate::config::Config;
 use crate::daemon::service::Node;
 
-/// Time between two looks at the addresses that the node listens on.
+/// Interval for polling the listen addresses.
 const LOOK_EVERY: Duration = Duration::from_secs(5);
-/// Time between two heads that are signed for addresses alone: an address that comes and goes must
-/// not flood the network.
+/// Minimum interval between heads signed only for an address change, so that a flapping address
+/// cannot flood the network.
 const SIGN_EVERY: Duration = Duration::from_secs(10 * 60);
-/// During an alarm, the entry is checked again after this time.
+/// Interval for checking the `node` entry during an alarm.
 const RECHECK_EVERY: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// The configured addresses at which others can reach this node.
@@ -34,21 +33,21 @@ pub(super) struct Reach {
     peer_id: String,
     /// Proves that the peer id belongs to this publisher.
     proof: Signature,
-    /// Addresses that the settings name for others to dial. If there is an IP among them, no others
-    /// are published.
+    /// Addresses from `network.external`. If any is an IP address, listen addresses are not
+    /// published.
     external: Vec<Multiaddr>,
-    /// What others could dial of these.
+    /// Rules that decide which of the `external` addresses peers can dial.
     stated: DialRules,
-    /// Whether others may connect at all.
+    /// Whether inbound connections are enabled.
     is_open: bool,
 }
 
 impl Reach {
-    /// Reads the settings.
+    /// Reads the address settings.
     ///
     /// # Errors
     ///
-    /// `config_invalid` for an address or a range that is none.
+    /// Returns `config_invalid` if an address or range cannot be parsed.
     pub(super) fn of(config: &Config, peer_id: String, proof: Signature) -> Result<Self, Failure> {
         let external: Vec<Multiaddr> = parsed("network.external", &config.network.external)?;
         let ranges: Vec<IpNet> = parsed("network.private_ranges", &config.network.private_ranges)?;
@@ -69,9 +68,10 @@ impl Reach {
         })
     }
 
-    /// Returns the node as its entry is to name it, while it listens on these addresses. Private
-    /// addresses are named only where a person states them in `network.external`, and
-    /// `network.private_ranges` lets them be dialled.
+    /// Returns the data for the `node` entry, given the current listen addresses.
+    ///
+    /// A private address is included only if it is listed in `network.external` and allowed by
+    /// `network.private_ranges`.
     pub(super) fn this_node(&self, listening: &[Multiaddr]) -> ThisNode {
         let public = DialRules::default();
         let stated = self.external.iter().filter(|address| {
@@ -82,7 +82,7 @@ impl Reach {
             .iter()
             .filter(|address| !says_ip && public.judge(address).is_ok())
             .collect();
-        // Sockets are listed in no order: the same addresses must give the same entry.
+        // Sort, so that the same set of addresses always produces the same entry.
         own.sort_unstable_by_key(ToString::to_string);
         let fit = own.into_iter().chain(stated).filter(|_| self.is_open);
         let mut addresses: Vec<String> = fit
@@ -98,7 +98,7 @@ impl Reach {
     }
 }
 
-/// Says whether others take an address from a published entry.
+/// Whether peers would accept this address in a published entry.
 fn is_taken(peer_id: &str, address: &Multiaddr) -> bool {
     Contact::of(peer_id, [address.to_string().as_str()])
         .is_ok_and(|contact| !contact.addresses().is_empty())
@@ -118,17 +118,17 @@ fn without_peer(address: &Multiaddr) -> Multiaddr {
         .collect()
 }
 
-/// Decides when the published entry is compared with this node.
+/// Schedules checks of the published entry against the actual addresses.
 #[derive(Debug, Default)]
 struct Schedule {
-    /// Last comparison; `None` after a start or a change of this node's addresses.
+    /// Time of the last check. `None` after startup or an address change.
     checked: Option<Instant>,
     signed: Option<Instant>,
 }
 
 impl Schedule {
-    /// During an alarm the entry may name a running clone. If both corrected it whenever it
-    /// differed, they would never come to rest.
+    /// Checks are rare during an alarm, because the entry may belong to a running clone of this
+    /// node. Otherwise the two would overwrite each other's entry forever.
     fn is_due(&self, now: Instant, has_alarm: bool) -> bool {
         let has_passed = |at: Option<Instant>, span| at.is_none_or(|at| now - at >= span);
         has_passed(self.signed, SIGN_EVERY)
@@ -136,8 +136,8 @@ impl Schedule {
     }
 }
 
-/// After the first comparison with a peer, corrects peer id and addresses in the published entry.
-/// A failure is retried.
+/// Keeps the peer id and addresses in the published entry up to date, starting after the first
+/// reconciliation with a peer. Retries on failure.
 pub(super) async fn keep_published(
     node: Arc<Node>,
     net: NetworkHandle,
@@ -187,7 +187,7 @@ pub(super) async fn keep_published(
                 );
                 (schedule.signed, told) = (Some(Instant::now()), None);
             }
-            // The storage thread has logged the move.
+            // Already logged by the storage thread.
             Some(Err(failure)) if failure.slug() == ErrorCode::Moved => {}
             Some(Err(failure)) => {
                 if told.replace(failure.slug()) != Some(failure.slug()) {
@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn a_machine_with_a_public_address_tells_that_one_and_one_behind_a_firewall_none() {
+    fn publishes_only_public_listen_addresses() {
         let listening = addresses(&[
             "/ip6/2003:e5::1/tcp/4480",
             "/ip4/84.200.69.80/udp/4480/quic-v1",
@@ -274,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn a_web_address_stands_beside_the_machine_s_own() {
+    fn web_address_supplements_listen_addresses() {
         let listening = addresses(&["/ip4/84.200.69.80/tcp/4480"]);
         let web = "/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https";
         let told = reach(&[web, "/dns/nas.intern/tcp/443/https"], &[]).this_node(&listening);
@@ -282,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_person_states_counts_alone_and_private_addresses_only_where_they_may_be_dialled() {
+    fn external_ips_override_listen_addresses() {
         let listening = addresses(&["/ip4/84.200.69.80/tcp/4480"]);
         let stated = [
             &format!("/ip4/84.200.69.81/tcp/443/p2p/{UELZEN}"),

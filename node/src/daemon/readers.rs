@@ -1,4 +1,4 @@
-//! Waits at the start for other commands that use the home of the stopped node.
+//! Waits at startup for other commands that are using the home folder.
 
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -9,12 +9,12 @@ use tokio_util::sync::CancellationToken;
 
 use crate::home::Home;
 
-/// How long a process that writes is given to end.
+/// How long to wait for another writer to exit.
 const WRITER_GONE_AFTER: Duration = Duration::from_secs(3);
-/// Time between two tries.
+/// Retry interval.
 const TRY_EVERY: Duration = Duration::from_millis(20);
 
-/// Tries again for a short time where the home is in use.
+/// Calls `open`, retrying briefly while the home is in use.
 pub(super) fn patiently<T>(open: impl Fn() -> Result<T, Failure>) -> Result<T, Failure> {
     let end = Instant::now() + WRITER_GONE_AFTER;
     loop {
@@ -27,8 +27,10 @@ pub(super) fn patiently<T>(open: impl Fn() -> Result<T, Failure>) -> Result<T, F
     }
 }
 
-/// Opens the store once its readers are gone, however long they take; nothing if the node is told to
-/// stop meanwhile. The caller holds the lock of the home, which turns new queries away.
+/// Opens the store once all readers have closed it, with no timeout. Returns `None` if shutdown is
+/// requested first.
+///
+/// The caller must hold the home lock, which keeps new readers out.
 pub(super) fn after_readers<T>(
     home: &Home,
     stop: &CancellationToken,

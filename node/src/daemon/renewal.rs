@@ -1,4 +1,4 @@
-//! Signs the weekly head, which shows others that the county is still there.
+//! Signs a weekly head to show that the county is still active.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,16 +13,17 @@ use crate::daemon::service::Node;
 
 const CHECK_EVERY: Duration = Duration::from_secs(60);
 
-/// Tracks the age of the own head.
+/// Tracks the age of our head.
 ///
-/// Only the head found at the start is dated by its `issued`. Later ones are dated by this machine's
-/// clock, so that two copies of a node with different clocks do not renew each other's heads.
+/// The age of the head found at startup is measured from its `issued` field. The age of later heads
+/// is measured from when this node first saw them. Otherwise, two copies of a node with different
+/// clocks would keep renewing each other's heads.
 #[derive(Debug, Default)]
 struct HeadAge(Option<(Rank, Timestamp)>);
 
 impl HeadAge {
-    /// Returns the age in seconds. A date in the future counts like one in the past, so that it
-    /// cannot suppress renewal.
+    /// Returns the age in seconds, as an absolute difference so that a future date cannot suppress
+    /// renewal.
     fn of(&mut self, rank: Rank, issued: Timestamp, now: Timestamp) -> u64 {
         let since = match self.0 {
             None => issued,
@@ -34,8 +35,8 @@ impl HeadAge {
     }
 }
 
-/// After the first comparison with a peer, signs an unchanged catalog whenever its head is older than
-/// `replication.head_renew`.
+/// Re-signs the catalog whenever its head is older than `replication.head_renew`. Starts after the
+/// first reconciliation with a peer.
 pub(super) async fn renew(node: Arc<Node>, net: NetworkHandle, stop: CancellationToken) {
     let renewing = async {
         if net.caught_up().await.is_err() {
@@ -51,7 +52,7 @@ pub(super) async fn renew(node: Arc<Node>, net: NetworkHandle, stop: Cancellatio
                         logged = None;
                         tracing::info!(event = "head_renewed", seq, "the head was renewed");
                     }
-                    // The storage thread has logged the move.
+                    // Already logged by the storage thread.
                     Err(failure) if failure.slug() == ErrorCode::Moved => {}
                     Err(failure) if logged.replace(failure.slug()) == Some(failure.slug()) => {}
                     Err(failure) => {
@@ -87,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn later_head_ages_by_the_local_clock() {
+    fn later_heads_use_local_clock() {
         for issued in [0, u64::MAX].map(Timestamp::from_seconds) {
             let mut age = HeadAge::default();
             age.of(rank(1), NOW, NOW);

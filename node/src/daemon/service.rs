@@ -1,5 +1,5 @@
-//! Implements [`Service`] for the running node. Questions are answered from a [`QueryView`];
-//! changes go through the storage thread to the network.
+//! Implements [`Service`] for the running node. Queries read from a [`QueryView`]; changes go
+//! through the storage thread and then to the network.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -51,22 +51,22 @@ use crate::service::{Reading, Service};
 use crate::storage::{Import, Imported, StorageHandle, StoreView};
 use crate::system::clock::{Clock, moment_of};
 
-/// Questions that read at the same time at most; each has a thread while it does.
+/// Maximum number of concurrent queries. Each occupies a blocking thread.
 const READERS_MAX: usize = 8;
-/// Bundles that are written at the same time at most.
+/// Maximum number of concurrent bundle exports.
 const EXPORTS_MAX: usize = 2;
-/// Bundles that are taken over at the same time: one, for each would find the other's catalogs half
-/// stored.
+/// Bundles are imported one at a time, since concurrent imports would see each other's partial
+/// state.
 const IMPORTS_MAX: usize = 1;
 
-/// Assets that are fetched for people at the same time at most.
+/// Maximum number of concurrent user-requested fetches.
 const FETCHES_MAX: usize = 4;
-/// Maximum duration of a long poll in seconds, as `docs/api.md` states.
+/// Maximum duration of a long poll in seconds, as documented in `docs/api.md`.
 const EVENTS_WAIT_MAX: u64 = 60;
 
-/// For the identity of a stranger to come who is named by id.
+/// Timeout for fetching the identity of an unknown publisher by id.
 const SOUGHT_WITHIN: Duration = Duration::from_secs(10);
-/// The network gives up on peers before this.
+/// Timeout for collecting witnesses. The network layer's own timeout is shorter.
 const WITNESSES_WITHIN: Duration = Duration::from_secs(5);
 
 /// The running node. Clones refer to the same node.
@@ -81,7 +81,6 @@ impl Deref for Node {
     }
 }
 
-/// Everything that the running node needs to answer and to act.
 pub(super) struct NodeState {
     settings: InForce,
     home: Home,
@@ -103,7 +102,7 @@ pub(super) struct NodeState {
 }
 
 impl Node {
-    /// Reads from one snapshot, on a thread that may block.
+    /// Runs `read` against one snapshot, on a blocking thread.
     async fn with_context<T: Send + 'static>(
         &self,
         read: impl FnOnce(&Context<'_>) -> Result<T, Failure> + Send + 'static,
@@ -169,13 +168,13 @@ impl Node {
         }))
     }
 
-    /// Returns whom people here ask for.
+    /// Returns the publishers that local users looked up by id.
     pub(super) fn asked_for(&self) -> AskedFor {
         self.asked_for.clone()
     }
 
-    /// Asks the peers for an identity that somebody names by its id and that is not known here, and
-    /// waits for it a short time.
+    /// If `county` is an unknown publisher id, requests its identity from peers and waits briefly
+    /// for it.
     async fn seek(&self, county: &str) {
         let Ok(id) = county.parse::<PublisherId>() else {
             return;
@@ -185,7 +184,7 @@ impl Node {
         let coming = async { while !is_known() && changed.changed().await.is_ok() {} };
         if !is_known() {
             self.asked_for.add(id);
-            // Without it the answer says that it is not known.
+            // On timeout, the query reports the publisher as unknown.
             let _ = tokio::time::timeout(SOUGHT_WITHIN, coming).await;
         }
     }
@@ -215,7 +214,7 @@ impl Node {
         self.store_view.derived().head(&own).cloned()
     }
 
-    /// Returns the age at which the own head is renewed.
+    /// Returns the age at which our head is renewed.
     pub(super) fn head_renew(&self) -> Duration {
         self.settings()
             .loaded
@@ -225,25 +224,26 @@ impl Node {
             .duration()
     }
 
-    /// Signs the unchanged catalog of the head `based_on` again, and returns the new number.
+    /// Re-signs the catalog at head `based_on` without changes, and returns the new sequence
+    /// number.
     pub(super) async fn renew(&self, based_on: Rank) -> Result<u64, Failure> {
         Ok(self.authoring.renew(based_on).await?.head.seq)
     }
 
-    /// Whether foreign heads are unacknowledged. A store that cannot be read counts as an alarm.
+    /// Whether there are unacknowledged foreign heads. Also `true` if the store cannot be read.
     pub(super) async fn has_alarm(&self) -> bool {
         let reader = self.store_view.reader.clone();
         let heads = tokio::task::spawn_blocking(move || reader.foreign_heads()).await;
         !matches!(heads, Ok(Ok(heads)) if heads.count == 0)
     }
 
-    /// Signs anew where this node is reached, if the published entry says otherwise; returns the
-    /// number of the head.
+    /// Republishes the `node` entry if it is out of date. Returns the new head's sequence number,
+    /// if one was signed.
     pub(super) async fn correct_entry(&self) -> Result<Option<u64>, Failure> {
         self.authoring.correct_node_entry().await
     }
 
-    /// Reads the catalogs on a thread that may block.
+    /// Runs `read` against the catalogs, on a blocking thread.
     pub(super) async fn read<T: Send + 'static>(
         &self,
         read: impl FnOnce(&QueryView) -> Result<T, Failure> + Send + 'static,
@@ -259,8 +259,9 @@ impl Node {
             .map_err(Failure::internal)?
     }
 
-    /// Asks the peers for heads of theirs that had seen one of this publisher, and keeps what they
-    /// prove. Peers that take their time are not waited for: what they said before is kept.
+    /// Requests witnesses from peers and stores the valid ones. A witness is a peer's head that
+    /// attests to a head of `publisher`. On timeout, only previously stored witnesses are
+    /// available.
     async fn gather_witnesses(&self, publisher: PublisherId) -> Result<(), Failure> {
         let came = match tokio::time::timeout(WITNESSES_WITHIN, self.net.witnesses(publisher)).await
         {
@@ -274,8 +275,7 @@ impl Node {
         Ok(())
     }
 
-    /// Finds an entry with its files; `entry` is the digest of its bytes, where not the present
-    /// ones are meant.
+    /// Resolves a reference to an asset. `entry` optionally selects a specific revision by digest.
     async fn asset(&self, reference: String, entry: Option<String>) -> Result<NamedAsset, Failure> {
         let digest = entry
             .map(|digest| {
@@ -290,7 +290,7 @@ impl Node {
 }
 
 impl NodeState {
-    /// Returns the settings of the moment.
+    /// Returns the current settings.
     fn settings(&self) -> Arc<Settings> {
         self.settings.borrow().clone()
     }
@@ -301,7 +301,7 @@ impl NodeState {
             usize::try_from(settings.loaded.config.health.peers_min).unwrap_or(usize::MAX);
         let mut failed = self.parts.failed();
         if !settings.loaded.control_socket().exists() {
-            // It was deleted, and cannot be made again.
+            // The socket file was deleted and cannot be recreated.
             failed.push(Part::Control);
         }
         NetworkView {
@@ -539,8 +539,8 @@ impl Service for Node {
         if plan.total_bytes == 0 {
             return self.authoring.adopt(request).await;
         }
-        // An adoption says that its files are here: none is signed before the last byte is durable,
-        // nor for another version than that.
+        // An adoption claims that the files are stored here. Sign it only after they are fully on
+        // disk, and only for the version that was fetched.
         let files = FetchRequest {
             reference: plan.reference,
             entry: Some(plan.digest),
@@ -587,7 +587,8 @@ impl Service for Node {
         lapsing.retain(|other| other.id != before.data.publisher.id);
         if !request.dry_run {
             let storage = self.storage.clone();
-            // A client that disconnects cancels this future; a written policy must still apply.
+            // Run in a separate task: a client disconnect cancels this future, but once the policy
+            // is written, it must also be applied.
             let applying = tokio::spawn(async move {
                 let decide = move || policy::decide(&path, id, decision, today);
                 let policy = tokio::task::spawn_blocking(decide).await;
@@ -713,11 +714,10 @@ impl Service for Node {
             self.clock.now(),
         );
         let runtime = Handle::current();
-        // The thread goes on to the end of what it has, also when nobody waits for the answer any
-        // more.
+        // The import continues with the data it has received even if the caller disconnects.
         let data = tokio::task::spawn_blocking(move || {
             let bundle = Importing::open(&store_view.reader, bundle)?;
-            // The charter comes first, because it decides whose catalogs are taken.
+            // Apply the charter first, because it determines which catalogs are accepted.
             let has_new_charter = match bundle.charter().filter(|_| !request.check) {
                 Some(chain) => {
                     runtime.block_on(storage.update_charter(Update::Extend(chain.into())))?
@@ -751,7 +751,7 @@ impl Service for Node {
     }
 }
 
-/// Makes parts of a bundle durable, then tells the network of what is new.
+/// Stores parts of a bundle durably, then notifies the network of the new heads and identities.
 async fn deliver(
     storage: &StorageHandle,
     net: &NetworkHandle,
@@ -774,7 +774,7 @@ async fn deliver(
     Ok(outcomes)
 }
 
-/// Puts the answer into its envelope, with a warning for a file that is not whole.
+/// Wraps the result in a response, with a warning if the bundle was truncated or altered.
 fn import_answer(data: ImportData, as_of: Moment) -> Answer<ImportData> {
     let end = data.end;
     let answer = Answer::new(data, as_of, Source::Node);
@@ -789,7 +789,7 @@ fn stopping(_: NetworkStopped) -> Failure {
     Failure::new(ErrorCode::NodeStarting).detail("stopping")
 }
 
-/// Returns whose node each peer is, as the interface names publishers.
+/// Maps peer ids to their publishers.
 fn owners(store_view: &StoreView, book: &AddressBook) -> BTreeMap<String, Publisher> {
     let (derived, membership) = (store_view.derived(), store_view.membership());
     let owners = book.owners(&membership);

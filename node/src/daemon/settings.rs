@@ -1,4 +1,4 @@
-//! The settings in force. SIGHUP reads them again; a file with errors changes nothing.
+//! The active settings, reloaded on SIGHUP. An invalid file leaves them unchanged.
 
 use std::sync::Arc;
 
@@ -12,22 +12,21 @@ use super::log::LogControl;
 use super::notify::Notifier;
 use crate::config::{Loaded, Reloaded};
 
-/// The settings at one moment.
+/// A snapshot of the settings.
 #[derive(Clone, Debug)]
 pub(super) struct Settings {
-    /// The settings in force.
     pub(super) loaded: Loaded,
 }
 
 /// The current settings. Only [`follow`] changes them.
 pub(super) type InForce = Arc<watch::Sender<Arc<Settings>>>;
 
-/// Begins with the settings of the start.
+/// Creates the channel with the initial settings.
 pub(super) fn begin(loaded: Loaded) -> InForce {
     Arc::new(watch::Sender::new(Arc::new(Settings { loaded })))
 }
 
-/// Reads the settings again whenever somebody asks for it, until told to stop.
+/// Reloads the settings on request, until `stop` is cancelled.
 pub(super) async fn follow(
     settings: InForce,
     asked: Arc<Notify>,
@@ -66,7 +65,7 @@ pub(super) async fn follow(
             }
             Err(failure) => {
                 tell(&failure);
-                // The status line tells of the refusal.
+                // Wake the status line, which reports the failed reload.
                 settings.send_modify(|_| {});
             }
         }
@@ -74,7 +73,7 @@ pub(super) async fn follow(
     }
 }
 
-/// Names every fault with its place.
+/// Logs each configuration error with its file and line.
 fn tell(failure: &Failure) {
     for problem in failure.problems() {
         let place = problem.line.map_or_else(

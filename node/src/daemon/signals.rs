@@ -1,7 +1,7 @@
-//! Handles signals. SIGTERM and SIGINT shut the node down in order, a second one ends it at once,
-//! and SIGHUP reads the settings again.
+//! Signal handling. SIGTERM or SIGINT starts a graceful shutdown, and a second one exits
+//! immediately. SIGHUP reloads the settings.
 //!
-//! Other signals that would end the process silently are only logged.
+//! Other signals that would silently terminate the process are logged and ignored.
 
 use std::io::IsTerminal;
 use std::process::exit;
@@ -14,13 +14,13 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
-/// Signals of this time are one: a terminal sends one to all of its programs, and `sudo` may pass
-/// on another.
+/// Signals within this window count as one: a terminal signals the entire process group, and `sudo`
+/// may forward a duplicate.
 const ONE_WISH: Duration = Duration::from_secs(1);
-/// How long the node may take to end, from the moment on when it is to.
+/// Time limit for a graceful shutdown.
 const END_MAX: Duration = Duration::from_secs(30);
 
-/// Catches signals from its construction on.
+/// The installed signal handlers.
 pub(super) struct Signals {
     terminate: Signal,
     interrupt: Signal,
@@ -30,12 +30,11 @@ pub(super) struct Signals {
 }
 
 impl Signals {
-    /// Catches them; none ends the process by itself any more. Must be called inside a tokio
-    /// runtime.
+    /// Installs the handlers, replacing the default actions. Must be called inside a tokio runtime.
     ///
     /// # Errors
     ///
-    /// `internal` where the system refuses that.
+    /// Returns `internal` if a handler cannot be installed.
     pub(super) fn catch() -> Result<Self, Failure> {
         let caught = |kind| {
             signal(kind).map_err(|error| Failure::internal(format!("catching signals: {error}")))
@@ -53,7 +52,7 @@ impl Signals {
         })
     }
 
-    /// Does what they ask, to the end of the process.
+    /// Handles signals until the process exits.
     pub(super) async fn obey(mut self, stop: CancellationToken, reload: Arc<Notify>) {
         let mut first: Option<Instant> = None;
         let [user_1, user_2, alarm] = &mut self.meaningless;
@@ -70,7 +69,7 @@ impl Signals {
                         reload.notify_one();
                         continue;
                     }
-                    // Whoever closes the window in which the node runs does not expect it to go on.
+                    // The terminal was closed, so the user expects the node to exit.
                     ("SIGHUP", ErrorCode::Terminated)
                 }
             };
@@ -94,10 +93,10 @@ impl Signals {
     }
 }
 
-/// Ends the process if it has not ended some time after it was told to, whatever it waits for.
+/// Forces the process to exit if shutdown takes too long.
 pub(super) async fn limit_end(stop: CancellationToken) {
     stop.cancelled().await;
-    // A thread, for the runtime may be what does not end.
+    // Use an OS thread, since the runtime itself may be stuck.
     thread::spawn(|| {
         thread::sleep(END_MAX);
         tracing::error!(

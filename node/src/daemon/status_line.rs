@@ -11,12 +11,14 @@ use super::service::Node;
 use super::settings::InForce;
 use crate::service::Reading;
 
-/// Time until the first update after a start or a reload, when much changes. It doubles from there.
+/// Initial update interval after startup or a reload, when the status changes quickly. Doubles
+/// after each update.
 const UPDATE_MIN: Duration = Duration::from_secs(1);
-/// The longest time between two updates.
+/// Maximum update interval.
 const UPDATE_MAX: Duration = Duration::from_secs(60);
 
-/// Updates the line, in the language of `ui.lang`, else in that of the log. Never returns.
+/// Updates the line periodically, in the `ui.lang` language or in English by default. Never
+/// returns.
 pub(super) async fn keep(notifier: Notifier, node: Node, settings: InForce) {
     let (mut reloads, mut wait) = (settings.subscribe(), UPDATE_MIN);
     let language = settings.borrow().loaded.config.ui.lang.parse();
@@ -34,7 +36,7 @@ pub(super) async fn keep(notifier: Notifier, node: Node, settings: InForce) {
     }
 }
 
-/// Returns state and figures, and the most serious of the checks that fail.
+/// Formats the state, key statistics and the most severe failing check.
 fn line(status: &StatusData, language: Language) -> String {
     let state = language.say(match status.state {
         NodeState::Ready => "status-state-ready",

@@ -1,5 +1,5 @@
-//! Connects the protocol engine with the storage: performs its jobs in order, and reads catalogs
-//! for peers.
+//! Connects the protocol engine to storage: runs its store jobs in order and serves catalogs to
+//! peers.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -23,21 +23,23 @@ use tokio::time::{Instant, sleep_until};
 use crate::home::charter_file::Update;
 use crate::storage::{StorageHandle, StorageStopped, StoreView, Writes};
 
-/// Frames read ahead of a slow peer at most.
+/// Maximum number of frames read ahead of a slow peer.
 const FRAMES_AHEAD: usize = 1;
 
-/// Catalogs on their way into the store at the same time at most; what they weigh, the engine
-/// bounds.
+/// Maximum number of store jobs in flight. The engine limits their total size.
 const CATALOGS_AT_ONCE: usize = 64;
 
-/// Time after which an identity is handed over again for which the disk had no room.
+/// Delay before retrying an identity that was rejected because the disk was full.
 const IDENTITIES_AGAIN_AFTER: Duration = Duration::from_secs(5);
 
-/// Hands jobs to the storage thread until there are no more. An identity reaches it before the jobs
-/// behind it; large catalogs are verified beside each other, and what waits together is stored together.
+/// Forwards jobs to the storage thread until the channel closes.
+///
+/// An identity reaches the thread before any later job. Large catalogs are verified in parallel,
+/// and queued jobs are batched.
 pub async fn keep(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
     let mut storing = JoinSet::new();
-    // The network asks for an identity once: what the disk had no room for is kept here.
+    // The network requests each identity only once. If the disk is too full to store one, keep it
+    // here for a retry.
     let mut left: BTreeMap<PublisherId, Arc<Identity>> = BTreeMap::new();
     let mut again_at = Instant::now();
     loop {
@@ -77,8 +79,7 @@ pub async fn keep(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
     }
 }
 
-/// Hands jobs over in their order. Identities and small catalogs that follow each other share a
-/// transaction.
+/// Submits jobs in order. Consecutive identities and small catalogs share a transaction.
 async fn hand_over(
     jobs: Vec<StoreJob>,
     storage: &StorageHandle,
@@ -127,7 +128,7 @@ fn is_small_write(job: &StoreJob) -> bool {
     }
 }
 
-/// Returns the identity if the disk had no room for it.
+/// Waits for the write. Returns the identity for a retry if the disk was full.
 async fn keep_identity(
     identity: Arc<Identity>,
     answer: oneshot::Receiver<Result<bool, Failure>>,
@@ -145,7 +146,7 @@ async fn keep_catalog(
     reply: oneshot::Sender<StoreOutcome>,
 ) -> Option<Arc<Identity>> {
     let outcome = storage.put(delta).await.unwrap_or(StoreOutcome::Failed);
-    // The network may have given the pull up meanwhile; what is stored stays.
+    // The network may have abandoned the pull. The catalog stays stored regardless.
     let _ = reply.send(outcome);
     None
 }
@@ -188,20 +189,19 @@ fn left_over(ended: Result<Option<Arc<Identity>>, JoinError>) -> Option<Arc<Iden
     })
 }
 
-/// Serves catalogs from the store. Each read runs on a thread that may block.
+/// Serves catalogs from the store. Each read runs on a blocking thread.
 #[derive(Clone, Debug)]
 pub struct Serving {
     store_view: StoreView,
 }
 
 impl Serving {
-    /// Serves what is on this shelf.
     #[must_use]
     pub const fn new(store_view: StoreView) -> Self {
         Self { store_view }
     }
 
-    /// Returns an identity as it was verified when it came.
+    /// Returns the cached identity, which was verified on receipt.
     fn identity(&self, publisher: &PublisherId) -> Option<Arc<Identity>> {
         self.store_view
             .derived()
@@ -240,7 +240,8 @@ impl Serving {
         }
     }
 
-    /// Of the newest head held the first own word: the same statement, with the earlier time.
+    /// Returns our earliest witness for the publisher's latest head. It proves the same as later
+    /// ones, but with an earlier timestamp.
     fn earliest_witness(
         &self,
         publisher: &PublisherId,
@@ -261,7 +262,8 @@ impl Serving {
         }
     }
 
-    /// Reads a delta for a batch. One that has a blocked entry or cannot be read is asked for on its own.
+    /// Reads a delta for a batch response. Returns `None` if it has a blocked entry or is
+    /// unreadable; the peer then requests it separately.
     fn read_small(&self, publisher: &PublisherId, since: Since) -> Option<SmallDelta> {
         let identity = self.identity(publisher)?;
         let mut delta = self.store_view.reader.delta_of(&identity, since).ok()??;
@@ -274,7 +276,7 @@ impl Serving {
         })
     }
 
-    /// Reads a catalog frame by frame; stops when nobody takes them any more.
+    /// Streams a catalog frame by frame, until done or the receiver is dropped.
     fn send_catalog(
         &self,
         publisher: &PublisherId,
@@ -300,7 +302,8 @@ impl Serving {
         let mut body = DeltaFrames::entries();
         for entry in delta {
             let Ok(entry) = entry else {
-                // Cut off without its end: the peer sees a broken answer and asks somebody else.
+                // Omit the final frame, so that the peer sees a truncated response and tries
+                // another source.
                 return tracing::error!(event = "integrity_failed", %publisher, "an entry could not be read for a peer");
             };
             if let Some(frame) = body.push(entry)

@@ -1,4 +1,4 @@
-//! Triggers the deletions of the storage thread, and tells the network which catalogs are gone.
+//! Schedules deletions on the storage thread and notifies the network of deleted catalogs.
 
 use std::time::Duration;
 
@@ -8,13 +8,14 @@ use tokio::time::{Instant, timeout};
 use crate::storage::{StorageHandle, StoreView};
 
 const SWEEP_EVERY: Duration = Duration::from_secs(5);
-/// Membership counts as settled once it has not changed for this time after the first comparison
-/// with a peer. Until then, vouches for a former member may still be on their way.
+/// Membership counts as settled once it has been stable this long, after the first reconciliation
+/// with a peer. Until then, vouches for a former member may still be in transit.
 const SETTLED_AFTER: Duration = Duration::from_secs(20);
-/// It also does after this time, so that a member who keeps changing vouches postpones nothing.
+/// Upper bound on the settling time, so that a member cannot delay deletions by constantly changing
+/// vouches.
 const SETTLED_AT_THE_LATEST: Duration = Duration::from_secs(10 * 60);
 
-/// Sweeps periodically and after each change of membership, until storage or network have ended.
+/// Sweeps periodically and after each membership change, until the storage thread stops.
 pub(super) async fn run(storage: StorageHandle, store_view: StoreView, net: NetworkHandle) {
     let mut memberships = store_view.memberships();
     let (mut caught_up, mut changed) = (None, Instant::now());
@@ -29,13 +30,13 @@ pub(super) async fn run(storage: StorageHandle, store_view: StoreView, net: Netw
             break;
         };
         for publisher in deleted {
-            // A network that has stopped ends the node.
+            // Ignore the error: if the network has stopped, the node is shutting down.
             let _ = net.catalog_deleted(publisher).await;
         }
         if timeout(SWEEP_EVERY, memberships.changed()).await.is_ok() {
             changed = Instant::now();
         }
     }
-    // The storage thread reports why it has ended.
+    // The storage thread reports the cause of its exit.
     std::future::pending().await
 }

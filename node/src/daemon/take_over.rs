@@ -17,11 +17,13 @@ use crate::authoring::write_missing_drafts;
 use crate::home::{FOLDER_MODE, create_folder};
 use crate::storage::StoreView;
 
-/// Holders serve a former member's files only once they have the head that names them again.
+/// How long to retry a fetch. Holders serve a former member's files only after they receive the
+/// head that references them again.
 const HOLDERS_READY_WITHIN: Duration = Duration::from_secs(20);
 const RETRY_EVERY: Duration = Duration::from_secs(1);
 
-/// The entries are signed by now, so every failure is a warning. Running it again resumes.
+/// Completes the publication. The entries are already signed, so failures are returned as warnings.
+/// Rerunning the command resumes the work.
 pub(super) async fn complete(
     entries: Vec<Entry>,
     assets: &Assets,
@@ -95,7 +97,8 @@ async fn copy_files(
             return Ok(());
         }
         create_folder(&drafts, FOLDER_MODE)?;
-        // `publish` would take a partial folder for a new set of files.
+        // Write to a temporary folder, since `publish` would mistake a partial folder for a changed
+        // set of files.
         let partial = drafts.join(format!(".{slug}.partial"));
         export(&store, &manifest, &partial).map_err(Failure::internal)?;
         std::fs::rename(&partial, &folder).map_err(Failure::internal)
@@ -113,7 +116,7 @@ fn export(
     for file in export.missing()? {
         export.write(file, store.read(file)?)?;
     }
-    // `finish` would add a list of checksums, which is no file of the entry.
+    // Sync manually: `finish` would add a checksum file, which is not part of the entry.
     let flags = OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC;
     let folder = rustix::fs::open(to, flags, Mode::empty())?;
     Ok(rustix::fs::syncfs(folder)?)

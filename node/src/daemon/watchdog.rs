@@ -1,7 +1,8 @@
-//! Feeds systemd's watchdog while every part of the node makes progress.
+//! Feeds the systemd watchdog as long as every part of the node makes progress.
 //!
-//! Each part is asked something trivial. It makes progress if it answers, or if its threads run
-//! while the question waits its turn. A deadlock or a disk that hangs does neither.
+//! Each part is sent a trivial request. It counts as making progress if it responds, or if its
+//! threads use CPU time while the request is queued. A deadlocked part, or one blocked on a hung
+//! disk, does neither.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -20,22 +21,25 @@ use crate::index::IndexView;
 use crate::storage::StorageHandle;
 use crate::system::threads::run_time;
 
-/// Rounds of questions within the watchdog's time limit.
+/// Number of probe rounds per watchdog timeout.
 const ROUNDS: u32 = 6;
-/// A part that runs for so many time limits without answering is taken to be in an endless loop.
+/// A part that stays busy without responding for this many watchdog timeouts is assumed to be in an
+/// infinite loop.
 const BUSY_LIMITS_MAX: u32 = 30;
 
-/// Finds out whether one part makes progress.
+/// Liveness probe for one part.
 pub(super) struct Probe {
     part: &'static str,
-    /// What the names of the threads begin with that work for this part.
+    /// Name prefixes of the part's threads.
     threads: &'static [&'static str],
     ask: Box<dyn Fn() -> AbortOnDropHandle<()> + Send>,
-    /// The unanswered question and when it was asked. It keeps its place in the part's queue.
+    /// The outstanding request and when it was sent. Kept across rounds so that it retains its
+    /// queue position.
     pending: Option<(AbortOnDropHandle<()>, Instant)>,
 }
 
-/// Returns the probes of all parts. An error is an answer too: parts that end are noticed elsewhere.
+/// Returns the probes for all parts. An error counts as a response, since parts that exit are
+/// detected elsewhere.
 pub(super) fn probes(
     net: NetworkHandle,
     storage: StorageHandle,
@@ -67,7 +71,7 @@ pub(super) fn probes(
     ]
 }
 
-/// Feeds a watchdog with the time limit `limit`. Never returns.
+/// Feeds a watchdog whose timeout is `limit`. Never returns.
 pub(super) async fn feed(notifier: Notifier, limit: Duration, mut probes: Vec<Probe>) {
     loop {
         let round = sleep(limit / ROUNDS);
@@ -130,9 +134,9 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_part_that_runs_without_ever_answering_is_given_up_in_the_end() {
+    async fn busy_unresponsive_part_eventually_fails() {
         let limit = Duration::from_millis(10);
-        // Every thread counts, so the one of this test keeps the part busy.
+        // The empty prefix matches all threads, so the test's own thread makes the part look busy.
         let mut probe = Probe::new("storage", &[""], (), |()| std::future::pending());
         let _ = timeout(limit, probe.progress(limit)).await;
         sleep(limit * BUSY_LIMITS_MAX).await;

@@ -1,4 +1,4 @@
-//! Runs admission on the derived state, to find disputes and to preview who would lapse.
+//! Runs admission on the derived state, to find disputes and to preview which members would lapse.
 
 use std::collections::BTreeSet;
 
@@ -11,19 +11,19 @@ use kreisnetz_identity::PublisherId;
 use super::{Derived, MembershipView};
 
 impl MembershipView {
-    /// Returns the register for `derived`, which may be newer than the last run of admission.
+    /// Builds a register from `derived`, which may be newer than the last admission run.
     #[must_use]
     pub fn current_register(&self, derived: &Derived) -> Register {
         derived.register(&self.charter, self.register.policy().clone())
     }
 
-    /// Returns the publishers that `change` would remove from the members, ordered by slug.
+    /// Returns the publishers that would lose membership through `change`, ordered by slug.
     pub fn lapsing(&self, derived: &Derived, change: impl FnOnce(&mut Register)) -> Vec<Publisher> {
         self.publishers(derived, lapsed(self.current_register(derived), change))
     }
 
-    /// Returns the publishers that would lapse if these were the own vouches: here, or on nodes
-    /// without this node's local policy.
+    /// Returns the publishers that would lapse if our vouches were replaced by `vouches`, either
+    /// with or without our local policy.
     pub fn lapsing_with_vouches(&self, derived: &Derived, vouches: &[Vouch]) -> Vec<Publisher> {
         let under = |policy| {
             lapsed(derived.register(&self.charter, policy), |register| {
@@ -35,7 +35,7 @@ impl MembershipView {
         self.publishers(derived, ids)
     }
 
-    /// Returns those of `ids` whose identities are held, ordered by slug.
+    /// Returns the known publishers among `ids`, ordered by slug.
     pub fn publishers(
         &self,
         derived: &Derived,
@@ -55,7 +55,7 @@ fn lapsed(mut register: Register, change: impl FnOnce(&mut Register)) -> Vec<Pub
 }
 
 impl Derived {
-    /// Collects the input of admission.
+    /// Builds the input for admission.
     #[must_use]
     pub fn register(&self, charter: &Terms, policy: Policy) -> Register {
         let mut register = Register::new(charter);

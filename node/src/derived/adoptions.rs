@@ -1,7 +1,7 @@
-//! All adoptions, from the signed entries of all catalogs.
+//! Index of the adoptions in all catalogs.
 //!
-//! Every valid adoption is kept, whoever made it. Which of them count, and how much, is computed
-//! for a given day and a given view of the network's members.
+//! Every valid adoption is kept, regardless of its publisher. Whether and how it counts is computed
+//! for a given day and membership view.
 
 use std::collections::BTreeMap;
 
@@ -15,61 +15,58 @@ use kreisnetz_identity::{Ags, Digest, PublisherId, Timestamp};
 use super::Effort;
 use crate::system::clock::day_of;
 
-/// Months after which an operation that nobody confirms counts as unconfirmed.
+/// An `operation` adoption counts as unconfirmed this many months after its last confirmation.
 const CONFIRMED_MONTHS: i32 = 12;
 
 /// The key of an entry: its publisher and its slug.
 pub type Subject = (PublisherId, Slug);
 
-/// What one county says about its use of an entry.
+/// A county's statement about its use of an entry.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Adoption {
-    /// The publisher that made the adoption.
     pub adopter: PublisherId,
-    /// The adoption's own slug.
+    /// Slug of the adoption entry itself.
     pub slug: Slug,
-    /// Number of the adopter's head at which it last changed.
+    /// Sequence number of the adopter's head that last changed the adoption.
     pub rev: u64,
-    /// The day of that change, as the entry states it. Orders entries with equal `rev`, as after a
-    /// recovery.
+    /// Modification date stated in the entry. Breaks ties in `rev`, which occur after a recovery.
     pub modified: Option<Date>,
-    /// The entry that the reference names. The ledger files the adoption under the entry that the
-    /// reference resolves to, which differs after a merger or a new identity.
+    /// The adopted entry as named in the reference. After a merger or an identity change, the
+    /// reference resolves to a different entry, and the ledger indexes the adoption under that one.
     pub named: Subject,
-    /// The AGS that the reference claims.
+    /// The AGS given in the reference.
     pub named_ags: Option<Ags>,
-    /// Number of the provider's head whose entry was adopted.
+    /// Sequence number of the provider's head that contained the adopted entry.
     pub about_seq: u64,
-    /// Bytes of the entry that was adopted.
+    /// Digest of the adopted entry.
     pub about_digest: Digest,
-    /// The version in use, where the adopter states it.
+    /// The version in use, if stated.
     pub version: Option<String>,
     /// Stage of the adoption, such as `operation`.
     pub stage: String,
-    /// Since when at this stage.
+    /// Start date of the current stage.
     pub since: Option<Date>,
-    /// When the operation was last confirmed.
+    /// Date on which operation was last confirmed.
     pub confirmed_on: Option<Date>,
-    /// Cost and effort of its use.
     pub effort: Effort,
 }
 
-/// How much an adoption counts, the best class first.
+/// Classification of an adoption, ordered from strongest to weakest.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum AdoptionClass {
     /// In operation, confirmed within 12 months.
     Confirmed,
-    /// In operation, confirmed longer ago.
+    /// In operation, but not confirmed within 12 months.
     Unconfirmed,
-    /// Between first interest and rollout.
+    /// Any stage from initial interest to rollout.
     OnTheWay,
     /// No longer in use.
     Ended,
 }
 
 impl Adoption {
-    /// Reads what an entry of `adopter` says; nothing where it is no adoption, or one of one's own
-    /// entry.
+    /// Extracts the adoption and its subject from an entry. Returns `None` if the entry is not an
+    /// adoption, or if it refers to one of `adopter`'s own entries.
     #[must_use]
     pub fn of(adopter: PublisherId, rev: u64, entry: &Entry) -> Option<(Subject, Self)> {
         let view = entry.adoption()?;
@@ -99,11 +96,13 @@ impl Adoption {
         Some(((about.publisher(), about.slug().clone()), adoption))
     }
 
-    /// Returns a key that sorts adoptions of an entry recalled at `recall` by the adopted version.
+    /// Returns a key that sorts adoptions from the oldest to the newest adopted version. `recall`
+    /// is the position at which the entry was recalled.
     ///
-    /// A reference has no epoch, and numbers restart after a recovery. An epoch is the time of its
-    /// recovery, so an adoption that is older, or whose number is not below the recall's, names a
-    /// version of an earlier epoch.
+    /// Sequence numbers restart after a recovery and references carry no epoch, so the epoch has to
+    /// be inferred. An epoch is the timestamp of the recovery that started it. An adoption must
+    /// refer to an earlier epoch if it was last modified before the recall's epoch began, or if the
+    /// sequence number it refers to is at least that of the recall.
     #[must_use]
     pub fn version_order(&self, recall: Position) -> (bool, u64, Digest) {
         let began = day_of(Timestamp::from_seconds(recall.epoch));
@@ -111,7 +110,7 @@ impl Adoption {
         (may_be_current, self.about_seq, self.about_digest)
     }
 
-    /// Returns the class in which it counts on a day.
+    /// Classifies the adoption as of `today`.
     #[must_use]
     pub fn class(&self, today: Date) -> AdoptionClass {
         let is_fresh = |confirmed: Date| {
@@ -128,7 +127,7 @@ impl Adoption {
     }
 }
 
-/// All live adoptions, by the adopted entry.
+/// All live adoptions, indexed by adopted entry.
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
     by_subject: BTreeMap<Subject, Vec<Adoption>>,
@@ -136,8 +135,7 @@ pub struct Ledger {
 }
 
 impl Ledger {
-    /// Puts an adoption in the place of what its entry said before. Returns the subjects whose
-    /// adopters changed.
+    /// Inserts or replaces an adoption. Returns the subjects whose adopters changed.
     pub fn put(&mut self, subject: Subject, adoption: Adoption) -> Vec<Subject> {
         let entry = (adoption.adopter, adoption.slug.clone());
         let mut changed: Vec<Subject> = self.remove(&entry).into_iter().collect();
@@ -152,7 +150,7 @@ impl Ledger {
         changed
     }
 
-    /// Takes away what an entry said. Returns the subject whose adopters changed.
+    /// Removes the adoption stored for `entry` and returns its subject.
     pub fn remove(&mut self, entry: &Subject) -> Option<Subject> {
         let subject = self.by_entry.remove(entry)?;
         if let Some(adoptions) = self.by_subject.get_mut(&subject) {
@@ -164,14 +162,15 @@ impl Ledger {
         Some(subject)
     }
 
-    /// All adoptions, each with the entry that it is filed under.
+    /// Returns all adoptions with their resolved subjects.
     pub(super) fn all(&self) -> impl Iterator<Item = (&Subject, &Adoption)> {
         self.by_subject.iter().flat_map(|(subject, adoptions)| {
             adoptions.iter().map(move |adoption| (subject, adoption))
         })
     }
 
-    /// Returns the adoptions of an entry, one a publisher: of several the one that changed last.
+    /// Returns the adoptions of `subject`, keeping only the most recently changed one per
+    /// publisher.
     #[must_use]
     pub fn of(&self, subject: &Subject) -> Vec<&Adoption> {
         let mut newest: BTreeMap<PublisherId, &Adoption> = BTreeMap::new();
@@ -186,24 +185,24 @@ impl Ledger {
         newest.into_values().collect()
     }
 
-    /// Returns the entry that an adoption is about.
+    /// Returns the subject of an adoption entry.
     #[must_use]
     pub fn about(&self, adoption: &Subject) -> Option<&Subject> {
         self.by_entry.get(adoption)
     }
 
-    /// Says whether an entry counts as an adoption now.
+    /// Whether `entry` is a live adoption.
     #[must_use]
     pub fn knows(&self, entry: &Subject) -> bool {
         self.by_entry.contains_key(entry)
     }
 
-    /// Returns all entries that somebody adopted.
+    /// Returns all adopted entries.
     pub fn subjects(&self) -> impl Iterator<Item = &Subject> {
         self.by_subject.keys()
     }
 
-    /// Returns what a publisher adopted, each with what it is about, by the adoption's slug.
+    /// Returns a publisher's adoptions with their subjects, ordered by adoption slug.
     pub fn by(&self, adopter: PublisherId) -> impl Iterator<Item = (&Subject, &Adoption)> {
         self.by_entry
             .iter()
@@ -252,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn version_of_the_current_epoch_is_the_newest() {
+    fn current_epoch_versions_sort_last() {
         // Recovered on 23 November 2026.
         let recall = Position {
             epoch: 1_795_438_800,
@@ -276,7 +275,7 @@ mod tests {
     }
 
     #[test]
-    fn of_two_adoptions_by_one_county_the_later_one_counts() {
+    fn latest_adoption_per_county_wins() {
         let mut ledger = Ledger::default();
         ledger.put(kuubu(), adoption("a", 3, "rollout"));
         ledger.put(kuubu(), adoption("b", 5, "ended"));
@@ -291,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn equal_revs_are_ordered_by_the_stated_day() {
+    fn modified_date_breaks_rev_ties() {
         let mut ledger = Ledger::default();
         for (slug, day) in [("a", 1), ("b", 3), ("c", 2)] {
             let mut adoption = adoption(slug, 1, "rollout");
@@ -302,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn an_adoption_that_turns_to_another_entry_leaves_the_first() {
+    fn retargeted_adoption_leaves_old_subject() {
         let mut ledger = Ledger::default();
         let other = (UELZEN, "marktplatz".parse().unwrap());
         ledger.put(kuubu(), adoption("a", 3, "rollout"));
@@ -321,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn a_confirmation_of_twelve_months_ago_counts_and_one_a_day_older_does_not() {
+    fn confirmation_expires_after_twelve_months() {
         let operation = adoption("a", 1, "operation");
         assert_eq!(
             operation.class(date(2026, 11, 23)),

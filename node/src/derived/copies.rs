@@ -1,4 +1,4 @@
-//! The results of this node's audits: which members have shown that they hold an asset's files.
+//! Results of this node's audits: which members have proved that they store an asset's files.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,18 +8,18 @@ use serde::{Deserialize, Serialize};
 
 use super::{Derived, MembershipView};
 
-/// Age from which an audit confirms nothing.
+/// Audits older than this are ignored.
 const VALID_SECONDS: u64 = 30 * 24 * 60 * 60;
-/// With fewer copies, the loss of two nodes loses the files.
+/// Minimum number of copies needed to survive the loss of two nodes.
 pub(crate) const COPIES_MIN: usize = 3;
 
 /// The last audit of one asset.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub(crate) struct Audit {
     pub(crate) at: Timestamp,
-    /// The members that passed, including this node's publisher.
+    /// The members that passed the audit. May include our own publisher.
     pub(crate) holders: BTreeSet<PublisherId>,
-    /// Start of the current run of audits with fewer than [`COPIES_MIN`] holders.
+    /// Time since which all audits have found fewer than [`COPIES_MIN`] holders.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) low_since: Option<Timestamp>,
 }
@@ -39,7 +39,7 @@ impl Audit {
         }
     }
 
-    /// Returns the age in seconds. After the clock was set back, that is the distance ahead.
+    /// Returns the age in seconds, as an absolute difference in case the clock was set back.
     pub(crate) fn age(&self, now: Timestamp) -> u64 {
         now.as_seconds().abs_diff(self.at.as_seconds())
     }
@@ -65,7 +65,7 @@ impl Audit {
 /// The audits of one publisher's assets, by manifest.
 pub(crate) type Audits = BTreeMap<Digest, Audit>;
 
-/// Returns the key in the store's memory.
+/// Returns the store key for a publisher's audits.
 pub(crate) fn key(publisher: &PublisherId) -> String {
     format!("copies/{publisher}")
 }
@@ -74,7 +74,7 @@ pub(crate) fn encode(audits: &Audits) -> Vec<u8> {
     kreisnetz_canonical::encode(&Vec::from_iter(audits))
 }
 
-/// Reads the stored audits. Unreadable ones count as not made, and are repeated.
+/// Reads the stored audits. Unreadable records are treated as missing, so those audits run again.
 pub(crate) fn read(reader: &Reader, publisher: &PublisherId) -> Audits {
     let bytes = reader.memory(&key(publisher)).ok().flatten();
     let list: Option<Vec<(Digest, Audit)>> =

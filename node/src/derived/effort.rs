@@ -1,4 +1,4 @@
-//! The cost and effort of using an entry, as its publisher or one adopter states them.
+//! Cost and effort of using an entry, as stated by its publisher or an adopter.
 
 use std::cmp::Reverse;
 
@@ -9,10 +9,10 @@ const ONE_OFF: &str = "one-off";
 const PER_UNIT: [&str; 3] = ["per-inhabitant-year", "per-user-year", "per-site-year"];
 const EURO: u64 = 100;
 
-/// Cost and effort as one entry states them.
+/// Cost and effort stated in one entry.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub struct Effort {
-    /// Effort of the introduction in person days.
+    /// Rollout effort in person-days.
     pub days: Option<u64>,
     once: Option<Amount>,
     year: Option<Amount>,
@@ -21,10 +21,11 @@ pub struct Effort {
 }
 
 impl Effort {
-    /// Adds up the lines of an entry's costs.
+    /// Sums an entry's cost lines.
     ///
-    /// Of several lines for the same item only the surest count, since an offer and its bill are
-    /// not both paid; of yearly ones only those of the latest year.
+    /// If an item has several lines, only the most certain ones count, so that a quote and its
+    /// invoice are not added up. Among equally certain recurring lines, only the latest year
+    /// counts.
     #[must_use]
     pub fn of(costs: &[Cost<'_>], days: Option<u64>) -> Self {
         let lines: Vec<Line<'_>> = costs.iter().filter_map(Line::of).collect();
@@ -45,8 +46,8 @@ impl Effort {
         }
     }
 
-    /// Reads what an adopter pays. The latest year that was billed replaces the yearly costs of all
-    /// earlier ones, whatever they were called.
+    /// Computes an adopter's costs. The latest invoiced year replaces all recurring costs of
+    /// earlier years, regardless of item name.
     #[must_use]
     pub fn of_adoption(adoption: &AdoptionView<'_>) -> Self {
         let mut costs = adoption.costs();
@@ -66,7 +67,8 @@ impl Effort {
         self.once.map(|once| once.cents)
     }
 
-    /// Returns the yearly costs in cents; nothing where part of them is a price by unit.
+    /// Returns the yearly costs in cents, or `None` if there are none or they include a per-unit
+    /// price.
     #[must_use]
     pub fn year_cents(&self) -> Option<u64> {
         self.year
@@ -111,7 +113,7 @@ impl Effort {
 }
 
 struct Line<'a> {
-    /// What is paid for, without the year: "Betrieb 2025" and "Betrieb 2026" are one item.
+    /// Item name with the year removed, so that "Betrieb 2025" and "Betrieb 2026" match.
     item: String,
     basis: &'a str,
     /// `None` for one-off costs, which add up over the years.
@@ -172,7 +174,8 @@ fn times(amount: Amount, factor: u64) -> Amount {
     }
 }
 
-/// Rounds to a multiple of `step` cents. Less than one step stays, so that it does not look free.
+/// Rounds to a multiple of `step` cents. Amounts below `step` are left unchanged, so that they are
+/// not rounded down to zero.
 fn rounded(mut amount: Amount, step: u64) -> Amount {
     if amount.cents > step {
         amount.cents = amount.cents.saturating_add(step / 2) / step * step;

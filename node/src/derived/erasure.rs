@@ -10,7 +10,7 @@ use kreisnetz_store::Reader;
 use super::{Derived, MembershipView, Subject};
 use crate::home::store::read_failure;
 
-/// Seconds for which the files and drafts of a removed entry are kept for `recover`.
+/// How long the files and drafts of a removed entry are kept for `recover`.
 pub(crate) const GRACE_SECONDS: u64 = kreisnetz_store::QUARANTINE_SECONDS;
 
 /// Whether a withdrawal for this reason erases the entry.
@@ -24,8 +24,8 @@ pub(crate) fn is_deletion(reason: &str) -> bool {
     is_erasure(reason) || reason == BLOCKED_REASON
 }
 
-/// Whether an entry is currently withdrawn for a reason that erases it, or was deleted together
-/// with that of its county's current identity.
+/// Whether an entry is erased: either it was withdrawn with an erasure reason, or its county's
+/// current identity has deleted the entry with the same slug.
 pub(crate) fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, Failure> {
     let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
     Ok(leaf.is_some_and(|leaf| leaf.is_erased())
@@ -35,8 +35,8 @@ pub(crate) fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<
 }
 
 impl MembershipView {
-    /// Returns the only member with the AGS of a non-member. Its erasures and blocked entries apply
-    /// to the same slugs of the non-member.
+    /// Returns the member that replaces a non-member: the only member with the same AGS. Its
+    /// erasures and blocks also apply to the non-member's entries with the same slugs.
     pub(crate) fn replacement(&self, publisher: &PublisherId) -> Option<PublisherId> {
         if self.is_searched(publisher) {
             return None;
@@ -50,7 +50,8 @@ impl MembershipView {
         }
     }
 
-    /// Returns the entries that the charter blocks, with those of replaced identities.
+    /// Returns the entries blocked by the charter. A block on a member's entry also covers the same
+    /// slug under any identity that the member replaces.
     pub(crate) fn blocked_entries(&self, derived: &Derived) -> BTreeSet<Subject> {
         let named = &self.charter.blocked_entries;
         let mut blocked = named.clone();
@@ -63,8 +64,9 @@ impl MembershipView {
         blocked
     }
 
-    /// Whether the charter blocks an entry or that of the identity that replaced its publisher, or
-    /// its publisher is blocked here. A block of the own publisher does not affect the own catalog.
+    /// Whether an entry is blocked. The charter can block the entry itself, or the same slug under
+    /// the identity that replaces its publisher. All entries of a blocked publisher are blocked
+    /// too, except in our own catalog.
     #[must_use]
     pub fn blocks(&self, (publisher, slug): &Subject) -> bool {
         let is_named = |publisher: &PublisherId| self.charter.blocks_entry(publisher, slug);
@@ -78,7 +80,8 @@ impl MembershipView {
         *publisher != self.own && self.is_blocked(publisher)
     }
 
-    /// Fails with `blocked` for an entry that is; `name` is its reference.
+    /// Returns a `blocked` error if the entry is blocked. `name` is the reference shown in the
+    /// error.
     pub(crate) fn require_unblocked(&self, subject: &Subject, name: &str) -> Result<(), Failure> {
         if self.blocks_catalog(&subject.0) {
             let publisher = name.split('/').next().unwrap_or(name);

@@ -1,22 +1,22 @@
-//! Collects what supports an entry besides its publisher's own word.
+//! Collects evidence for an entry beyond its publisher's description.
 
 use kreisnetz_entries::kind::Kind;
 
 use super::{Derived, MembershipView, Subject};
 
-/// A service of its publisher runs on it.
+/// The publisher operates a service based on the entry.
 const OPERATED: &str = "own-operation";
-/// A county confirmed that it runs it.
+/// A county has confirmed that it operates the entry.
 const ADOPTED: &str = "adopted";
-/// A pilot of it was completed.
+/// A pilot was completed.
 const PILOTED: &str = "piloted";
-/// A final evaluation of it is independent.
+/// There is a final, independent evaluation.
 pub(crate) const EVALUATED: &str = "evaluated";
 
-/// Returns the evidence of an entry, by the names of the format: `own-operation`, `piloted`,
-/// `adopted`, `evaluated`.
+/// Returns the evidence labels that apply to an entry: `own-operation`, `piloted`, `adopted`,
+/// `evaluated`.
 ///
-/// A pilot may be the publisher's own; an evaluation and an adoption may not.
+/// The publisher's own pilots count, but its own evaluations and adoptions do not.
 pub(crate) fn evidence(
     derived: &Derived,
     membership: &MembershipView,

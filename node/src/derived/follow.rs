@@ -1,5 +1,5 @@
-//! Computes [`Derived`] from the whole store at startup, and updates it after each stored change,
-//! before anybody learns of that change.
+//! Builds [`Derived`] from the store at startup, and updates it after each stored change before
+//! that change is announced.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -19,7 +19,7 @@ use super::succession::Lineage;
 use super::{Adoption, Derived, Judgement, KnownPublisher, Postdated, Repository, Subject};
 use crate::home::store::read_failure;
 
-/// Reads what is derived in memory from the whole store.
+/// Builds the derived state from the entire store.
 pub(crate) fn derive(reader: &Reader) -> Result<Derived, Failure> {
     let mut derived = Derived::default();
     for publisher in reader.publishers().map_err(read_failure)? {
@@ -32,7 +32,7 @@ pub(crate) fn derive(reader: &Reader) -> Result<Derived, Failure> {
             .history(&publisher, ISSUED_MAX)
             .map_err(read_failure)?;
         let epoch = head.as_ref().map(|head| head.epoch);
-        // Oldest first, so that the higher of two heads with one number stays.
+        // Oldest first, so that the higher-ranked head wins if two share a sequence number.
         let issued = (history.iter().rev())
             .filter_map(|bytes| parse_head(bytes).ok())
             .filter(|head| Some(head.claims().epoch) == epoch)
@@ -70,7 +70,7 @@ pub(crate) fn derive(reader: &Reader) -> Result<Derived, Failure> {
     Ok(derived)
 }
 
-/// Says whether something in memory follows from entries of a kind.
+/// Whether entries of this kind affect the derived state.
 fn says_something(kind: &str) -> bool {
     matches!(
         kind.parse(),
@@ -84,8 +84,8 @@ fn says_something(kind: &str) -> bool {
     )
 }
 
-/// Says whether something in memory follows from an entry, or did until now: adoptions, judgements
-/// and a county's own entry say such things.
+/// Whether an entry may affect the derived state, or did before this change. Examples are
+/// adoptions, judgements and the `county` entry.
 pub(crate) fn is_derived_from(subject: &Subject, kind: Option<&str>, derived: &Derived) -> bool {
     let said = derived.ledger.knows(subject) || derived.judgements.by_entry(subject).is_some();
     let said = said || derived.vouches.by_entry(subject).is_some();
@@ -93,8 +93,8 @@ pub(crate) fn is_derived_from(subject: &Subject, kind: Option<&str>, derived: &D
     kind.is_none_or(says_something) || subject.1.as_str() == Kind::County.name() || said
 }
 
-/// Takes over what an entry says about adoptions, other entries, former keys and its publisher.
-/// Returns other entries of which something else is said.
+/// Updates adoptions, judgements, vouches, succession and publisher details from one entry. Returns
+/// the other entries that are affected.
 pub(crate) fn follow_ledger(
     subject: &Subject,
     derived: &mut Derived,
@@ -120,7 +120,7 @@ pub(crate) fn follow_ledger(
         });
     }
     follow_continues(&known, subject, derived, reader)?;
-    // Admission does not depend on conformance, which differs between versions of the program.
+    // Admission must not depend on conformance, which varies between program versions.
     let vouch = match &found {
         Some((leaf, _)) if leaf.kind() != Kind::Vouch.name() => None,
         _ => live(subject, reader)?.and_then(|(_, entry)| Vouch::of(&entry)),
@@ -142,8 +142,8 @@ pub(crate) fn follow_ledger(
     Ok(changed)
 }
 
-/// Records the `continues` of an entry. It has no effect unless its publisher names a predecessor,
-/// so the entries of all others are not read.
+/// Records an entry's `continues` field. The field only has an effect if the publisher declares a
+/// predecessor, so the entry is not read otherwise.
 fn follow_continues(
     known: &KnownPublisher,
     subject: &Subject,
@@ -159,10 +159,11 @@ fn follow_continues(
     Ok(())
 }
 
-/// Notes the repository that an entry names, and whether the entry is left out. Returns the mirrors whose place it may have taken
-/// until now. Entries that are not `at_hand` are read from the store.
+/// Records an entry's repository and whether the entry needs a newer program version. Returns the
+/// mirrors that the entry may have superseded before this change.
 ///
-/// The rules of its kind are checked only once it meets a mirror, which few assets do.
+/// The entry is read from the store unless it is in `at_hand`. It is validated later, and only in
+/// the rare case that its repository matches a mirror's.
 pub(crate) fn follow_repository(
     subject: &Subject,
     leaf: Option<&Leaf>,
@@ -181,13 +182,14 @@ pub(crate) fn follow_repository(
         },
         None => None,
     };
-    // Admission reads a vouch of any version, so none is left out.
+    // Admission accepts vouches of any version, so they are never left out.
     if !is_of(Kind::Vouch) && bytes.as_deref().is_some_and(needs_upgrade) {
         derived.left_out.insert(subject.clone());
     } else {
         derived.left_out.remove(subject);
     }
-    // Only software names a repository, and parsing an entry takes longer than storing it.
+    // Check the raw bytes for `repository` before parsing. Only software has a repository, and
+    // parsing an entry is slower than storing it.
     let bytes = bytes.filter(|bytes| is_of(Kind::Asset) && KEY.find(bytes).is_some());
     let (mirrored, original) = match bytes.and_then(|bytes| Entry::parse(&bytes).ok()) {
         Some(entry) if entry.mirror().is_some() => (Repository::of(&entry), None),
@@ -199,7 +201,8 @@ pub(crate) fn follow_repository(
     Ok(released)
 }
 
-/// Parses only the rare entries that mention `crit` or do not begin with `v: 1`.
+/// Whether the entry needs a newer program version. Only parses the rare entries that contain
+/// `crit` or do not begin with `v: 1`.
 fn needs_upgrade(bytes: &[u8]) -> bool {
     static CRIT: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(b"\x64crit"));
 
@@ -207,7 +210,7 @@ fn needs_upgrade(bytes: &[u8]) -> bool {
     !is_plain && Entry::parse(bytes).is_ok_and(|entry| entry.needs_upgrade())
 }
 
-/// Returns the readable part of a live entry, unless readers leave the entry out.
+/// Returns the readable part of a live entry, or `None` if readers must skip it.
 pub(crate) fn conforming(
     known: &KnownPublisher,
     subject: &Subject,

@@ -1,7 +1,6 @@
-//! What others say about an entry: evaluations, pilots, feedback, and services that run on it.
+//! Judgements about entries: evaluations, pilots, feedback, and services built on them.
 //!
-//! Every valid statement is kept. Which of them count is computed for a given view of the network's
-//! members.
+//! Every valid judgement is kept. Which ones count is computed for a given membership view.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,12 +12,12 @@ use kreisnetz_identity::PublisherId;
 
 use super::Subject;
 
-/// The client of an evaluation, as its author names it.
+/// The party that commissioned an evaluation, according to its author.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Client {
-    /// Whose catalog the entry stands in that is named.
+    /// The publisher of the referenced entry.
     Publisher(PublisherId),
-    /// A name, where no entry is named.
+    /// A free-text name, used if no entry is referenced.
     Named(String),
 }
 
@@ -37,34 +36,31 @@ impl Client {
 /// A statement about entries: an evaluation, a pilot, feedback, or a service that runs on an asset.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Judgement {
-    /// The publisher that made the statement.
     pub author: PublisherId,
     /// Slug of the entry that contains the statement.
     pub slug: Slug,
-    /// Number of the author's head at which it last changed.
+    /// Sequence number of the author's head that last changed the judgement.
     pub rev: u64,
-    /// The day of that change, as the entry states it. Orders entries with equal `rev`, as after a
-    /// recovery.
+    /// Modification date stated in the entry. Breaks ties in `rev`, which occur after a recovery.
     pub modified: Option<Date>,
-    /// Which of the four kinds.
+    /// Evaluation, pilot, feedback or service.
     pub kind: Kind,
-    /// Its state; feedback has none.
+    /// State of the entry. `None` for feedback.
     pub state: Option<String>,
-    /// Whose answers feedback sums up.
+    /// The group whose responses a feedback entry summarises.
     pub audience: Option<String>,
-    /// Who commissioned an evaluation.
+    /// The party that commissioned an evaluation.
     pub client: Option<Client>,
     /// The entries that `pins` resolve to.
     pub about: Vec<Subject>,
-    /// The entries it speaks of, in the version it speaks of; for a reply, what it replies to.
+    /// References to the exact versions being judged. For a reply, the entry it replies to.
     pub pins: Vec<EntryRef>,
-    /// Whether it is a reply.
     pub is_reply: bool,
 }
 
 impl Judgement {
-    /// Reads what an entry of `author` says; nothing where it is none of these kinds, or a service
-    /// that runs on nothing of its author's.
+    /// Extracts the judgement from an entry. Returns `None` for other kinds, and for a service that
+    /// is not in operation or uses none of its author's assets.
     #[must_use]
     pub fn of(author: PublisherId, rev: u64, entry: &Entry) -> Option<Self> {
         let (kind, evaluation, feedback) = (entry.kind()?, entry.evaluation(), entry.feedback());
@@ -92,14 +88,14 @@ impl Judgement {
         })
     }
 
-    /// Returns whose entry it is and what it is called.
+    /// Returns the key of the entry that contains the judgement.
     #[must_use]
     pub fn entry(&self) -> Subject {
         (self.author, self.slug.clone())
     }
 }
 
-/// Returns the assets of its own author that a service runs on.
+/// Returns the author's own assets that an operating service uses.
 fn own_assets(author: PublisherId, entry: &Entry) -> Option<Vec<EntryRef>> {
     let mut assets = entry
         .service()
@@ -113,7 +109,7 @@ fn subject(reference: &EntryRef) -> Subject {
     (reference.publisher(), reference.slug().clone())
 }
 
-/// All live judgements, by the entries that they are about.
+/// All live judgements, indexed by subject.
 #[derive(Clone, Debug, Default)]
 pub struct Judgements {
     by_entry: BTreeMap<Subject, Judgement>,
@@ -121,8 +117,7 @@ pub struct Judgements {
 }
 
 impl Judgements {
-    /// Puts a judgement in the place of what its entry said before. Returns the subjects of which
-    /// something else is said now.
+    /// Inserts or replaces a judgement. Returns the affected subjects.
     pub fn put(&mut self, judgement: Judgement) -> Vec<Subject> {
         let entry = judgement.entry();
         let mut changed: BTreeSet<Subject> = self.remove(&entry).into_iter().collect();
@@ -137,7 +132,7 @@ impl Judgements {
         changed.into_iter().collect()
     }
 
-    /// Takes away what an entry said. Returns the subjects it spoke of.
+    /// Removes the judgement stored for `entry` and returns its subjects.
     pub fn remove(&mut self, entry: &Subject) -> Vec<Subject> {
         let Some(judgement) = self.by_entry.remove(entry) else {
             return Vec::new();
@@ -153,8 +148,8 @@ impl Judgements {
         judgement.about
     }
 
-    /// Returns what is said of an entry; of several feedbacks by one publisher for one audience the
-    /// one that changed last.
+    /// Returns the judgements about `subject`. For feedback, keeps only the most recently changed
+    /// one per publisher and audience.
     #[must_use]
     pub fn of(&self, subject: &Subject) -> Vec<&Judgement> {
         let all = self
@@ -180,7 +175,7 @@ impl Judgements {
         judged
     }
 
-    /// Returns what an entry says of others.
+    /// Returns the judgement contained in `entry`.
     #[must_use]
     pub fn by_entry(&self, entry: &Subject) -> Option<&Judgement> {
         self.by_entry.get(entry)
@@ -190,14 +185,14 @@ impl Judgements {
         self.by_entry.values()
     }
 
-    /// Returns what a publisher says of others.
+    /// Returns all judgements by `author`.
     pub fn by(&self, author: PublisherId) -> impl Iterator<Item = &Judgement> {
         self.by_entry
             .values()
             .filter(move |judgement| judgement.author == author)
     }
 
-    /// Returns all entries of which something is said.
+    /// Returns all entries that have a judgement.
     pub fn subjects(&self) -> impl Iterator<Item = &Subject> {
         self.by_subject.keys()
     }
@@ -232,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn of_two_feedbacks_for_one_audience_the_later_one_counts() {
+    fn latest_feedback_per_audience_wins() {
         let mut judgements = Judgements::default();
         judgements.put(feedback("a", 3, "volunteers"));
         judgements.put(feedback("b", 5, "volunteers"));
@@ -255,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn a_judgement_that_turns_to_another_entry_leaves_the_first() {
+    fn retargeted_judgement_leaves_old_subject() {
         let mut judgements = Judgements::default();
         judgements.put(feedback("a", 3, "volunteers"));
         let other: Subject = (UELZEN, "marktplatz".parse().unwrap());

@@ -1,5 +1,4 @@
-//! A publisher as this node knows it: its verified identity, its newest head, and what is derived
-//! from them.
+//! Per-publisher state: the verified identity, the latest head, and data derived from them.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -18,12 +17,12 @@ use kreisnetz_identity::{Ags, Class, FIRST_EPOCH, Identity, Timestamp, Verified}
 use super::{Postdated, Received};
 use crate::system::clock::day_of;
 
-/// Age of its newest head from which a publisher is silent.
+/// A publisher counts as silent once its latest head is older than this.
 pub const SILENT_AFTER_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Maximum number of heads whose dates are kept for one publisher.
 pub(super) const ISSUED_MAX: usize = 64;
 
-/// Words before the name of a county that mean its administration.
+/// Prefixes of a county name that refer to its administration.
 const OFFICES: [&str; 7] = [
     "kreis",
     "kreistag",
@@ -34,31 +33,31 @@ const OFFICES: [&str; 7] = [
     "stadtverwaltung",
 ];
 
-/// A publisher as this node knows it.
+/// This node's state for one publisher.
 #[derive(Clone, Debug)]
 pub struct KnownPublisher {
     /// The verified inception.
     pub identity: Arc<Identity>,
-    /// Its newest head; none before its first.
+    /// The latest head, if any.
     pub head: Option<Verified<Head>>,
-    /// Dates of the last heads of the current epoch, by `seq`.
+    /// Issue times of the most recent heads of the current epoch, by `seq`.
     pub issued: Arc<BTreeMap<u64, Timestamp>>,
-    /// When its heads came, since this node started.
+    /// Arrival times of the heads received since startup.
     pub received: Arc<Received>,
     pub(crate) postdated: Option<Postdated>,
-    /// Whether it is a member and another member has the same AGS.
+    /// Whether this publisher is a member that shares its AGS with another member.
     pub is_disputed: bool,
-    /// Two heads with one number, of the epoch of `head`.
+    /// Two heads with the same sequence number in the current epoch.
     pub conflict: Option<Arc<Conflict>>,
-    /// The type of rural area that its own entry states: others look for what was made in counties
-    /// like theirs.
+    /// Rural area type from the `county` entry. Lets users search for entries from similar
+    /// counties.
     pub rural_type: Option<String>,
-    /// The day on which it last confirmed its entries, as its `county` entry states.
+    /// Date on which the publisher last confirmed its entries, from its `county` entry.
     pub confirmed_on: Option<Date>,
 }
 
 impl KnownPublisher {
-    /// Returns a publisher of whom nothing but the identity is known.
+    /// Creates a publisher with no head.
     #[must_use]
     pub fn new(identity: Arc<Identity>) -> Self {
         Self {
@@ -88,7 +87,8 @@ impl KnownPublisher {
         self.head = Some(head);
     }
 
-    /// Records a conflict, if it is of the current epoch and replaces the known one.
+    /// Records a conflict if it belongs to the current epoch and takes precedence over the known
+    /// one.
     pub fn set_conflict(&mut self, conflict: Conflict) {
         let replaces = (self.conflict.as_ref()).is_none_or(|known| conflict.replaces(known));
         if replaces && self.epoch() == Some(conflict.position().epoch) {
@@ -102,7 +102,7 @@ impl KnownPublisher {
         self.head.as_ref().map(|head| head.epoch)
     }
 
-    /// Returns when the newest head was signed; if it was postdated, when it was received.
+    /// Returns when the latest head was signed, or when it was received if it was postdated.
     #[must_use]
     pub fn last_signed(&self) -> Option<Timestamp> {
         self.head
@@ -110,7 +110,7 @@ impl KnownPublisher {
             .map(|head| self.corrected(head.seq, head.issued))
     }
 
-    /// Returns a date that the head `seq` claims, or the time of receipt if it was postdated.
+    /// Returns `claimed`, or the time of receipt if head `seq` was postdated.
     pub(crate) fn corrected(&self, seq: u64, claimed: Timestamp) -> Timestamp {
         let postdated = self.postdated.zip(self.epoch());
         postdated.map_or(claimed, |(postdated, epoch)| {
@@ -118,33 +118,36 @@ impl KnownPublisher {
         })
     }
 
-    /// Returns the date of its newest head if that is older than [`SILENT_AFTER_SECONDS`].
+    /// Returns the date of the publisher's newest head if that is older than
+    /// [`SILENT_AFTER_SECONDS`].
     #[must_use]
     pub fn silent_since(&self, now: Timestamp) -> Option<Timestamp> {
         self.last_signed()
             .filter(|signed| now.since(*signed) > SILENT_AFTER_SECONDS)
     }
 
-    /// Whether it has signed no head for [`SILENT_AFTER_SECONDS`].
+    /// Whether the publisher has signed no head for [`SILENT_AFTER_SECONDS`].
     #[must_use]
     pub fn is_silent(&self, now: Timestamp) -> bool {
         self.silent_since(now).is_some()
     }
 
-    /// Returns the county of the official list that it claims to be or to lie in.
+    /// Returns the county in the official list that matches or contains the publisher's AGS.
     #[must_use]
     pub fn county(&self) -> Option<&'static County> {
         self.identity.ags().and_then(county::by_ags)
     }
 
-    /// Returns what its inception claims.
+    /// Returns the claims made in the publisher's inception.
     #[must_use]
     pub fn claim(&self) -> Claim<'_> {
         Claim::of(&self.identity)
     }
 
-    /// Returns the slug for references that people read and type. In a dispute it is marked, because
-    /// some lists show nothing else: `uelzen-umstritten-3e579776`.
+    /// Returns the slug for human-readable references.
+    ///
+    /// A disputed publisher's slug carries a marker, because some lists show only the slug:
+    /// `uelzen-umstritten-3e579776`.
     #[must_use]
     pub fn slug(&self) -> String {
         if self.is_disputed {
@@ -154,20 +157,22 @@ impl KnownPublisher {
         }
     }
 
-    /// Returns the slug that a dispute does not change, for the index, file names and signed text.
+    /// Returns the slug without a dispute marker, for the index, file names and signed text.
     #[must_use]
     pub fn stable_slug(&self) -> String {
         self.claim().slug(&self.identity.publisher())
     }
 
-    /// Returns the slug that tells identities of one AGS apart: `uelzen-3e579776`.
+    /// Returns the slug with an id suffix, to distinguish identities with the same AGS:
+    /// `uelzen-3e579776`.
     #[must_use]
     pub fn slug_with_id(&self) -> String {
         let id = short_id(&self.identity.publisher());
         format!("{}-{id}", self.stable_slug())
     }
 
-    /// Whether `slug` is one of the forms that end with the id. They are accepted at any time.
+    /// Whether `slug` is this publisher's slug with an id suffix, with or without the dispute
+    /// marker. Both forms are accepted even if there is no dispute.
     #[must_use]
     pub fn has_exact_slug(&self, slug: &str) -> bool {
         slug == self.slug_with_id() || slug == self.disputed_slug()
@@ -190,8 +195,8 @@ impl KnownPublisher {
         self.marked(self.claim().full_name())
     }
 
-    /// Adds the mark of a dispute. It is part of the name so that no output can omit it, and
-    /// bilingual because names are not translated.
+    /// Appends the dispute marker if the publisher is disputed. The marker is part of the name so
+    /// that no output can omit it. It is bilingual because names are not translated.
     fn marked(&self, name: String) -> String {
         if !self.is_disputed {
             return name;
@@ -200,8 +205,8 @@ impl KnownPublisher {
         format!("{name} [umstritten/disputed {id}]")
     }
 
-    /// Says whether a name that somebody wrote means it: its slug, its own name or the official
-    /// one, with or without what kind of county or office it is.
+    /// Whether `name` matches this publisher's slug, self-chosen name or official name, optionally
+    /// with a prefix such as "Landkreis".
     #[must_use]
     pub fn is_named(&self, name: &str) -> bool {
         let wanted = text::slug_of(name);
@@ -220,10 +225,11 @@ impl KnownPublisher {
             .any(|own| own == wanted || bare == Some(own.as_str()))
     }
 
-    /// Returns when an entry last changed: when the head of its `rev` was issued, else the day that
-    /// the entry itself states.
+    /// Returns when an entry last changed: the issue time of head `rev`, or else the date stated in
+    /// the entry.
     ///
-    /// A recovery gives every entry `rev` 1, changed or not, so there the stated day comes first.
+    /// A recovery resets every entry to `rev` 1 even if it is unchanged, so the stated date takes
+    /// precedence in that case.
     #[must_use]
     pub fn updated(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {
         let stated = || {
@@ -243,15 +249,15 @@ impl KnownPublisher {
             .unwrap_or_default()
     }
 
-    /// The day of its last confirmation, unless that lies after its newest head.
+    /// Returns the date of the last confirmation, or `None` if it is later than the latest head.
     #[must_use]
     pub fn last_confirmed(&self) -> Option<Date> {
         let limit = day_of(self.last_signed()?);
         self.confirmed_on.filter(|day| *day <= limit)
     }
 
-    /// Whether its vouch for `other` can count: only counties vouch, and a municipality needs its
-    /// own county.
+    /// Whether this publisher's vouch for `other` can count. Only counties can vouch, and a
+    /// municipality can be vouched for only by its own county.
     #[must_use]
     pub fn may_vouch_for(&self, other: &Self) -> bool {
         let municipality = other.identity.ags().filter(Ags::is_municipality);
@@ -259,7 +265,7 @@ impl KnownPublisher {
             && municipality.is_none_or(|ags| Some(ags.county()) == self.identity.ags())
     }
 
-    /// Returns who it is for the rules of entries.
+    /// Returns the publisher's attributes needed to validate its entries.
     #[must_use]
     pub fn writer(&self) -> Writer {
         Writer::new(
@@ -269,7 +275,7 @@ impl KnownPublisher {
         )
     }
 
-    /// Returns the item of the frontier, once there is a head.
+    /// Returns the publisher's frontier item, if it has a head.
     #[must_use]
     pub fn frontier_item(&self) -> Option<FrontierItem> {
         self.head.as_ref().map(FrontierItem::of)

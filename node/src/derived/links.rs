@@ -1,12 +1,12 @@
-//! The links by which two assets can be recognised as the same thing: the address of the source
-//! code, and explicit references.
+//! Link keys that identify related entries, such as two assets with the same source repository or
+//! an explicit reference.
 
 use kreisnetz_entries::entry::AssetView;
 use kreisnetz_interop::publiccode::place;
 
 use super::Subject;
 
-/// Returns all links of an asset.
+/// Returns all link keys of an asset.
 pub(crate) fn of(asset: &AssetView<'_>) -> Vec<String> {
     let named = asset
         .same_as()
@@ -22,28 +22,27 @@ pub(crate) fn of(asset: &AssetView<'_>) -> Vec<String> {
         .collect()
 }
 
-/// Returns the link of assets whose source code lies at an address.
+/// Returns the key for assets whose source code is at `url`.
 pub(crate) fn source(url: &str) -> Option<String> {
     address(url).map(|address| format!("source {address}"))
 }
 
-/// Returns the link of assets that call an entry the same.
+/// Returns the key for assets that declare themselves the same as this entry.
 pub(crate) fn claiming((publisher, slug): &Subject) -> String {
     format!("same {publisher}/{slug}")
 }
 
-/// Returns the link of entries that a programme funds.
+/// Returns the key for entries funded by this programme.
 pub(crate) fn funded_by((publisher, slug): &Subject) -> String {
     format!("funding {publisher}/{slug}")
 }
 
-/// Returns the link of assets that call the same what lies at an address.
+/// Returns the key for assets that declare themselves the same as the project at `url`.
 pub(crate) fn claiming_source(url: &str) -> Option<String> {
     address(url).map(|address| format!("same {address}"))
 }
 
-/// Returns the place of source code, the same however its address is written. Nothing for a host
-/// alone, where many projects lie.
+/// Normalises a repository URL. Returns `None` for a bare host, which does not identify a project.
 fn address(url: &str) -> Option<String> {
     Some(place(url)).filter(|place| place.contains('/'))
 }
@@ -53,7 +52,7 @@ mod tests {
     use super::address;
 
     #[test]
-    fn one_repository_is_one_address_however_it_is_written() {
+    fn normalises_repository_urls() {
         let written = [
             "https://gitlab.opencode.de/uelzen/kuubu",
             "http://gitlab.opencode.de/uelzen/kuubu/",

@@ -1,4 +1,4 @@
-//! Who belongs to the network, as this node sees it.
+//! This node's view of network membership.
 
 use std::sync::{Arc, OnceLock};
 
@@ -13,11 +13,11 @@ use super::KnownPublisher;
 /// The result of admission on this node, with its input.
 #[derive(Clone, Debug)]
 pub struct MembershipView {
-    /// The node's own publisher.
+    /// Our own publisher.
     pub own: PublisherId,
-    /// The charter in force.
+    /// The current charter.
     pub charter: Arc<Chain>,
-    /// Who belongs to the network.
+    /// The membership status of each publisher.
     pub admission: Admission,
     /// The input of `admission`.
     pub register: Arc<Register>,
@@ -25,7 +25,7 @@ pub struct MembershipView {
 }
 
 impl MembershipView {
-    /// Runs admission on a register that was made for `charter`.
+    /// Runs admission. `register` must have been built for `charter`.
     #[must_use]
     pub fn new(own: PublisherId, charter: Arc<Chain>, register: Arc<Register>) -> Self {
         Self {
@@ -37,14 +37,14 @@ impl MembershipView {
         }
     }
 
-    /// Returns the view of a node that knows nothing but the charter.
+    /// Returns the initial view, based only on the charter.
     #[must_use]
     pub fn founded(own: PublisherId, charter: Arc<Chain>) -> Self {
         let register = Arc::new(Register::new(&charter));
         Self::new(own, charter, register)
     }
 
-    /// Whether a publisher's catalog is searched here: those of members, and the own one.
+    /// Whether a publisher's catalog is included in searches. True for members and for ourselves.
     #[must_use]
     pub fn is_searched(&self, id: &PublisherId) -> bool {
         *id == self.own || self.admission.membership(id).is_member()
@@ -56,7 +56,8 @@ impl MembershipView {
         self.admission.membership(id) == Membership::Blocked
     }
 
-    /// The error for a publisher whose catalog is not searched here; `slug` is its name.
+    /// Returns the error for a blocked or unadmitted publisher. `slug` is the name shown in the
+    /// error.
     #[must_use]
     pub fn refusal(&self, id: &PublisherId, slug: &str) -> Failure {
         let failure = if self.charter.blocked.contains(id) {
@@ -69,14 +70,15 @@ impl MembershipView {
         failure.with("publisher", slug)
     }
 
-    /// Returns the members whose loss alone would end the own membership. The result is cached,
-    /// because it takes many runs of admission and monitoring polls `status`.
+    /// Returns the members that our own membership depends on: losing any one of them would end it.
+    /// The result is cached, because computing it takes many admission runs and monitoring tools
+    /// poll `status`.
     pub fn sole_supports(&self) -> &[PublisherId] {
         self.sole_supports
             .get_or_init(|| self.register.sole_supports(&self.own))
     }
 
-    /// Returns a publisher as documents show it.
+    /// Converts a publisher to its API representation.
     #[must_use]
     pub fn publisher(&self, known: &KnownPublisher) -> Publisher {
         let id = known.identity.publisher();

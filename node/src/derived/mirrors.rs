@@ -1,7 +1,7 @@
-//! Decides whether a mirrored entry has given way to its maker's own.
+//! Decides whether a mirrored entry is superseded by its maintainer's own entry.
 //!
-//! Nobody can prove offline who owns a repository. The maker is therefore any member that publishes
-//! an asset with the same repository in its own name.
+//! Repository ownership cannot be proved offline, so any member that publishes a non-mirrored asset
+//! with the same repository counts as the maintainer.
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
@@ -12,8 +12,8 @@ use super::follow::conforming;
 use super::{Derived, MembershipView, Repository, SILENT_AFTER_SECONDS, Subject};
 use crate::system::clock::day_of;
 
-/// Returns the entry that takes the place of a mirrored one; of several, the one that was issued
-/// first. An invalid one, or one whose publisher is silent by the end of today, supersedes nothing.
+/// Returns the entry that supersedes `mirror`, choosing the earliest issued if there are several.
+/// Ignores invalid entries and publishers that will be silent by the end of `today`.
 pub(crate) fn superseded_by(
     mirror: &Entry,
     reader: &Reader,
@@ -39,8 +39,8 @@ pub(crate) fn superseded_by(
     Ok(originals.into_iter().min().map(|(_, subject)| subject))
 }
 
-/// Says whether an entry is a mirror that searches and exports leave out: it is superseded, or its
-/// source no longer lists it.
+/// Whether an entry is a mirror that is superseded or delisted at its source. Searches and exports
+/// omit such mirrors.
 pub(crate) fn is_retired(
     entry: &Entry,
     reader: &Reader,

@@ -1,4 +1,4 @@
-//! Finds the publisher that a person means by a name, a slug, an official key or an id.
+//! Resolves a name, slug, AGS or id to a publisher.
 
 use std::collections::BTreeSet;
 
@@ -8,31 +8,29 @@ use kreisnetz_identity::{Class, PublisherId};
 
 use super::{Derived, KnownPublisher, MembershipView};
 
-/// The reasons why a text does not name exactly one publisher.
+/// Error resolving a name to a single publisher.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum NamingError {
-    /// Nobody is called so; the slug of a county that nearly is.
+    /// No publisher matches.
     #[error("no publisher is called so")]
     Unknown {
-        /// The nearest slug of the official list.
+        /// The most similar slug in the official county list.
         nearest: Option<String>,
     },
-    /// A county of the official list that has no catalog here.
+    /// The county is in the official list, but has no catalog on this node.
     #[error("the county {slug} has no catalog here")]
-    NoCatalog {
-        /// Slug of the county.
-        slug: String,
-    },
-    /// Several are called so.
+    NoCatalog { slug: String },
+    /// Several publishers match.
     #[error("several publishers are called so")]
     Ambiguous {
-        /// A name for each that [`MembershipView::resolve`] accepts.
+        /// One name per matching publisher, in a form that [`MembershipView::resolve`] accepts.
         slugs: Vec<String>,
     },
 }
 
 impl NamingError {
-    /// Returns the error that offers each candidate under the shortest name that tells them apart.
+    /// Builds an `Ambiguous` error that lists the candidates in the shortest form that
+    /// distinguishes them.
     pub(crate) fn among<'a>(candidates: impl Iterator<Item = &'a KnownPublisher> + Clone) -> Self {
         let forms: [fn(&KnownPublisher) -> String; 2] =
             [KnownPublisher::slug, KnownPublisher::slug_with_id];
@@ -47,14 +45,14 @@ impl NamingError {
 }
 
 impl MembershipView {
-    /// Returns the publisher that a text means: a slug, an AGS, a name, or an id of 64 hex digits.
+    /// Resolves a slug, AGS, name or 64-digit hex id to a publisher.
     ///
-    /// A member is preferred to a publisher that merely claims the same AGS. A disputed AGS is
+    /// A member takes precedence over a non-member that claims the same AGS. A disputed AGS is
     /// ambiguous.
     ///
     /// # Errors
     ///
-    /// [`NamingError`].
+    /// Returns a [`NamingError`] unless exactly one publisher matches.
     pub fn resolve<'d>(
         &self,
         derived: &'d Derived,
@@ -132,7 +130,8 @@ fn has_slug(known: &KnownPublisher, slug: &str) -> bool {
         .is_some_and(|rest| rest.is_empty() || known.has_exact_slug(slug))
 }
 
-/// A key that is not in the official list leads to the county that names it as its predecessor.
+/// Whether `known` declares the AGS `name` as a predecessor. Used to resolve an AGS that is not in
+/// the official list.
 fn declares(derived: &Derived, known: &KnownPublisher, name: &str) -> bool {
     let publisher = known.identity.publisher();
     let mut former = derived.succession.predecessors(&publisher);

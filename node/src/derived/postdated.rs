@@ -1,6 +1,7 @@
-//! Replaces the date of a head that claims to be from the future with the time of its receipt.
+//! Replaces a head's future timestamp with its time of receipt.
 //!
-//! Its publisher would otherwise never count as silent, and its entries would stay the newest.
+//! Otherwise its publisher would never count as silent, and its entries would always sort as
+//! newest.
 
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::{PublisherId, Timestamp};
@@ -8,10 +9,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::system::clock::MADE;
 
-/// How far a date may lie ahead of the local clock.
+/// Maximum time that a timestamp may be ahead of the local clock.
 const TOLERANCE_SECONDS: u64 = 24 * 60 * 60;
 
-/// The receipt of a publisher's last postdated head. It is kept in the store.
+/// Time of receipt of a publisher's latest postdated head. Persisted in the store.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 pub(crate) struct Postdated {
     epoch: u64,
@@ -20,7 +21,8 @@ pub(crate) struct Postdated {
 }
 
 impl Postdated {
-    /// Returns `None` if the date is plausible, or the local clock is certainly wrong.
+    /// Creates the record for a postdated head. Returns `None` if the head's date is plausible, or
+    /// if the local clock is certainly wrong.
     pub(crate) fn of(head: &Head, received: Timestamp) -> Option<Self> {
         let (epoch, seq) = (head.epoch, head.seq);
         let is_ahead = head.issued > received.plus(TOLERANCE_SECONDS);
@@ -31,12 +33,12 @@ impl Postdated {
         })
     }
 
-    /// Returns the key in the store's memory.
+    /// Returns the store key for a publisher's record.
     pub(crate) fn key(publisher: &PublisherId) -> String {
         format!("postdated/{publisher}")
     }
 
-    /// Corrects a date that this head or an earlier one of its epoch claims.
+    /// Corrects a timestamp from this head or from an earlier head of the same epoch.
     pub(super) fn correct(self, epoch: u64, seq: u64, claimed: Timestamp) -> Timestamp {
         let applies = epoch == self.epoch && seq <= self.seq;
         if applies && claimed > self.received.plus(TOLERANCE_SECONDS) {

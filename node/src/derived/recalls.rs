@@ -9,12 +9,11 @@ use kreisnetz_store::Reader;
 use super::{Adoption, Derived, Subject};
 use crate::home::store::read_failure;
 
-/// Why an entry is withdrawn that must not be used any more.
+/// Withdrawal reason for an entry that must no longer be used.
 pub const RECALL: &str = "recall";
-/// The stage of an adoption that is over.
 const ENDED: &str = "ended";
 
-/// Returns the own adoption of an entry that is not over.
+/// Returns our adoption of `subject`, unless it has ended.
 pub(crate) fn in_use<'d>(
     derived: &'d Derived,
     own: PublisherId,
@@ -27,8 +26,8 @@ pub(crate) fn in_use<'d>(
         .find(|adoption| adoption.adopter == own && adoption.stage != ENDED)
 }
 
-/// Returns an entry that was recalled while this county uses it: the leaf of its withdrawal, and
-/// the version that was adopted.
+/// If `subject` was recalled while we still use it, returns the withdrawal leaf and the adopted
+/// version.
 pub(crate) fn recalled(
     reader: &Reader,
     derived: &Derived,

@@ -1,20 +1,18 @@
-//! Remembers when heads arrived, to measure how fast they spread. The record is lost when the
-//! process ends.
+//! Records when heads arrive, to measure propagation delay. Not persisted.
 
 use std::collections::BTreeMap;
 
 use kreisnetz_catalog::Position;
 
-/// Heads of one publisher whose arrival is remembered at most.
+/// Maximum number of arrival times kept per publisher.
 pub const RECEIVED_MAX: usize = 64;
 
-/// The times at which the last heads of one publisher were stored, in milliseconds since 1970.
+/// Times at which a publisher's most recent heads were stored, in Unix milliseconds.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Received(BTreeMap<Position, u64>);
 
 impl Received {
-    /// Remembers the moment at which a head was stored; the head of the lowest place is forgotten
-    /// for it.
+    /// Records when a head was stored. Evicts the lowest position if full.
     pub(crate) fn note(&mut self, position: Position, unix_ms: u64) {
         self.0.insert(position, unix_ms);
         if self.0.len() > RECEIVED_MAX {
@@ -22,8 +20,8 @@ impl Received {
         }
     }
 
-    /// Returns when the head of this place was stored, in milliseconds since 1970; nothing, if
-    /// before the start or too long ago.
+    /// Returns when the head at `position` was stored, in Unix milliseconds. `None` if it predates
+    /// startup or was evicted.
     #[must_use]
     pub fn unix_ms(&self, position: Position) -> Option<u64> {
         self.0.get(&position).copied()
@@ -35,7 +33,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_last_heads_are_remembered_and_no_more() {
+    fn evicts_oldest_head() {
         let mut received = Received::default();
         let at = |seq| Position { epoch: 1, seq };
         for seq in 1..=RECEIVED_MAX as u64 + 1 {

@@ -1,4 +1,4 @@
-//! Assets by the repository of their source code, so that a mirror can give way to the original.
+//! Index of assets by source repository, for matching mirrors to their originals.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,16 +9,16 @@ use kreisnetz_identity::{Digest, PublisherId};
 
 use super::{Subject, links};
 
-/// Entries of one publisher that are looked at for one repository. Without a limit, thousands of
-/// mirrors and originals of one repository would each be compared with each.
+/// Maximum number of entries considered per publisher and repository. Avoids quadratic work if
+/// thousands of mirrors and originals share a repository.
 const PER_PUBLISHER_MAX: usize = 4;
 
-/// A repository, the same however its address is written.
+/// A repository, identified by its normalised URL.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) struct Repository(Digest);
 
 impl Repository {
-    /// Returns nothing for a host alone. Case does not matter, as on GitHub and GitLab.
+    /// Returns `None` for a bare host. URLs are case-insensitive, as on GitHub and GitLab.
     pub(crate) fn at(url: &str) -> Option<Self> {
         links::source(&url.to_lowercase()).map(|link| Self(Digest::of(link.as_bytes())))
     }
@@ -33,19 +33,19 @@ impl Repository {
     }
 }
 
-/// Assets with their repositories. A clone shares the catalogs that do not change.
+/// Maps between assets and repositories. Copy-on-write per catalog.
 #[derive(Clone, Debug, Default)]
 pub struct Repositories(BTreeMap<PublisherId, Arc<Catalog>>);
 
 #[derive(Clone, Debug, Default)]
 struct Catalog {
     by_slug: BTreeMap<Slug, Repository>,
-    /// Sorted, so that all nodes look at the same entries.
+    /// Sorted, so that all nodes consider the same entries.
     by_repository: BTreeMap<Repository, Vec<Slug>>,
 }
 
 impl Repositories {
-    /// Notes the repository of an entry, or that it has none.
+    /// Sets or clears the repository of an entry.
     pub(super) fn set(&mut self, subject: &Subject, repository: Option<Repository>) {
         if self.of(subject) == repository {
             return;
@@ -71,7 +71,7 @@ impl Repositories {
         self.0.get(publisher)?.by_slug.get(slug).copied()
     }
 
-    /// Returns the entries that name a repository.
+    /// Returns the entries that reference `repository`, up to the per-publisher limit.
     pub(crate) fn naming(&self, repository: Repository) -> impl Iterator<Item = Subject> {
         self.0.iter().flat_map(move |(publisher, catalog)| {
             let slugs = catalog.by_repository.get(&repository).into_iter().flatten();

@@ -1,4 +1,4 @@
-//! Everything that follows from the stored catalogs, as one value.
+//! Snapshot of all state derived from the stored catalogs.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,14 +14,13 @@ use super::{
     Repositories, Subject, Succession, Vouches,
 };
 
-/// Running members sign weekly, so a connected node always holds a head that is younger than this.
+/// Active members sign weekly, so a connected node always has a head younger than this.
 const IN_TOUCH_SECONDS: u64 = 9 * 24 * 60 * 60;
 
-/// Everything that is derived from the store. A change replaces the whole value, so a reader keeps
-/// a consistent one.
+/// State derived from the store. Each change replaces the entire value, so readers see a consistent
+/// snapshot.
 #[derive(Clone, Debug, Default)]
 pub struct Derived {
-    /// Publishers by their ids.
     pub publishers: BTreeMap<PublisherId, KnownPublisher>,
     /// All live adoptions.
     pub ledger: Ledger,
@@ -31,18 +30,17 @@ pub struct Derived {
     pub vouches: Vouches,
     /// All live mirrored assets.
     pub mirrors: Repositories,
-    /// All other live assets that name a repository, faulty ones included.
+    /// All other live assets that have a repository, including invalid ones.
     pub originals: Repositories,
     /// Live entries that need a newer version of the program.
     pub left_out: BTreeSet<Subject>,
     /// Predecessors, successors and `continues`.
     pub succession: Succession,
-    /// The entries of members whose references resolve to a successor's entry.
+    /// Members' entries that have been continued by a successor's entry.
     pub(super) continued: BTreeSet<Subject>,
 }
 
 impl Derived {
-    /// Returns a publisher.
     #[must_use]
     pub fn publisher(&self, id: &PublisherId) -> Option<&KnownPublisher> {
         self.publishers.get(id)
@@ -54,8 +52,8 @@ impl Derived {
         self.publishers.get(id)?.head.as_ref()
     }
 
-    /// Returns the date of the newest head of any other member, if even that is old. The node may
-    /// then have been offline itself, and cannot tell who is silent.
+    /// Returns the date of the newest head from any other member, if even that head is stale. In
+    /// that case this node may have been offline and cannot tell which members are silent.
     #[must_use]
     pub fn out_of_touch_since(
         &self,
@@ -70,8 +68,8 @@ impl Derived {
             .filter(|newest| now.since(*newest) > IN_TOUCH_SECONDS)
     }
 
-    /// Returns the frontier items of all publishers but one, in the order of their ids: what
-    /// `seen_root` is made of.
+    /// Returns the frontier items of all publishers except `own`, ordered by id. This is the input
+    /// to `seen_root`.
     pub fn frontier_without(&self, own: PublisherId) -> impl Iterator<Item = FrontierItem> + '_ {
         self.publishers
             .iter()
@@ -79,13 +77,13 @@ impl Derived {
             .filter_map(|(_, known)| known.frontier_item())
     }
 
-    /// Returns the mirrors whose place an entry may take.
+    /// Returns the mirrors that `original` may supersede.
     pub(crate) fn mirrors_of(&self, original: &Subject) -> impl Iterator<Item = Subject> {
         let repository = self.originals.of(original).into_iter();
         repository.flat_map(|repository| self.mirrors.naming(repository))
     }
 
-    /// Returns all former keys that are declared.
+    /// Returns every AGS that is declared as a predecessor.
     #[must_use]
     pub fn former_keys(&self) -> BTreeSet<Ags> {
         let publishers = self.succession.publishers();
@@ -101,7 +99,7 @@ impl Derived {
         }
     }
 
-    /// Returns the entry that a signed reference leads to, across mergers and new identities.
+    /// Resolves a signed reference, following mergers and identity changes.
     #[must_use]
     pub fn resolve(&self, reference: &EntryRef) -> Subject {
         let resolver = self.resolver();
@@ -110,25 +108,26 @@ impl Derived {
         (publisher, slug.clone())
     }
 
-    /// As [`Self::resolve`], for an entry of a publisher that is known here.
+    /// Like [`Self::resolve`], for an entry of a known publisher.
     #[must_use]
     pub fn follow(&self, subject: &Subject) -> Subject {
         let (publisher, slug) = self.resolver().resolve(subject.0, None, &subject.1);
         (publisher, slug.clone())
     }
 
-    /// Whether a successor's entry has taken the place of this one.
+    /// Whether a successor's entry has replaced this one.
     #[must_use]
     pub fn is_continued(&self, subject: &Subject) -> bool {
         self.continued.contains(subject)
     }
 
-    /// The successors of a county on which both sides agree.
+    /// Returns the declared successors of `county`, but only those that declare `county` as their
+    /// predecessor in turn.
     pub fn successors(&self, county: PublisherId) -> impl Iterator<Item = PublisherId> {
         self.resolver().successors(county)
     }
 
-    /// The entries that some entry claims to continue, whether or not their publishers agree.
+    /// Returns the targets of all `continues` fields, whether or not their publishers agree.
     pub(crate) fn claimed(&self) -> impl Iterator<Item = Subject> {
         self.succession.claims().map(|named| {
             let publisher = (self.resolver()).current_identity(named.publisher(), named.ags());
@@ -136,20 +135,20 @@ impl Derived {
         })
     }
 
-    /// Resolves all references again under a new membership. Returns the entries to index again.
+    /// Re-resolves all references after a membership change. Returns the entries to reindex.
     pub(crate) fn redirect(&mut self, membership: &MembershipView) -> Vec<Subject> {
         self.succession.set_membership(membership);
         self.relink()
     }
 
-    /// Files adoptions and judgements under the entries that their references resolve to now.
-    /// Returns the entries to index again.
+    /// Re-resolves the subjects of all adoptions and judgements. Returns the entries to reindex.
     pub(crate) fn relink(&mut self) -> Vec<Subject> {
         let continued = self.claimed().filter(|entry| self.follow(entry) != *entry);
         let continued: BTreeSet<Subject> = continued.collect();
         let changed = continued.symmetric_difference(&self.continued);
         let mut touched: Vec<Subject> = changed.cloned().collect();
-        // A continued adoption or judgement stops counting, or counts again.
+        // An adoption or judgement stops counting once a successor continues it, so the entries it
+        // refers to are affected too.
         let mut about = Vec::new();
         for entry in &touched {
             about.extend(self.ledger.about(entry).cloned());
@@ -186,11 +185,11 @@ impl Derived {
         touched
     }
 
-    /// Returns who counts among the adopters of an entry on a day, one a county, each in its best
-    /// class; among equals the county itself speaks for its municipalities.
+    /// Returns the adoptions of `subject` that count on `today`, one per county.
     ///
-    /// Counted are members of the network and this node's own county, never the county whose entry
-    /// it is; a municipality counts for its county.
+    /// Only members and this node's own county count, and never the entry's provider. A
+    /// municipality counts towards its county. Within a county, the strongest class wins; on a tie,
+    /// the county's own adoption beats a municipality's.
     #[must_use]
     pub fn counted(
         &self,
@@ -226,8 +225,8 @@ impl Derived {
         best.into_values().collect()
     }
 
-    /// Returns what members of the network and this node's own county say of an entry, by author
-    /// and slug. Superseded judgements are left out.
+    /// Returns the judgements about `subject` by members and by this node's own county, with their
+    /// authors. Excludes services and superseded judgements.
     #[must_use]
     pub fn judged(
         &self,
@@ -249,7 +248,7 @@ impl Derived {
             .collect()
     }
 
-    /// Says whether its own publisher runs a service on an asset.
+    /// Whether an asset's publisher operates a service based on it.
     #[must_use]
     pub fn is_operated(&self, subject: &Subject) -> bool {
         self.judgements
@@ -258,8 +257,9 @@ impl Derived {
             .any(|judgement| judgement.kind == Kind::Service && judgement.author == subject.0)
     }
 
-    /// Says whether an evaluation is independent: neither its author nor who commissioned it
-    /// publishes any of the entries it is about, and the author is not of the same county either.
+    /// Whether an evaluation is independent. It is not independent if its author or client
+    /// publishes one of the evaluated entries, or if its author is in the same county as the
+    /// publisher of one.
     #[must_use]
     pub fn is_independent(&self, judgement: &Judgement) -> bool {
         let area = |id: &PublisherId| self.publisher(id)?.identity.ags().map(|ags| ags.county());

@@ -1,12 +1,15 @@
-//! Resolves references across mergers, splits and new identities.
+//! Resolves references across mergers, splits and identity changes.
 //!
-//! A reference follows two kinds of step until neither applies:
+//! Two rules are applied until neither matches:
 //!
-//! 1. If its publisher is not a member, to the same slug at the only member with its AGS.
-//! 2. If its publisher names a successor that names it as predecessor, to the successor's entry
-//!    that names it in `continues`.
+//! 1. If the publisher is not a member and exactly one member has its AGS, use that member's entry
+//!    with the same slug.
 //!
-//! Only statements of members count, because a node that joins later holds no others.
+//! 2. If the publisher and a successor declare each other, use the successor's entry whose
+//!    `continues` field points to this entry.
+//!
+//! Only statements by members count, because a node that joins later does not have those of
+//! non-members.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -17,7 +20,7 @@ use kreisnetz_identity::{Ags, PublisherId};
 
 use super::{KnownPublisher, MembershipView, Subject};
 
-/// Predecessors and successors, as one `county` entry states them.
+/// Predecessors and successors declared in one `county` entry.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub(super) struct Lineage {
     predecessors: BTreeSet<Ags>,
@@ -39,9 +42,9 @@ pub struct Succession {
     lineages: BTreeMap<PublisherId, Lineage>,
     /// The `continues` of each entry that has one.
     continues: BTreeMap<Subject, EntryRef>,
-    /// The keys of `continues`, by the slug that they name.
+    /// Reverse index of `continues`, by target slug.
     by_named_slug: BTreeMap<Slug, BTreeSet<Subject>>,
-    /// Nothing is redirected before the first admission.
+    /// `None` until admission has first run. No references are redirected until then.
     membership: Option<Arc<MembershipView>>,
 }
 
@@ -86,7 +89,7 @@ impl Succession {
         lineage.map_or(&[], |lineage| &lineage.successors)
     }
 
-    /// The publishers that name a predecessor or a successor.
+    /// Returns the publishers that declare a predecessor or successor.
     pub(crate) fn publishers(&self) -> impl Iterator<Item = &PublisherId> {
         self.lineages.keys()
     }
@@ -101,7 +104,7 @@ impl Succession {
     }
 }
 
-/// Applies the two steps to the statements held.
+/// Applies the two resolution rules.
 #[derive(Clone, Copy)]
 pub(super) struct Resolver<'a> {
     pub(super) succession: &'a Succession,
@@ -109,7 +112,8 @@ pub(super) struct Resolver<'a> {
 }
 
 impl<'a> Resolver<'a> {
-    /// Follows a reference that claims `ags` for its publisher. A cycle ends where it is entered.
+    /// Resolves a reference. `ags` is the AGS that the reference gives for its publisher. On a
+    /// cycle, stops at the first repeated entry.
     pub(super) fn resolve(
         self,
         publisher: PublisherId,
@@ -125,7 +129,8 @@ impl<'a> Resolver<'a> {
         at
     }
 
-    /// Step 1. An inception that is held overrules the claimed AGS, so partners are not redirected.
+    /// Applies rule 1. If the publisher's inception is stored, its AGS is used instead of `ags`.
+    /// Partners have no AGS, so they are never redirected.
     pub(super) fn current_identity(self, publisher: PublisherId, ags: Option<Ags>) -> PublisherId {
         let membership = self.succession.membership.as_ref();
         if membership.is_none_or(|membership| membership.is_searched(&publisher)) {
@@ -138,7 +143,8 @@ impl<'a> Resolver<'a> {
             .unwrap_or(publisher)
     }
 
-    /// The members that `publisher` names as successors and that agree, in its order.
+    /// Returns the successors of `publisher` in declaration order. Includes only members that
+    /// declare `publisher` as their predecessor in turn.
     pub(super) fn successors(self, publisher: PublisherId) -> impl Iterator<Item = PublisherId> {
         let named = self.succession.successors(&publisher).iter();
         named.filter_map(move |ags| {
@@ -153,7 +159,7 @@ impl<'a> Resolver<'a> {
         })
     }
 
-    /// Step 2. Of several entries, that of the first successor and then the first slug wins.
+    /// Rule 2. If several entries match, picks the first successor, then the lowest slug.
     fn continuation(self, at: (PublisherId, &Slug)) -> Option<(PublisherId, &'a Slug)> {
         self.successors(at.0).find_map(|successor| {
             let entries = self.succession.by_named_slug.get(at.1)?.iter();

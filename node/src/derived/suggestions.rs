@@ -1,6 +1,6 @@
-//! Finds the entries that an incomplete or mistyped reference may mean.
+//! Suggests entries for an incomplete or mistyped reference.
 //!
-//! They are only offered, never taken in its place: anybody can publish an entry of any name.
+//! Suggestions are never applied automatically, since anyone can publish an entry under any name.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::text::slug_of;
@@ -9,14 +9,14 @@ use kreisnetz_store::Reader;
 
 use super::{Derived, MembershipView, NamingError};
 
-/// The most references that are offered.
 const SUGGESTIONS_MAX: usize = 5;
-/// After this many slugs were compared, further catalogs are only asked for the exact slug.
+/// Maximum number of fuzzy comparisons. Beyond it, the remaining catalogs are only checked for an
+/// exact match.
 const COMPARED_MAX: usize = 50_000;
-/// Longer texts, in bytes, get no suggestions.
+/// Maximum input length in bytes. Longer input gets no suggestions.
 const TYPED_MAX: usize = 200;
 
-/// How a slug resembles what was typed, the best first.
+/// How closely a slug matches the input, best first.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 enum Likeness {
     Same,
@@ -25,7 +25,7 @@ enum Likeness {
     Part,
 }
 
-/// Suggests live entries of the catalogs that are searched.
+/// Suggests live entries from searchable catalogs.
 pub(crate) struct Suggester<'a> {
     pub(crate) reader: &'a Reader,
     pub(crate) derived: &'a Derived,
@@ -33,8 +33,8 @@ pub(crate) struct Suggester<'a> {
 }
 
 impl Suggester<'_> {
-    /// Adds suggestions to a failure that says that `typed` names no entry, and the `words` to
-    /// search for instead. Other failures stay as they are.
+    /// Adds suggestions and search terms (`words`) to an error about an unknown or malformed
+    /// reference. Returns other errors unchanged.
     pub(crate) fn explain(&self, typed: &str, failure: Failure) -> Failure {
         let detail = failure.context().get("detail").map(String::as_str);
         if !matches!(
@@ -54,7 +54,7 @@ impl Suggester<'_> {
         }
     }
 
-    /// Returns up to five references, the likeliest first. An unreadable catalog offers none.
+    /// Returns up to five references, best match first. Skips unreadable catalogs.
     pub(crate) fn references(&self, typed: &str) -> Vec<String> {
         let Some((county, wanted)) = parts(typed) else {
             return Vec::new();
@@ -70,7 +70,7 @@ impl Suggester<'_> {
         let (mut found, mut compared) = (Vec::new(), 0);
         for (id, known) in publishers {
             let is_named = Some(*id) == named;
-            // The name of a county alone means its profile.
+            // A bare county name refers to the county's profile.
             let wanted = if is_named && (county.is_none() || wanted.is_empty()) {
                 "county"
             } else {
@@ -101,7 +101,7 @@ impl Suggester<'_> {
             }
         }
         found.sort();
-        // Beside an exact name, similar names in other catalogs are noise.
+        // If there is an exact match, similar names in other catalogs are noise.
         if let Some(&(best @ Some(Likeness::Same), best_is_elsewhere, ..)) = found.first() {
             found.retain(|(likeness, is_elsewhere, ..)| {
                 if best_is_elsewhere {
@@ -118,7 +118,7 @@ impl Suggester<'_> {
             .collect()
     }
 
-    /// Returns the publisher of a name, or of the nearest name.
+    /// Resolves a publisher name, falling back to the most similar one.
     fn publisher(&self, name: &str) -> Option<PublisherId> {
         let found = match self.membership.resolve(self.derived, name) {
             Err(NamingError::Unknown { nearest }) => {
@@ -130,7 +130,7 @@ impl Suggester<'_> {
     }
 }
 
-/// Splits a reference, however faulty, into its county and a slug.
+/// Splits a possibly malformed reference into county and slug.
 fn parts(typed: &str) -> Option<(Option<&str>, String)> {
     let name = typed
         .split(['@', '#'])

@@ -8,7 +8,7 @@ use kreisnetz_identity::PublisherId;
 
 use super::Subject;
 
-/// The vouches of one author, by the slugs of their entries.
+/// One author's vouches, by entry slug.
 type OfAuthor = BTreeMap<EntrySlug, Vouch>;
 
 /// All live vouches; cheap to clone.
@@ -18,7 +18,7 @@ pub struct Vouches {
 }
 
 impl Vouches {
-    /// Takes what an entry says now, in place of what it said before; nothing takes it away.
+    /// Sets the vouch for `entry`, or removes it if `vouch` is `None`.
     pub fn set(&mut self, entry: &Subject, vouch: Option<Vouch>) {
         if self.by_entry(entry) == vouch.as_ref() {
             return;
@@ -34,13 +34,13 @@ impl Vouches {
         }
     }
 
-    /// Returns what an entry says.
+    /// Returns the vouch contained in `entry`.
     #[must_use]
     pub fn by_entry(&self, entry: &Subject) -> Option<&Vouch> {
         self.by_author.get(&entry.0)?.get(&entry.1)
     }
 
-    /// Returns the vouches of an author, by the slugs of their entries.
+    /// Returns an author's vouches, ordered by entry slug.
     pub fn of(&self, author: &PublisherId) -> impl Iterator<Item = (&EntrySlug, &Vouch)> {
         self.by_author
             .get(author)

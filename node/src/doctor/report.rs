@@ -1,8 +1,7 @@
-//! `doctor --report`: what somebody elsewhere needs to help, and nothing that only the county should
-//! know.
+//! `doctor --report`: a redacted diagnostic report for external support.
 //!
-//! Settings that can hold a name, an address or a password are only said to be set, and what they
-//! hold is taken out of all other lines, as is every IP address.
+//! Settings that may contain a name, address or password are listed without their values. Those
+//! values and all IP addresses are also removed from the rest of the report.
 
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{DoctorData, Level, VersionData, terminal};
@@ -12,10 +11,10 @@ use crate::config::{Key, Kind, Loaded};
 use crate::daemon::{last_lines, without_addresses};
 use crate::home::Home;
 
-/// Characters that a host's name has; everything else ends it.
+/// Non-alphanumeric characters allowed in a host name.
 const NAME_CHARACTERS: &str = "-._";
 
-/// Returns the text of a report.
+/// Renders the report.
 #[must_use]
 pub fn report(loaded: &Loaded, data: &DoctorData, language: Language) -> String {
     let version = VersionData::current();
@@ -51,7 +50,7 @@ pub fn report(loaded: &Loaded, data: &DoctorData, language: Language) -> String 
     without_addresses(&text).into_owned()
 }
 
-/// Returns the settings that somebody made, and every name in them that may be known here only.
+/// Returns the non-default settings as text, and the strings to redact from the report.
 fn settings(loaded: &Loaded) -> (String, Vec<String>) {
     let mut text = String::new();
     let mut names = vec![loaded.home().display().to_string()];
@@ -83,7 +82,7 @@ fn settings(loaded: &Loaded) -> (String, Vec<String>) {
             continue;
         }
         text += &format!("{} = (…)\n", item.key);
-        // Files are named as the documentation does.
+        // File names follow the documentation and need no redaction.
         if !item.key.ends_with("_file") {
             let values = match &item.value {
                 Value::Array(values) => values.clone(),
@@ -92,12 +91,12 @@ fn settings(loaded: &Loaded) -> (String, Vec<String>) {
             names.extend(values.iter().filter_map(Value::as_str).flat_map(names_in));
         }
     }
-    // A name may be part of another one.
+    // Replace longer names first, since one name may contain another.
     names.sort_by_key(|name| std::cmp::Reverse(name.len()));
     (text, names)
 }
 
-/// Returns the words of an address that could be the name of a host, or a password.
+/// Returns the parts of an address that could be a host name or password.
 fn names_in(address: &str) -> Vec<String> {
     let is_between = |letter: char| !letter.is_alphanumeric() && !NAME_CHARACTERS.contains(letter);
     let words = address.split(is_between);

@@ -1,4 +1,4 @@
-//! Tries everything at once, a few addresses of each kind.
+//! Concurrently probes a few addresses per route.
 
 use std::collections::BTreeMap;
 use std::io::{self, ErrorKind};
@@ -19,22 +19,22 @@ use tokio::time::timeout;
 
 use super::{PORT_HTTPS, Target};
 
-/// Addresses that are tried on one way at most.
+/// Maximum number of addresses probed per route.
 const TRIED_MAX: usize = 4;
 
-/// Time for an answer that nothing holds up.
+/// Timeout for requests that should complete immediately.
 const SOON: Duration = Duration::from_secs(12);
 
-/// Time for one that is held for 25 s, or for a body on a slow line.
+/// Timeout for a 25 s long poll or an upload over a slow link.
 const LATE: Duration = Duration::from_secs(33);
 
-/// A way out of the network.
+/// An outbound route from the local network.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) enum Way {
     Tcp,
     Udp,
     Tcp443,
-    /// Through the proxy, which passes on what it cannot read.
+    /// An opaque tunnel through the proxy.
     Tunnel,
     Https,
 }
@@ -48,7 +48,7 @@ impl Way {
         Self::Https,
     ];
 
-    /// Returns the name of the check.
+    /// Returns the id of the route's check.
     pub(super) const fn as_str(self) -> &'static str {
         match self {
             Self::Tcp => "tcp",
@@ -72,22 +72,22 @@ impl Way {
     }
 }
 
-/// What was met.
+/// Results of all probes.
 #[derive(Debug, Default)]
 pub(super) struct Findings {
     /// Host and port of the proxy.
     pub(super) proxy: Option<String>,
-    /// An address behind the proxy, and what the proxy said of it.
+    /// An address requested through the proxy, and the outcome.
     pub(super) asked: Option<(String, Result<(), ProxyError>)>,
-    /// A name that this machine has to resolve, and whether it did.
+    /// A host name that must resolve locally, and whether it did.
     pub(super) name: Option<(String, bool)>,
     pub(super) dials: Vec<Dialled>,
     pub(super) web: Option<Visited>,
-    /// The web addresses of this node.
+    /// Results for this node's own web addresses.
     pub(super) own: Vec<Visited>,
 }
 
-/// One address on one way.
+/// Result of dialling one address over one route.
 #[derive(Debug)]
 pub(super) struct Dialled {
     pub(super) way: Way,
@@ -96,12 +96,12 @@ pub(super) struct Dialled {
     pub(super) end: Result<PeerId, DialFailure>,
 }
 
-/// One web address.
+/// Result of probing one web address.
 #[derive(Debug)]
 pub(super) struct Visited {
     pub(super) address: String,
     pub(super) greeting: io::Result<Visit>,
-    /// A large body, and an answer that is held; only where a node answered.
+    /// Results of the upload and long-poll probes. `None` unless a node responded to the greeting.
     pub(super) further: Option<[io::Result<Visit>; 2]>,
 }
 
@@ -134,7 +134,7 @@ pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<Fin
         .map(|target| &target.address)
         .take(TRIED_MAX)
         .collect();
-    // Behind a proxy, this machine has to know the proxy alone.
+    // Behind a proxy, only the proxy's name needs to resolve locally.
     let host = proxy.clone().or_else(|| Some(written(web.first()?)));
     let (dials, name, asked, web) = tokio::join!(
         join_all(dials),
@@ -154,7 +154,7 @@ pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<Fin
 
 /// Requests this node's own web addresses, to check their certificates.
 pub(super) async fn visit_own(external: &[Target], proxy: Proxy) -> io::Result<Vec<Visited>> {
-    // Inside the county's network its own name often resolves to a private address.
+    // Inside the county's network, the county's host name often resolves to a private address.
     let anywhere = [Ipv4Net::default().into(), Ipv6Net::default().into()];
     let probe = Probe::new(DialRules::new(&anywhere, &[]).with_proxy(proxy))?;
     let visits = external
@@ -171,7 +171,7 @@ pub(super) async fn visit_own(external: &[Target], proxy: Proxy) -> io::Result<V
     Ok(join_all(visits).await)
 }
 
-/// Returns whether this machine knows a name; nothing for an IP.
+/// Returns the name and whether it resolves, or `None` for an IP address.
 async fn resolve(name: Option<String>) -> Option<(String, bool)> {
     let name = name.filter(|name| name.parse::<IpAddr>().is_err())?;
     let found = timeout(SOON, tokio::net::lookup_host((name.as_str(), 0))).await;
@@ -179,11 +179,11 @@ async fn resolve(name: Option<String>) -> Option<(String, bool)> {
     Some((name, is_known))
 }
 
-/// Asks the proxy for ways to some addresses. The first one that it opens counts, or the first one
-/// that it does not.
+/// Asks the proxy to connect to a few targets. Returns the first success, or else the first
+/// failure.
 async fn ask_proxy(probe: &Probe, targets: &[&Target]) -> Option<(String, Result<(), ProxyError>)> {
     let mut asked: Vec<&Multiaddr> = targets.iter().map(|target| &target.address).collect();
-    // What a proxy is made for comes first; UDP it does not know.
+    // Proxies cannot carry UDP. Try HTTPS targets first, as proxies are meant for those.
     asked.retain(|address| Way::of(address) != Way::Udp);
     asked.sort_by_key(|address| Way::of(address) != Way::Https);
     asked.truncate(TRIED_MAX);
@@ -197,7 +197,8 @@ async fn ask_proxy(probe: &Probe, targets: &[&Target]) -> Option<(String, Result
     (!answers.is_empty()).then(|| answers.swap_remove(best.unwrap_or_default()))
 }
 
-/// Greets web servers, and runs the other errands at the first one behind which a node answers.
+/// Sends a greeting to each web server, then runs the remaining probes against the first node that
+/// responds.
 async fn visit(probe: &Probe, addresses: &[&Multiaddr]) -> Option<Visited> {
     let within = async |limit, address: &Multiaddr, errand| {
         let visit = timeout(limit, probe.visit(address, errand)).await;
@@ -228,7 +229,7 @@ async fn visit(probe: &Probe, addresses: &[&Multiaddr]) -> Option<Visited> {
     })
 }
 
-/// Returns the host in `host:port` or in the address of a web server.
+/// Extracts the host from `host:port` or an HTTPS URL.
 fn host_of(address: &str) -> String {
     let host = address.trim_start_matches("https://");
     let host = host.rsplit_once(':').map_or(host, |(host, _)| host);

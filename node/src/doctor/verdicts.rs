@@ -1,7 +1,7 @@
-//! Says what the findings mean, and who can mend what. Pure.
+//! Turns probe results into checks with hints. Performs no I/O.
 //!
-//! One open way is enough: whatever is closed besides is told without alarm. Behind a proxy nobody
-//! is asked to open another way, for that would lead past it.
+//! As long as one route works, blocked routes are not errors. Behind a proxy, hints never suggest
+//! opening a direct route, as that would bypass the proxy.
 
 use std::io;
 
@@ -14,21 +14,21 @@ use kreisnetz_net::proxy::ProxyError;
 
 use super::trials::{Dialled, Findings, Visited, Way};
 
-/// Addresses that one sentence names at most.
+/// Maximum number of addresses listed in one message.
 const TOLD_MAX: usize = 3;
 
-/// Seconds by which a clock may be off before it is told.
+/// Clock skew tolerated without a warning.
 const CLOCK_OFF_SECONDS: u64 = 60;
 
 /// Collects the checks.
 struct Verdicts {
     language: Language,
-    /// Whether there is no home yet, whose settings could be changed.
+    /// Whether the home is uninitialised, so there are no settings to change yet.
     is_pre: bool,
     checks: Vec<Check>,
 }
 
-/// Returns the checks, in the order in which a connection meets what they are about.
+/// Returns the checks, ordered by the stages of establishing a connection.
 pub(super) fn of(
     findings: &Findings,
     is_pre: bool,
@@ -76,7 +76,7 @@ pub(super) fn of(
     verdicts.checks
 }
 
-/// Says whether others reach this node. `is_wanted` is whether somebody set an address for them.
+/// Builds the inbound reachability check. `is_wanted` is true if an external address is configured.
 pub(super) fn reached(data: &ReachData, is_wanted: bool, language: Language) -> Check {
     let mut verdicts = Verdicts {
         language,
@@ -124,7 +124,7 @@ pub(super) fn reached(data: &ReachData, is_wanted: bool, language: Language) -> 
 }
 
 impl Verdicts {
-    /// Adds a check; its hint is the message with `-hint` behind, where there is one.
+    /// Adds a check. Its hint, if any, is the message with the same id and the suffix `-hint`.
     fn say(&mut self, id: &str, outcome: &str, level: Level, args: &Args) {
         let key = format!("doctor-{id}-{outcome}");
         let mut args = args.clone();
@@ -137,7 +137,7 @@ impl Verdicts {
         });
     }
 
-    /// Adds a check that fails, or does not. What nobody needs is no fault.
+    /// Adds a pass/fail check. A failure is an error only if `is_needed` is true.
     fn judge(&mut self, id: &str, outcome: &str, is_good: bool, is_needed: bool, args: &Args) {
         let level = if is_good || !is_needed {
             Level::Ok
@@ -241,7 +241,7 @@ impl Verdicts {
             args.set("why", why.as_deref().unwrap_or_default());
             let outcome = if why.is_none() { "passed" } else { "stopped" };
             self.judge(id, outcome, why.is_none(), is_needed, &args);
-            // What is cut off is asked for again.
+            // Only a warning, since an interrupted long poll is retried.
             if let ("wait", Some(check)) = (id, self.checks.last_mut()) {
                 check.level = check.level.min(Level::Warning);
             }
@@ -278,7 +278,7 @@ impl Verdicts {
         self.say("clock", outcome, level, &args);
     }
 
-    /// Says whether those answered who should.
+    /// Checks that the responding peers have the expected peer ids.
     fn peers(&mut self, dials: &[Dialled]) {
         let answers = dials.iter().filter_map(|dial| Some((dial, dial.end.ok()?)));
         let mut last = None;
@@ -321,11 +321,11 @@ fn cause(failure: DialFailure, address: &str, findings: &Findings) -> &'static s
     {
         return "node_gone";
     }
-    // The node answers plain requests of every size, so the network is not in the way.
+    // The node responds to plain requests of any size, so the network is not the cause.
     if let Some(Some([Ok(_), _])) = web.map(|web| &web.further) {
         return "full";
     }
-    // A closed UDP port is silent; TCP to the same port shows why.
+    // A closed UDP port just times out; TCP to the same port reveals the cause.
     let others = findings.dials.iter().filter(|dial| dial.address == address);
     let answered = others
         .filter_map(|dial| dial.end.err())
@@ -358,7 +358,7 @@ mod tests {
     const SOCKET: &str = "84.10.0.1:4480";
     const WEB: &str = "https://kreisnetz.landkreis-uelzen.de";
 
-    /// Returns the hint for the first of some failed dials.
+    /// Returns the hint for the first of the given failed dials.
     fn hint(address: &str, dials: &[(Way, DialFailure)], web: Option<Visited>) -> String {
         let dialled = dials.iter().map(|(way, failure)| Dialled {
             way: *way,
@@ -409,7 +409,7 @@ mod tests {
     }
 
     #[test]
-    fn full_node_is_no_firewall() {
+    fn full_node_is_not_blamed_on_firewall() {
         let visit = || {
             Ok(Visit {
                 hello: Hello {
@@ -433,7 +433,7 @@ mod tests {
     }
 
     #[test]
-    fn stopped_node_behind_web_server_is_no_firewall() {
+    fn stopped_node_is_not_blamed_on_firewall() {
         let status = axum::http::StatusCode::BAD_GATEWAY;
         let greeting = Err(io::Error::other(HttpsError::NoNode {
             name: String::new(),

@@ -1,4 +1,4 @@
-//! Writes a file under a temporary name, and renames it once all of it is on the disk.
+//! Atomic file creation: write under a temporary name, sync, then rename.
 
 use std::fs::{self, File};
 use std::io;
@@ -18,9 +18,10 @@ pub struct AtomicFile {
 }
 
 impl AtomicFile {
-    /// Makes an empty file of a mode beside the one that is wanted, in place of what an interrupted
-    /// command left there. Always a new file: a link that somebody put under the name would lead
-    /// the content elsewhere.
+    /// Creates an empty temporary file next to `wanted`, replacing any leftover from an interrupted
+    /// run.
+    ///
+    /// An existing file is never reused, since it could be a symlink that redirects the write.
     pub fn beside(wanted: &Path, mode: u32) -> Result<Self, Failure> {
         refuse_dash(wanted)?;
         let mut name = wanted.as_os_str().to_owned();
@@ -50,12 +51,12 @@ impl AtomicFile {
         self.file.as_mut()
     }
 
-    /// Returns where it lies until then.
+    /// Returns the temporary path.
     pub(crate) fn path(&self) -> &Path {
         &self.path
     }
 
-    /// Gives the file its name, when all of it is on the disk.
+    /// Syncs the file and renames it to `wanted`.
     pub fn finish(mut self, wanted: &Path) -> Result<(), Failure> {
         let failed = |error: io::Error| io_failure(wanted, &error);
         if let Some(file) = self.file.take() {
@@ -68,7 +69,7 @@ impl AtomicFile {
 
 impl Drop for AtomicFile {
     fn drop(&mut self) {
-        // After `finish` there is nothing under this name.
+        // After `finish`, the temporary path no longer exists.
         let _ = fs::remove_file(&self.path);
     }
 }
@@ -83,7 +84,7 @@ mod tests {
     use crate::home::SECRET_MODE;
 
     #[test]
-    fn a_link_that_waits_under_the_name_is_not_written_through() {
+    fn does_not_follow_planted_symlink() {
         let folder = tempfile::tempdir().unwrap();
         let (wanted, victim) = (
             folder.path().join("sicherung.tar"),

@@ -1,5 +1,5 @@
-//! `charter.cbor`: a chain of charter versions. The home, joining counties and proposals use the
-//! same format.
+//! `charter.cbor`: a chain of charter versions. The same format is used in the home, for joining a
+//! network and for proposals.
 
 use std::io::ErrorKind;
 use std::path::Path;
@@ -11,21 +11,21 @@ use kreisnetz_identity::{Digest, NetworkId};
 
 use crate::home::{Home, PLAIN_MODE, io_failure, read_file, replace};
 
-/// Name of the file in a home, a backup and the machine's settings folder.
+/// File name used in homes, backups and the system-wide config directory.
 pub const NAME: &str = "charter.cbor";
 
-/// Reads a file that a person named.
+/// Reads a charter from a user-supplied path.
 ///
 /// # Errors
 ///
-/// `not_found`, `permission_denied`; `import_invalid` for another kind of file.
+/// `not_found`, `permission_denied`, or `import_invalid` if the file is not a charter.
 pub fn read(path: &Path) -> Result<Chain, Failure> {
     let bytes =
         read_file(path, CHAIN_BYTES_MAX as u64).map_err(|error| io_failure(path, &error))?;
     parse(&path.display().to_string(), &bytes)
 }
 
-/// Parses the contents of a file. `file` is for errors.
+/// Parses a charter. `file` is only used in error messages.
 ///
 /// # Errors
 ///
@@ -40,11 +40,11 @@ pub fn parse(file: &str, bytes: &[u8]) -> Result<Chain, Failure> {
     })
 }
 
-/// Reads the charter in force in a home.
+/// Reads the home's current charter.
 ///
 /// # Errors
 ///
-/// `permission_denied`; `config_invalid` if it is missing or damaged.
+/// `permission_denied`, or `config_invalid` if the charter is missing or corrupt.
 pub fn of_home(home: &Home) -> Result<Arc<Chain>, Failure> {
     let path = home.charter();
     let invalid = |why: &dyn std::fmt::Display| {
@@ -62,13 +62,13 @@ pub fn of_home(home: &Home) -> Result<Arc<Chain>, Failure> {
     Ok(Arc::new(chain))
 }
 
-/// Whether the charter names anybody. `init` without `--network` writes one that does not.
+/// Whether the charter has any trustees. `init` without `--network` writes one that has none.
 #[must_use]
 pub fn is_founded(chain: &Chain) -> bool {
     !chain.trustees.is_empty()
 }
 
-/// Fails with `network_mismatch` unless the charter is one of this network.
+/// Fails with `network_mismatch` unless the charter belongs to `network`.
 pub(crate) fn require_network(chain: &Chain, network: NetworkId) -> Result<(), Failure> {
     if chain.network() == network {
         return Ok(());
@@ -79,22 +79,21 @@ pub(crate) fn require_network(chain: &Chain, network: NetworkId) -> Result<(), F
         .with("name", &chain.name))
 }
 
-/// A change of the charter in force.
+/// A change to the current charter.
 #[derive(Clone, Debug)]
 pub(crate) enum Update {
-    /// Moves forward by the majority rule. The versions may come from anybody.
+    /// Appends versions approved by a majority of trustees. They may come from an untrusted source.
     Extend(Arc<Chain>),
-    /// Installs a charter that a person chose in place of the version with the digest `held`.
+    /// Replaces the version with digest `held` with a charter chosen by the administrator.
     Replace { held: Digest, chain: Arc<Chain> },
 }
 
 impl Update {
-    /// Writes the change to `path` durably. Returns the new chain, or `None` if nothing changed.
+    /// Durably writes the change to `path`. Returns the new chain, or `None` if nothing changed.
     ///
     /// # Errors
     ///
-    /// `expectation_failed` if another version is in force than the one to replace; those of the
-    /// disk.
+    /// `expectation_failed` if the version to replace is no longer current, or an I/O error.
     pub(crate) fn store(self, current: &Chain, path: &Path) -> Result<Option<Arc<Chain>>, Failure> {
         let next = match self {
             Self::Extend(other) => {
@@ -118,7 +117,7 @@ pub(crate) fn changed_meanwhile() -> Failure {
         .hint("shown")
 }
 
-/// Founds a test network. The first founder is its trustee, the others are starting points.
+/// Founds a test network. The first founder is its trustee; the others become former trustees.
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 pub(crate) fn founded_by(founders: &[Arc<kreisnetz_identity::Identity>]) -> Arc<Chain> {

@@ -1,7 +1,6 @@
-//! The signing key as a credential of systemd (systemd.exec(5)), which takes the place of
-//! `keys/signing.key`.
+//! Loads the signing key from a systemd credential (systemd.exec(5)) instead of `keys/signing.key`.
 //!
-//! Only the service sees the credential. A marker file tells other commands that there is one.
+//! Only the service can see the credential, so a marker file records its use for other commands.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -15,8 +14,8 @@ use super::{Home, SECRET_MODE, io_failure, write_new};
 
 /// Name of the credential.
 const NAME: &str = "signing.key";
-/// Bits that the mode of a credential must not have. systemd lets the service read it by an ACL,
-/// which shows as permission for the group.
+/// Permission bits that a credential must not have. Group read is allowed, because systemd grants
+/// access through an ACL, which appears in the group bits.
 const FORBIDDEN_MODE: u32 = 0o037;
 
 impl Home {
@@ -30,7 +29,7 @@ impl Home {
         self
     }
 
-    /// Says whether the node had a credential when it was last started.
+    /// Whether the node used a credential at its last start.
     #[must_use]
     pub fn uses_credential(&self) -> bool {
         self.credential_marker().exists()
@@ -43,7 +42,7 @@ impl Home {
             .unwrap_or_else(|| self.signing_key())
     }
 
-    /// Reads the signing key, with the errors of [`read_key`].
+    /// Reads the signing key. Fails like [`read_key`].
     pub(crate) fn read_signing_key(&self) -> Result<SecretKey, Failure> {
         if let Some(path) = &self.credential {
             return read_key_unless(path, KeyRole::Signing, FORBIDDEN_MODE);
@@ -56,7 +55,7 @@ impl Home {
         })
     }
 
-    /// Records for [`Self::uses_credential`] where the starting node has its key from.
+    /// Updates the marker file for [`Self::uses_credential`]. Called at node startup.
     pub(crate) fn note_credential(&self) {
         let marker = self.credential_marker();
         let noted = match (self.credential.is_some(), self.uses_credential()) {

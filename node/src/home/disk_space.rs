@@ -1,8 +1,8 @@
-//! Keeps space on the disk for the county's own publications.
+//! Reserves disk space for the county's own publications.
 //!
-//! A file in the home is the reserve. When the disk is full, the reserve shrinks step by step to
-//! make room for what the county signs, so that whoever fills the disk does not get all of it at
-//! once. Catalogs of others are refused long before that.
+//! The reserve is a preallocated file in the home. When the disk is full, it is released in small
+//! steps, so that whatever filled the disk cannot consume all of it at once. Other counties'
+//! catalogs are rejected well before that point.
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
@@ -14,37 +14,37 @@ use rustix::io::Errno;
 
 use crate::home::{Home, SECRET_MODE};
 
-/// Hundredths of the disk that stay free of catalogs of others,
+/// Percentage of the disk that must be free to accept other counties' catalogs.
 const OTHERS_FREE_PERCENT: u64 = 5;
-/// but no more than this: files of assets fill a disk up to a share of it, and must not keep
-/// catalogs out, which are small.
+/// Upper bound on the free space required by `OTHERS_FREE_PERCENT`. Asset files may fill the disk
+/// up to their own limit, and must not lock out the much smaller catalogs.
 const OTHERS_FREE_MAX: u64 = 256 << 20;
-/// What a publication finds free, and what the reserve gives up for it: a transaction writes some
-/// hundred kilobytes, the index as much.
+/// Free space required for a publication, and the step by which the reserve shrinks. A transaction
+/// and its index update each write a few hundred kilobytes.
 const PIECE: u64 = 8 << 20;
-/// Below this nothing is begun: a store that runs out of room within a transaction has to be opened
-/// again.
+/// Minimum free space for starting a write. If the disk fills up during a transaction, the store
+/// must be reopened.
 const FREE_MIN: u64 = 2 << 20;
 
 /// The amount of free space on the disk.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Space {
-    /// There is enough for everything.
+    /// Enough for all writes.
     Plenty,
-    /// For what the county publishes, not for catalogs of others.
+    /// Enough for own publications, but not for other counties' catalogs.
     Scarce,
     /// The disk is full.
     None,
 }
 
-/// The disk of a home with the reserve on it. Nothing is cached; every answer comes from the disk.
+/// Free space and reserve of a home's disk. Every call queries the file system.
 #[derive(Clone, Debug)]
 pub struct Room {
     reserve: PathBuf,
 }
 
 impl Room {
-    /// Names the reserve of a home; nothing is written.
+    /// Creates a handle without accessing the file system.
     #[must_use]
     pub fn of(home: &Home) -> Self {
         Self {
@@ -52,7 +52,7 @@ impl Room {
         }
     }
 
-    /// Returns how much room there is now; plenty where the system does not say.
+    /// Classifies the current free space. Returns `Plenty` if it cannot be determined.
     #[must_use]
     pub fn space(&self) -> Space {
         match self.disk() {
@@ -62,13 +62,13 @@ impl Room {
         }
     }
 
-    /// Says whether something small may be written.
+    /// Whether there is enough space for a small write.
     pub(crate) fn has_some(&self) -> bool {
         self.disk().is_none_or(|disk| disk.free >= FREE_MIN)
     }
 
-    /// Makes room for what the county signs, from the reserve where there is no other. Says whether
-    /// there is enough.
+    /// Frees space for a publication, shrinking the reserve if necessary. Returns whether enough is
+    /// available.
     pub(crate) fn claim(&self) -> bool {
         while self.disk().is_some_and(|disk| disk.free < PIECE) {
             let held = self.held();
@@ -89,11 +89,12 @@ impl Room {
         true
     }
 
-    /// Gives the reserve its size again where the disk has room for it and for catalogs of others.
+    /// Resizes the reserve to `bytes`. It grows only if enough space remains for other counties'
+    /// catalogs.
     ///
     /// # Errors
     ///
-    /// The file cannot be written; a full disk is no error.
+    /// Fails if the file cannot be written. A full disk is not an error.
     pub(crate) fn restore(&self, bytes: u64) -> io::Result<()> {
         let held = self.held();
         if held > bytes {
@@ -144,19 +145,19 @@ impl Room {
     }
 }
 
-/// Says whether the disk under a folder, or under the one above where it is not there, is too full
-/// to begin anything.
+/// Whether the disk containing `folder` is too full to start a write. Uses the parent directory if
+/// `folder` does not exist.
 pub(crate) fn is_full(folder: &Path) -> bool {
     let disk = Disk::under(folder).or_else(|| Disk::under(folder.parent()?));
     disk.is_some_and(|disk| disk.free < FREE_MIN)
 }
 
-/// Returns the free bytes of the disk under a folder, if the system tells them.
+/// Returns the free space on the disk containing `folder`, if known.
 pub(super) fn free_bytes(folder: &Path) -> Option<u64> {
     Disk::under(folder).map(|disk| disk.free)
 }
 
-/// Bytes of a disk.
+/// Free and total size of a disk, in bytes.
 #[derive(Clone, Copy, Debug)]
 struct Disk {
     free: u64,
@@ -178,13 +179,13 @@ impl Disk {
     }
 }
 
-/// Makes a file that holds so many bytes take more of the disk.
+/// Grows `file` from `held` to `bytes` bytes of allocated space.
 fn fill(mut file: File, held: u64, bytes: u64) -> io::Result<()> {
     match fallocate(&file, FallocateFlags::empty(), 0, bytes) {
         Err(Errno::OPNOTSUPP | Errno::NOSYS) => {}
         done => return Ok(done?),
     }
-    // Not zeros: some file systems store none of those.
+    // Avoid zeros, for which some file systems allocate no blocks.
     let block = [0x5a; 64 * 1024];
     let mut left = bytes - held;
     while left > 0 {
@@ -203,7 +204,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_reserve_takes_its_room_and_follows_the_settings() {
+    fn reserve_is_allocated_and_resized() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         let room = Room::of(&home);

@@ -1,10 +1,9 @@
-//! Failpoints: a test can kill the process in the middle of a write, to check that the next start
-//! recovers.
+//! Failpoints that let crash-recovery tests kill the process during a write.
 //!
-//! Only builds with debug assertions read `KREISNETZ_TEST_KILL`. It names a file; a write that
-//! begins while the file names it (`publication 250`: 250 µs after the beginning) ends with
-//! SIGKILL. With `publication wait` the write begins once the file says something else;
-//! with `publication hang` its thread never runs again.
+//! Only builds with debug assertions read `KREISNETZ_TEST_KILL`, the path of a file containing a
+//! failpoint name and an action. `publication 250` sends SIGKILL 250 µs into the write,
+//! `publication wait` delays the write until the file changes, and `publication hang` blocks the
+//! thread forever.
 
 use std::path::PathBuf;
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
@@ -14,9 +13,9 @@ use rustix::process::{Signal, getpid, kill_process};
 
 use crate::home::read_text;
 
-/// Bytes of the file at most.
+/// Maximum size of the control file.
 const ORDER_BYTES_MAX: u64 = 128;
-/// The variable that names the file.
+/// Environment variable with the path of the control file.
 const FILE_VARIABLE: &str = "KREISNETZ_TEST_KILL";
 
 static FILE: LazyLock<Option<PathBuf>> = LazyLock::new(|| {
@@ -31,18 +30,18 @@ static FILE: LazyLock<Option<PathBuf>> = LazyLock::new(|| {
 /// A write during which a test can kill the process.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Failpoint {
-    /// The transaction that signs and stores an own head.
+    /// The transaction that signs and stores one of our heads.
     Publication,
-    /// A transaction that stores catalogs and identities of others.
+    /// A transaction that stores other publishers' catalogs and identities.
     Replication,
     /// A commit of the search index.
     IndexCommit,
-    /// Copying and migrating the store, or putting the copy back.
+    /// A store migration or its rollback.
     Migration,
 }
 
 impl Failpoint {
-    /// Performs the write. The process is killed before the write has returned, or not at all.
+    /// Runs `write` under this failpoint. The process is never killed after this method returns.
     pub(crate) fn during<T>(self, write: impl FnOnce() -> T) -> T {
         while self.is_held() {
             std::thread::sleep(Duration::from_millis(10));
@@ -61,8 +60,8 @@ impl Failpoint {
         let seen = Arc::clone(&is_writing);
         std::thread::spawn(move || {
             std::thread::sleep(delay);
-            // Whoever ends the write waits for this lock, so that a kill is never counted as one in
-            // a write that had ended.
+            // The writer takes this lock when it is done, so the kill cannot happen after the write
+            // returns.
             let is_writing = seen.lock().unwrap_or_else(PoisonError::into_inner);
             if *is_writing && kill_process(getpid(), Signal::KILL).is_ok() {
                 std::thread::sleep(Duration::MAX);
@@ -73,12 +72,12 @@ impl Failpoint {
         written
     }
 
-    /// Says whether this write is to wait.
+    /// Whether the action for this failpoint is `wait`.
     pub(crate) fn is_held(self) -> bool {
         self.order().is_some_and(|order| order == "wait")
     }
 
-    /// Returns what the file says of this write.
+    /// Reads the action for this failpoint from the control file.
     fn order(self) -> Option<String> {
         let text = read_text(FILE.as_ref()?, ORDER_BYTES_MAX).ok()?;
         let (name, order) = text.trim_end().split_once(' ')?;

@@ -7,11 +7,11 @@ use kreisnetz_identity::{INCEPTION_BYTES_MAX, Identity};
 
 use crate::home::{io_failure, read_beginning};
 
-/// Reads and verifies an identity of any network.
+/// Reads and verifies an identity, regardless of its network.
 ///
 /// # Errors
 ///
-/// `not_found`, `permission_denied`; `import_invalid` for another kind of file.
+/// `not_found`, `permission_denied`, or `import_invalid` if the file is not a valid identity.
 pub fn read(path: &Path) -> Result<Identity, Failure> {
     let bytes = read_beginning(path, INCEPTION_BYTES_MAX as u64 + 1)
         .map_err(|error| io_failure(path, &error))?;

@@ -1,4 +1,4 @@
-//! Reads the node's key files. A key file that other users can read is refused.
+//! The node's key files. Files that other users can read are rejected.
 
 use std::io::{ErrorKind, Read};
 use std::os::unix::fs::PermissionsExt;
@@ -13,20 +13,20 @@ use zeroize::Zeroizing;
 
 use super::{FOLDER_MODE, SECRET_MODE, create_folder, io_failure, open_file, replace};
 
-/// Bits of a mode that open a file to the group or to everybody.
+/// Permission bits for group and others.
 const OPEN_TO_OTHERS: u32 = 0o077;
 
-/// Reads the key of a role from a file.
+/// Reads a key file for the given role.
 ///
 /// # Errors
 ///
-/// `key_missing` without the file; `permission_denied` where it cannot be read, or where its mode
-/// lets others read it, with the mode; `config_invalid` where it is no such key.
+/// `key_missing` if the file does not exist; `permission_denied` if it is unreadable or accessible
+/// to other users; `config_invalid` if it does not contain a key for `role`.
 pub fn read_key(path: &Path, role: KeyRole) -> Result<SecretKey, Failure> {
     read_key_unless(path, role, OPEN_TO_OTHERS)
 }
 
-/// Reads a key as [`read_key`] does, unless the mode of its file has one of the `forbidden` bits.
+/// Like [`read_key`], but rejects the file if its mode has any `forbidden` bit set.
 pub(super) fn read_key_unless(
     path: &Path,
     role: KeyRole,
@@ -41,7 +41,7 @@ pub(super) fn read_key_unless(
         }
         _ => io_failure(path, &error),
     })?;
-    // Asked of the open file, so that nothing can be put in its place in between.
+    // Check the open file rather than the path, to avoid a TOCTOU race.
     let mode = file
         .metadata()
         .map_err(|error| io_failure(path, &error))?
@@ -53,7 +53,7 @@ pub(super) fn read_key_unless(
             .with("path", path.display())
             .with("mode", format!("{mode:04o}")));
     }
-    // Allocated once: a growing string would leave copies of the secret behind.
+    // Preallocate, since reallocation would leave copies of the secret in memory.
     let mut text = Zeroizing::new(String::with_capacity(KEY_FILE_BYTES_MAX + 1));
     let key = match file
         .take(KEY_FILE_BYTES_MAX as u64 + 1)
@@ -82,8 +82,8 @@ pub(crate) fn write_key(path: &Path, role: KeyRole, key: &SecretKey) -> Result<(
 #[must_use]
 pub fn peer_id(key: &SecretKey) -> String {
     let mut seed = key.seed();
-    // libp2p wipes the bytes it is given; every 32 bytes are a seed of Ed25519 (RFC 8032 §5.1.5),
-    // so it cannot refuse them.
+    // libp2p zeroizes its input. This cannot fail: any 32 bytes are a valid Ed25519 seed (RFC 8032
+    // §5.1.5).
     match Keypair::ed25519_from_bytes(seed.as_mut_slice()) {
         Ok(pair) => pair.public().to_peer_id().to_base58(),
         Err(_) => String::new(),
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_that_only_its_owner_reads_is_read() {
+    fn reads_owner_only_key() {
         let (_folder, path) = written(0o600);
         assert_eq!(
             read_key(&path, KeyRole::Signing).unwrap().public(),
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_that_others_can_read_is_refused_with_its_mode() {
+    fn rejects_key_readable_by_others() {
         for mode in [0o644, 0o640, 0o604, 0o660] {
             let (_folder, path) = written(mode);
             let failure = read_key(&path, KeyRole::Signing).unwrap_err();
@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_of_another_role_and_a_missing_one_are_told_apart() {
+    fn distinguishes_wrong_role_from_missing_key() {
         let (folder, path) = written(0o600);
         assert_eq!(
             read_key(&path, KeyRole::Transport).unwrap_err().slug(),
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn a_peer_id_is_the_one_of_libp2p() {
+    fn peer_id_has_libp2p_format() {
         assert!(peer_id(&SecretKey::from_seed(&[7; 32])).starts_with("12D3KooW"));
     }
 }

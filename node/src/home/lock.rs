@@ -1,5 +1,7 @@
-//! Makes sure that one process at a time writes to a home, with an exclusive file lock that the
-//! system releases when the process ends. Readers share the lock, and a writer waits for them.
+//! File lock that allows only one process at a time to write to a home.
+//!
+//! The OS releases the lock when the process exits. Readers take a shared lock, and a writer waits
+//! for them.
 
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{Read, Seek, SeekFrom, Write};
@@ -10,33 +12,32 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 
 use super::{FOLDER_MODE, Home, SECRET_MODE, create_folder, io_failure, open_file};
 
-/// Digits of a process id at most.
+/// Maximum number of digits in a process id.
 const PID_DIGITS_MAX: u64 = 20;
-/// Time between two tries to take the lock while readers have it.
+/// Retry interval while readers hold the lock.
 const READERS_LOOK_EVERY: Duration = Duration::from_millis(20);
 
-/// Keeps other writers out of a home, for as long as the value lives.
+/// Guard that keeps other writers out of a home until dropped.
 #[derive(Debug)]
 pub struct HomeLock {
-    /// Closing it gives the lock back.
+    /// Closing the file releases the lock.
     _file: File,
 }
 
 impl HomeLock {
-    /// Takes the lock once no reader has it, and makes its folder if it is not there.
+    /// Takes the exclusive lock, waiting for any readers. Creates the lock's directory if needed.
     ///
     /// # Errors
     ///
-    /// `home_in_use` with the process that has it, `permission_denied` where the file cannot be
-    /// opened.
+    /// `home_in_use`, with the holder's pid, if another writer has the lock; `permission_denied` if
+    /// the lock file cannot be opened.
     pub fn acquire(home: &Home) -> Result<Self, Failure> {
         let mut file = open(home)?;
         while !succeeded(home, file.try_lock())? {
             drop(Self::for_reading(home)?);
             std::thread::sleep(READERS_LOOK_EVERY);
         }
-        // The number is for people who look for the owner; the lock does not rest on it, and can be
-        // taken on a full disk.
+        // The pid is informational. Ignore write errors so that locking also works on a full disk.
         let named = file
             .set_len(0)
             .and_then(|()| file.seek(SeekFrom::Start(0)))
@@ -47,12 +48,14 @@ impl HomeLock {
         Ok(Self { _file: file })
     }
 
-    /// Shares the lock, for a reader that has to repair the store first. Errors as [`Self::acquire`].
+    /// Takes a shared lock, for a reader that must repair the store first. Fails like
+    /// [`Self::acquire`].
     pub(crate) fn for_reading(home: &Home) -> Result<Self, Failure> {
         Self::share(home, open(home)?)
     }
 
-    /// Fails with `home_in_use` if a writer has the lock, such as a node that waits for the store.
+    /// Fails with `home_in_use` if a writer has the lock. The writer may be a node that is waiting
+    /// to open the store.
     pub(crate) fn require_no_writer(home: &Home) -> Result<(), Failure> {
         open_file(&home.lock_file()).map_or(Ok(()), |file| Self::share(home, file).map(drop))
     }
@@ -103,7 +106,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_writer_waits_for_a_reader_that_repairs_the_store() {
+    fn writer_waits_for_reader() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         let reader = HomeLock::for_reading(&home).unwrap();
@@ -115,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn a_second_writer_is_refused_until_the_first_has_gone() {
+    fn second_writer_fails_until_release() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         let first = HomeLock::acquire(&home).unwrap();

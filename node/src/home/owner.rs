@@ -1,5 +1,4 @@
-//! Makes sure that one user owns all files of a home, so that the node never meets a file that it
-//! cannot read or replace.
+//! Keeps all files in a home owned by one user, so that the node can always read and replace them.
 
 use std::ffi::OsString;
 use std::fs;
@@ -13,18 +12,18 @@ use rustix::process::geteuid;
 
 use super::{FOLDER_MODE, Home, create_folder, io_failure};
 
-/// The home of the machine's node.
+/// Home of the system-wide node.
 pub(crate) const MACHINE_HOME: &str = "/var/lib/kreisnetz";
-/// The user that runs the machine's node.
+/// User that runs the system-wide node.
 const SERVICE_USER: &str = "kreisnetz";
 /// Exists while systemd is the service manager (`sd_booted(3)`).
 const SYSTEMD: &str = "/run/systemd/system";
 
-/// This program, also where its file was replaced or lies in a folder that the owner cannot enter
-/// (proc(5)).
+/// Path of the running executable (proc(5)). Works even if the file was replaced or its directory
+/// is inaccessible to the home's owner.
 const THIS_PROGRAM: &str = "/proc/self/exe";
 
-/// A user and group as the system numbers them.
+/// Numeric user and group id.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 struct Owner {
     user: u32,
@@ -32,7 +31,7 @@ struct Owner {
 }
 
 impl Owner {
-    /// Creates a folder if it is missing, and takes it over without its content.
+    /// Creates `folder` if needed and changes its owner, non-recursively.
     fn take(self, folder: &Path) -> Result<(), Failure> {
         create_folder(folder, FOLDER_MODE)?;
         lchown(folder, Some(self.user), Some(self.group))
@@ -41,7 +40,7 @@ impl Owner {
 }
 
 impl Home {
-    /// Returns the service user, if there is one and this is the home of the machine's node.
+    /// Returns the service user, if it exists and this is the system-wide home.
     fn service_user(&self) -> Option<Owner> {
         if self.root() != Path::new(MACHINE_HOME) {
             return None;
@@ -61,13 +60,14 @@ impl Home {
         }
     }
 
-    /// Gives the machine's home to the service user if it was deleted or is a freshly mounted disk.
+    /// Assigns the system-wide home to the service user if it is missing or a freshly mounted disk.
+    ///
     /// Root would otherwise fill it with files that the service cannot read. Does nothing for other
-    /// homes and other callers.
+    /// homes or non-root callers.
     ///
     /// # Errors
     ///
-    /// As [`io_failure`].
+    /// See [`io_failure`].
     pub fn give_to_service_user(&self) -> Result<(), Failure> {
         let is_unused = self.owner().is_none_or(|owner| owner.user == 0) && !self.store().exists();
         match self.service_user() {
@@ -79,18 +79,18 @@ impl Home {
         }
     }
 
-    /// Lets root create a folder for the owner of the home in a place where only root may, such as
-    /// `/run`. Existing folders keep their owner.
+    /// When running as root, creates a directory for the home's owner in a root-only location such
+    /// as `/run`. Existing directories keep their owner.
     ///
     /// # Errors
     ///
-    /// As [`io_failure`].
+    /// See [`io_failure`].
     pub fn create_for_owner(&self, folder: &Path) -> Result<(), Failure> {
         let Some(owner) = self.owner_for_root() else {
             return Ok(());
         };
         let folder = std::path::absolute(folder).map_err(|error| io_failure(folder, &error))?;
-        // Others may pass through, but not write: nobody can swap the folder for a link meanwhile.
+        // Ancestors must be traversable but writable only by root, so nobody can swap in a symlink.
         let is_roots = |path: &Path| {
             fs::metadata(path).is_ok_and(|above| above.uid() == 0 && above.mode() & 0o023 == 0o001)
         };
@@ -104,14 +104,14 @@ impl Home {
         }
     }
 
-    /// Returns the owner; nothing where there is no home yet, or nobody may look.
+    /// Returns the home's owner, or `None` if the home is missing or inaccessible.
     fn owner(&self) -> Option<Owner> {
         let of = |file: fs::Metadata| Owner {
             user: file.uid(),
             group: file.gid(),
         };
         let folder = fs::metadata(self.root()).ok().map(of)?;
-        // A folder that the system made for a container belongs to root, whoever works in it.
+        // A container volume belongs to root regardless of who uses it, so check the store's owner.
         let store = (folder.user == 0)
             .then(|| fs::metadata(self.store()).ok().map(of))
             .flatten();
@@ -123,22 +123,22 @@ impl Home {
             .filter(|owner| geteuid().is_root() && owner.user != 0)
     }
 
-    /// Says whether root runs this program on the home of another user.
+    /// Whether this process runs as root and the home belongs to another user.
     pub fn is_used_by_root(&self) -> bool {
         self.owner_for_root().is_some()
     }
 
-    /// Says whether the home belongs to the user that runs this program.
+    /// Whether the home belongs to the effective user.
     pub fn is_own(&self) -> bool {
         self.owner()
             .is_some_and(|owner| owner.user == geteuid().as_raw())
     }
 
-    /// Refuses to let anybody but the owner run the node. Nothing is written before.
+    /// Checks that the effective user owns the home. Call this before writing anything.
     ///
     /// # Errors
     ///
-    /// `permission_denied`, with both names.
+    /// `permission_denied`, naming both users.
     pub(crate) fn require_owner(&self) -> Result<(), Failure> {
         let own = geteuid().as_raw();
         match self.owner() {
@@ -155,12 +155,12 @@ impl Home {
         }
     }
 
-    /// Goes on as the owner of the home where root called: the program is started again with the
-    /// same words and `more`, as that user. Whatever it writes belongs to the owner then.
+    /// If running as root, re-executes the program as the home's owner, so that new files belong to
+    /// that user. `more` is appended to the original arguments.
     ///
     /// # Errors
     ///
-    /// `internal` where the system refuses that.
+    /// `internal` if `exec` fails.
     pub fn become_owner(&self, more: &[String]) -> Result<(), Failure> {
         self.become_owner_with(
             std::env::args_os()
@@ -169,11 +169,11 @@ impl Home {
         )
     }
 
-    /// As [`Self::become_owner`], with other arguments.
+    /// Like [`Self::become_owner`], but replaces the arguments.
     ///
     /// # Errors
     ///
-    /// `internal` if the system refuses.
+    /// `internal` if `exec` fails.
     pub fn become_owner_with(
         &self,
         arguments: impl IntoIterator<Item = OsString>,
@@ -183,7 +183,7 @@ impl Home {
         };
         let mut program = Command::new(THIS_PROGRAM);
         program.args(arguments).arg0("kreisnetz");
-        // `chown USER` leaves root's group on the home; its rights must be dropped too.
+        // `chown USER` leaves the home's group as root. Drop that group's privileges too.
         let group = match uzers::get_user_by_uid(owner.user) {
             Some(user) if owner.group == 0 => user.primary_group_id(),
             _ => owner.group,
@@ -196,8 +196,8 @@ impl Home {
         )))
     }
 
-    /// Explains to root, or to the owner, why a file cannot be reached: the command runs as the
-    /// owner, who needs the right to it.
+    /// Adds a hint to a file permission error. The hint explains that the command runs as the
+    /// home's owner, so that user needs access to the file.
     pub fn explain(&self, failure: Failure) -> Failure {
         let is_about_file =
             failure.slug() == ErrorCode::PermissionDenied && failure.context().keys().eq(["path"]);
@@ -211,7 +211,7 @@ impl Home {
     }
 }
 
-/// Returns the name of a user, or the number where the system knows none, as in containers.
+/// Returns the user's name, or the uid if it has none, as is common in containers.
 fn name(user: u32) -> String {
     uzers::get_user_by_uid(user).map_or_else(
         || user.to_string(),

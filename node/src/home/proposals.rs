@@ -1,6 +1,7 @@
-//! The folder of proposals: drafts that staff sent by form and that `publish` never reads.
+//! Storage for proposals: drafts that staff submitted through the web form. `publish` never reads
+//! them.
 //!
-//! The first line of each file is a comment with the day and the author.
+//! The first line of each file is a comment with the date and author.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -18,9 +19,9 @@ use super::{
     sync_folder_of,
 };
 
-/// The name of the folder among the drafts.
+/// Subdirectory of the drafts directory.
 pub(crate) const FOLDER: &str = "proposals";
-/// Proposals that may wait at a time.
+/// Maximum number of pending proposals.
 const WAITING_MAX: usize = 100;
 /// Days after which a proposal is deleted.
 const KEPT_DAYS: i64 = 90;
@@ -31,14 +32,14 @@ const BY: &str = " by ";
 #[derive(Debug, Eq, PartialEq)]
 pub(crate) struct Stored {
     pub(crate) day: Date,
-    /// The login name; empty if somebody removed the comment.
+    /// The author's login name. Empty if the header comment was removed.
     pub(crate) author: String,
-    /// The draft, without that comment.
+    /// The draft without the header comment.
     pub(crate) text: String,
 }
 
 impl Stored {
-    /// Returns the day on which it is deleted.
+    /// Returns the date on which the proposal will be deleted.
     pub(crate) fn expires(&self) -> Date {
         self.day.saturating_add(KEPT_DAYS.days())
     }
@@ -75,7 +76,7 @@ impl ProposalFolder {
         }
     }
 
-    /// Reads each proposal, except those that were removed meanwhile.
+    /// Iterates over the proposals, skipping any that are removed concurrently.
     pub(crate) fn each(
         &self,
     ) -> Result<impl Iterator<Item = Result<(Slug, Stored), Failure>>, Failure> {
@@ -120,8 +121,9 @@ impl ProposalFolder {
         })
     }
 
-    /// Stores a proposal durably; fails with `exists` or, if too many wait, with `too_large`.
-    /// Calls must not overlap.
+    /// Stores a proposal durably. Must not be called concurrently.
+    ///
+    /// Fails with `exists` if the slug is taken, or `too_large` if too many proposals are pending.
     pub(crate) fn add(&self, slug: &Slug, stored: &Stored) -> Result<(), Failure> {
         if self.slugs()?.len() >= WAITING_MAX {
             return Err(Failure::new(ErrorCode::TooLarge)
@@ -142,7 +144,7 @@ impl ProposalFolder {
         sync_folder_of(&path)
     }
 
-    /// Deletes the expired proposals. An unreadable one is reported after the others are done.
+    /// Deletes expired proposals. A read error is returned only after the rest have been processed.
     pub(crate) fn expire(&self, today: Date) -> Result<(), Failure> {
         let mut outcome = Ok(());
         for proposal in self.each()? {

@@ -1,7 +1,7 @@
-//! Reads files that a person or a folder names: only regular files, and only up to a limit.
+//! Size-limited reads of regular files.
 //!
-//! Opening a named pipe would wait for a writer that may never come, and a device such as
-//! `/dev/zero` never ends.
+//! Other file types are rejected: opening a FIFO can block forever, and devices such as `/dev/zero`
+//! never reach EOF.
 
 use std::fs::File;
 use std::io::{self, Read};
@@ -11,13 +11,13 @@ use rustix::fs::{FileType, Mode, OFlags, fstat, open};
 
 use super::text::decode;
 
-/// The reasons why a readable file is refused.
+/// Reason for rejecting a readable file.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub(crate) enum NotRead {
-    /// It is a folder, a pipe, a socket or a device.
+    /// The path is a directory, pipe, socket or device.
     #[error("it is no ordinary file")]
     NotAFile,
-    /// It is longer than a file of its kind may be.
+    /// The file exceeds the size limit.
     #[error("it has more than {0} bytes")]
     TooLong(u64),
 }
@@ -29,13 +29,13 @@ pub fn is_absent(path: &Path, error: &io::Error) -> bool {
     error.kind() == io::ErrorKind::NotFound && !path.is_symlink()
 }
 
-/// Opens an ordinary file for reading. A link is followed.
+/// Opens a regular file for reading, following symlinks.
 ///
 /// # Errors
 ///
-/// Those of the system, and `NotRead::NotAFile` inside an [`io::Error`].
+/// OS errors, or `NotRead::NotAFile` wrapped in an [`io::Error`].
 pub fn open_file(path: &Path) -> io::Result<File> {
-    // NONBLOCK has no effect on ordinary files; without it the call itself would wait at a pipe.
+    // NONBLOCK keeps `open` from blocking on a FIFO and has no effect on regular files.
     let file = open(
         path,
         OFlags::RDONLY | OFlags::NONBLOCK | OFlags::NOCTTY | OFlags::CLOEXEC,
@@ -47,11 +47,11 @@ pub fn open_file(path: &Path) -> io::Result<File> {
     Ok(file.into())
 }
 
-/// Reads an ordinary file whole.
+/// Reads an entire regular file.
 ///
 /// # Errors
 ///
-/// Those of [`open_file`], and `NotRead::TooLong` for one of more than `limit` bytes.
+/// Same as [`open_file`], plus `NotRead::TooLong` if the file exceeds `limit` bytes.
 pub fn read_file(path: &Path, limit: u64) -> io::Result<Vec<u8>> {
     let bytes = read_beginning(path, limit.saturating_add(1))?;
     if bytes.len() as u64 > limit {
@@ -61,21 +61,22 @@ pub fn read_file(path: &Path, limit: u64) -> io::Result<Vec<u8>> {
     }
 }
 
-/// Reads an ordinary file whole, as text.
+/// Reads an entire regular file as text.
 ///
 /// # Errors
 ///
-/// Those of [`read_file`]; [`io::ErrorKind::InvalidData`] with the line for one that is no text.
+/// Same as [`read_file`], plus [`io::ErrorKind::InvalidData`] with the line number if decoding
+/// fails.
 pub fn read_text(path: &Path, limit: u64) -> io::Result<String> {
     decode(&read_file(path, limit)?)
         .map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error))
 }
 
-/// Reads the first `bytes` of an ordinary file, or all of one that is shorter.
+/// Reads up to `bytes` bytes from the start of a regular file.
 ///
 /// # Errors
 ///
-/// Those of [`open_file`].
+/// Same as [`open_file`].
 pub fn read_beginning(path: &Path, bytes: u64) -> io::Result<Vec<u8>> {
     let mut beginning = Vec::new();
     open_file(path)?.take(bytes).read_to_end(&mut beginning)?;
@@ -92,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_is_read_up_to_its_limit() {
+    fn enforces_size_limit() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("notiz.txt");
         std::fs::write(&path, "Grüße").unwrap();
@@ -107,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn pipes_devices_and_folders_are_refused_at_once() {
+    fn rejects_special_files_without_blocking() {
         let folder = tempfile::tempdir().unwrap();
         let pipe = folder.path().join("pipe");
         assert!(

@@ -1,4 +1,4 @@
-//! Remembers temporary files and folders, so that Ctrl-C, which runs no destructors, leaves none.
+//! Tracks temporary files and directories for cleanup on Ctrl-C, which does not run destructors.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -17,7 +17,7 @@ impl Scratch {
         Self(path.to_owned())
     }
 
-    /// Removes what is marked, as far as possible. The process must end afterwards.
+    /// Removes all marked paths, ignoring errors. The process must exit afterwards.
     pub fn remove_all() {
         for path in paths().iter() {
             let _ = fs::remove_file(path).or_else(|_| fs::remove_dir_all(path));

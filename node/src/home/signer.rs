@@ -13,7 +13,7 @@ impl Home {
     ///
     /// # Errors
     ///
-    /// `key_missing` if a file is absent or the two do not match; else as
+    /// `key_missing` if either file is missing or they do not match. Otherwise the same as
     /// [`read_key`](super::read_key).
     pub fn read_signer(&self, identity: Arc<Identity>) -> Result<Signer, Failure> {
         let key = self.read_signing_key()?;
@@ -40,12 +40,13 @@ impl Home {
         })
     }
 
-    /// Reads the delegation without the key, which may be a credential that only the node can read.
-    /// `None` if the file is absent or malformed.
+    /// Reads only the delegation, since the key may be a credential that only the node can access.
+    ///
+    /// Returns `None` if the file is missing or malformed.
     ///
     /// # Errors
     ///
-    /// As [`io_failure`].
+    /// See [`io_failure`].
     pub fn read_delegation(&self) -> Result<Option<Signed<Delegation>>, Failure> {
         let path = self.delegation();
         match read_beginning(&path, DELEGATION_BYTES_MAX as u64 + 1) {
@@ -55,12 +56,12 @@ impl Home {
         }
     }
 
-    /// Replaces the delegation and the signing key. After a crash in between,
-    /// [`Self::read_signer`] fails.
+    /// Replaces the signing key and its delegation. A crash between the two writes makes
+    /// [`Self::read_signer`] fail.
     ///
     /// # Errors
     ///
-    /// As [`io_failure`].
+    /// See [`io_failure`].
     pub fn write_signer(&self, signer: &Signer) -> Result<(), Failure> {
         write_key(&self.signing_key(), KeyRole::Signing, signer.key())?;
         replace(&self.delegation(), SECRET_MODE, signer.delegation().bytes())

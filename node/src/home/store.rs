@@ -1,4 +1,4 @@
-//! Opens the store, and turns its errors into failures of the API.
+//! Opens the store and converts its errors into API errors.
 
 use std::path::Path;
 
@@ -11,12 +11,13 @@ use crate::home::store_copy::StoreCopy;
 use crate::home::{Home, HomeLock};
 use crate::system::panics::catching;
 
-/// Opens the store for writing, under the lock of the home. One of an older layout is copied, then
-/// migrated.
+/// Opens the store for writing. The caller must hold the home lock.
+///
+/// A store with an older layout is copied and then migrated.
 ///
 /// # Errors
 ///
-/// `disk_full` without room for the copy, `store_damaged`, `store_newer`, `permission_denied`.
+/// `disk_full` if the copy does not fit, `store_damaged`, `store_newer`, `permission_denied`.
 pub(crate) fn open(home: &Home) -> Result<Store, Failure> {
     let path = home.store();
     let failed = |error| open_failure(&path, &error);
@@ -32,12 +33,12 @@ pub(crate) fn open(home: &Home) -> Result<Store, Failure> {
     })
 }
 
-/// Opens the store for reading while no node runs. After a crash it is repaired first, under the
-/// lock of the home.
+/// Opens the store of a stopped node for reading. After a crash, it is first repaired under the
+/// home lock.
 ///
 /// # Errors
 ///
-/// `not_initialised`, `home_in_use` where a node starts in between, `store_damaged`, `store_newer`,
+/// `not_initialised`, `home_in_use` if a node starts concurrently, `store_damaged`, `store_newer`,
 /// `migration_needed`, `permission_denied`.
 pub fn open_reader(home: &Home) -> Result<Reader, Failure> {
     home.require_initialised()?;
@@ -54,12 +55,11 @@ pub fn open_reader(home: &Home) -> Result<Reader, Failure> {
     }
 }
 
-/// Asks something of the store of a stopped node. A damaged store is a failure that names the file,
-/// and never a panic.
+/// Runs a query on the store of a stopped node, converting a panic into `store_damaged`.
 ///
 /// # Errors
 ///
-/// `store_damaged` with the path, and what `ask` fails with.
+/// `store_damaged` with the store's path, or the error returned by `ask`.
 pub(crate) fn ask_store<T>(
     home: &Home,
     ask: impl FnOnce() -> Result<T, Failure>,
@@ -71,20 +71,20 @@ pub(crate) fn ask_store<T>(
     })
 }
 
-/// Reads the identity of a home whose node does not run.
+/// Reads the identity of a stopped node.
 ///
 /// # Errors
 ///
-/// As [`open_reader`].
+/// Same as [`open_reader`].
 pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
     ask_store(home, || own_identity_of(&open_reader(home)?))
 }
 
-/// Reads one's own identity from the store.
+/// Reads the node's own identity from the store.
 ///
 /// # Errors
 ///
-/// `not_initialised` where the store knows none, `store_damaged`.
+/// `not_initialised` if the store has none, `store_damaged`.
 pub(crate) fn own_identity_of(reader: &Reader) -> Result<Identity, Failure> {
     let own = reader
         .own()
@@ -96,7 +96,7 @@ pub(crate) fn own_identity_of(reader: &Reader) -> Result<Identity, Failure> {
         .ok_or(Failure::new(ErrorCode::NotInitialised))
 }
 
-/// Creates the store of a home with its own identity.
+/// Creates the store and records `identity` as the node's own.
 pub(crate) fn create(home: &Home, identity: &Identity) -> Result<Store, Failure> {
     let path = home.store();
     let mut store =
@@ -108,11 +108,11 @@ pub(crate) fn create(home: &Home, identity: &Identity) -> Result<Store, Failure>
     Ok(store)
 }
 
-/// Says why a file of ground state does not open.
+/// Converts an error opening the store into an API error.
 #[must_use]
 pub(crate) fn open_failure(path: &Path, error: &OpenError) -> Failure {
     let failure = match error {
-        // Whoever has an identity has lost this file.
+        // An initialised home always has a store, so the file was lost.
         OpenError::Missing => Failure::new(ErrorCode::StoreDamaged)
             .detail("missing")
             .hint("missing"),
@@ -130,7 +130,7 @@ pub(crate) fn open_failure(path: &Path, error: &OpenError) -> Failure {
     failure.with("path", path.display())
 }
 
-/// Says what the disk did.
+/// Converts a storage error into an API error.
 #[must_use]
 pub(crate) fn fault_failure(fault: &StorageFault) -> Failure {
     match fault {
@@ -143,7 +143,7 @@ pub(crate) fn fault_failure(fault: &StorageFault) -> Failure {
     }
 }
 
-/// Says why something stored cannot be read.
+/// Converts a read error into an API error.
 #[must_use]
 pub(crate) fn read_failure(error: ReadError) -> Failure {
     match error {

@@ -1,4 +1,4 @@
-//! The copy of the store that is made before a migration, so that the migration can be undone.
+//! Pre-migration copy of the store, used for rollback.
 
 use std::fs;
 use std::io::{self, ErrorKind};
@@ -10,18 +10,18 @@ use kreisnetz_store::layout_of;
 use super::disk_space::free_bytes;
 use super::{AtomicFile, Home, SECRET_MODE, io_failure, open_file, read_text, replace};
 
-/// Hours that the node runs before the copy is deleted.
+/// Hours of node uptime after which the copy is deleted.
 const KEPT_HOURS: u64 = 24;
 const MIB: u64 = 1 << 20;
-/// Bytes that must remain free beside the copy, for the migration itself.
+/// Free space required in addition to the copy, for the migration itself.
 const SPARE_BYTES: u64 = 8 * MIB;
 
-/// The place of the copy in a home. Changing it takes the lock of the home.
+/// Handle to the pre-migration copy. Modifying it requires the home lock.
 #[derive(Clone, Debug)]
 pub(crate) struct StoreCopy {
     store: PathBuf,
     path: PathBuf,
-    /// Counts the hours that the node has run since the migration.
+    /// File that counts the hours of uptime since the migration.
     hours: PathBuf,
 }
 
@@ -38,10 +38,10 @@ impl StoreCopy {
         &self.path
     }
 
-    /// Copies the closed store, which has this layout. Fails with `disk_full` and both sizes where
-    /// there is no room.
+    /// Copies the closed store, whose layout version is `layout`. Fails with `disk_full` if the
+    /// copy does not fit.
     pub(crate) fn make(&self, layout: u64) -> Result<(), Failure> {
-        // What an interrupted attempt left may be outdated, and takes the room.
+        // A copy from an interrupted attempt may be stale and takes up space.
         if layout_of(&self.path).is_ok_and(|copied| copied == layout) {
             self.discard()?;
         }
@@ -69,7 +69,7 @@ impl StoreCopy {
         }
     }
 
-    /// Notes that the node has run for another hour, and deletes the copy after a day of them.
+    /// Records another hour of uptime, and deletes the copy after `KEPT_HOURS`.
     pub(crate) fn count_hour(&self) -> Result<(), Failure> {
         if !self.path.exists() {
             return Ok(());
@@ -98,8 +98,9 @@ impl StoreCopy {
     }
 }
 
-/// Deletes every copy of the store, because it contains bytes that have to be destroyed: the one from
-/// before a migration, and damaged stores that `recover` has set aside.
+/// Deletes all copies of the store, since they may contain data that must be erased.
+///
+/// This covers the pre-migration copy and damaged stores that `recover` set aside.
 pub(crate) fn discard_all(home: &Home) -> Result<(), Failure> {
     let copy = StoreCopy::of(home);
     let failed = |error| io_failure(home.root(), &error);
@@ -113,7 +114,7 @@ pub(crate) fn discard_all(home: &Home) -> Result<(), Failure> {
         }
     }
     copy.discard()?;
-    // An interrupted rewrite takes the space that the next one needs.
+    // Leftovers of an interrupted rewrite occupy space that the next one needs.
     remove(&copy.store.with_added_extension("unfinished"))
 }
 
@@ -137,7 +138,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_copy_is_kept_for_a_day_of_running_after_the_last_migration() {
+    fn copy_expires_after_24_hours_of_uptime() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         fs::write(home.store(), "Uelzen").unwrap();

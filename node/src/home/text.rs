@@ -1,22 +1,21 @@
-//! Decodes text files that people write, in whatever encoding their editor uses.
+//! Decodes user-edited text files in common encodings.
 
 use encoding_rs::{Encoding, WINDOWS_1252};
 
-/// The file is not text, or mixes UTF-8 with another encoding, so that either reading would garble
-/// a part.
+/// The file is binary, or mixes UTF-8 with another encoding.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("line {line}: not UTF-8")]
 pub struct NotText {
-    /// The first line that cannot be read, from 1.
+    /// First undecodable line, 1-based.
     pub(crate) line: usize,
 }
 
-/// Returns the text of a file: UTF-8, UTF-16 that says so in its first bytes, or Windows-1252,
-/// which editors on Windows call ANSI. A byte order mark is left out.
+/// Decodes UTF-8, UTF-16 with a byte order mark, or Windows-1252 ("ANSI" in Windows editors). Any
+/// byte order mark is stripped.
 ///
 /// # Errors
 ///
-/// [`NotText`] with the line.
+/// [`NotText`] with the line number.
 pub fn decode(bytes: &[u8]) -> Result<String, NotText> {
     let (encoding, mark) = Encoding::for_bom(bytes).unwrap_or((encoding_rs::UTF_8, 0));
     let body = &bytes[mark..];
@@ -41,7 +40,7 @@ pub fn decode(bytes: &[u8]) -> Result<String, NotText> {
         .into_owned())
 }
 
-/// Says whether some letter beyond ASCII is written as UTF-8.
+/// Whether `bytes` contains a valid multi-byte UTF-8 sequence.
 fn has_utf8_letters(bytes: &[u8]) -> bool {
     bytes.utf8_chunks().any(|chunk| !chunk.valid().is_ascii())
 }
@@ -56,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_is_read_as_the_editors_of_an_office_save_it() {
+    fn decodes_common_editor_encodings() {
         let text = "title = \"Bürgerbüro – für 5 €\"\r\n";
         let utf16 =
             |order: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(order).collect::<Vec<u8>>();
@@ -84,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn what_can_be_read_in_two_ways_is_refused_with_its_line() {
+    fn rejects_mixed_encodings_and_binary() {
         assert_eq!(
             decode("a = \"ü\"\n# \u{fc}".as_bytes())
                 .unwrap()

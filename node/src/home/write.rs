@@ -1,5 +1,4 @@
-//! Writes files of the home with the right permissions, and syncs them before anything relies on
-//! them.
+//! Durable file writes with explicit permissions.
 
 use std::fs::{DirBuilder, File, OpenOptions};
 use std::io::{ErrorKind, Write};
@@ -11,10 +10,10 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use super::read::NotRead;
 use super::text::NotText;
 
-/// Standard output, as commands take it.
+/// The path argument that denotes standard output.
 pub const DASH: &str = "-";
 
-/// Refuses to write a file called `-`: whoever gives that name means standard output.
+/// Rejects the path `-`, by which the user means standard output.
 pub(super) fn refuse_dash(path: &Path) -> Result<(), Failure> {
     if path == Path::new(DASH) {
         Err(Failure::new(ErrorCode::Usage).detail("dash"))
@@ -23,11 +22,11 @@ pub(super) fn refuse_dash(path: &Path) -> Result<(), Failure> {
     }
 }
 
-/// Makes a folder and those above it; one that is there already stays as it is.
+/// Creates a directory and its parents. An existing directory is left unchanged.
 ///
 /// # Errors
 ///
-/// As [`io_failure`].
+/// See [`io_failure`].
 pub fn create_folder(path: &Path, mode: u32) -> Result<(), Failure> {
     if path.is_dir() {
         return Ok(());
@@ -39,7 +38,7 @@ pub fn create_folder(path: &Path, mode: u32) -> Result<(), Failure> {
         .map_err(|error| io_failure(path, &error))
 }
 
-/// Fails where something has a name already, be it a link to nowhere.
+/// Checks that nothing exists at `path`, not even a dangling symlink.
 ///
 /// # Errors
 ///
@@ -52,11 +51,11 @@ pub fn require_absent(path: &Path) -> Result<(), Failure> {
     }
 }
 
-/// Writes a file that must not be there yet, and its name, through to the disk.
+/// Creates a new file and syncs both the file and its directory.
 ///
 /// # Errors
 ///
-/// `exists` where a file of this name is there, else as [`io_failure`].
+/// `exists` if the file already exists; otherwise see [`io_failure`].
 pub fn write_new(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
     refuse_dash(path)?;
     let failed = |error: std::io::Error| io_failure(path, &error);
@@ -67,19 +66,18 @@ pub fn write_new(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
         .open(path)
         .map_err(failed)?;
     if let Err(error) = file.write_all(bytes).and_then(|()| file.sync_all()) {
-        // Half a file would be taken for a whole one.
+        // A partial file could be mistaken for a complete one.
         let _ = std::fs::remove_file(path);
         return Err(failed(error));
     }
     sync_folder_of(path)
 }
 
-/// Writes a file in place of whatever has its name: the old or the new one is there at any time,
-/// never half of one.
+/// Atomically creates or replaces a file.
 ///
 /// # Errors
 ///
-/// As [`io_failure`].
+/// See [`io_failure`].
 pub fn replace(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
     refuse_dash(path)?;
     let mut unfinished = path.as_os_str().to_owned();
@@ -96,7 +94,7 @@ pub fn replace(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
     sync_folder_of(path)
 }
 
-/// Makes a change of names in the folder of `path` durable.
+/// Syncs the parent directory of `path`, making creations, renames and removals durable.
 pub fn sync_folder_of(path: &Path) -> Result<(), Failure> {
     let Some(folder) = path.parent() else {
         return Ok(());
@@ -115,8 +113,10 @@ pub fn sync_folder_of(path: &Path) -> Result<(), Failure> {
         .map_err(|error| io_failure(folder, &error))
 }
 
-/// Says what the system refused, in the words of the interface: `permission_denied`, `exists`,
-/// `not_found` or `disk_full`; and what was not read: `import_invalid` or `too_large`.
+/// Converts an I/O error into an API error.
+///
+/// OS errors map to `permission_denied`, `exists`, `not_found`, `disk_full` or `internal`. Files
+/// rejected by our readers map to `import_invalid` or `too_large`.
 pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
     let refused = |detail: &str| {
         Failure::new(ErrorCode::ImportInvalid)

@@ -1,10 +1,9 @@
-//! The control API: HTTP/1.1 with JSON on Unix sockets. The permissions of the socket files decide
-//! who may use it.
+//! The control API: JSON over HTTP/1.1 on Unix sockets. Access is controlled by the permissions of
+//! the socket files.
 //!
-//! `read.sock` accepts only GET, `control.sock` everything. Under systemd there is a second
-//! `read.sock` for the node's group. Request bodies are the same types as on the command line, and
-//! a [`Service`] answers them. The server keeps no state except the answers that make a repeated
-//! POST sign only once.
+//! `read.sock` accepts only GET; `control.sock` accepts all requests. Under systemd there is a
+//! second `read.sock` for the node's group. Requests use the same types as the command line and are
+//! handled by a [`Service`]. The server's only state is the response cache for idempotent POSTs.
 
 mod bundle;
 pub(crate) mod download;
@@ -28,26 +27,26 @@ use crate::http::socket::KeptSocket;
 use crate::service::Service;
 use idempotency::RecordedAnswers;
 
-/// Header of an answer with RDF: how many files are not in it, for nobody could fetch them.
+/// Header on RDF responses: the number of files omitted because they cannot be downloaded.
 pub const LEFT_OUT_HEADER: HeaderName = HeaderName::from_static("kreisnetz-left-out");
-/// Bytes of a request's body at most.
+/// Maximum size of a request body.
 pub const BODY_BYTES_MAX: usize = 1024 * 1024;
-/// Bytes of a request to publish at most: it holds all drafts of a catalog that may be full.
+/// Maximum size of a publish request, which may contain the drafts of a full catalog.
 const DRAFTS_BYTES_MAX: usize = 2 * kreisnetz_catalog::CATALOG_BYTES_MAX as usize;
 
-/// Connections to each socket at the same time at most.
+/// Maximum number of concurrent connections per socket.
 const CONNECTIONS_MAX: usize = 128;
 
-/// What every route shares.
+/// State shared by all routes.
 struct Shared<S> {
     service: Arc<S>,
     recorded: RecordedAnswers,
 }
 
-/// Serves the API on all sockets until told to stop; answers under way are finished.
+/// Serves the API on all sockets until `stop` is cancelled, then completes in-flight responses.
 ///
-/// `requests` is how many are answered at the same time on each socket; one more is told to come
-/// again. Whoever may only read keeps nobody from writing.
+/// `requests` limits concurrent requests; excess ones get `node_busy`. The limit is per socket, so
+/// read-only clients cannot starve writers.
 pub async fn serve<S: Service>(
     sockets: Sockets,
     service: Arc<S>,

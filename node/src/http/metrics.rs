@@ -1,8 +1,7 @@
-//! Metrics in the text format of OpenMetrics 1.0, and the health endpoints, on a listener of their
-//! own.
+//! Listener for metrics (OpenMetrics 1.0 text format) and health endpoints.
 //!
-//! All figures come from the same status that `kreisnetz status` shows. Addresses and names of
-//! peers are not published.
+//! All metrics derive from the same data as `kreisnetz status`. Peer addresses and names are not
+//! exposed.
 
 use std::sync::Arc;
 
@@ -27,10 +26,9 @@ use crate::http::portal::{Hosts, misdirected};
 use crate::http::{self, reply};
 use crate::service::Service;
 
-/// The media type of the format.
 const OPEN_METRICS: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
-/// Connections at the same time at most.
+/// Maximum number of concurrent connections.
 const CONNECTIONS_MAX: usize = 16;
 
 struct Shared<S> {
@@ -40,7 +38,7 @@ struct Shared<S> {
 
 type Owned<S> = State<Arc<Shared<S>>>;
 
-/// Serves until told to stop; with a token, figures are for whoever brings it.
+/// Serves until `stop` is cancelled. If `token` is set, `/metrics` requires it as a bearer token.
 pub async fn serve<S: Service>(
     listener: TcpListener,
     service: Arc<S>,
@@ -57,8 +55,10 @@ pub async fn serve<S: Service>(
     http::serve(listener, router, CONNECTIONS_MAX, stop).await;
 }
 
-/// Refuses what a web page sends through a browser that it led here under a name of its own (DNS
-/// rebinding). A request without `Host` is of no browser: simple monitors speak HTTP/1.0.
+/// Rejects unknown host names to prevent DNS rebinding.
+///
+/// Requests without `Host` are allowed: browsers always send it, but simple HTTP/1.0 monitors do
+/// not.
 async fn guarded(State(hosts): State<Arc<Hosts>>, request: Request, next: Next) -> Response {
     match request
         .headers()
@@ -103,8 +103,8 @@ async fn live() -> StatusCode {
     StatusCode::OK
 }
 
-/// Answers with the state and its checks, in the language of `?lang=`. A node with warnings serves
-/// all the same.
+/// Returns the node's state and checks in the language given by `?lang=`. A degraded node counts as
+/// ready.
 async fn ready<S: Service>(State(shared): Owned<S>, uri: Uri) -> Response {
     let request = match StatusRequest::from_query(uri.query().unwrap_or_default()) {
         Ok(request) => request,
@@ -139,7 +139,7 @@ const fn serves(state: NodeState) -> bool {
     matches!(state, NodeState::Ready | NodeState::Degraded)
 }
 
-/// Returns the figures of a status.
+/// Encodes a status as OpenMetrics text.
 fn text(data: &StatusData) -> Result<String, Failure> {
     let mut figures = Figures(Registry::with_prefix("kreisnetz"));
     let revision = data.revision.clone().unwrap_or_default();
@@ -225,7 +225,7 @@ fn whole(count: u64) -> i64 {
     i64::try_from(count).unwrap_or(i64::MAX)
 }
 
-/// What is told of one status; nothing is kept from one to the next.
+/// Metrics registry for a single scrape.
 struct Figures(Registry);
 
 impl Figures {

@@ -1,9 +1,9 @@
-//! The portal: the pages for the staff and the catalog for harvesters. It takes only GET and HEAD,
-//! and has no sessions or cookies.
+//! The portal: web pages for staff and the catalog for harvesters. Accepts only GET and HEAD, and
+//! has no sessions or cookies.
 //!
-//! It listens on loopback or on a Unix socket, behind the county's own web server, and answers only
-//! to host names that it knows. Only `/api/` and `/dcat/` are meant for the internet, so nothing
-//! below them is ever answered with a page.
+//! It listens on loopback or a Unix socket behind the county's web server, and accepts only known
+//! host names. Only `/api/` and `/dcat/` are meant to be public, so those paths never return staff
+//! pages.
 
 mod encoding;
 mod fetches;
@@ -34,16 +34,16 @@ use tokio_util::sync::CancellationToken;
 use crate::http::{self, reply};
 use crate::service::Service;
 
-/// Connections at the same time at most; further ones wait.
+/// Maximum number of concurrent connections. Further ones wait.
 const CONNECTIONS_MAX: usize = 256;
-/// Requests of harvesters that are answered at the same time; one more is told to come again.
+/// Maximum number of concurrent harvester requests. Further ones get `node_busy`.
 const HARVESTS_MAX: usize = 16;
-/// Files that harvesters download at the same time; each has a thread for as long as it takes.
+/// Maximum number of concurrent harvester downloads. Each occupies a thread.
 const DOWNLOADS_MAX: usize = 4;
-/// Where the routes begin whose errors have the shape of another API.
+/// Prefix of the routes that use the error format of the Developers Italia API.
 const API: &str = "/api/";
 const DCAT: &str = "/dcat/";
-/// What every answer carries, unless its route says otherwise.
+/// Default response headers. Routes may override them.
 pub(crate) const HEADERS: [(&str, &str); 7] = [
     (
         "content-security-policy",
@@ -57,7 +57,7 @@ pub(crate) const HEADERS: [(&str, &str); 7] = [
     ("cache-control", "private, no-cache"),
 ];
 
-/// What every route shares.
+/// State shared by all routes.
 struct Shared<S> {
     service: Arc<S>,
     hosts: Hosts,
@@ -70,7 +70,7 @@ struct Shared<S> {
 
 type Owned<S> = State<Arc<Shared<S>>>;
 
-/// Serves until told to stop; answers under way are finished.
+/// Serves until `stop` is cancelled, then completes in-flight responses.
 pub async fn serve<S: Service>(
     listener: impl Listener,
     service: Arc<S>,
@@ -114,7 +114,7 @@ fn routes<S: Service>(shared: Arc<Shared<S>>) -> Router {
         .with_state(shared)
 }
 
-/// Knows whom it is for, keeps to its bound, and says what a browser may do with the answer.
+/// Middleware that checks host and method, limits harvester requests, and adds security headers.
 async fn guarded<S: Service>(State(shared): Owned<S>, request: Request, next: Next) -> Response {
     let host = request
         .headers()
@@ -138,8 +138,8 @@ async fn guarded<S: Service>(State(shared): Owned<S>, request: Request, next: Ne
     } else {
         reply::busy()
     };
-    // What keeps a catalog back passes; to a harvester 409 is a fault of its own, and 503 says to
-    // come again.
+    // Conflicts are transient here, so respond with 503, which makes harvesters retry. They would
+    // treat 409 as their own error.
     if answer.status() == StatusCode::CONFLICT {
         *answer.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
     }

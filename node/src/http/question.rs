@@ -1,4 +1,4 @@
-//! Questions over HTTP. Each has one route, on whichever listener it is asked.
+//! HTTP routes for `Question` types. A question has the same path on every listener.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use crate::http::reply::{self, Reply};
 use crate::query::Question;
 use crate::service::Reading;
 
-/// Returns the route at which a service answers a question, for a router with any state.
+/// Returns the route for `Q`. It can be merged into a router with any state type.
 pub(crate) fn route<S, Q, T>(service: Arc<S>) -> Router<T>
 where
     S: Reading + 'static,

@@ -1,4 +1,4 @@
-//! Turns answers and failures into HTTP responses.
+//! Builds HTTP responses from results and errors.
 
 use axum::body::Body;
 use axum::http::{HeaderValue, Response, StatusCode, header};
@@ -6,13 +6,12 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Event, Moment};
 use serde::Serialize;
 
-/// Seconds after which a full queue may be tried again.
+/// Value of `Retry-After` on 503 responses.
 pub(crate) const RETRY_AFTER_SECONDS: u64 = 1;
 
-/// An answer, with its status.
 pub(crate) type Reply = Response<Body>;
 
-/// Puts a document into an answer.
+/// Returns a JSON response, or an error response for `Err`.
 pub(crate) fn json<T: Serialize>(document: Result<T, Failure>) -> Reply {
     match document {
         Ok(document) => body(StatusCode::OK, "application/json", &document),
@@ -20,8 +19,9 @@ pub(crate) fn json<T: Serialize>(document: Result<T, Failure>) -> Reply {
     }
 }
 
-/// Puts a failure into an answer: the error document, under the status of its slug. It goes along
-/// for who has another form for it.
+/// Returns a JSON error response with the status for the error code.
+///
+/// The `Failure` is attached as an extension, so that middleware can reformat it.
 pub(crate) fn failed(failure: &Failure) -> Reply {
     let status =
         StatusCode::from_u16(failure.http_status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
@@ -35,7 +35,7 @@ pub(crate) fn failed(failure: &Failure) -> Reply {
     reply
 }
 
-/// Puts signed bytes into an answer.
+/// Returns a CBOR response, or an error response for `Err`.
 pub(crate) fn cbor(bytes: Result<Vec<u8>, Failure>) -> Reply {
     match bytes {
         Ok(bytes) => with_type(StatusCode::OK, "application/cbor", bytes),
@@ -43,7 +43,7 @@ pub(crate) fn cbor(bytes: Result<Vec<u8>, Failure>) -> Reply {
     }
 }
 
-/// Returns an answer as two JSON lines: `start` and `summary`.
+/// Returns a response of two JSON lines: `start` and `summary`.
 pub(crate) fn lines<T: Serialize>(command: &str, answer: &kreisnetz_api::Answer<T>) -> Reply {
     let at = Moment::now();
     let start = Event::Start {
@@ -63,7 +63,7 @@ pub(crate) fn lines<T: Serialize>(command: &str, answer: &kreisnetz_api::Answer<
     with_type(StatusCode::OK, "application/jsonl", text.into_bytes())
 }
 
-/// Puts a document into an answer with a status of its own.
+/// Returns a JSON response with the given status.
 pub(crate) fn document<T: Serialize>(status: StatusCode, document: &T) -> Reply {
     body(status, "application/json", document)
 }
@@ -84,7 +84,7 @@ pub(crate) fn with_type(status: StatusCode, kind: &'static str, bytes: Vec<u8>) 
     reply
 }
 
-/// Says that too many requests are under way.
+/// Returns the response for too many concurrent requests.
 pub(crate) fn busy() -> Reply {
     failed(&Failure::new(ErrorCode::NodeBusy))
 }

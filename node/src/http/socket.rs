@@ -1,5 +1,5 @@
-//! Creates the socket files with their permissions, and creates them again if somebody removes
-//! them.
+//! Unix socket listeners that set the permissions of the socket file and recreate the file if it is
+//! deleted.
 
 use std::fs::{self, Permissions};
 use std::io::{self, ErrorKind};
@@ -14,17 +14,17 @@ use tokio::time::{Interval, MissedTickBehavior, interval, sleep};
 
 use crate::home::{FOLDER_MODE, create_folder};
 
-/// Bytes of a socket's path at most: `sun_path` of Linux without its last zero.
+/// Maximum length of a socket path: Linux's `sun_path` without the trailing NUL.
 const SOCKET_PATH_BYTES_MAX: usize = 107;
 /// Mode of a socket that its group may use.
 pub(crate) const GROUP_MODE: u32 = 0o660;
-/// How often it is looked whether a file is still there: programs that tidy up delete it.
+/// Interval for checking that the socket file still exists. Cleanup tools may delete it.
 const LOOK_EVERY: Duration = Duration::from_secs(1);
-/// Time after which a connection is waited for again that could not be taken, as with too many open
-/// files.
+/// Back-off after `accept` fails, for example because of too many open files.
 const ACCEPT_AGAIN: Duration = Duration::from_secs(1);
 
-/// Listens at the path that the setting `key` names. The file inherits the group of a setgid folder.
+/// Listens on `path`, the value of the setting `key`. The file inherits the group of a setgid
+/// directory.
 pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<KeptSocket, Failure> {
     let length = path.as_os_str().len();
     if length > SOCKET_PATH_BYTES_MAX {
@@ -62,7 +62,7 @@ pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<KeptSock
         })
 }
 
-/// Listens on a socket file, and creates it again if somebody deletes it.
+/// A Unix listener that recreates its socket file if it is deleted.
 #[derive(Debug)]
 pub(crate) struct KeptSocket {
     listener: UnixListener,
@@ -70,11 +70,11 @@ pub(crate) struct KeptSocket {
     mode: u32,
     file: FileId,
     look: Interval,
-    /// Whether it was said that the file cannot be made again.
+    /// Whether a failure to recreate the file has been logged.
     is_told: bool,
 }
 
-/// Device and number of a file: whatever else has its name is somebody else's.
+/// Device and inode number, to distinguish our file from another one at the same path.
 type FileId = (u64, u64);
 
 impl KeptSocket {
@@ -96,12 +96,12 @@ impl KeptSocket {
         }
     }
 
-    /// Makes the file again if it is gone.
+    /// Recreates the socket file if it is gone.
     async fn restore(&mut self) {
         if id_of(&self.path) == Some(self.file) {
             return;
         }
-        // Its folder may be gone, too; if that cannot be made, the next step says so.
+        // The directory may be gone too. If creating it fails, `listen` reports the error.
         let _ = self
             .path
             .parent()
@@ -147,14 +147,14 @@ impl Listener for KeptSocket {
 
 impl Drop for KeptSocket {
     fn drop(&mut self) {
-        // Another node may have made a file of this name since.
+        // Another node may have replaced the file.
         if id_of(&self.path) == Some(self.file) {
             let _ = fs::remove_file(&self.path);
         }
     }
 }
 
-/// Listens on a new file, in place of one that nobody listens on.
+/// Binds a new socket, replacing a stale socket file.
 async fn listen(path: &Path, mode: u32) -> io::Result<(UnixListener, FileId)> {
     if UnixStream::connect(path).await.is_ok() {
         return Err(ErrorKind::AddrInUse.into());
@@ -174,7 +174,7 @@ fn id_of(path: &Path) -> Option<FileId> {
         .map(|file| (file.dev(), file.ino()))
 }
 
-/// Removes a socket file, and nothing else. Says whether the name is free now.
+/// Removes `path` if it is a socket. Returns whether the path is now free.
 fn remove(path: &Path) -> io::Result<bool> {
     let gone = |error: io::Error| {
         if error.kind() == io::ErrorKind::NotFound {

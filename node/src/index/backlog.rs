@@ -1,9 +1,11 @@
-//! What the index still has to look at, shared between the storage thread and the index thread.
+//! Pending index work, shared between the storage thread and the index thread.
 //!
-//! This is not a queue: a newer change replaces one that waits, so the size is bounded by the
-//! store, and storing never waits for the index. It also decides when the index works: at once if a
-//! person waits for the result, otherwise while no catalogs are streaming in. A few changes are left
-//! for the next search, since a commit of the index costs many times as much as storing one.
+//! Changes to the same entry are coalesced rather than queued, so the backlog is bounded by the
+//! size of the store and writes never block on the index.
+//!
+//! The backlog also schedules indexing: immediately if a caller is waiting, otherwise during a
+//! pause in incoming catalogs. Small batches are deferred until the next search, because an index
+//! commit costs far more than storing a change.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -14,85 +16,88 @@ use kreisnetz_api::failure::Failure;
 
 use crate::derived::Subject;
 
-/// The index leaves the processor to an ingest until nothing was stored for this long.
+/// Indexing starts once nothing has been stored for this long, so that it does not compete with
+/// ingestion.
 const QUIET: Duration = Duration::from_millis(400);
-/// After this time it follows all the same.
+/// Maximum indexing delay while changes keep arriving.
 const BEHIND_MAX: Duration = Duration::from_secs(10);
-/// Changes that the index takes in so quickly that a search can wait for them.
+/// Largest batch of changes that can be indexed quickly enough for a search to wait for it.
 const FEW_CHANGES: u64 = 128;
-/// Without a search, so few changes are indexed after this time.
+/// Maximum delay for such a small batch if no search triggers indexing.
 const FEW_BEHIND_MAX: Duration = Duration::from_secs(120);
-/// How long searches wait for them; after that they answer without them.
+/// Maximum time that searches wait for a small batch before returning results without it.
 const CATCH_UP_MAX: Duration = Duration::from_secs(1);
-/// Times the last commit took that the index leaves the processor alone for, and that it may lag at
-/// least: a commit costs the same for one change as for thousands, and on a machine that is busy
-/// with hundreds of catalogs each would slow down what it waits for.
+/// Lower bounds for the quiet period and the maximum delay, as multiples of the last commit's
+/// duration. A commit costs the same for one change as for thousands, so frequent commits would
+/// slow down ingestion on a busy machine.
 const QUIET_COMMITS: u32 = 9;
 const BEHIND_COMMITS: u32 = 20;
-/// However slow the disk, the index lags by no more than this times [`BEHIND_COMMITS`].
+/// Cap on the measured commit duration. Limits the delay to this value times [`BEHIND_COMMITS`],
+/// even on a slow disk.
 const COMMIT_TAKEN_MAX: Duration = Duration::from_secs(15);
-/// At the end of the node it follows for at most this long; the rest follows at the next start.
+/// Maximum time spent indexing during shutdown. Remaining changes are indexed at the next start.
 const PARTING_MAX: Duration = Duration::from_secs(2);
 
-/// A callback that runs once the index shows the change that it waits for.
+/// Callback that wakes a caller waiting for the index.
 pub(crate) type Answer = Box<dyn FnOnce() + Send>;
 
-/// The changes that the index has not seen yet. Clones share them.
+/// Handle to the changes that have not been indexed yet. Clones share the same state.
 #[derive(Clone, Default)]
 pub(crate) struct Backlog(Arc<(Mutex<State>, Condvar)>);
 
 #[derive(Default)]
 struct State {
-    /// Number of the last change that is stored and derived from.
+    /// Sequence number of the last change that is stored and included in the derived state.
     upto: u64,
-    /// Number of the last change that searches find.
+    /// Sequence number of the last change visible to searches.
     visible: u64,
-    /// The index is new and not filled yet, of which `status` warns.
+    /// Whether a new index is still being filled. `status` warns about this.
     is_filling: bool,
-    /// Since when searches have been waiting for the index.
+    /// When searches started waiting for the index.
     awaited: Option<Instant>,
-    /// When the last change was told, and the first of those that wait.
+    /// Arrival times of the newest and the oldest pending change.
     told: Option<(Instant, Instant)>,
-    /// Entries to look at whatever the log of changes says.
+    /// Entries to reindex in addition to those in the change log.
     touched: BTreeSet<Subject>,
     recount: bool,
-    /// How long the last commit took.
+    /// Duration of the last commit.
     commit: Duration,
-    /// Who waits for `touched`.
+    /// Callers waiting for `touched` to be indexed.
     answers: Vec<Answer>,
-    /// Who waits until the whole log of changes is followed.
+    /// Callers waiting for the entire change log to be indexed.
     followers: Vec<Answer>,
-    /// Who waits for a sign of life from the index thread.
+    /// Pending liveness checks of the index thread.
     pings: Vec<Answer>,
     ended: Option<Instant>,
-    /// The index looks at nothing but what a person waits for.
+    /// While set, only work that a caller is waiting for is done.
     paused: bool,
-    /// There is no index for the moment, and nobody waits for it.
+    /// Whether the index is temporarily unavailable. Callers do not wait while this is set.
     suspended: bool,
-    /// Why a search had no answer.
+    /// Error from a failed search.
     complaint: Option<String>,
     failure: Option<Failure>,
 }
 
-/// The next task of the index thread.
+/// Next task for the index thread.
 pub(crate) enum Work {
-    /// Look at these entries, all adopted ones too where it says so, commit, and then answer.
+    /// Reindex `touched`, plus all adopted entries if `recount` is set, then commit and run
+    /// `answers`.
     Now {
         touched: BTreeSet<Subject>,
         recount: bool,
         answers: Vec<Answer>,
     },
-    /// Follow the log of changes a step further.
+    /// Index the next batch from the change log.
     Step { upto: u64 },
-    /// Open the index again: it did not answer a search, for this reason.
+    /// Reopen the index because a search failed with this error.
     Reopen(String),
-    /// Commit the index and end the thread.
+    /// Commit the index and stop the thread.
     End,
 }
 
 impl Backlog {
-    /// Tells that changes up to this number are stored, and which entries besides them look
-    /// different now.
+    /// Records that all changes through `upto` are stored. `touched` lists other entries that they
+    /// affect.
     pub(crate) fn stored(&self, upto: u64, touched: impl IntoIterator<Item = Subject>) {
         let mut state = self.lock();
         let now = Instant::now();
@@ -103,7 +108,7 @@ impl Backlog {
         self.0.1.notify_one();
     }
 
-    /// Tells that a person waits for these entries, and how to answer once they are found.
+    /// Prioritises indexing of `touched` and calls `answer` once those entries are searchable.
     pub(crate) fn answer_when_indexed(
         &self,
         touched: impl IntoIterator<Item = Subject>,
@@ -118,8 +123,7 @@ impl Backlog {
         self.0.1.notify_one();
     }
 
-    /// Tells that a person waits until everything that is stored can be found, and how to answer
-    /// then.
+    /// Calls `answer` once all stored changes are searchable.
     pub(crate) fn followed(&self, answer: Answer) {
         let mut state = self.lock();
         state.followers.push(answer);
@@ -129,13 +133,13 @@ impl Backlog {
         self.0.1.notify_one();
     }
 
-    /// Has the index thread answer between two steps of its work.
+    /// Asks the index thread to call `answer` between two tasks.
     pub(crate) fn ping(&self, answer: Answer) {
         self.lock().pings.push(answer);
         self.0.1.notify_one();
     }
 
-    /// Blocks until the index shows everything that is stored, if it lacks only a little.
+    /// If only a few changes are pending, blocks until they are indexed or a timeout expires.
     pub(crate) fn catch_up(&self) {
         let mut state = self.lock();
         if !state.lacks_few() || state.paused || !state.is_working() {
@@ -153,53 +157,53 @@ impl Backlog {
         }
     }
 
-    /// Returns the number of the last change, if the index lacks only a few up to it.
+    /// Returns the sequence number of the last change if only a few changes are pending.
     pub(crate) fn few_upto(&self) -> Option<u64> {
         let state = self.lock();
         (state.lacks_few() && !state.paused).then_some(state.upto)
     }
 
-    /// Tells up to which change searches find everything now, and whether a new index is filled.
+    /// Records the last change visible to searches, and whether the index is fully built.
     pub(crate) fn shows(&self, seen: u64, is_complete: bool) {
         let mut state = self.lock();
         (state.visible, state.is_filling, state.awaited) = (seen, !is_complete, None);
     }
 
-    /// Returns the number of the last change that searches reflect.
+    /// Returns the sequence number of the last change visible to searches.
     pub(crate) fn visible(&self) -> u64 {
         self.lock().visible
     }
 
-    /// Tells how long a commit of the index took.
+    /// Records the duration of an index commit.
     pub(crate) fn committed(&self, took: Duration) {
         self.lock().commit = took.min(COMMIT_TAKEN_MAX);
     }
 
-    /// Tells that adopters count differently now.
+    /// Schedules a recount of adopters.
     pub(crate) fn recount(&self) {
         self.lock().recount = true;
         self.0.1.notify_one();
     }
 
-    /// Leaves the index where it is from now on, but for what a person waits for.
+    /// Stops background indexing. Work that a caller is waiting for is still done.
     pub(crate) fn pause(&self) {
         self.lock().paused = true;
     }
 
-    /// Tells that no more comes.
+    /// Signals shutdown to the index thread.
     pub(crate) fn end(&self) {
         self.lock().ended = Some(Instant::now());
         self.0.1.notify_one();
     }
 
-    /// Tells that the index did not answer a search.
+    /// Reports a failed search, which causes the index to be reopened.
     pub(crate) fn complain(&self, why: &str) {
         self.lock().complaint = Some(why.to_owned());
         self.0.1.notify_one();
     }
 
-    /// Tells that there is no index for the moment: nobody is kept waiting for it, and `touched` is
-    /// to be looked at later.
+    /// Marks the index as temporarily unavailable. Wakes all waiting callers and requeues `touched`
+    /// and `recount`.
     pub(crate) fn suspend(&self, touched: BTreeSet<Subject>, recount: bool) {
         let answers = {
             let mut state = self.lock();
@@ -211,13 +215,13 @@ impl Backlog {
         answers.into_iter().for_each(|answer| answer());
     }
 
-    /// Tells that there is an index again.
+    /// Marks the index as available again.
     pub(crate) fn resume(&self) {
         let mut state = self.lock();
         (state.suspended, state.complaint) = (false, None);
     }
 
-    /// Waits; says whether the index is still wanted after that.
+    /// Sleeps for `time` while still responding to pings. Returns `false` on shutdown.
     pub(crate) fn rest(&self, time: Duration) -> bool {
         let (until, mut state) = (Instant::now() + time, self.lock());
         while state.ended.is_none() {
@@ -231,12 +235,12 @@ impl Backlog {
         false
     }
 
-    /// Returns why the index does not work any more.
+    /// Returns the fatal error that stopped indexing, if any.
     pub(crate) fn failure(&self) -> Option<Failure> {
         self.lock().failure.clone()
     }
 
-    /// Waits for something to do; `seen` is the last change that the index has looked at.
+    /// Blocks until there is work. `seen` is the sequence number of the last change processed.
     pub(crate) fn next(&self, seen: u64) -> Work {
         let mut state = self.lock();
         loop {
@@ -279,8 +283,7 @@ impl Backlog {
         }
     }
 
-    /// The store cannot be read, so that the index does not work any more; nobody is kept waiting
-    /// for it.
+    /// Records a fatal store error that stops indexing, and wakes all waiting callers.
     pub(crate) fn fail(&self, failure: Failure) {
         let answers = {
             let mut state = self.lock();
@@ -303,14 +306,14 @@ impl Backlog {
         waited.unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// A panic of the other side leaves nothing half done in here.
+    /// Ignores poisoning, since a panic in another thread cannot leave the state inconsistent.
     fn lock(&self) -> MutexGuard<'_, State> {
         self.0.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 impl State {
-    /// Says whether the index thread is sure to answer somebody who begins to wait now.
+    /// Whether the index thread is guaranteed to wake a caller that starts waiting now.
     const fn is_working(&self) -> bool {
         self.failure.is_none() && !self.suspended && self.ended.is_none()
     }
@@ -319,17 +322,18 @@ impl State {
         (1..=FEW_CHANGES).contains(&self.upto.saturating_sub(self.visible))
     }
 
-    /// Takes out everybody who waits.
+    /// Removes and returns the callbacks of all waiting callers.
     fn waiting(&mut self) -> Vec<Answer> {
         let mut answers = std::mem::take(&mut self.answers);
         answers.append(&mut self.followers);
         answers
     }
 
-    /// When the index is to follow although nobody waits for it, if the last and the first change
-    /// that it lacks were told then.
+    /// Returns when background indexing is due, given the arrival times of the newest and the
+    /// oldest pending change.
     fn due(&self, last: Instant, first: Instant) -> Instant {
-        // What is touched is in no log, so a crash would lose it.
+        // Index the entries in `touched` soon: they are not in the change log, so a crash would
+        // lose the pending work.
         if self.lacks_few() && self.touched.is_empty() && !self.is_filling {
             return first + FEW_BEHIND_MAX;
         }
@@ -347,8 +351,8 @@ impl State {
         }
     }
 
-    /// What was touched outside the log of changes would be forgotten: it is looked at before the
-    /// end.
+    /// Returns the next task during shutdown. Flushes `touched` first, because it is not in the
+    /// change log and would be lost.
     fn last(&mut self) -> Work {
         if self.touched.is_empty() {
             Work::End
@@ -384,7 +388,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_person_waits_for_comes_before_what_was_stored_earlier() {
+    fn awaited_entries_take_priority() {
         let backlog = Backlog::default();
         backlog.stored(900, [subject("radweg")]);
         backlog.answer_when_indexed([subject("kuubu")], Box::new(|| {}));
@@ -400,7 +404,7 @@ mod tests {
     }
 
     #[test]
-    fn a_few_changes_are_left_for_the_next_search_and_many_keep_no_search_waiting() {
+    fn search_waits_only_for_small_backlog() {
         let (backlog, now) = (Backlog::default(), Instant::now());
         backlog.stored(FEW_CHANGES + 1, []);
         assert_eq!(backlog.lock().due(now, now), now + QUIET);
@@ -419,7 +423,7 @@ mod tests {
     }
 
     #[test]
-    fn a_new_index_is_filled_without_a_search_however_little_it_lacks() {
+    fn new_index_fills_without_search() {
         let (backlog, now) = (Backlog::default(), Instant::now());
         backlog.stored(9, []);
         backlog.shows(0, false);
@@ -427,7 +431,7 @@ mod tests {
     }
 
     #[test]
-    fn who_waits_for_everything_does_not_keep_the_node_from_stopping() {
+    fn waiting_caller_does_not_block_shutdown() {
         let backlog = Backlog::default();
         backlog.stored(1_000_000, []);
         backlog.followed(Box::new(|| {}));
@@ -437,7 +441,7 @@ mod tests {
     }
 
     #[test]
-    fn a_publication_is_acknowledged_although_the_index_has_ended() {
+    fn callback_runs_after_shutdown() {
         let (backlog, (reply, answer)) = (Backlog::default(), mpsc::channel());
         backlog.end();
         assert!(matches!(backlog.next(0), Work::End));
@@ -449,7 +453,7 @@ mod tests {
     }
 
     #[test]
-    fn the_index_waits_longer_where_its_commits_are_slow_and_not_for_ever() {
+    fn delay_scales_with_commit_time() {
         let (mut state, now) = (State::default(), Instant::now());
         assert_eq!(state.due(now, now), now + QUIET);
         state.commit = Duration::from_secs(1);
@@ -467,7 +471,7 @@ mod tests {
     }
 
     #[test]
-    fn who_waits_for_everything_is_answered_when_the_log_is_followed_to_its_end() {
+    fn followers_wake_after_full_catch_up() {
         let backlog = Backlog::default();
         backlog.stored(9, []);
         backlog.followed(Box::new(|| {}));
@@ -476,7 +480,7 @@ mod tests {
     }
 
     #[test]
-    fn at_the_end_the_rest_is_followed_and_what_was_touched_is_not_forgotten() {
+    fn shutdown_flushes_pending_work() {
         let backlog = Backlog::default();
         backlog.stored(9, [subject("radweg")]);
         backlog.end();
@@ -486,7 +490,7 @@ mod tests {
     }
 
     #[test]
-    fn an_index_that_is_paused_still_shows_what_a_person_waits_for() {
+    fn paused_index_serves_waiting_callers() {
         let backlog = Backlog::default();
         backlog.pause();
         backlog.stored(9, [subject("radweg")]);
@@ -500,7 +504,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_waits_while_there_is_no_index_and_nothing_is_forgotten() {
+    fn suspend_wakes_callers_and_keeps_work() {
         let backlog = Backlog::default();
         backlog.answer_when_indexed([subject("kuubu")], Box::new(|| {}));
         let Work::Now {
@@ -525,7 +529,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_waits_for_an_index_that_has_failed() {
+    fn failed_index_does_not_block_callers() {
         let backlog = Backlog::default();
         backlog.fail(Failure::new(ErrorCode::DiskFull));
         let answered = Arc::new(AtomicBool::new(false));

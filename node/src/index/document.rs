@@ -1,4 +1,4 @@
-//! Turns an entry into the document that the search index stores.
+//! Converts entries into search index documents.
 
 mod family;
 mod labels;
@@ -21,46 +21,47 @@ use kreisnetz_search::{Document, LocalText};
 use crate::derived::evidence::EVALUATED;
 use crate::derived::{Derived, KnownPublisher, Subject, links};
 
-/// Numbers of confirmed adopters that a search can ask for at least.
+/// Largest supported value for the minimum-adopters filter.
 pub const MIN_ADOPTERS_MAX: u64 = 100;
 
-/// Names of facets that filters use and nobody is shown.
+/// Facets that are used for filtering but never displayed.
 pub mod hidden {
-    /// `files`, `cost`, `evaluation`: one facet each, since all of them must be there.
+    /// Maps the filters `files`, `cost` and `evaluation` to facet names. Each filter has its own
+    /// facet so that they combine with AND.
     pub const HAS: [(&str, &str); 3] = [
         ("files", "has_files"),
         ("cost", "has_cost"),
         ("evaluation", "has_evaluation"),
     ];
-    /// The slugs of those who adopted it.
+    /// Facet containing the slugs of an entry's adopters.
     pub const ADOPTED_BY: &str = "adopted_by";
-    /// Returns whether a facet is one of these.
+    /// Whether `name` is a hidden facet.
     #[must_use]
     pub fn contains(name: &str) -> bool {
         name == ADOPTED_BY || HAS.iter().any(|(_, facet)| *facet == name)
     }
-    /// The value of a facet that says yes.
+    /// The true value of a boolean facet.
     pub const YES: &str = "yes";
 }
 
-/// The adoptions and judgements of an entry, as far as the index stores them.
+/// Indexed summary of an entry's adoptions and evaluations.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Adopters {
-    /// Counties that confirmed it.
+    /// Number of counties with a confirmed adoption.
     pub confirmed: u64,
-    /// Whether a county runs it and has not confirmed that for a year.
+    /// Whether some county operates the entry but has not confirmed this for a year.
     pub has_unconfirmed: bool,
-    /// Slugs of all that adopted it and have not ended it.
+    /// Slugs of all adopters whose adoption has not ended.
     pub slugs: Vec<String>,
-    /// Whether somebody evaluated it.
+    /// Whether the entry has been evaluated.
     pub evaluated: bool,
-    /// What speaks for it, by the names of `Evidence`.
+    /// Names of the `Evidence` values that apply to the entry.
     pub evidence: Vec<&'static str>,
-    /// Whether an evaluation is independent of what it is about; nothing for other kinds.
+    /// For an evaluation, whether it is independent of its subject. `None` for other kinds.
     pub independent: Option<bool>,
 }
 
-/// Returns the document of an entry that keeps the rules; `programmes` are those that fund it.
+/// Builds the document for a valid entry. `programmes` are the programmes that fund it.
 #[must_use]
 pub(crate) fn document(
     publisher: &KnownPublisher,
@@ -118,7 +119,8 @@ pub(crate) fn document(
     }
 }
 
-/// Returns the programmes that fund an entry, or in which a county takes part.
+/// Returns the programmes that fund an entry. For a `county` entry, returns the programmes that the
+/// county participates in.
 pub(crate) fn funding(entry: &Entry) -> Vec<Subject> {
     let mut programmes: Vec<_> = entry.funding().collect();
     if let Some(county) = entry.county() {
@@ -269,7 +271,7 @@ fn facets(publisher: &KnownPublisher, entry: &Entry) -> BTreeMap<String, Vec<Str
     facets
 }
 
-/// Returns the class of a county by its inhabitants.
+/// Returns the size bracket for a county's population.
 fn population_class(people: u64) -> &'static str {
     match people {
         0..50_000 => "below-50000",
@@ -280,7 +282,7 @@ fn population_class(people: u64) -> &'static str {
     }
 }
 
-/// Returns the level of a publisher, of the vocabulary `level`.
+/// Returns the publisher's term in the `level` vocabulary.
 fn level(publisher: &KnownPublisher) -> &'static str {
     match publisher.identity.class() {
         Class::Municipality => "municipality",
@@ -296,7 +298,7 @@ fn level(publisher: &KnownPublisher) -> &'static str {
     }
 }
 
-/// The facets of evaluations, pilots, feedback and adoptions.
+/// Adds the facets of evaluations, pilots, feedback and adoptions.
 fn judging(entry: &Entry, add: &mut impl FnMut(&str, Vec<String>)) {
     let owned = |values: Vec<&str>| values.into_iter().map(str::to_owned).collect::<Vec<_>>();
     if let Some(evaluation) = entry.evaluation() {
@@ -346,8 +348,8 @@ fn judging(entry: &Entry, add: &mut impl FnMut(&str, Vec<String>)) {
     }
 }
 
-/// Returns every language that one of its texts has: a title is often a name, and given in one
-/// language only.
+/// Returns the languages of all of the entry's texts. The title alone is not enough, since it is
+/// often a name given in only one language.
 fn languages(entry: &Entry) -> BTreeSet<&str> {
     let texts = [entry.title(), entry.summary(), entry.description()];
     let of_adoption = entry.adoption().map(|_| entry.body_texts());
@@ -365,7 +367,8 @@ fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
             .unwrap_or_default()
             .to_owned()
     };
-    // Only the slug of the adopted entry is indexed, so that its erasure concerns one document.
+    // Build an adoption's title from the adopted entry's slug, not from its text. Erasing the
+    // adopted entry then leaves the adoption's document unaffected.
     let adoption_title = entry.adoption().map(|adoption| {
         let slug = adoption.about().slug().as_str().replace('-', " ");
         format!("{slug} in {}", publisher.claim().name())
@@ -375,7 +378,7 @@ fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
     languages
         .iter()
         .map(|language| {
-            // What has no language is searched once, with the author's first one.
+            // Index language-neutral text only once, under the primary language.
             let other: Vec<String> = if first == Some(*language) {
                 other(entry)
             } else {
@@ -404,8 +407,8 @@ fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
         .collect()
 }
 
-/// The description, and what the kind's own fields say: the need of a request, the question of a
-/// survey, the goals of a strategy.
+/// Returns the description plus kind-specific text, such as a request's need, a survey's question
+/// or a strategy's goals.
 fn described(entry: &Entry, language: &str) -> String {
     let texts = entry.description().into_iter().chain(entry.body_texts());
     texts

@@ -1,4 +1,4 @@
-//! Deletes an unusable index, whoever owns its files.
+//! Deletes an unusable index, even if another user owns its files.
 
 use std::fs::{self, DirBuilder, Permissions};
 use std::io::{self, ErrorKind};
@@ -7,16 +7,16 @@ use std::path::{Path, PathBuf};
 
 use crate::home::FOLDER_MODE;
 
-/// Folders that could not be deleted and lie beside the index at most; with more, nobody has looked
-/// at the log for long.
+/// Maximum number of old index folders that could not be deleted. This limit is reached only if the
+/// warnings in the log have been ignored for a long time.
 const LEFT_MAX: usize = 16;
 
-/// Puts an empty folder in the place of the index, whatever lies there.
+/// Replaces whatever is at `folder` with an empty folder.
 ///
-/// What lies there is renamed before it is deleted: that needs no right in it, so that files of
-/// another user are no obstacle.
+/// The old folder is renamed before it is deleted. Renaming needs no permissions on its contents,
+/// so it also works if another user owns them.
 pub(crate) fn clear(folder: &Path) -> io::Result<()> {
-    // An administrator may have put it on another disk, where it stays.
+    // An administrator may have symlinked the index to another disk. Keep it there.
     let elsewhere = folder
         .is_symlink()
         .then(|| fs::canonicalize(folder).ok())
@@ -31,7 +31,7 @@ pub(crate) fn clear(folder: &Path) -> io::Result<()> {
             }
         }
         Err(error) if error.kind() == ErrorKind::NotFound => {}
-        // A mount point cannot be renamed, but emptied.
+        // A mount point cannot be renamed, so empty it instead.
         Err(_) => return fs::read_dir(&folder)?.try_for_each(|entry| remove(&entry?.path())),
     }
     DirBuilder::new()
@@ -53,8 +53,8 @@ fn remove(path: &Path) -> io::Result<()> {
     if !fs::symlink_metadata(path)?.is_dir() {
         return fs::remove_file(path);
     }
-    // Without the right to list it, it could not be emptied. Where the mode cannot be changed,
-    // deleting says why.
+    // The folder must be listable to be emptied. If changing the mode fails, the removal reports
+    // the error.
     let _ = fs::set_permissions(path, Permissions::from_mode(FOLDER_MODE));
     fs::remove_dir_all(path)
 }
@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn whatever_lies_in_the_place_of_the_index_gives_way() {
+    fn clear_replaces_any_file_type() {
         let home = tempfile::tempdir().unwrap();
         let place = home.path().join("index");
         let elsewhere = tempfile::tempdir().unwrap();

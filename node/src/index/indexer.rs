@@ -1,8 +1,8 @@
 //! The thread that keeps the index up to date with the store.
 //!
-//! It reads the store with a reader of its own. Neither storing nor announcing waits for it, only
-//! the person who publishes or searches. If the index fails, it is opened
-//! again and rebuilt if that does not help, while the node continues.
+//! The thread has its own store reader. Storing and announcing never wait for it; only publish and
+//! search requests do. If the index fails, it is reopened, and rebuilt if necessary, while the node
+//! keeps running.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -22,36 +22,34 @@ use crate::home::store::read_failure;
 use crate::index::view::{IndexState, IndexView};
 use crate::system::clock::Clock;
 
-/// Name of the thread, as the system shows it.
 const THREAD: &str = "index";
-/// Entries looked at after which the index is committed although it lags: what is found already
-/// need not wait for the rest, and whoever publishes meanwhile not for the commit of more than
-/// these.
+/// Number of processed entries after which the index commits even if more are pending. This makes
+/// progress visible early and bounds the commit that a concurrent publish has to wait for.
 const ENTRIES_PER_COMMIT: u64 = 8_192;
-/// Time between a failure of the index and the next try; each further one in a row doubles it.
+/// Initial back-off after an index failure. Doubles with each consecutive failure.
 const RETRY_MIN: Duration = Duration::from_millis(250);
-/// The longest time between two tries.
+/// Maximum back-off.
 const RETRY_MAX: Duration = Duration::from_secs(5 * 60);
-/// Time between two looks at a full disk.
+/// Interval for checking whether a full disk has free space again.
 const ROOM_LOOK_EVERY: Duration = Duration::from_secs(5);
 
-/// Minimum time between two purges for withdrawals, so that no member can keep the index busy. The
-/// daily recount ensures that a waiting purge is not forgotten.
+/// Minimum interval between purges caused by withdrawals, so that a member cannot keep the index
+/// busy. The daily recount ensures that a deferred purge eventually runs.
 const PURGE_EVERY: Duration = Duration::from_secs(24 * 60 * 60);
 
-/// What the index thread remembers about purges while one index is open.
+/// Purge state, reset whenever the index is reopened.
 #[derive(Default)]
 struct Purges {
-    /// The view whose blocked entries are known to be gone from the disk.
+    /// The membership view whose blocked entries have already been removed from disk.
     checked: Option<Arc<MembershipView>>,
     last: Option<Instant>,
 }
 
-/// The state of the index thread: the writer, and everything that it reads.
+/// State of the index thread: the writer and its inputs.
 #[derive(Debug)]
 pub(crate) struct Indexer {
     pub(crate) folder: PathBuf,
-    /// Nothing where it could not be opened at the start.
+    /// `None` if the index could not be opened at startup.
     pub(crate) indexing: Option<Indexing>,
     pub(crate) view: watch::Sender<IndexView>,
     pub(crate) backlog: Backlog,
@@ -59,13 +57,13 @@ pub(crate) struct Indexer {
     pub(crate) derived: watch::Receiver<Arc<Derived>>,
     pub(crate) membership: watch::Receiver<Arc<MembershipView>>,
     pub(crate) clock: Clock,
-    /// Failures without a commit between them.
+    /// Number of failures since the last successful commit.
     pub(crate) failures: u32,
 }
 
 impl Indexer {
-    /// Starts the thread; it ends when the backlog says so, or when the store cannot be read, of
-    /// which it tells the storage thread.
+    /// Spawns the thread. It runs until the backlog signals shutdown or the store becomes
+    /// unreadable. In the latter case it calls `tell` to notify the storage thread.
     pub(crate) fn start(self, tell: impl Fn() + Send + 'static) -> Result<JoinHandle<()>, Failure> {
         let thread = std::thread::Builder::new()
             .name(THREAD.to_owned())
@@ -100,7 +98,8 @@ impl Indexer {
             if !self.backlog.rest(wait) {
                 return;
             }
-            // On a full disk a new index would fail as this one did, which still answers searches.
+            // Wait for free space: a new index would fail too, and the old one still serves
+            // searches.
             while is_full(&self.folder) {
                 if !self.backlog.rest(ROOM_LOOK_EVERY) {
                     return;
@@ -109,7 +108,7 @@ impl Indexer {
         }
     }
 
-    /// Follows the store until no more is to come.
+    /// Indexes changes until shutdown.
     fn follow(&mut self) -> Result<(), IndexingError> {
         let mut indexing = match self.indexing.take() {
             Some(indexing) => indexing,
@@ -128,7 +127,8 @@ impl Indexer {
                     answers,
                 } => {
                     let done = guarded(|| self.look_at_all(&mut indexing, &touched, recount));
-                    // It is durable and signed: it is acknowledged whatever becomes of the index.
+                    // The change is already signed and stored, so acknowledge it even if indexing
+                    // failed.
                     answers.into_iter().for_each(|answer| answer());
                     if done.is_err() {
                         self.backlog.suspend(touched, recount);
@@ -147,7 +147,7 @@ impl Indexer {
         }
     }
 
-    /// Deletes blocked entries from the disk at once, and erased ones if no purge was recent.
+    /// Purges blocked entries from disk immediately. Purges for erased entries are rate-limited.
     fn purge(&self, indexing: &mut Indexing, purges: &mut Purges) -> Result<(), IndexingError> {
         let membership = self.membership.borrow().clone();
         let checked = purges.checked.replace(Arc::clone(&membership));
@@ -167,8 +167,8 @@ impl Indexer {
         Ok(())
     }
 
-    /// Opens the index again after a failure. The first may be the disk's mood; if another one
-    /// follows before anything was written, the index is made anew.
+    /// Reopens the index after a failure. A single failure may be transient, but after a second one
+    /// without a commit in between, the index is rebuilt.
     fn open(&self) -> Result<Indexing, IndexingError> {
         let sequence = self.reader.sequence().map_err(read_failure)?;
         let open = if self.failures > 1 {
@@ -195,7 +195,8 @@ impl Indexer {
         touched: &BTreeSet<Subject>,
         recount: bool,
     ) -> Result<(), IndexingError> {
-        // A few waiting changes share this commit, so that the next search needs no other.
+        // Include a small backlog in this commit, so that the next search does not need another
+        // one.
         if let Some(upto) = self.backlog.few_upto() {
             self.round(|round| indexing.step(upto, round))?;
         }

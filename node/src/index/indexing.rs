@@ -1,7 +1,7 @@
-//! Brings the index up to date with the store, step by step.
+//! Incrementally updates the index from the store.
 //!
-//! The index continues from the last change that it has seen in the store's log of changes, or is
-//! rebuilt if the log does not reach back that far. The module `indexer` decides when this happens.
+//! Indexing resumes from the last processed position in the store's change log. If the log no
+//! longer reaches back that far, the index is rebuilt. Scheduling is left to the `indexer` module.
 
 use std::any::Any;
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,19 +30,19 @@ use crate::home::store::read_failure;
 use crate::home::{decode, is_absent, read_file};
 use crate::index::folder::clear;
 
-/// Changes read from the store at once.
+/// Batch size for reading changes from the store.
 const CHANGES_AT_ONCE: usize = 256;
 
-/// Entries that are indexed again at most when the programme that funds them changes.
+/// Maximum number of funded entries to reindex when their programme changes.
 const FUNDED_MAX: usize = 4_096;
 
-/// The reasons why the index cannot follow the store any more.
+/// Error updating the index.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum IndexingError {
-    /// The store cannot be read, which a new index would not mend.
+    /// The store is unreadable. Rebuilding the index would not help.
     #[error(transparent)]
     Store(#[from] Failure),
-    /// The index cannot be read or written, or its code panicked: it is made anew.
+    /// The index is unreadable or unwritable, or its code panicked. It will be reopened or rebuilt.
     #[error("the search index: {0}")]
     Index(String),
 }
@@ -68,16 +68,16 @@ impl From<IndexingError> for Failure {
     }
 }
 
-/// Does something with the index; a panic is a fault of the index.
+/// Runs `work`, converting a panic into an index error.
 pub(crate) fn guarded<T>(
     work: impl FnOnce() -> Result<T, IndexingError>,
 ) -> Result<T, IndexingError> {
-    // What was under way is thrown away with the writer.
+    // Unwind safety: any partial state is discarded along with the writer.
     catch_unwind(AssertUnwindSafe(work))
         .unwrap_or_else(|panic| Err(IndexingError::Index(panic_text(&*panic))))
 }
 
-/// Returns what a panic said.
+/// Formats a panic payload as an error message.
 pub(crate) fn panic_text(panic: &(dyn Any + Send)) -> String {
     let text = panic
         .downcast_ref::<&str>()
@@ -86,44 +86,43 @@ pub(crate) fn panic_text(panic: &(dyn Any + Send)) -> String {
     format!("it panicked: {}", text.unwrap_or("without a word"))
 }
 
-/// The writer of the index, with its position in the store's log of changes.
+/// The index writer and its position in the store's change log.
 #[derive(Debug)]
 pub(crate) struct Indexing {
     index: Index,
     writer: Writer,
     synonyms: Synonyms,
-    /// Number of the last change that was looked at.
+    /// Sequence number of the last change processed.
     seen: u64,
-    /// Number of the change up to which a new index has to come before it holds everything; 0 where
-    /// it is not new.
+    /// Sequence number at which a new index is complete. 0 for an existing index.
     complete_at: u64,
-    /// What is left of making it anew.
+    /// Remaining work, if a rebuild is in progress.
     rebuilding: Option<Rebuilding>,
-    /// Entries that were looked at since the last commit.
+    /// Number of entries processed since the last commit.
     uncommitted: u64,
-    /// Whether something is to be committed.
+    /// Whether there are uncommitted changes.
     is_dirty: bool,
-    /// The entries indexed since the last commit, by the programmes that fund them.
+    /// Entries indexed since the last commit, keyed by the programmes that fund them.
     funded: BTreeMap<Subject, BTreeSet<Subject>>,
 }
 
-/// What is to be looked at whole, and the number of the last change before that began.
+/// Progress of a full rebuild. `sequence` is the last change before the rebuild started.
 #[derive(Debug)]
 struct Rebuilding {
     sequence: u64,
-    /// Publishers whose catalogs have not been begun.
+    /// Publishers whose catalogs have not been started yet.
     rest: Vec<PublisherId>,
-    /// What is left of the catalog that has been begun.
+    /// Remaining entries of the current catalog.
     begun: Vec<Subject>,
 }
 
-/// Name of the county's own file of synonyms, beside the index.
+/// Name of the county's custom synonyms file, stored next to the index.
 pub(crate) const SYNONYMS: &str = "synonyms.txt";
-/// Bytes of that file at most.
+/// Maximum size of the synonyms file.
 const SYNONYMS_BYTES_MAX: u64 = 4 * 1024 * 1024;
 
-/// Returns the built-in synonyms with those of the county's own file. Lines that are none are told
-/// of and left out: they keep nobody from searching.
+/// Returns the built-in synonyms merged with the county's own. Invalid lines are logged and
+/// skipped, so that search keeps working.
 pub(crate) fn synonyms(index: &Path) -> Synonyms {
     let file = index.with_file_name(SYNONYMS);
     let built_in = Synonyms::built_in();
@@ -136,7 +135,7 @@ pub(crate) fn synonyms(index: &Path) -> Synonyms {
             return built_in;
         }
     };
-    // Where two encodings are mixed, what is no UTF-8 spoils its own line only.
+    // With mixed encodings, fall back to lossy decoding so that only the affected lines are lost.
     let (own, wrong) = Synonyms::read(
         &decode(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned()),
     );
@@ -146,7 +145,7 @@ pub(crate) fn synonyms(index: &Path) -> Synonyms {
     built_in.and(own)
 }
 
-/// The data that one round of indexing reads.
+/// Inputs for one round of indexing.
 pub(crate) struct Round<'a> {
     pub(crate) reader: &'a Reader,
     pub(crate) derived: &'a Derived,
@@ -155,8 +154,8 @@ pub(crate) struct Round<'a> {
 }
 
 impl Indexing {
-    /// Opens the index of a store that has come to the change `sequence`; it may lag behind. An
-    /// index that cannot be used, whatever the reason, gives way to an empty one.
+    /// Opens the index for a store whose last change is `sequence`. The index may lag behind. If it
+    /// is unusable for any reason, it is replaced with an empty one.
     pub(crate) fn open(folder: &Path, sequence: u64) -> Result<Self, IndexingError> {
         match guarded(|| Self::open_existing(folder, sequence)) {
             Ok(indexing) if indexing.seen <= sequence => Ok(indexing),
@@ -177,7 +176,7 @@ impl Indexing {
         }
     }
 
-    /// Deletes the index and begins an empty one.
+    /// Deletes the index and creates an empty one.
     pub(crate) fn begin(folder: &Path, sequence: u64) -> Result<Self, IndexingError> {
         clear(folder).map_err(|error| {
             IndexingError::Index(format!("{} cannot be replaced: {error}", folder.display()))
@@ -207,22 +206,22 @@ impl Indexing {
         self.index.searcher().with_synonyms(self.synonyms.clone())
     }
 
-    /// Returns the number of the last change that was looked at.
+    /// Returns the sequence number of the last change processed.
     pub(crate) const fn seen(&self) -> u64 {
         self.seen
     }
 
-    /// Returns whether everything can be found that could be found before the index was made anew.
+    /// Returns `false` while a new index is still being filled.
     pub(crate) const fn is_complete(&self) -> bool {
         self.seen >= self.complete_at
     }
 
-    /// Returns how many entries were looked at since the last commit.
+    /// Returns the number of entries processed since the last commit.
     pub(crate) const fn uncommitted(&self) -> u64 {
         self.uncommitted
     }
 
-    /// Begins to fill the index from the whole store: the log of changes does not reach back.
+    /// Starts a full rebuild, for when the change log does not reach back far enough.
     fn fill(&mut self, sequence: u64, round: &Round<'_>) {
         tracing::info!(
             event = "index_rebuild",
@@ -239,8 +238,7 @@ impl Indexing {
         });
     }
 
-    /// Looks at some of what changed since the last time, up to a change that the caller knows of.
-    /// Says whether there is more.
+    /// Indexes the next batch of changes, not going past `upto`. Returns whether more remain.
     pub(crate) fn step(&mut self, upto: u64, round: &Round<'_>) -> Result<bool, IndexingError> {
         if let Some(rebuilding) = self.rebuilding.take() {
             return self.rebuild(rebuilding, upto, round);
@@ -251,14 +249,14 @@ impl Indexing {
             .map_err(read_failure)?
         {
             Changes::Rebuild => {
-                // The missed changes may include erasures, and catalogs that are gone.
+                // The missed changes may include erasures and removed catalogs.
                 self.writer.remove_all()?;
-                // Changes after this number are looked at twice, which does no harm.
+                // Changes after this point may be indexed twice, which is harmless.
                 self.fill(round.reader.sequence().map_err(read_failure)?, round);
                 Ok(true)
             }
             Changes::Since(changes) => {
-                // What is stored and not told of yet, nobody derived anything from.
+                // Changes after `upto` are stored, but not yet included in the derived state.
                 for change in changes
                     .into_iter()
                     .take_while(|change| change.sequence <= upto)
@@ -274,8 +272,9 @@ impl Indexing {
         }
     }
 
-    /// Fills the index with some entries of one publisher: a person who publishes meanwhile waits
-    /// no longer than for these. The watermark moves when all are through.
+    /// Reindexes the next batch of a publisher's entries during a rebuild. Working in batches means
+    /// that a concurrent publish waits for at most one batch. The watermark advances only when the
+    /// rebuild is complete.
     fn rebuild(
         &mut self,
         mut rebuilding: Rebuilding,
@@ -303,8 +302,8 @@ impl Indexing {
         Ok(true)
     }
 
-    /// Puts the documents of all entries that somebody adopted, judged or mirrors into the index
-    /// again: the day or the members changed.
+    /// Reindexes all adopted, judged and mirrored entries after the date or the membership has
+    /// changed.
     pub(crate) fn recount(&mut self, round: &Round<'_>) -> Result<(), IndexingError> {
         for mirror in round.derived.mirrors.subjects() {
             self.index_subject(&mirror, round)?;
@@ -322,7 +321,7 @@ impl Indexing {
         Ok(())
     }
 
-    /// Looks at an entry that changed, and at what it says of another.
+    /// Reindexes a changed entry, its mirrors, and the entries that it adopts or judges.
     pub(crate) fn look_at(
         &mut self,
         subject: &Subject,
@@ -350,14 +349,15 @@ impl Indexing {
         Ok(())
     }
 
-    /// Puts the document of an entry into the index as it is now, or takes it out.
+    /// Updates or removes the document of an entry.
     pub(crate) fn index_subject(
         &mut self,
         subject: &Subject,
         round: &Round<'_>,
     ) -> Result<(), IndexingError> {
         match self.index_alone(subject, round)? {
-            // A removed entry may have been a programme, whose title labels what it funds.
+            // A removed entry may have been a programme. A programme's title is indexed with the
+            // entries it funds, so those must be reindexed.
             None | Some(Kind::Programme) => self.index_funded(subject, round),
             Some(_) => Ok(()),
         }
@@ -393,7 +393,7 @@ impl Indexing {
         Ok(entry.kind())
     }
 
-    /// Returns the programmes that fund an entry, as far as they are held.
+    /// Returns the locally stored programmes that fund an entry.
     fn programmes(
         &mut self,
         subject: &Subject,
@@ -416,8 +416,8 @@ impl Indexing {
         Ok(programmes)
     }
 
-    /// Indexes again what a programme funds: entries are found by its name, and may have arrived
-    /// before it.
+    /// Reindexes the entries that a programme funds. They can be found by the programme's name, but
+    /// may have been indexed before the programme arrived.
     fn index_funded(
         &mut self,
         programme: &Subject,
@@ -466,18 +466,18 @@ impl Indexing {
         Ok(is_found)
     }
 
-    /// Whether the words of an erased entry may still be on disk.
+    /// Whether terms from an erased entry may still be on disk.
     pub(crate) fn needs_purge(&self) -> bool {
         self.writer.needs_purge()
     }
 
-    /// Commits, and deletes all removed documents from the disk.
+    /// Commits, then physically deletes all removed documents from disk.
     pub(crate) fn purge(&mut self) -> Result<(), IndexingError> {
         self.commit()?;
         Ok(self.writer.purge(self.seen)?)
     }
 
-    /// Makes everything looked at durable and visible to searches; says whether there was anything.
+    /// Persists pending changes and makes them searchable. Returns whether there were any.
     pub(crate) fn commit(&mut self) -> Result<bool, IndexingError> {
         if self.is_dirty {
             let (writer, seen) = (&mut self.writer, self.seen);
@@ -489,9 +489,10 @@ impl Indexing {
     }
 }
 
-/// Makes an index of the whole store in memory: for questions to a stopped node whose index does
-/// not stand where its store stands.
-/// An error of `give_way`, which is called now and then, ends the work.
+/// Builds an in-memory index of the entire store, for querying a stopped node whose index is out of
+/// sync.
+///
+/// `give_way` is called periodically and can abort the build by returning an error.
 pub(crate) fn index_in_memory(
     reader: &Reader,
     derived: &Derived,
@@ -531,8 +532,8 @@ pub(crate) fn index_in_memory(
     Ok(indexing.searcher())
 }
 
-/// Returns the entry as its publisher lists it. One that was recalled is found by its adopter all
-/// the same, in the version that it adopted: nobody is to go on with it without being told.
+/// Returns the version of an entry to index, if any. A recalled entry that we adopted stays
+/// searchable in the adopted version, so that our users see the recall.
 fn held(
     known: &KnownPublisher,
     subject: &Subject,

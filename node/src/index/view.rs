@@ -1,4 +1,4 @@
-//! The index as queries see it: ready, being rebuilt, or unavailable.
+//! Read access to the index for queries.
 
 use std::collections::BTreeSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -13,28 +13,29 @@ use super::backlog::Backlog;
 use super::indexing::{Indexing, panic_text};
 use crate::derived::Subject;
 
-/// The state of the index.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum IndexState {
-    /// It finds everything that is stored, but for the changes of the last moments.
+    /// Up to date, except possibly for the most recent changes.
     Complete,
-    /// It is being made anew and does not find everything yet.
+    /// Being rebuilt, so results may be incomplete.
     Filling,
-    /// It failed and is about to be opened again. What was in it may still be found.
+    /// Failed and about to be reopened. Previously indexed entries may still be searchable.
     Failed,
 }
 
 /// A searchable snapshot of the index; cheap to clone.
 #[derive(Clone, Debug)]
 pub struct IndexView {
-    /// Nothing where the index could not be opened.
+    /// `None` if the index could not be opened.
     searcher: Option<Searcher>,
     state: IndexState,
-    /// Who is told that the index does not answer, where somebody can mend it.
+    /// Link to the index thread, which reopens the index if a search fails. `None` for a stopped
+    /// node.
     backlog: Option<Backlog>,
-    /// The index of a stopped node, which most questions do not need.
+    /// Lazily opened index of a stopped node, since most queries do not need it.
     on_demand: Option<Arc<OnDemand>>,
-    /// Set by the first search: one question may search many times, while changes keep coming.
+    /// Set by the first search, so that a query that runs many searches waits for the index only
+    /// once.
     caught_up: OnceLock<()>,
 }
 
@@ -61,7 +62,7 @@ impl IndexView {
         self.state = IndexState::Failed;
     }
 
-    /// Takes an index that nobody writes.
+    /// Wraps the index of a stopped node.
     pub(crate) const fn of_stopped(searcher: Searcher) -> Self {
         Self {
             searcher: Some(searcher),
@@ -72,7 +73,8 @@ impl IndexView {
         }
     }
 
-    /// Takes an index that nobody writes and that [`Self::opened`] opens when first called.
+    /// Wraps the index of a stopped node, deferring `open` until the first call to
+    /// [`Self::opened`].
     pub(crate) fn on_demand(
         open: impl FnOnce() -> Result<Searcher, Failure> + Send + 'static,
     ) -> Self {
@@ -86,7 +88,7 @@ impl IndexView {
         }
     }
 
-    /// Returns the index, ready to be searched.
+    /// Returns a searchable view, opening the index if necessary.
     pub(crate) fn opened(&self) -> Result<&Self, Failure> {
         match &self.on_demand {
             Some(index) => LazyLock::force(index).as_ref().map_err(Failure::clone),
@@ -94,7 +96,7 @@ impl IndexView {
         }
     }
 
-    /// Waits for a sign of life from the index thread, if there is one.
+    /// Waits for the index thread, if there is one, to respond to a liveness check.
     pub(crate) async fn ping(&self) {
         if let Some(backlog) = &self.backlog {
             let (reply, answer) = tokio::sync::oneshot::channel();
@@ -105,7 +107,7 @@ impl IndexView {
         }
     }
 
-    /// Has these entries indexed before all others, and waits until they are or the index has failed.
+    /// Prioritises indexing of these entries and waits until they are indexed or the index fails.
     pub async fn indexed(&self, publisher: PublisherId, slugs: Vec<Slug>) {
         if let Some(backlog) = &self.backlog {
             let (reply, answer) = tokio::sync::oneshot::channel();
@@ -120,40 +122,42 @@ impl IndexView {
         }
     }
 
-    /// Returns the last change that searches reflect; `None` for a stopped node, which never lags.
+    /// Returns the sequence number of the last change visible to searches, or `None` for a stopped
+    /// node, which never lags.
     pub(crate) fn visible(&self) -> Option<u64> {
         self.backlog.as_ref().map(Backlog::visible)
     }
 
-    /// Blocks until the index has the latest changes, if it lacks only a few; once for each view.
+    /// If only a few changes are pending, blocks until they are indexed. Waits only once per view.
     pub(crate) fn catch_up(&self) {
         if let Some(backlog) = &self.backlog {
             self.caught_up.get_or_init(|| backlog.catch_up());
         }
     }
 
-    /// Returns how the index was.
     #[must_use]
     pub const fn state(&self) -> IndexState {
         self.state
     }
 
-    /// Answers a query. If the index lacks a few changes, the first query of a view blocks until it
-    /// has them, for a second at most. An index that cannot answer is opened again in the background.
+    /// Runs a search.
+    ///
+    /// If a few changes are pending, the first search on a view blocks for up to one second until
+    /// they are indexed. If the index is unreadable, it is reopened in the background.
     ///
     /// # Errors
     ///
-    /// As [`Searcher::search`].
+    /// See [`Searcher::search`].
     pub fn search(&self, query: &Query) -> Result<Answer, SearchError> {
         self.ask(|searcher| searcher.search(query))
     }
 
-    /// Returns entries with a link, at most `limit` and one of each publisher that `admits` lets
-    /// pass.
+    /// Returns up to `limit` entries that have `link`, at most one per publisher. Only considers
+    /// publishers for which `admits` returns `true`.
     ///
     /// # Errors
     ///
-    /// As [`Searcher::linked`].
+    /// See [`Searcher::linked`].
     pub fn linked(
         &self,
         link: &str,
@@ -196,7 +200,7 @@ mod tests {
     use crate::index::backlog::Work;
 
     #[test]
-    fn a_question_waits_for_the_index_once_however_often_it_searches() {
+    fn view_waits_for_index_only_once() {
         let (index, backlog) = (Index::in_memory().unwrap(), Backlog::default());
         let view = IndexView {
             backlog: Some(backlog.clone()),

@@ -1,4 +1,4 @@
-//! Writes the first two drafts of a catalog, filled in from the official list of counties.
+//! Generates the initial `county` and `node` drafts from the official county list.
 
 use kreisnetz_entries::county::{self, County, CountyType};
 use kreisnetz_entries::text;
@@ -7,16 +7,16 @@ use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, Table, Value, val
 
 use super::holder::Holder;
 
-/// What stands above the drafts of those that no official list describes.
+/// Header comment for drafts of publishers that are not on the official list.
 const SELF: &str = "# Summary and office are a proposal; say in them what others should know.\n";
-/// What stands below the draft of the node.
+/// Footer comment of the `node` draft.
 const KEPT: &str = "# The program keeps peer id and addresses true in what is published, whatever stands here: kreisnetz help reachability\n";
-/// Year of the version of the NUTS codes in the official list.
+/// NUTS revision used by the official list.
 const NUTS_VERSION: i64 = 2024;
-/// Decimal places of a draft's numbers at most.
+/// Maximum number of decimal places in a draft.
 const PLACES_MAX: usize = 4;
 
-/// Returns the draft of the publisher's own entry, the first of every catalog.
+/// Returns the draft of the publisher's profile, the first entry of every catalog.
 pub(super) fn profile(holder: &Holder, contact: &str) -> String {
     match holder {
         Holder::County(county) => self::county(county, contact),
@@ -84,8 +84,7 @@ fn county(county: &County, contact: &str) -> String {
     format!("{source}{draft}")
 }
 
-/// Returns the draft of the entry that says where the node is reached; the running node adds its
-/// addresses.
+/// Returns the draft of the `node` entry. The running node adds its addresses later.
 pub(crate) fn node(holder: &Holder, peer_id: &str) -> String {
     let mut draft = DocumentMut::new();
     draft["kind"] = value("node");
@@ -100,8 +99,7 @@ pub(crate) fn node(holder: &Holder, peer_id: &str) -> String {
 
 fn population(county: &County) -> Item {
     let day = county.population_date().parse::<toml_edit::Datetime>();
-    // The list is embedded and tested; a day that were none would be missed when the draft is
-    // checked.
+    // The embedded list is tested, and draft validation would catch an invalid date.
     let day = day.map_or_else(|_| Value::from(county.population_date()), Value::from);
     let count = i64::try_from(county.population()).unwrap_or(i64::MAX);
     inline([
@@ -115,7 +113,7 @@ fn inline<const N: usize>(pairs: [(&str, Value); N]) -> Item {
     Item::Value(Value::InlineTable(InlineTable::from_iter(pairs)))
 }
 
-/// Returns a decimal number of the list with as many places as a draft may have.
+/// Parses a decimal number, truncated to `PLACES_MAX` places.
 fn number(text: &str) -> Item {
     let end = text
         .find('.')
@@ -133,7 +131,7 @@ mod tests {
     use super::Holder;
 
     #[test]
-    fn the_county_s_draft_says_what_the_official_list_says() {
+    fn county_draft_matches_official_list() {
         let draft = super::profile(
             &Holder::County(county::find("uelzen").unwrap()),
             "digital@uelzen.example",
@@ -151,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn the_node_s_draft_names_its_peer_and_no_address() {
+    fn node_draft_omits_addresses() {
         let draft = super::node(&Holder::County(county::find("03354").unwrap()), "12D3KooWX");
         let table: toml::Table = toml::from_str(&draft).unwrap();
         assert_eq!(table["nodes"][0]["peer_id"].as_str(), Some("12D3KooWX"));

@@ -9,35 +9,31 @@ use kreisnetz_identity::{Ags, Class, Identity};
 
 use crate::init::InitRequest;
 
-/// Characters of a name: it becomes the title of the first entry.
+/// Allowed length of a name in grapheme clusters. The name becomes the title of the first entry.
 const NAME_CLUSTERS: std::ops::RangeInclusive<usize> = 3..=100;
 
 /// The holder of an identity.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) enum Holder {
-    /// A county or independent city of the official list, which names it.
+    /// A county or independent city, named by the official list.
     County(&'static County),
-    /// A municipality in one of them, which names itself.
+    /// A municipality within a county, with a self-declared name.
     Municipality {
-        /// Official key of eight digits.
+        /// Eight-digit AGS.
         ags: Ags,
-        /// Its name.
         name: String,
     },
-    /// An association, a company, a research institute.
-    Partner {
-        /// Its name.
-        name: String,
-    },
+    /// Another organisation, such as an association, company or research institute.
+    Partner { name: String },
 }
 
 impl Holder {
-    /// Returns who is meant.
+    /// Determines the holder from the request.
     ///
     /// # Errors
     ///
-    /// `missing_input` without a county or partner, and without a name for a municipality;
-    /// `not_found` and `ambiguous` for a county; `usage` for a name that cannot be used.
+    /// `missing_input` if neither county nor partner is given, or a municipality has no name;
+    /// `not_found` or `ambiguous` for the county; `usage` for an invalid name.
     pub(super) fn wanted(request: &InitRequest) -> Result<Self, Failure> {
         if let Some(name) = &request.partner {
             let name = named(name, "--partner")?;
@@ -68,7 +64,7 @@ impl Holder {
                     .hint("flag")
             })?;
             let name = named(name, "--name")?;
-            // A town may be called as the county around it, not as another one.
+            // A town may share its name with its own county, but not with another one.
             if let Some(other) =
                 confusable::county_alike(&name).filter(|alike| alike.name() != county.name())
             {
@@ -87,7 +83,7 @@ impl Holder {
         county(&request.county).map(Self::County)
     }
 
-    /// Returns whose an identity is; nothing for a county that is not on the official list.
+    /// Returns the holder of `identity`, or `None` for a county that is not on the official list.
     pub(crate) fn of(identity: &Identity) -> Option<Self> {
         match (identity.class(), identity.ags()) {
             (Class::County, Some(ags)) => county::by_ags(ags).map(Self::County),
@@ -102,7 +98,7 @@ impl Holder {
         }
     }
 
-    /// Says whether an identity is this one's.
+    /// Whether `identity` belongs to this holder.
     pub(super) fn holds(&self, identity: &Identity) -> bool {
         Self::of(identity).as_ref() == Some(self)
     }
@@ -131,7 +127,7 @@ impl Holder {
         }
     }
 
-    /// Returns its name in full, as its inception and its entries have it.
+    /// Returns the full name, as used in the inception and in entries.
     pub(crate) fn full_name(&self) -> String {
         match self {
             Self::County(county) => county.full_name(),
@@ -139,15 +135,14 @@ impl Holder {
         }
     }
 
-    /// Returns what stands for it in the settings: the official key, for a partner the slug of its
-    /// name.
+    /// Returns the value for `node.county`: the AGS, or a partner's slug.
     pub(crate) fn key(&self) -> String {
         self.ags()
             .map_or_else(|| text::slug_of(&self.full_name()), |ags| ags.to_string())
     }
 }
 
-/// A name as it can be a title: one line, in Latin script.
+/// Normalises a name and checks that it is a valid title: a single line in Latin script.
 fn named(name: &str, flag: &str) -> Result<String, Failure> {
     let name = text::normalise(name);
     let is_good = NAME_CLUSTERS.contains(&text::clusters(&name))

@@ -1,8 +1,8 @@
-//! The journal of `init`, with which an interrupted run is undone.
+//! Journal for rolling back an interrupted `init`.
 //!
-//! It lists the paths of all files before the first one is written. While it exists the home has no
-//! identity, so the next run removes these files and starts again. Files that are not listed are
-//! never touched.
+//! All paths are recorded before the first file is written. While the journal exists, the home
+//! counts as uninitialised, and the next run removes the listed files and starts over. Other files
+//! are never touched.
 
 use std::ffi::OsStr;
 use std::fs;
@@ -16,15 +16,15 @@ use crate::home::{
     Home, SECRET_MODE, io_failure, read_file, require_absent, sync_folder_of, write_new,
 };
 
-/// Stands between two paths; no path has it.
+/// Separator between paths. NUL cannot occur in a path.
 const SEPARATOR: u8 = 0;
-/// Bytes of the list at most: some thirty paths of 4 KiB (`PATH_MAX`).
+/// Maximum journal size. Enough for about thirty paths of `PATH_MAX` (4 KiB).
 const LIST_BYTES_MAX: u64 = 256 * 1024;
 
 pub(crate) struct Journal;
 
 impl Journal {
-    /// Notes the files that are about to be made; one that is there already is in the way.
+    /// Records the files about to be created. Fails if any of them already exists.
     pub(super) fn begin(home: &Home, files: &[PathBuf]) -> Result<(), Failure> {
         let mut list = Vec::new();
         for path in files {
@@ -36,7 +36,7 @@ impl Journal {
         write_new(&home.unfinished(), SECRET_MODE, &list)
     }
 
-    /// Takes away what an interrupted run has left.
+    /// Removes the files left by an interrupted run.
     pub(super) fn clear(home: &Home) -> Result<(), Failure> {
         let trace = home.unfinished();
         let list = match read_file(&trace, LIST_BYTES_MAX) {
@@ -44,7 +44,7 @@ impl Journal {
             Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
             Err(error) => return Err(io_failure(&trace, &error)),
         };
-        // A list that ends early was written before any file was.
+        // Ignore a truncated last path: no file is created until the journal is complete.
         for path in list
             .split_inclusive(|byte| *byte == SEPARATOR)
             .filter_map(|path| path.strip_suffix(&[SEPARATOR]))
@@ -54,7 +54,7 @@ impl Journal {
         remove(&trace)
     }
 
-    /// Commits the files.
+    /// Commits the files by removing the journal.
     pub(crate) fn end(home: &Home) -> Result<(), Failure> {
         remove(&home.unfinished())?;
         sync_folder_of(&home.unfinished())

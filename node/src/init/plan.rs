@@ -1,4 +1,4 @@
-//! Checks the request of `init` and looks up what it names, before anything is made.
+//! Validates and resolves an `init` request before anything is written.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Admission, Publisher};
@@ -12,18 +12,18 @@ use super::holder::Holder;
 use crate::home::{Home, charter_file};
 use crate::init::InitRequest;
 
-/// What is shown as examples of mailboxes of an office, never of a person.
+/// Examples of role mailboxes, shown in the error for an invalid contact.
 const ROLE_MAILBOXES: &str = "digital@…, it@…, poststelle@…";
-/// Name of the real network until its founders choose one.
+/// Name of the production network until its founders choose one.
 const NETWORK_NAME: &str = "kreisnetz";
 
-/// The checked input for a new identity.
+/// Validated input for a new identity.
 pub(super) struct Plan {
     pub(super) holder: Holder,
     pub(super) charter: Chain,
     /// Whether the home already has a charter, which `init` never replaces.
     pub(super) has_charter: bool,
-    /// Whether the file of `--network` has a version that the home's charter lacks.
+    /// Whether the `--network` file has a version that the home's charter lacks.
     pub(super) is_file_unused: bool,
 }
 
@@ -56,7 +56,7 @@ impl Plan {
     }
 }
 
-/// Refuses a proposal, which no node of the network follows yet.
+/// Reads the `--network` file, rejecting a proposal that lacks enough signatures.
 fn read_given(path: &std::path::Path) -> Result<Chain, Failure> {
     let chain = charter_file::read(path)?;
     let approvals = chain.approvals();
@@ -85,7 +85,7 @@ fn check_contact(contact: &str) -> Result<(), Failure> {
     }
 }
 
-/// Returns the publisher as its own node shows it.
+/// Describes the new publisher as its own node would.
 pub(super) fn publisher(plan: &Plan, id: &PublisherId) -> Publisher {
     let holder = &plan.holder;
     let claim = Claim {

@@ -1,4 +1,4 @@
-//! The request of `init`, after all questions were answered.
+//! Parameters of `init`.
 
 use std::path::PathBuf;
 use std::str::FromStr;
@@ -6,34 +6,34 @@ use std::str::FromStr;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_identity::ROOT_KEYS_MAX;
 
-/// The request of `init`, after all questions were answered.
+/// Parameters of `init`, after any interactive prompts.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct InitRequest {
-    /// Path of the home folder.
     pub home: PathBuf,
     /// AGS, slug or name of the county, or AGS of the municipality.
     pub county: String,
-    /// Name of the municipality; the official list has those of counties only.
+    /// Name of the municipality, since the official list covers only counties.
     pub name: Option<String>,
-    /// Name of a partner, in place of a county.
+    /// Name of a partner organisation. Used instead of `county`.
     pub partner: Option<String>,
     /// Number of recovery keys, and how many of them a recovery needs.
     pub root_keys: RootKeys,
     /// Mailbox of the responsible office.
     pub contact: String,
-    /// File for the recovery sheet; without one, the sheet is shown.
+    /// Output file for the recovery sheet. If `None`, the sheet is displayed instead.
     pub sheet: Option<PathBuf>,
     /// Language of the sheet.
     pub language: Language,
-    /// The charter file. Without one, the identity is for the real network, and has no charter yet.
+    /// Charter file. If `None`, the identity is created for the production network, without a
+    /// charter.
     pub network: Option<PathBuf>,
     /// The proxy: `env`, `none` or an address.
     pub proxy: String,
-    /// Whether only a plan is made and nothing changes.
+    /// Only report what would be created.
     pub dry_run: bool,
 }
 
-/// Threshold and number of root keys, written `2/3`. The threshold is a majority.
+/// Threshold and number of root keys, such as `2/3`. The threshold must be a majority.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct RootKeys {
     pub(super) threshold: usize,

@@ -1,4 +1,4 @@
-//! Writes the settings file of a new home. It contains only what has no good default.
+//! Generates the config file of a new home, containing only settings without a useful default.
 
 use std::io::ErrorKind;
 
@@ -12,7 +12,7 @@ use crate::init::InitRequest;
 
 pub(super) fn text(plan: &Plan, request: &InitRequest) -> String {
     let mut text = of(&plan.holder.key(), &request.contact);
-    // The default needs no line.
+    // Omit the default.
     if !matches!(request.proxy.as_str(), "" | "env") {
         let mut settings = DocumentMut::new();
         settings["proxy"] = table();
@@ -22,7 +22,7 @@ pub(super) fn text(plan: &Plan, request: &InitRequest) -> String {
     text
 }
 
-/// Returns the text for whoever it is, by AGS or slug, and the mailbox where there is one.
+/// Renders the `[node]` section. `county` is an AGS or slug; an empty `contact` is omitted.
 fn of(county: &str, contact: &str) -> String {
     let mut settings = DocumentMut::new();
     settings["node"] = table();
@@ -33,7 +33,7 @@ fn of(county: &str, contact: &str) -> String {
     format!("# Settings of this node; every other key has its default.\n{settings}")
 }
 
-/// Returns the mailbox that the settings of a home name.
+/// Reads `node.contact` from the home's config file.
 pub(super) fn contact(home: &Home) -> Result<Option<String>, Failure> {
     let path = home.config();
     let text = match read_text(&path, CONFIG_BYTES_MAX) {

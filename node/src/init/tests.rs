@@ -1,4 +1,4 @@
-//! What `init` leaves on the disk, and what it refuses.
+//! Tests for `init`.
 #![allow(clippy::unwrap_used)]
 
 use std::fs;
@@ -49,7 +49,7 @@ fn seeded(request: &InitRequest) -> Result<Initialised, Failure> {
     )
 }
 
-/// Every file below a folder with its content.
+/// Recursively lists all files with their contents.
 fn files(folder: &Path) -> Vec<(PathBuf, Vec<u8>)> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder).unwrap() {
@@ -65,7 +65,7 @@ fn files(folder: &Path) -> Vec<(PathBuf, Vec<u8>)> {
 }
 
 #[test]
-fn creates_the_files_with_their_modes() {
+fn creates_files_with_correct_modes() {
     let folder = TempDir::new().unwrap();
     let done = seeded(&request(folder.path())).unwrap();
     assert_eq!(
@@ -97,7 +97,7 @@ fn creates_the_files_with_their_modes() {
 }
 
 #[test]
-fn a_second_run_with_the_same_answers_changes_nothing() {
+fn repeated_init_changes_nothing() {
     let folder = TempDir::new().unwrap();
     let first = seeded(&request(folder.path())).unwrap();
     let before = files(folder.path());
@@ -115,7 +115,7 @@ fn a_second_run_with_the_same_answers_changes_nothing() {
 }
 
 #[test]
-fn a_second_run_that_asks_for_something_else_is_refused() {
+fn rejects_conflicting_second_init() {
     let folder = TempDir::new().unwrap();
     let first = request(folder.path());
     seeded(&first).unwrap();
@@ -154,7 +154,7 @@ fn a_second_run_that_asks_for_something_else_is_refused() {
 }
 
 #[test]
-fn what_cannot_be_used_is_refused_before_anything_is_written() {
+fn rejects_invalid_input_before_writing() {
     let folder = TempDir::new().unwrap();
     let good = request(folder.path());
     let cases = [
@@ -276,7 +276,7 @@ fn what_cannot_be_used_is_refused_before_anything_is_written() {
 }
 
 #[test]
-fn each_root_key_gets_a_sheet_and_stays_out_of_the_home() {
+fn root_keys_only_appear_on_sheets() {
     let folder = TempDir::new().unwrap();
     let request = InitRequest {
         root_keys: "2/3".parse().unwrap(),
@@ -324,7 +324,7 @@ fn root_keys_need_a_majority() {
 }
 
 #[test]
-fn refuses_a_sheet_in_the_home_or_nowhere() {
+fn requires_sheet_outside_home() {
     let folder = TempDir::new().unwrap();
     let good = request(folder.path());
     fs::create_dir(&good.home).unwrap();
@@ -346,7 +346,7 @@ fn refuses_a_sheet_in_the_home_or_nowhere() {
 }
 
 #[test]
-fn a_municipality_and_a_partner_name_themselves() {
+fn municipality_and_partner_choose_names() {
     let folder = TempDir::new().unwrap();
     let town = InitRequest {
         county: "03360025".to_owned(),
@@ -393,7 +393,7 @@ fn a_municipality_and_a_partner_name_themselves() {
 }
 
 #[test]
-fn a_dry_run_names_the_files_and_writes_none() {
+fn dry_run_writes_nothing() {
     let folder = TempDir::new().unwrap();
     let plan = seeded(&InitRequest {
         dry_run: true,
@@ -405,12 +405,12 @@ fn a_dry_run_names_the_files_and_writes_none() {
 }
 
 #[test]
-fn an_interrupted_run_can_be_run_again() {
+fn interrupted_init_can_be_retried() {
     let folder = TempDir::new().unwrap();
     let request = request(folder.path());
     seeded(&request).unwrap();
     let home = Home::new(&request.home);
-    // As after a crash just before the journal is removed.
+    // Simulate a crash just before the journal is removed.
     let mut list = Vec::new();
     for (path, _) in files(folder.path())
         .iter()
@@ -430,7 +430,7 @@ fn an_interrupted_run_can_be_run_again() {
 }
 
 #[test]
-fn defaults_to_the_real_network_without_trustees() {
+fn defaults_to_real_network_without_trustees() {
     let folder = TempDir::new().unwrap();
     let data = seeded(&request(folder.path())).unwrap().data;
     let real = kreisnetz_identity::NetworkId::real().to_string();

@@ -1,4 +1,4 @@
-//! The addresses of the members' nodes, from their published entries `node`.
+//! Addresses of members' nodes, taken from their published `node` entries.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -22,39 +22,39 @@ use crate::system::clock::Clock;
 
 /// Slug of the entry that names a publisher's nodes.
 pub(crate) const NODE: &str = "node";
-/// Changes of this time are told together: while catalogs stream in, each of them may be a change.
+/// Window for batching updates, since every incoming catalog can trigger one.
 const GATHERED: Duration = Duration::from_millis(250);
 /// Interval for updating which nodes belong to silent publishers.
 const SILENT_EVERY: Duration = Duration::from_secs(60);
 
-/// A node of a member, as its `node` entry says.
+/// A member's node, as listed in its `node` entry.
 #[derive(Clone, Debug)]
 pub(crate) struct PledgingNode {
     pub(crate) contact: Contact,
-    /// GiB pledged for others' files, where the entry states any.
+    /// Storage pledged for other publishers' files, in GiB.
     pub(crate) storage_gib: Option<u64>,
 }
 
-/// The addresses of all members' nodes. Clones share them.
+/// Cache of all members' node addresses. Clones share the cache.
 #[derive(Clone, Debug)]
 pub(crate) struct AddressBook {
     store_view: StoreView,
     pages: Arc<Mutex<BTreeMap<PublisherId, Page>>>,
 }
 
-/// What one publisher says, as of a head.
+/// Cached nodes of one publisher, as of the head with rank `at`.
 #[derive(Debug)]
 struct Page {
     at: Rank,
-    /// Digest of the charter, which confirms nodes without a proof.
+    /// Digest of the charter used. Nodes listed in the charter need no proof.
     charter: Digest,
-    /// Digest of its entry `node`.
+    /// Digest of the publisher's `node` entry.
     entry: Option<Digest>,
     nodes: Vec<PledgingNode>,
 }
 
 impl AddressBook {
-    /// Reads entries lazily.
+    /// Creates an empty address book. Entries are read lazily.
     pub(crate) fn new(store_view: StoreView) -> Self {
         Self {
             store_view,
@@ -62,8 +62,10 @@ impl AddressBook {
         }
     }
 
-    /// Returns the nodes that the charter names. A trustee that has recovered is left out: the
-    /// charter may name the transport key that was stolen, and its entry names the new one.
+    /// Returns the trustees' nodes listed in the charter.
+    ///
+    /// Trustees that have run `recover` are skipped: the charter may list a stolen transport key,
+    /// and their `node` entry has the new one.
     pub(crate) fn trustee_nodes(&self, membership: &MembershipView) -> Vec<(PublisherId, Contact)> {
         let derived = self.store_view.derived();
         let has_recovered = |id| derived.head(&id).is_some_and(|it| it.epoch != FIRST_EPOCH);
@@ -78,13 +80,15 @@ impl AddressBook {
             .collect()
     }
 
-    /// Returns the charter's addresses to dial. Those of a recovered trustee may be current, and a
-    /// thief that answers there is a guest.
+    /// Returns all addresses in the charter, for dialling.
+    ///
+    /// This includes recovered trustees, whose addresses may still be valid. A peer using the
+    /// stolen key is only treated as a guest.
     pub(crate) fn charter_contacts(charter: &Chain) -> Vec<Contact> {
         charter.trustees.iter().flat_map(contacts_of).collect()
     }
 
-    /// Returns the nodes of the members, with what they pledge.
+    /// Returns each member's nodes with their storage pledges.
     pub(crate) fn pledging(&self) -> BTreeMap<PublisherId, Vec<PledgingNode>> {
         self.up_to_date(&self.store_view.membership())
             .iter()
@@ -92,7 +96,7 @@ impl AddressBook {
             .collect()
     }
 
-    /// Returns the contacts that the members' entries name.
+    /// Returns the contacts from all members' `node` entries.
     pub(crate) fn contacts(&self) -> Vec<Contact> {
         self.up_to_date(&self.store_view.membership())
             .values()
@@ -101,8 +105,8 @@ impl AddressBook {
             .collect()
     }
 
-    /// Returns which peers are nodes of which members, as the charter and the members' entries
-    /// say; all others are guests.
+    /// Maps peers to members, based on the charter and the `node` entries. All other peers are
+    /// guests.
     pub(crate) fn owners(&self, membership: &MembershipView) -> NodeOwners<PeerId> {
         let pages = self.up_to_date(membership);
         let named = pages
@@ -113,7 +117,7 @@ impl AddressBook {
         trustees.chain(named).collect()
     }
 
-    /// Returns the other members whose nodes these peers are, one for each peer.
+    /// Returns the owning member of each peer, skipping guests and our own nodes.
     pub(crate) fn members(&self, peers: &BTreeSet<PeerId>) -> Vec<PublisherId> {
         let membership = self.store_view.membership();
         let owners = self.owners(&membership);
@@ -123,8 +127,9 @@ impl AddressBook {
             .collect()
     }
 
-    /// Returns the publishers of what this county uses, with the nodes that their entries name:
-    /// they are always asked, so that no choice of peers can keep a recall away.
+    /// Returns the publishers of the entries that this county uses, and each publisher's nodes.
+    ///
+    /// These nodes are always queried directly, so that peer selection cannot suppress a recall.
     pub(crate) fn providers(&self) -> BTreeMap<PublisherId, BTreeSet<PeerId>> {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let used = derived
@@ -154,7 +159,7 @@ impl AddressBook {
             .collect()
     }
 
-    /// Returns the digests of the members' entries `node`.
+    /// Returns the digest of each member's `node` entry.
     fn entries(&self, membership: &MembershipView) -> Vec<(PublisherId, Option<Digest>)> {
         self.up_to_date(membership)
             .iter()
@@ -167,7 +172,7 @@ impl AddressBook {
         membership: &MembershipView,
     ) -> MutexGuard<'_, BTreeMap<PublisherId, Page>> {
         let derived = self.store_view.derived();
-        // A page is written whole: a panic of another reader leaves nothing half done.
+        // Poisoning is harmless, since pages are replaced in one step.
         let mut pages = self.pages.lock().unwrap_or_else(PoisonError::into_inner);
         let charter = &membership.charter;
         let digest = charter.digest();
@@ -183,7 +188,7 @@ impl AddressBook {
             if pages.get(id).is_none_or(|page| page.at != at) {
                 match self.read(id, at, charter, pages.get(id)) {
                     Ok(page) => drop(pages.insert(*id, page)),
-                    // What it said before is kept, and it is read again with the next question.
+                    // Keep the previous page and retry on the next call.
                     Err(error) => {
                         tracing::warn!(publisher = %id, %error, "where a node is reached could not be read")
                     }
@@ -193,9 +198,11 @@ impl AddressBook {
         pages
     }
 
-    /// Returns the nodes that an entry names and that are its publisher's: by their own word, or by
-    /// that of the charter. A member that names another one's key would lead everybody astray
-    /// who looks for that.
+    /// Returns the nodes in `entry` that provably belong to `publisher`, by the node's signature or
+    /// by the charter.
+    ///
+    /// Without this check, a member could list another member's peer id and misdirect connections
+    /// to it.
     pub(crate) fn nodes(
         publisher: &PublisherId,
         entry: &Entry,
@@ -267,8 +274,9 @@ impl Page {
     }
 }
 
-/// Keeps the network up to date: the charter, addresses, the owners of peers, and the peers to
-/// follow. `charter` is the one that the network started with.
+/// Forwards changes to the network task: the charter, addresses, peer owners and peers to follow.
+///
+/// `charter` is the version that the network was started with.
 pub(crate) async fn follow(
     book: AddressBook,
     network: NetworkHandle,
@@ -280,7 +288,7 @@ pub(crate) async fn follow(
     let Ok(mut followed) = tokio::task::spawn_blocking(move || reading.providers()).await else {
         return;
     };
-    // What was adopted before this start is followed from the start on.
+    // Immediately follow the providers of existing adoptions.
     if !followed.is_empty() && network.follow(followed.clone()).await.is_err() {
         return;
     }
@@ -297,7 +305,7 @@ pub(crate) async fn follow(
         let read = tokio::task::spawn_blocking(move || {
             let membership = reading.store_view.membership();
             let entries = Some(reading.entries(&membership));
-            // Most changes are of other entries.
+            // Most changes do not affect `node` entries.
             let is_new = entries != before
                 || membership.admission != admitted.admission
                 || !Arc::ptr_eq(&membership.charter, &admitted.charter);
@@ -321,7 +329,7 @@ pub(crate) async fn follow(
                     .set_admission(Arc::new(membership.admission.clone()), owners)
                     .await?;
             }
-            // Behind the contacts: whom to follow has to be known by address.
+            // Must come after the contacts, since following a peer requires its address.
             if providers != followed {
                 network.follow(providers.clone()).await?;
             }
@@ -338,7 +346,7 @@ pub(crate) async fn follow(
     }
 }
 
-/// Keeps the dialler informed of the nodes of silent publishers, until the network stops.
+/// Periodically passes the nodes of silent publishers to the dialler, until the network stops.
 pub(crate) async fn follow_silence(book: AddressBook, network: NetworkHandle, clock: Clock) {
     loop {
         let reading = book.clone();

@@ -1,5 +1,5 @@
-//! The local policy, `policy.toml`: publishers that this node accepts without vouches or never
-//! accepts, and whether it asks for more vouchers than the network does. Other nodes do not see it.
+//! The local policy in `policy.toml`: allowed and blocked publishers, and an optional stricter
+//! vouch quorum. It is not shared with other nodes.
 
 mod notes;
 
@@ -19,14 +19,14 @@ use toml_edit::{Array, DocumentMut, Item, Table};
 use crate::config::Config;
 use crate::home::{Home, io_failure, is_absent, read_text};
 
-/// How a new policy file begins.
+/// Header comment of a new policy file.
 const HEADING: &str =
     "# What this node alone decides, by the ids of publishers. No other node learns of it.\n";
-/// Bytes of a policy file at most.
+/// Maximum size of a policy file.
 const POLICY_BYTES_MAX: u64 = 1024 * 1024;
 
 impl Decision {
-    /// Says what would stand in the file.
+    /// Applies the decision to `data` as a preview, without writing the file.
     pub fn foresee(self, data: &mut TrustData, today: Date) {
         match self {
             Self::Allow => data.local = LocalRule::Allowed,
@@ -42,67 +42,67 @@ impl Decision {
     }
 }
 
-/// The policy as its file says it.
+/// Serialised form of the policy.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq)]
 #[serde(deny_unknown_fields)]
 struct PolicyFile {
-    /// Vouchers that a county or partner needs here; at least as many as everywhere.
+    /// Number of vouches that a county or partner needs. Must be at least the network's quorum.
     quorum: Option<usize>,
-    /// Ids that are members here without vouches, 64 hex digits each.
+    /// Publishers admitted without vouches. Ids are 64 hex digits.
     #[serde(default)]
     allow: BTreeSet<String>,
-    /// Ids that are never members here.
+    /// Publishers that are never admitted.
     #[serde(default)]
     block: BTreeSet<String>,
-    /// Ids whose check digits somebody here compared over a second channel.
+    /// Publishers whose check digits were verified out of band.
     #[serde(default)]
     confirmed: BTreeSet<String>,
-    /// Ids whose request for admission is not shown.
+    /// Publishers whose admission request is hidden.
     #[serde(default)]
     ignored: BTreeSet<String>,
-    /// Ids whose request is not shown before a day.
+    /// Publishers whose admission request is hidden until the given date.
     #[serde(default)]
     later: BTreeMap<String, String>,
 }
 
-/// A decision about a publisher that a person made at this node.
+/// An administrator's local decision about a publisher.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Decision {
-    /// A member here without vouches.
+    /// Admit without vouches.
     Allow,
-    /// Never a member here.
+    /// Never admit.
     Block,
-    /// Its check digits were compared, and are its own.
+    /// Record that the check digits were verified.
     Confirm,
-    /// Its request is not shown any more.
+    /// Hide the admission request.
     Ignore,
-    /// Its request is not shown for thirty days.
+    /// Hide the admission request for 30 days.
     Later,
-    /// Nothing of all that.
+    /// Remove all earlier decisions.
     Forget,
 }
 
-/// Returns where the settings say that the policy lies.
+/// Returns the configured path of the policy file.
 #[must_use]
 pub fn path(home: &Home, config: &Config) -> PathBuf {
     home.resolve(&config.node.policy_file)
 }
 
-/// Reads a policy file; without one the network's own rule is in force.
+/// Reads a policy file. If it does not exist, the network's default rule applies.
 ///
 /// # Errors
 ///
-/// `config_invalid` for a file that is none, or that asks for fewer vouchers than the network;
+/// `config_invalid` if the file is malformed or its quorum is below the network's;
 /// `permission_denied`.
 pub fn read(path: &Path) -> Result<Policy, Failure> {
     load(path).map(|(policy, _)| policy)
 }
 
-/// Reads what people noted in a policy file.
+/// Reads the notes from a policy file.
 ///
 /// # Errors
 ///
-/// As [`read`].
+/// Same as [`read`].
 pub fn notes(path: &Path) -> Result<Notes, Failure> {
     load(path).map(|(_, notes)| notes)
 }
@@ -122,7 +122,7 @@ fn load(path: &Path) -> Result<(Policy, Notes), Failure> {
     parse(&text).map_err(wrong)
 }
 
-/// Returns the decision that a word names.
+/// Parses a decision keyword.
 ///
 /// # Errors
 ///
@@ -145,7 +145,7 @@ pub fn decision(word: Option<&str>) -> Result<Decision, Failure> {
     }
 }
 
-/// Returns the command that restores the state before a decision, if a single command does.
+/// Returns the command that reverts `decision`, or `None` if no single command can.
 #[must_use]
 pub fn undo(before: &TrustData, decision: Decision) -> Option<String> {
     let has_reminder = before.ignored || before.put_off_until.is_some();
@@ -165,12 +165,12 @@ pub fn undo(before: &TrustData, decision: Decision) -> Option<String> {
     Some(format!("kreisnetz trust {} --{rule}", before.publisher.id))
 }
 
-/// Writes what a policy file says of one publisher, keeps everything else in it, and returns the
-/// policy of now.
+/// Records a decision in the policy file, preserving its other contents, and returns the new
+/// policy.
 ///
 /// # Errors
 ///
-/// Those of [`read`]; nothing was written then. `permission_denied`, `disk_full`.
+/// `permission_denied`, `disk_full`, or an error from [`read`], in which case nothing is written.
 pub fn decide(
     path: &Path,
     publisher: PublisherId,
@@ -182,11 +182,11 @@ pub fn decide(
     Ok(policy)
 }
 
-/// Returns the policy after a decision and the text of its file, without writing it.
+/// Returns the policy and file contents that a decision would produce, without writing them.
 ///
 /// # Errors
 ///
-/// Those of [`read`].
+/// Same as [`read`].
 pub fn plan(
     path: &Path,
     publisher: PublisherId,
@@ -220,7 +220,7 @@ fn decided(
         .parse()
         .map_err(|error: toml_edit::TomlError| error.to_string())?;
     let id = publisher.to_string();
-    // What is decided last stands: each takes out what it contradicts.
+    // The latest decision wins, so remove the id from conflicting lists.
     let (into, out_of): (Option<&str>, &[&str]) = match decision {
         Decision::Allow => (Some("allow"), &["block", "ignored"]),
         Decision::Block => (Some("block"), &["allow", "confirmed"]),
@@ -312,7 +312,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_policy_blocks_allows_and_asks_for_more_vouchers_never_for_fewer() {
+    fn parses_policy_and_rejects_lower_quorum() {
         let id = "ab".repeat(32);
         let (policy, _) = parse(&format!(
             "quorum = 4\nallow = [\"{id}\"]\nblock = [\"{}\"]\n",
@@ -336,7 +336,7 @@ mod tests {
     }
 
     #[test]
-    fn a_decision_is_written_beside_what_stands_there_and_taken_back() {
+    fn decisions_preserve_other_contents() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("policy.toml");
         let luechow: PublisherId = "ab".repeat(32).parse().unwrap();
@@ -378,7 +378,7 @@ mod tests {
     }
 
     #[test]
-    fn without_a_file_the_rule_of_the_network_is_in_force() {
+    fn missing_file_yields_default_policy() {
         let folder = tempfile::tempdir().unwrap();
         assert_eq!(
             read(&folder.path().join("policy.toml")).unwrap(),

@@ -1,5 +1,4 @@
-//! Answers `pending`, `trust` and the list of vouches: who belongs to the network, why, and what
-//! others lack.
+//! Membership queries: `pending`, `trust` and the list of vouches.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +19,7 @@ use crate::derived::{Derived, KnownPublisher, MembershipView};
 use crate::network::policy;
 
 impl QueryView {
-    /// Lists the own vouches.
+    /// Lists the local publisher's vouches.
     ///
     /// # Errors
     ///
@@ -35,7 +34,7 @@ impl QueryView {
         }))
     }
 
-    /// Lists everybody who is known or vouched for and is no member, the own publisher first.
+    /// Lists all non-members that are known or vouched for, the local publisher first.
     #[must_use]
     pub fn pending(&self) -> Answer<PendingData> {
         let admission = &self.membership.admission;
@@ -43,7 +42,7 @@ impl QueryView {
         for known in self.derived.publishers.values() {
             *bearers.entry(known.stable_slug()).or_default() += 1;
         }
-        // Identities that arrived after the last run of admission.
+        // Identities received since admission was last computed.
         let new =
             (self.derived.publishers.keys().copied()).filter(|id| admission.reason(id).is_none());
         let mut items: Vec<PendingNote> = (admission.all().map(|(id, _)| id).chain(new))
@@ -62,8 +61,8 @@ impl QueryView {
         self.answer(PendingData { items, hidden: 0 })
     }
 
-    /// Shows the digits of a publisher, and what the local policy says of it; one too that does not
-    /// belong to the network.
+    /// Returns a publisher's check digits and its status in the local policy. Also works for
+    /// non-members.
     ///
     /// # Errors
     ///
@@ -95,7 +94,7 @@ impl QueryView {
         }))
     }
 
-    /// Returns why a publisher is a member, or what it lacks.
+    /// Returns how a publisher was admitted, or which requirements it has yet to meet.
     pub(super) fn path(&self, known: &KnownPublisher) -> AdmissionPath {
         let id = known.identity.publisher();
         let rule = match self.membership.admission.membership(&id) {
@@ -112,14 +111,14 @@ impl QueryView {
         }
     }
 
-    /// Counts members for `status`, and reports what the own membership depends on.
+    /// Returns member counts for `status`, and the vouches that our own membership depends on.
     pub(super) fn members(&self, own: &KnownPublisher) -> Members {
         let (membership, admission) = (&self.membership, &self.membership.admission);
         let known = || self.derived.publishers.iter();
         let is_first_of_ags =
             |id: &PublisherId| admission.disputes(id).iter().all(|other| id < other);
         let is_vouched = admission.membership(&membership.own) == Membership::Admitted;
-        // More vouches do not help a municipality: only that of its county counts.
+        // More vouches do not help a municipality: only its county's vouch counts.
         let advised = is_vouched && own.identity.class() != Class::Municipality;
         let lapsed = known().filter(|(id, _)| {
             !admission.membership(id).is_member() && self.standing(id) == PendingStanding::Lapsed
@@ -144,7 +143,8 @@ impl QueryView {
         }
     }
 
-    /// Reports that the own publisher is no member, and disputes that concern it or its vouches.
+    /// Warns if the local publisher is not a member or is disputed, or if it vouches for a disputed
+    /// publisher.
     pub(super) fn check_membership(&self, checks: &mut Checks, own: &KnownPublisher) {
         let (id, admission) = (self.membership.own, &self.membership.admission);
         if !admission.membership(&id).is_member() {
@@ -178,7 +178,7 @@ impl QueryView {
         (self.membership).publishers(&self.derived, vouchers.iter().copied())
     }
 
-    /// Returns the standing of a publisher that is no member.
+    /// Returns the standing of a non-member.
     fn standing(&self, id: &PublisherId) -> PendingStanding {
         match (
             self.membership.admission.reason(id),
@@ -227,7 +227,7 @@ impl QueryView {
         lacks.iter().map(note).collect()
     }
 
-    /// `bearers` counts the known identities for each slug.
+    /// `bearers` maps each slug to the number of known identities that use it.
     fn pending_note(&self, id: PublisherId, bearers: &BTreeMap<String, usize>) -> PendingNote {
         let (known, standing) = (self.derived.publisher(&id), self.standing(&id));
         PendingNote {
@@ -249,7 +249,7 @@ impl QueryView {
         }
     }
 
-    /// Returns the next command at this node, or `None` if others have to act.
+    /// Suggests the next command to run on this node, or `None` if there is nothing to do locally.
     fn next(
         &self,
         known: &KnownPublisher,
@@ -262,7 +262,8 @@ impl QueryView {
         }
         match standing {
             PendingStanding::Pending | PendingStanding::Lapsed => {
-                // A vouch is for one identity of an AGS. Only the county itself can ask to move it.
+                // We vouch for only one identity per AGS. Switching to another needs a request from
+                // that county.
                 let ags = known.identity.ags();
                 let is_same = |other, other_ags| other == id || (ags.is_some() && other_ags == ags);
                 let mut given = self.derived.vouches.of(&self.membership.own);
@@ -321,7 +322,7 @@ impl Question for TrustRequest {
     }
 }
 
-/// Returns the own vouches, and whether each counts.
+/// Returns the local publisher's vouches, and whether each counts towards admission.
 pub(crate) fn vouch_notes(derived: &Derived, membership: &MembershipView) -> Vec<VouchNote> {
     let own = membership.own;
     let slug = derived

@@ -1,4 +1,4 @@
-//! Answers `adopters`: the counties that use an entry, from their own signed adoptions.
+//! The `adopters` query: the counties that use an entry, according to their signed adoptions.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AdopterItem, AdoptersData, AdoptersRequest, Answer, CostSummary, Day};
@@ -10,7 +10,7 @@ use crate::derived::{AdoptionClass, Effort, RECALL};
 use crate::home::store::read_failure;
 
 impl QueryView {
-    /// Lists who adopted an entry.
+    /// Lists the adopters of an entry.
     ///
     /// # Errors
     ///
@@ -24,7 +24,7 @@ impl QueryView {
                 found.reference(),
                 self.usage(&found, population, None)?.costs,
             ),
-            // Whoever withdrew an entry has to know who still uses it.
+            // The publisher of a withdrawn entry still needs to see its adopters.
             Err(failure) if failure.slug() == ErrorCode::Withdrawn => {
                 let subject = self.subject(&request.reference)?;
                 let publisher = self

@@ -1,4 +1,4 @@
-//! Answers `adoptions`: what this county has adopted, and what its publishers have changed since.
+//! The `adoptions` query: the entries this county has adopted, and upstream changes to them.
 
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
@@ -15,25 +15,25 @@ use crate::derived::{Adoption, Effort, Subject};
 use crate::home::store::read_failure;
 use crate::system::clock::moment_of;
 
-/// What stands in for the state of an entry that its publisher recalled.
+/// State reported for an entry that its publisher recalled.
 const RECALLED: &str = "recalled";
-/// What stands in for the state of an entry that its publisher took back.
+/// State reported for an entry that its publisher withdrew.
 const WITHDRAWN: &str = "withdrawn";
-/// Months after which an operation has to be confirmed again.
+/// Months after which an adoption in the `operation` stage must be reconfirmed.
 const CONFIRMED_MONTHS: i32 = 12;
-/// The language of notes where an adoption has several.
+/// Preferred language for adoption notes.
 const LANGUAGE: &str = "de";
-/// The state of an entry whose publisher is a former member.
+/// State reported for an entry whose publisher is no longer a member.
 const NOT_ADMITTED: &str = "not_admitted";
-/// The state of an entry that the charter or the local policy blocks.
+/// State reported for an entry blocked by the charter or the local policy.
 const BLOCKED: &str = "blocked";
 
 impl QueryView {
-    /// Lists what this county adopted, by reference.
+    /// Lists this county's adoptions, sorted by reference.
     ///
     /// # Errors
     ///
-    /// `usage` for a stage that there is not, `not_initialised`, `store_damaged`.
+    /// `usage` for an unknown stage, `not_initialised`, `store_damaged`.
     pub fn adoptions(&self, request: &AdoptionsRequest) -> Result<Answer<AdoptionsData>, Failure> {
         let stage = request
             .stage
@@ -109,7 +109,8 @@ impl QueryView {
                 {
                     Some(NOT_ADMITTED.to_owned())
                 }
-                // Not withdrawn: a notice says why it is unavailable.
+                // The entry is missing, but was not withdrawn. Report no state, since a notice
+                // explains why it is unavailable.
                 None if (adoption.named != *subject
                     || !self.membership.is_searched(&subject.0))
                     && (self.reader.leaf(&subject.0, &subject.1))
@@ -126,8 +127,8 @@ impl QueryView {
         })
     }
 
-    /// Whether there is something to update to. A successor's copy has other bytes in any case, so
-    /// only its version counts.
+    /// Whether an update is available. A successor's copy always has a different digest, so in that
+    /// case only the versions are compared.
     pub(super) fn is_newer(
         &self,
         provided: &Found<'_>,
@@ -153,7 +154,8 @@ impl QueryView {
             .and_then(|bytes| Entry::parse(&bytes).ok()))
     }
 
-    /// Returns the entries whose adopted version has unconfirmed files, unless their use has ended.
+    /// Returns the adopted entries whose adopted version has unconfirmed files. Skips ended
+    /// adoptions.
     pub(super) fn unconfirmed_in_use(&self) -> Result<Vec<Subject>, Failure> {
         let sightings = crate::assets::unconfirmed(&self.reader, &self.derived)?;
         let mut subjects = Vec::new();
@@ -174,7 +176,7 @@ impl QueryView {
         Ok(subjects)
     }
 
-    /// A publisher whose identity is not held here is shown by its id.
+    /// Returns the entry's publisher, or a placeholder named by its id if the identity is unknown.
     fn provider(&self, subject: &Subject) -> Publisher {
         self.derived.publisher(&subject.0).map_or_else(
             || Publisher {
@@ -207,7 +209,7 @@ impl Question for AdoptionsRequest {
             .iter_mut()
             .filter(|item| item.total_bytes > 0)
         {
-            // What its publisher no longer shows, an adopter still lists.
+            // Keep the adoption in the list even if the asset is no longer available.
             if let Ok(asset) = context.catalogs.asset(&item.reference, None) {
                 item.held_bytes = node.files(asset)?.iter().map(|file| file.held_bytes).sum();
             }
@@ -220,7 +222,7 @@ fn total_bytes(provided: &Found<'_>) -> Option<u64> {
     Some(provided.entry.asset()?.manifest()?.bytes())
 }
 
-/// Returns what an adoption states that it costs.
+/// Returns the costs reported in an adoption.
 pub(super) fn cost(effort: &Effort) -> AdoptionCost {
     AdoptionCost {
         once_cents: effort.once_cents(),

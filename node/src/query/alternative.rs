@@ -1,4 +1,4 @@
-//! Finds an entry to compare a solution with.
+//! Suggests an alternative to compare an entry with.
 
 use kreisnetz_api::SearchRequest;
 use kreisnetz_entries::entry::Entry;
@@ -7,14 +7,14 @@ use kreisnetz_entries::kind::Kind;
 use super::QueryView;
 use super::finding::Found;
 
-/// Hits of one search that are looked at.
+/// Number of hits considered per search.
 const CANDIDATES: u64 = 10;
-/// Keywords that are searched for at most.
+/// Maximum number of keywords to search for.
 const SEARCHES_MAX: usize = 4;
 
 impl QueryView {
-    /// Returns a much used entry of the same kind and field of action. For a solution it also has the
-    /// same type and a keyword in common. It is only a suggestion, so a failure means none.
+    /// Suggests a widely adopted entry of the same kind and topic. Assets and services must also
+    /// have the same type and share a keyword. Best effort: returns `None` on any error.
     pub(super) fn alternative(&self, found: &Found<'_>) -> Option<String> {
         match found.entry.kind()? {
             Kind::Asset | Kind::Service => found
@@ -27,7 +27,8 @@ impl QueryView {
         }
     }
 
-    /// Returns the hit for `words` that shares the most keywords, at least `shared_min`.
+    /// Searches for `words` and returns the hit sharing the most keywords with `found`. Hits
+    /// sharing fewer than `shared_min` are ignored.
     fn most_alike(&self, found: &Found<'_>, words: &str, shared_min: usize) -> Option<String> {
         let entry = &found.entry;
         let request = SearchRequest {
@@ -47,7 +48,7 @@ impl QueryView {
                 .count()
         };
         let hits = self.search(&request).ok()?.data.items;
-        // Of equals `max_by_key` takes the last.
+        // Reversed because `max_by_key` returns the last element on a tie.
         hits.iter()
             .rev()
             .filter_map(|hit| self.find(&hit.entry.reference).ok())

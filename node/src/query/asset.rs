@@ -1,4 +1,4 @@
-//! Finds the files that a reference means, and decides whether they may be fetched and handed out.
+//! Resolves a reference to an asset's files, and checks whether they may be fetched and served.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::Leaf;
@@ -13,16 +13,17 @@ use crate::home::store::read_failure;
 use crate::storage::versions_named;
 
 impl QueryView {
-    /// Returns the current version of an entry, or the one with this digest if the county adopted
-    /// or judged it. The page, the control API and `adopt` reach files only through this function.
+    /// Returns the current version of an asset, or the version with `digest` if this county adopted
+    /// or reviewed it. All file access from the web pages, the control API and `adopt` goes through
+    /// this function.
     ///
     /// # Errors
     ///
-    /// `blocked`, `not_admitted`, `files_unconfirmed` and `encoding_invalid` if the files are refused;
+    /// `blocked`, `not_admitted`, `files_unconfirmed` or `encoding_invalid` if access is denied;
     /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `store_damaged`.
     pub(crate) fn asset(&self, text: &str, digest: Option<Digest>) -> Result<NamedAsset, Failure> {
         let (mut known, mut reference) = self.current_of(text)?;
-        // The adopted version may be that of a predecessor or an earlier identity.
+        // The adopted version may belong to a predecessor or an earlier identity.
         let subject = (known.identity.publisher(), reference.slug().clone());
         if let Some(adoption) = in_use(&self.derived, self.membership.own, &subject)
             && digest == Some(adoption.about_digest)
@@ -64,7 +65,8 @@ impl QueryView {
         Ok(NamedAsset::of(name, publisher, &entry, digest, epoch))
     }
 
-    /// Whether this version names files that its publisher has not named since it recovered.
+    /// Whether `entry` references files that its publisher has not confirmed since recovering its
+    /// key.
     pub(super) fn has_unconfirmed_files(
         &self,
         publisher: PublisherId,
@@ -96,7 +98,8 @@ impl QueryView {
             .any(|(_, digest)| *digest == entry.digest());
         let refused = || Err(self.membership.refusal(&id, &known.slug()));
         match current {
-            // The store finds entries by digest alone, so this may be another publisher's.
+            // The store looks up entries by digest only, so the entry found may belong to another
+            // publisher.
             None if !is_pinned => Err(Failure::new(ErrorCode::NotFound).with("ref", name)),
             None if self.has_unconfirmed_files(id, entry)? => Err(files_unconfirmed(name)),
             _ if id == own => Ok(()),

@@ -1,4 +1,4 @@
-//! Returns signed and hashed bytes unchanged, so that others can verify them.
+//! Serves signed and hashed data verbatim, for independent verification.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::Leaf;
@@ -7,25 +7,25 @@ use kreisnetz_identity::Digest;
 use super::QueryView;
 use crate::home::store::read_failure;
 
-/// The kinds of signed bytes of a publisher.
+/// Selects which of a publisher's signed data to return.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum SignedBytes {
-    /// The newest head, as signed.
+    /// The latest signed head.
     Head,
-    /// CBOR array of the leaves, as hashed.
+    /// CBOR array of the leaves, exactly as hashed.
     Leaves,
-    /// The inception, as signed.
+    /// The signed inception.
     Inception,
-    /// CBOR array of two heads with one number.
+    /// CBOR array of two conflicting heads with the same sequence number.
     Conflict,
 }
 
 impl QueryView {
-    /// Returns signed or hashed bytes of a publisher, named as people name it.
+    /// Returns the raw signed or hashed data of the publisher named `county`.
     ///
     /// # Errors
     ///
-    /// `not_found` for a publisher that is unknown or has no such bytes, `ambiguous`, `not_admitted`,
+    /// `not_found` if the publisher is unknown or has no such data, `ambiguous`, `not_admitted`,
     /// `store_damaged`.
     pub fn signed_bytes(&self, county: &str, which: SignedBytes) -> Result<Vec<u8>, Failure> {
         match which {
@@ -36,11 +36,11 @@ impl QueryView {
         }
     }
 
-    /// Returns the newest head of a publisher, as signed.
+    /// Returns a publisher's latest signed head.
     ///
     /// # Errors
     ///
-    /// As [`Self::signed_bytes`].
+    /// See [`Self::signed_bytes`].
     pub fn head_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
         let known = self.publisher(county)?;
         let head = known
@@ -50,12 +50,11 @@ impl QueryView {
         Ok(head.bytes().to_vec())
     }
 
-    /// Returns the CBOR array of a publisher's leaves, sorted by slug, each as the root commits to
-    /// it.
+    /// Returns a publisher's leaves as a CBOR array sorted by slug, encoded as in the Merkle tree.
     ///
     /// # Errors
     ///
-    /// As [`Self::signed_bytes`].
+    /// See [`Self::signed_bytes`].
     pub fn leaves_cbor(&self, county: &str) -> Result<Vec<u8>, Failure> {
         let id = self.publisher(county)?.identity.publisher();
         let leaves: Vec<Leaf> = self
@@ -72,7 +71,7 @@ impl QueryView {
         Ok(conflict.ok_or(Failure::new(ErrorCode::NotFound))?.encode())
     }
 
-    /// Returns the bytes of an entry as they were hashed.
+    /// Returns the raw bytes of the entry with this digest.
     ///
     /// # Errors
     ///

@@ -17,17 +17,17 @@ use crate::assets::{AssetFiles, write_failure};
 use crate::derived::{KnownPublisher, Subject};
 use crate::home::store::read_failure;
 
-/// Catalogs in an RDF format.
+/// The result of an RDF export.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Rdf {
-    /// The triples, in the format that was asked for.
+    /// The triples, serialised in the requested format.
     pub bytes: Vec<u8>,
-    /// Files that are not in it, for nobody could fetch them: their publisher's `node` names no
-    /// `export_url`.
+    /// Number of files omitted because they have no download URL: their publisher's `node` entry
+    /// lacks an `export_url`.
     pub left_out: usize,
 }
 
-/// A publisher with the entries of it that go out.
+/// A publisher and its entries selected for export.
 struct Chosen<'a> {
     known: &'a KnownPublisher,
     county: Option<Entry>,
@@ -35,13 +35,13 @@ struct Chosen<'a> {
     entries: Vec<Going>,
 }
 
-/// An entry that goes out, with the files of assets that it names.
+/// An exported entry and the asset files it references.
 struct Going {
     entry: Entry,
     documents: Vec<Document>,
 }
 
-/// Returns the format that a word names.
+/// Parses the `--format` value.
 pub(crate) fn format(text: Option<&str>) -> Result<Format, Failure> {
     named("--format", text, &Format::ALL, Format::name)
 }
@@ -69,13 +69,13 @@ fn named<T: Copy + Default>(
 }
 
 impl QueryView {
-    /// Returns the catalogues that are searched here, or those asked for, as triples. Invalid and
-    /// recalled entries are excluded.
+    /// Exports the requested catalogs as RDF, by default all searchable ones. Skips invalid and
+    /// recalled entries.
     ///
     /// # Errors
     ///
-    /// `usage` for a format, profile or kind that there is not, `not_found`, `ambiguous`,
-    /// `not_admitted`, `store_damaged`.
+    /// `usage` for an unknown format, profile or kind, `not_found`, `ambiguous`, `not_admitted`,
+    /// `store_damaged`.
     pub fn catalogue(&self, request: &CatalogueRequest) -> Result<Rdf, Failure> {
         let (format, profile) = (
             format(request.format.as_deref())?,
@@ -137,7 +137,7 @@ impl QueryView {
         })
     }
 
-    /// Adds the lists of the files of assets, where they are kept here.
+    /// Attaches each asset's manifest, if it is stored locally.
     fn read_lists(&self, catalogue: &mut Catalogue<'_>) -> Result<(), Failure> {
         for item in &mut catalogue.entries {
             item.list = self.list(catalogue.id, item.entry)?;
@@ -145,8 +145,8 @@ impl QueryView {
         Ok(())
     }
 
-    /// Returns the publishers of these names, or all that are searched here, by their ids: two
-    /// nodes write one order.
+    /// Resolves `names`, or returns all searchable publishers if it is empty. Sorted by id so that
+    /// every node produces the same order.
     fn publishers_of(&self, names: &[String]) -> Result<Vec<&KnownPublisher>, Failure> {
         let mut publishers: Vec<(PublisherId, &KnownPublisher)> = if names.is_empty() {
             self.searched().map(|(id, known)| (*id, known)).collect()
@@ -175,7 +175,8 @@ impl QueryView {
         let id = known.identity.publisher();
         let mut chosen = self.chosen_none(known)?;
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
-            // A leaf names the kind of its entry: what nobody asked for need not be read.
+            // The leaf has the entry's kind, so unwanted entries can be skipped without loading
+            // them.
             let is_asked = |kind: Kind| {
                 !matches!(kind, Kind::County | Kind::Node)
                     && (kinds.is_empty() || kinds.contains(&kind))
@@ -194,13 +195,13 @@ impl QueryView {
                 _ => {}
             }
         }
-        // Who has nothing of what was asked for is no catalogue of it.
+        // If a filter is set, omit publishers without matching entries.
         let is_asked = (kinds.is_empty() && programme.is_none()) || !chosen.entries.is_empty();
         Ok(is_asked.then_some(chosen))
     }
 
-    /// Returns a publisher with one entry; those that say who it is and where it is reached are
-    /// said with the publisher itself.
+    /// Selects a single entry for export. `county` and `node` entries are exported as part of the
+    /// publisher's description instead.
     fn chosen_one<'a>(
         &'a self,
         known: &'a KnownPublisher,
@@ -218,7 +219,7 @@ impl QueryView {
         Ok(chosen)
     }
 
-    /// Returns a publisher as it describes itself, without entries.
+    /// Selects only the publisher's description: its `county` and `node` entries.
     fn chosen_none<'a>(&'a self, known: &'a KnownPublisher) -> Result<Chosen<'a>, Failure> {
         let only = |kind: Kind| match kind.fixed_slug().map(str::parse) {
             Some(Ok(slug)) => {
@@ -246,7 +247,7 @@ impl QueryView {
         })
     }
 
-    /// Returns the list of an asset's files, if it is kept here.
+    /// Returns an asset's manifest, if it is stored locally.
     pub fn list(&self, publisher: PublisherId, entry: &Entry) -> Result<Option<Manifest>, Failure> {
         let Some(files) = AssetFiles::of(publisher, entry) else {
             return Ok(None);
@@ -255,8 +256,7 @@ impl QueryView {
             .map_err(|error| write_failure(&error))
     }
 
-    /// Returns a file of an asset, with what is known of the asset; nothing where that is not there
-    /// any more.
+    /// Resolves a reference to an asset file. Returns `None` if the asset is no longer available.
     fn document(&self, to: EntryRef) -> Result<Option<Document>, Failure> {
         let Some(known) = self.derived.publisher(&to.publisher()) else {
             return Ok(None);
@@ -301,8 +301,7 @@ impl Chosen<'_> {
     }
 }
 
-/// Returns the files that an entry names where it is no asset: a file is a part of the asset that
-/// it belongs to.
+/// Returns the asset files referenced by a strategy, evaluation or training entry.
 fn files_of_assets(entry: &Entry) -> Vec<EntryRef> {
     let Some(body) = entry.body() else {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! Answers questions about the charter, and plans changes of it. The caller stores them.
+//! Charter queries and planning of charter updates. The caller stores the updates.
 
 mod proposal;
 pub(crate) mod report;
@@ -22,7 +22,7 @@ use crate::home::store::read_failure;
 use crate::network::address_book::{AddressBook, NODE};
 use report::Names;
 
-/// Five trustees keep a majority when two are lost.
+/// Recommended number of trustees. With five, a majority remains after losing two.
 const TRUSTEES_ADVISED: usize = 5;
 const LAENDER_ADVISED: usize = 3;
 
@@ -41,7 +41,7 @@ impl Question for CharterRequest {
 }
 
 impl QueryView {
-    /// Returns the answer to an operation, and the update to store before answering.
+    /// Returns the response to `operation`, and any update the caller must store before responding.
     pub(crate) fn charter(
         &self,
         operation: &CharterOperation,
@@ -71,7 +71,7 @@ impl QueryView {
         Ok((self.answer(data), update))
     }
 
-    /// Returns the addresses in a member's entry `node`, as the charter writes them.
+    /// Returns the addresses from a member's `node` entry, in the charter's address format.
     fn published_addresses(&self, id: &PublisherId) -> Result<Vec<String>, Failure> {
         let Some(found) = self.live_of(&(*id, NODE.parse().map_err(Failure::internal)?))? else {
             return Ok(Vec::new());
@@ -84,7 +84,7 @@ impl QueryView {
         Ok(addresses.take(ADDRESSES_MAX).collect())
     }
 
-    /// Warns of each new trustee that has no address.
+    /// Adds a warning for each new trustee without an address.
     fn warn_of_unreachable(&self, mut answer: Answer<CharterData>) -> Answer<CharterData> {
         let held = &self.membership.charter.trustees;
         let is_new = |id: &str| held.iter().all(|it| it.publisher().to_string() != id);
@@ -107,7 +107,8 @@ impl QueryView {
         Ok(chain)
     }
 
-    /// A block is permanent, so a mistyped slug is refused. With the publisher's id, it is taken as given.
+    /// Checks that the entries to be blocked exist, because blocking a mistyped slug cannot be
+    /// undone. References that name the publisher by id are not checked.
     fn require_entries(&self, request: &CharterProposal) -> Result<(), Failure> {
         for reference in &request.block {
             let Some((name, slug)) = reference.split_once('/') else {
@@ -137,7 +138,7 @@ impl QueryView {
             ..self.examine(&chain)
         };
         if relation == CharterRelation::Held {
-            // The file may have signatures that the held copy lacks.
+            // The file may contain signatures missing from the stored copy.
             let update = (!request.dry_run).then(|| Update::Extend(Arc::new(chain)));
             return Ok((data, update));
         }
@@ -233,7 +234,7 @@ impl QueryView {
         }
     }
 
-    /// Returns the blocked entries that the own head still contains.
+    /// Returns the slugs of blocked entries that are still live in our own catalog.
     fn live_blocked_slugs(&self) -> Vec<String> {
         let (chain, own) = (&self.membership.charter, self.membership.own);
         if !chain.blocked_entries.iter().any(|(id, _)| *id == own) {
@@ -265,8 +266,8 @@ fn relation(held: &Chain, file: &Chain) -> CharterRelation {
     }
 }
 
-/// Returns a predecessor whose trustees have not approved. A merge that only one side takes would
-/// leave that side with trustees that never agreed to it.
+/// Finds a predecessor charter for which a majority of its trustees has not signed the new version.
+/// A merge needs approval from both sides, or one side would get trustees it never agreed to.
 fn lacking(chain: &Chain) -> Option<Approval<'_>> {
     let mut approvals = chain.approvals().into_iter();
     approvals.find(|approval| approval.signers.len() < approval.needed)

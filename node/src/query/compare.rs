@@ -1,5 +1,5 @@
-//! Answers `compare`: entries side by side. Assets can be compared with services, every other kind
-//! only with itself.
+//! The `compare` query: entries side by side. All entries must be of the same kind, except that
+//! assets and services can be mixed.
 
 mod plans;
 
@@ -16,12 +16,12 @@ use super::{QueryView, evidence_of};
 use crate::derived::AdoptionClass;
 use crate::query::{Answered, Context, Question};
 
-/// Entries that are compared at least and at most.
+/// Allowed number of entries in a comparison.
 const ENTRIES: std::ops::RangeInclusive<usize> = 2..=6;
-/// Counties that count as like one's own.
+/// The `like_mine` row considers this many of the counties most similar to ours.
 const LIKE_MAX: usize = 10;
 
-/// The cells of one entry, by row, in the order in which rows are shown.
+/// One entry's column: row keys and values, in display order.
 type Cells = Vec<(&'static str, Value)>;
 
 impl QueryView {
@@ -29,8 +29,8 @@ impl QueryView {
     ///
     /// # Errors
     ///
-    /// `usage` for another number of different entries, or for kinds that cannot be compared with
-    /// each other; those of [`show`](Self::show).
+    /// `usage` if the number of distinct entries is out of range or their kinds are not comparable.
+    /// Also any error of [`show`](Self::show).
     pub fn compare(&self, request: &CompareRequest) -> Result<Answer<CompareData>, Failure> {
         if !ENTRIES.contains(&request.references.len()) {
             return Err(Failure::new(ErrorCode::Usage)
@@ -360,8 +360,8 @@ impl Question for CompareRequest {
     }
 }
 
-/// Refuses a single entry, and mixed kinds. The refusal names the entries outside the largest group
-/// that can be compared.
+/// Rejects a single entry or mixed kinds. The error lists the entries outside the largest
+/// comparable group.
 fn check_comparable(found: &[Found<'_>]) -> Result<(), Failure> {
     let usage = |detail| Failure::new(ErrorCode::Usage).detail(detail);
     if let [only] = found {
@@ -372,7 +372,7 @@ fn check_comparable(found: &[Found<'_>]) -> Result<(), Failure> {
         kind => kind,
     };
     let size = |kind| found.iter().filter(|one| group(one) == Some(kind)).count();
-    // Of equals `max_by_key` takes the last.
+    // Reversed because `max_by_key` returns the last element on a tie.
     let largest = found
         .iter()
         .rev()
@@ -400,8 +400,8 @@ fn check_comparable(found: &[Found<'_>]) -> Result<(), Failure> {
     })
 }
 
-/// Returns the average of all ratings, 1 to 5, with one decimal. Each county weighs the same,
-/// however many people it asked.
+/// Returns the average rating (1 to 5) to one decimal place. Each county has equal weight,
+/// regardless of how many people it surveyed.
 #[expect(clippy::cast_precision_loss, reason = "scores are small")]
 fn average(judged: &[JudgementNote]) -> Option<String> {
     let mut by_county: std::collections::BTreeMap<&str, Vec<u64>> =
@@ -436,7 +436,7 @@ fn rows(columns: &[Cells], only_diff: bool) -> (Vec<CompareRow>, u64) {
             .map(|(_, cell)| cell.clone())
             .collect();
         let differs = cells.windows(2).any(|pair| pair[0] != pair[1]);
-        // What nobody states is no row.
+        // Skip rows that are empty for every entry.
         if cells.iter().all(Value::is_null) {
             continue;
         }

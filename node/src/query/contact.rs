@@ -8,7 +8,7 @@ use super::QueryView;
 use super::finding::Found;
 
 impl QueryView {
-    /// Returns the office that an entry names, else the one that its publisher's profile names.
+    /// Returns the entry's contact, falling back to the one in its publisher's profile.
     pub(super) fn contact(
         &self,
         found: &Found<'_>,
@@ -17,7 +17,7 @@ impl QueryView {
         if let Some(note) = note(found, lang) {
             return Ok(Some(note));
         }
-        // Whoever mirrors software cannot answer questions about it.
+        // A publisher that only mirrors the software cannot support it.
         if found.entry.mirror().is_some() {
             return Ok(None);
         }

@@ -1,4 +1,4 @@
-//! Reports the confirmed copies of assets' files.
+//! Reports how many confirmed copies of an asset's files exist.
 
 use std::collections::BTreeSet;
 
@@ -12,9 +12,9 @@ use crate::derived::copies::{self, Audit, COPIES_MIN};
 use crate::derived::in_use;
 use crate::system::clock::moment_of;
 
-/// Time for which the copies have to stay few; stewards need a moment to fetch a new asset.
+/// Grace period before warning of too few copies, since stewards need time to fetch a new asset.
 const LOW_FOR_SECONDS: u64 = 120;
-/// Maximum number of entries that the check names.
+/// Maximum number of entries listed in the warning.
 const NAMED_MAX: usize = 5;
 
 impl QueryView {
@@ -28,7 +28,7 @@ impl QueryView {
         })
     }
 
-    /// Warns if the files of own or adopted assets have few copies.
+    /// Warns if published or adopted assets have too few copies.
     pub(super) fn check_copies(&self, checks: &mut Checks) {
         let own = self.membership.own;
         let adopted = self.derived.ledger.by(own).map(|(subject, _)| subject);
@@ -63,7 +63,8 @@ impl QueryView {
         }
     }
 
-    /// A network of two cannot have three copies, and is not warned of that.
+    /// Whether the number of copies has stayed below the minimum. The minimum is capped at the
+    /// number of active publishers, so that tiny networks get no warning.
     fn is_low(&self, audit: &Audit) -> bool {
         let live = self
             .searched()

@@ -1,4 +1,4 @@
-//! Lists what changed between the version that this county adopted and the current one.
+//! Diffs the adopted version of an entry against the current one.
 
 use std::collections::BTreeMap;
 
@@ -12,16 +12,16 @@ use super::finding::Found;
 use crate::derived::in_use;
 use crate::home::store::read_failure;
 
-/// Fields that change with every version and say nothing.
+/// Bookkeeping fields excluded from the diff.
 const SILENT: [&str; 3] = ["continues", "modified", "v"];
 
 impl QueryView {
-    /// Compares field by field; lists of single values are compared as one.
+    /// Diffs field by field. A list of scalars is treated as a single value.
     ///
     /// # Errors
     ///
-    /// `not_found` where this county does not use the entry, or the version that it adopted was
-    /// never held here.
+    /// `not_found` if this county does not use the entry, or the adopted version is not stored
+    /// locally.
     pub(super) fn difference(&self, found: &Found<'_>) -> Result<Vec<Difference>, Failure> {
         let missing = |detail: &str| {
             Failure::new(ErrorCode::NotFound)
@@ -59,7 +59,7 @@ impl QueryView {
     }
 }
 
-/// Returns how two documents differ, field by field.
+/// Diffs two JSON documents field by field.
 pub(crate) fn between(before: &Value, after: &Value) -> Vec<Difference> {
     let fields = |document: &Value| {
         let mut fields = BTreeMap::new();
@@ -121,7 +121,7 @@ fn differences(
             }
         })
         .collect();
-    // The version is what people look for first.
+    // List `version` first, since users look for it first.
     changed.sort_by(|a, b| (a.field != "version", &a.field).cmp(&(b.field != "version", &b.field)));
     changed
 }

@@ -1,4 +1,4 @@
-//! Answers `watch`: the changes since a position in the store's log of changes.
+//! The `watch` query: events since a position in the store's change log.
 
 use std::collections::BTreeSet;
 
@@ -15,19 +15,20 @@ use crate::derived::Subject;
 use crate::home::store::read_failure;
 use crate::system::clock::moment_of;
 
-/// Changes looked at for one answer.
+/// Maximum number of changes read per request.
 const CHANGES_AT_ONCE: usize = 256;
 
 impl QueryView {
-    /// Tells what changed; without a number only where to go on from.
+    /// Returns the events since `request.after`. Without a cursor, returns only notices and the
+    /// current position.
     ///
     /// The store keeps only the current version of an entry, so events about older versions have no
-    /// title, version, state or subject. If the log does not reach back far enough, the answer has a
-    /// warning and continues from the newest change.
+    /// title, version, state or subject. If the cursor is older than the log, the response has a
+    /// warning and resumes from the latest change.
     ///
     /// # Errors
     ///
-    /// `usage` for a kind that there is not, `not_found` and `ambiguous` for a publisher,
+    /// `usage` for an unknown kind, `not_found` or `ambiguous` for a bad publisher name,
     /// `store_damaged`.
     pub fn events(&self, request: &EventsRequest) -> Result<Answer<EventsData>, Failure> {
         let filter = self.filter(request)?;
@@ -178,7 +179,7 @@ impl QueryView {
         }))
     }
 
-    /// Returns what an adoption or a judgement is about.
+    /// Returns the entries that an adoption or judgement refers to.
     fn about(&self, subject: &Subject) -> Vec<Subject> {
         let adopted = self.derived.ledger.about(subject).into_iter();
         let judged = self
@@ -199,7 +200,6 @@ impl QueryView {
     }
 }
 
-/// What is to be told of.
 struct EventFilter {
     publishers: BTreeSet<PublisherId>,
     kinds: Vec<Kind>,

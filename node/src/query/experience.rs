@@ -1,4 +1,4 @@
-//! Reads what each adopter of an entry reports.
+//! Collects the experience reported by an entry's adopters.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Adopter, Day, Experience, StageDate};
@@ -8,7 +8,7 @@ use super::judging::best;
 use crate::derived::{Adoption, Subject};
 
 impl QueryView {
-    /// Returns all adopters: those in operation first, those that stopped last.
+    /// Returns all adopters, sorted from "in operation" to "ended".
     pub(super) fn all_adopters(
         &self,
         subject: &Subject,
@@ -51,7 +51,7 @@ impl QueryView {
             costs: adoption.effort.costs(population),
             ..Experience::default()
         };
-        // The adoption may have been withdrawn a moment ago.
+        // The adoption may have been withdrawn concurrently.
         let Some(found) = self.live_of(&(adoption.adopter, adoption.slug.clone()))? else {
             return Ok(known);
         };

@@ -1,4 +1,4 @@
-//! Chooses the catalogs for a bundle.
+//! Selects the catalogs to export in a bundle.
 
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -11,17 +11,16 @@ use crate::bundle::{Export, ExportPlan, start_export};
 use crate::derived::KnownPublisher;
 use crate::home::store::read_failure;
 
-/// Reason for which a known publisher is not in a bundle: it never published.
+/// Skip reason for a known publisher that has never published.
 const NO_CATALOG: &str = "no_catalog";
 
 impl QueryView {
-    /// Returns the catalogs of the named publishers, or of all that are searched here, in the order
-    /// of a bundle.
+    /// Selects the named publishers' catalogs, by default all searchable ones, in bundle order.
     ///
     /// # Errors
     ///
-    /// `not_found` for a publisher that is unknown, or where there is no catalog at all;
-    /// `ambiguous`, `not_admitted`.
+    /// `not_found` if a publisher is unknown or there is no catalog to export, `ambiguous`,
+    /// `not_admitted`.
     pub fn export_plan(&self, request: &ExportRequest) -> Result<ExportPlan, Failure> {
         let mut chosen: Vec<(PublisherId, &KnownPublisher)> = Vec::new();
         for name in &request.publisher {
@@ -59,8 +58,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the head that the requested publisher had before the first erasure that was received
-    /// on or after `day`.
+    /// Returns the digest of the publisher's head from just before an erasure. Uses the first
+    /// erasure received on or after `day`.
     fn snapshot(&self, request: &ExportRequest, day: &str) -> Result<Digest, Failure> {
         let start = day
             .parse::<Date>()
@@ -82,11 +81,11 @@ impl QueryView {
         })
     }
 
-    /// Begins to write a bundle; `held` is let go when it is written.
+    /// Starts writing a bundle. The guard `held` is dropped when writing finishes.
     ///
     /// # Errors
     ///
-    /// As [`Self::export_plan`].
+    /// See [`Self::export_plan`].
     pub(crate) fn export(
         &self,
         request: &ExportRequest,

@@ -1,4 +1,4 @@
-//! Checks the filters of a search and translates them into facets of the index.
+//! Validates search filters and translates them into index facets.
 
 use std::collections::BTreeMap;
 
@@ -17,14 +17,14 @@ use serde_json::Value;
 use super::QueryView;
 use crate::index::{MIN_ADOPTERS_MAX, hidden};
 
-/// The order by confirmed adopters, each weighed by how much it is like this county.
+/// Sort order by confirmed adopters, each weighted by its similarity to this county.
 pub(super) const SIMILAR: &str = "similar";
-/// Facet of licences.
 const LICENCE: &str = "licence";
-/// Licences of the index that one asked for stands for at most; the most frequent come first.
+/// Maximum number of indexed licence expressions that one filter value expands to. The most
+/// frequent are kept.
 const LICENCES_MAX: usize = 16;
 
-/// The checked filters of a search, for the index and for the answer.
+/// Validated search filters, both as index facets and as echoed in the response.
 #[derive(Debug, Default)]
 pub(super) struct Filters {
     pub(super) facets: BTreeMap<String, Vec<String>>,
@@ -53,8 +53,7 @@ impl QueryView {
         ];
         for (name, typed) in of_flags {
             let meant = self.meant(&format!("--{name}"), name, typed)?;
-            // An answer names the licence that was asked for, not each expression that it is part
-            // of.
+            // Echo the requested licence, not every expression it expands to.
             let given = if name == LICENCE {
                 typed.clone()
             } else {
@@ -73,7 +72,7 @@ impl QueryView {
         Ok(filters)
     }
 
-    /// Adds what `--where FACET=VALUE` asks for; several values of one facet mean any of them.
+    /// Adds the `--where FACET=VALUE` filters. Multiple values for one facet are combined with OR.
     fn add_facets(&self, typed: &[String], filters: &mut Filters) -> Result<(), Failure> {
         for text in typed {
             let Some((name, values)) = text
@@ -98,7 +97,7 @@ impl QueryView {
         Ok(())
     }
 
-    /// Returns the values of a facet that are meant by what was typed.
+    /// Resolves user input to facet values.
     fn meant(&self, flag: &str, name: &str, typed: &[String]) -> Result<Vec<String>, Failure> {
         match (name, Facet::named(name)) {
             (LICENCE, _) => self.licences(flag, typed),
@@ -115,7 +114,8 @@ impl QueryView {
         }
     }
 
-    /// Returns a publisher's value in the index. Disputed members share one, which facets link to.
+    /// Returns the slug under which a publisher is indexed. Members in a dispute share one slug,
+    /// which is accepted here because facet links use it.
     fn indexed_slug(&self, name: &str) -> Result<String, Failure> {
         if (self.searched()).any(|(_, known)| known.is_disputed && known.stable_slug() == name) {
             return Ok(name.to_owned());
@@ -161,8 +161,7 @@ impl QueryView {
         Ok(())
     }
 
-    /// Returns the licences of the index that are meant: an expression that names the licence, or
-    /// one of the family.
+    /// Expands each licence or licence family to the matching expressions in the index.
     fn licences(&self, flag: &str, typed: &[String]) -> Result<Vec<String>, Failure> {
         if typed.is_empty() {
             return Ok(Vec::new());
@@ -181,7 +180,8 @@ impl QueryView {
                 .map(|(expression, _)| expression)
                 .filter(|expression| wanted.is(expression));
             meant.extend(found.take(LICENCES_MAX).cloned());
-            // What nobody uses is asked for all the same, and found nowhere.
+            // Also add the value as typed. If no entry uses the licence, the filter is then
+            // non-empty and yields no hits.
             meant.push(text.clone());
         }
         meant.sort();
@@ -190,7 +190,7 @@ impl QueryView {
     }
 }
 
-/// Returns the value of a facet that a word means.
+/// Resolves `word` to a value of `facet`.
 fn value(flag: &str, facet: &Facet, word: &str) -> Result<String, Failure> {
     facet.value(word).map_or_else(
         || match facet.refusal(flag, word) {
@@ -201,7 +201,7 @@ fn value(flag: &str, facet: &Facet, word: &str) -> Result<String, Failure> {
     )
 }
 
-/// A licence as it was asked for.
+/// A parsed licence filter.
 enum Licence {
     Family(Family),
     Expression(String),
@@ -240,7 +240,7 @@ impl Licence {
     }
 }
 
-/// Fails unless the value is one of those that there are.
+/// Checks that `value` is in `allowed`.
 fn term<'a>(
     flag: &str,
     value: &str,
@@ -272,12 +272,12 @@ fn with_nearest(failure: Failure, nearest: Option<&str>) -> Failure {
     }
 }
 
-/// Returns the order that a word names.
+/// Parses the `--sort` value.
 pub(super) fn sort(text: Option<&str>) -> Result<Sort, Failure> {
     match text {
         None | Some("relevance") => Ok(Sort::Relevance),
-        // Those with confirmed adopters come first in either; by what they weigh the hits are
-        // ordered afterwards.
+        // Sort by adopters first, which puts entries with confirmed adopters at the top. The hits
+        // are re-sorted by similarity afterwards.
         Some(SIMILAR) => Ok(Sort::Adopters),
         Some("fresh") => Ok(Sort::Fresh),
         Some("adopters") => Ok(Sort::Adopters),
@@ -292,8 +292,8 @@ pub(super) fn sort(text: Option<&str>) -> Result<Sort, Failure> {
     }
 }
 
-/// Returns the first second, since 1970, of a time that reaches back from today (`7d`, `3m`, `1y`)
-/// or of a day.
+/// Parses a date or an age (`7d`, `3m`, `1y`) and returns the start of that day as a Unix
+/// timestamp.
 fn start(text: &str, today: Date) -> Result<i64, Failure> {
     let wrong = || not_among("--since", text, "30d, 6w, 3m, 1y, 31.01.2026, 2026-01-31");
     let day = match typed::date(text).or_else(|| text.parse().ok()) {
@@ -307,7 +307,7 @@ fn start(text: &str, today: Date) -> Result<i64, Failure> {
         .map_err(|_| wrong())
 }
 
-/// Reads `3m`, or an age as lists show it: `vor 3 Monaten`, `3 months ago`, `gestern`.
+/// Parses `3m`, or an age as displayed in lists: `vor 3 Monaten`, `3 months ago`, `gestern`.
 fn span(text: &str) -> Option<Span> {
     let text = text.trim().to_lowercase();
     let text = match text.as_str() {
@@ -336,7 +336,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_time_reaches_back_from_today_and_a_day_stands_for_itself() {
+    fn parses_ages_and_dates() {
         let today = date(2026, 11, 23);
         let day = |day: Date| day.to_zoned(TimeZone::UTC).unwrap().timestamp().as_second();
         assert_eq!(start("1y", today).unwrap(), day(date(2025, 11, 23)));
@@ -365,7 +365,7 @@ mod tests {
     }
 
     #[test]
-    fn a_licence_is_found_by_its_family_and_inside_an_alternative() {
+    fn licence_matches_family_and_alternatives() {
         assert!(
             Licence::parse("--licence", "copyleft")
                 .unwrap()
@@ -385,7 +385,7 @@ mod tests {
     }
 
     #[test]
-    fn a_misspelt_value_is_refused_with_the_nearest() {
+    fn misspelt_value_suggests_nearest() {
         let failure = value("--topic", Facet::named("topic").unwrap(), "mobilty").unwrap_err();
         assert_eq!(failure.context()["nearest"], "mobility");
         assert!(sort(Some("simlar")).is_err());

@@ -1,4 +1,4 @@
-//! Finds the publisher or entry that a name means, and explains why there is none.
+//! Resolves names and references to publishers and entries.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Content, Head, Leaf};
@@ -11,7 +11,7 @@ use super::QueryView;
 use crate::derived::{KnownPublisher, NamingError, Subject, Suggester, recalled};
 use crate::home::store::read_failure;
 
-/// What paths of the control API call one's own catalog.
+/// Alias for the local catalog in control API paths.
 const SELF: &str = "self";
 
 /// A live entry with its publisher.
@@ -19,7 +19,7 @@ pub(crate) struct Found<'a> {
     pub(super) known: &'a KnownPublisher,
     pub(super) head: &'a Verified<Head>,
     pub(super) leaf: Leaf,
-    /// Without unknown and invalid fields.
+    /// The entry with unknown and invalid fields removed.
     pub(super) entry: Entry,
     pub(super) status: Status,
 }
@@ -40,7 +40,7 @@ impl<'a> Found<'a> {
         format!("{}/{}", self.known.slug(), self.leaf.slug())
     }
 
-    /// Says whether its publisher recalled it, and it is shown as it was adopted.
+    /// Whether the publisher recalled the entry. If so, `entry` is the version we adopted.
     pub(super) fn is_recalled(&self) -> bool {
         self.leaf.entry().is_none()
     }
@@ -51,10 +51,9 @@ impl<'a> Found<'a> {
 }
 
 impl QueryView {
-    /// Returns the publisher that a text means: slug, AGS, name, an unambiguous beginning of a
-    /// slug, or an id.
+    /// Resolves a publisher by slug, unambiguous slug prefix, AGS, name or id.
     ///
-    /// A publisher that is not searched here is found by its id alone.
+    /// Publishers excluded from search can only be resolved by id.
     pub(super) fn publisher(&self, name: &str) -> Result<&KnownPublisher, Failure> {
         let known = self.named(name)?;
         let id = known.identity.publisher();
@@ -64,7 +63,7 @@ impl QueryView {
         Err(self.membership.refusal(&id, &known.slug()))
     }
 
-    /// Returns the publisher that a text means, one too that is not searched here.
+    /// Resolves a publisher name, including publishers excluded from search.
     pub(super) fn named(&self, name: &str) -> Result<&KnownPublisher, Failure> {
         if name == SELF {
             return self.own();
@@ -107,8 +106,8 @@ impl QueryView {
         Ok((known, reference))
     }
 
-    /// As [`Self::catalog_of`], but follows a reference without a version to a successor or a new
-    /// identity.
+    /// Like [`Self::catalog_of`], but redirects an unversioned reference to the publisher's
+    /// successor or new identity.
     pub(super) fn current_of(&self, text: &str) -> Result<(&KnownPublisher, Reference), Failure> {
         let (known, reference) = self.catalog_of(text)?;
         let named = (known.identity.publisher(), reference.slug().clone());
@@ -121,7 +120,7 @@ impl QueryView {
         })
     }
 
-    /// Returns `county/slug` of the entry that a signed reference leads to.
+    /// Resolves a signed reference to `county/slug`.
     pub(super) fn target_of(&self, reference: &EntryRef) -> String {
         let (publisher, slug) = self.derived.resolve(reference);
         self.name_of(&publisher, &slug)
@@ -136,9 +135,10 @@ impl QueryView {
         suggester.explain(text, failure)
     }
 
-    /// Returns whose entry a reference means and what it is called, whether or not it is live.
+    /// Resolves a reference to a publisher and slug. The entry need not be live.
     ///
-    /// A slug without a county that only other catalogs have is refused: the county was forgotten.
+    /// Fails for a bare slug that exists only in other catalogs, since the user probably forgot the
+    /// county.
     pub(super) fn subject(&self, text: &str) -> Result<Subject, Failure> {
         let (known, reference) = self.catalog_of(text)?;
         let subject = (known.identity.publisher(), reference.slug().clone());
@@ -165,8 +165,9 @@ impl QueryView {
         Ok(subject)
     }
 
-    /// Returns the live entry that a reference means; one that was recalled while this county uses
-    /// it as it was adopted. A reference without a version leads to the entry that continues it.
+    /// Resolves a reference to a live entry. For a recalled entry that this county still uses,
+    /// returns the adopted version. Unversioned references are redirected to the entry's successor,
+    /// if any.
     pub(crate) fn find(&self, text: &str) -> Result<Found<'_>, Failure> {
         let (known, reference) = self.current_of(text)?;
         let name = format!("{}/{}", known.slug(), reference.slug());
@@ -212,7 +213,7 @@ impl QueryView {
             }
             Content::Live { digest, .. } => *digest,
         };
-        // The entry may be replaced between the two readings; then it is not there for a moment.
+        // If the entry is replaced between the two reads, it briefly appears to be missing.
         let bytes = self
             .reader
             .entry(&digest)
@@ -223,7 +224,8 @@ impl QueryView {
         Ok(Found::read(known, head, leaf, entry))
     }
 
-    /// Returns a live entry by its key; `None` if it was withdrawn or its publisher is no member.
+    /// Looks up a live entry. Returns `None` if it is missing, withdrawn or blocked, or its
+    /// publisher is not a member.
     pub(super) fn live_of(&self, subject: &Subject) -> Result<Option<Found<'_>>, Failure> {
         let known = self.derived.publisher(&subject.0);
         let Some(known) = known.filter(|_| self.membership.is_searched(&subject.0)) else {
@@ -243,8 +245,7 @@ impl QueryView {
         }
     }
 
-    /// Returns an entry that may be given out to others: one that is live, keeps the rules and is
-    /// not recalled.
+    /// Returns an entry if it may be exported, i.e. it is live, valid and not recalled.
     pub(super) fn going_out<'a>(
         &'a self,
         known: &'a KnownPublisher,
@@ -254,7 +255,7 @@ impl QueryView {
         Ok(found.filter(|found| !found.is_recalled() && found.status.is_readable()))
     }
 
-    /// Returns `county/slug`; with the id where the publisher is not known.
+    /// Formats `county/slug`, using the publisher's id if it is unknown.
     pub(super) fn name_of(&self, publisher: &PublisherId, slug: &Slug) -> String {
         match self.derived.publisher(publisher) {
             Some(known) => format!("{}/{slug}", known.slug()),
@@ -263,13 +264,14 @@ impl QueryView {
     }
 }
 
-/// A version is meant first, then the number of a head in which the entry had its present bytes.
+/// Whether `pin` matches the entry's version, or the sequence number of a head that contains its
+/// current revision.
 fn is_pinned(found: &Found<'_>, pin: &Pin) -> bool {
     let is_seq = |seq| (found.leaf.rev()..=found.head.seq).contains(&seq);
     found.entry.content_version() == Some(pin.version()) || pin.seq().is_some_and(is_seq)
 }
 
-/// Says why a name means no publisher.
+/// Converts a name resolution error into an API error.
 pub(crate) fn naming_failure(name: &str, error: NamingError) -> Failure {
     match error {
         NamingError::Unknown {

@@ -1,4 +1,4 @@
-//! Runs the health checks on the data of a home and the report of its running node.
+//! Health checks on a home's data and its running node.
 
 use kreisnetz_api::health::{CheckId, Checks, Part};
 use kreisnetz_api::i18n::{Args, Language, ago, args, day_of, size};
@@ -14,19 +14,20 @@ use crate::home::{Home, Space};
 use crate::index::IndexState;
 use crate::system::clock::{ClockComparison, moment_of};
 
-/// Why others are not reached, where that lies in the county's own network, as the names of
-/// `DialFailure`. The first one has to be mended first.
+/// Names of the `DialFailure` variants caused by the county's own network, in the order they must
+/// be fixed.
 const OWN_CAUSES: [&str; 4] = [
     "proxy_unreachable",
     "proxy_password",
     "proxy_refused",
     "certificate",
 ];
-/// Nodes of which the sentence says why they were not reached.
+/// Maximum number of dial failures listed in the message.
 const TRIES_TOLD_MAX: usize = 3;
 
 impl QueryView {
-    /// Returns the health checks: of a running node all of them, of a stopped one those that fail.
+    /// Runs the health checks. Returns all results for a running node, only failures for a stopped
+    /// one.
     pub(super) fn checks(
         &self,
         own: &KnownPublisher,
@@ -60,7 +61,7 @@ impl QueryView {
         checks.finish(context.node.is_some())
     }
 
-    /// Checks whether all of the running node works, with the settings that its people want.
+    /// Checks that all node components are working and the configured settings are in effect.
     fn check_parts(&self, checks: &mut Checks, node: &NetworkView) {
         let index = self.index.state();
         let failed = node
@@ -138,7 +139,7 @@ impl QueryView {
         }
     }
 
-    /// Checks that backups arrive in their folder, where one is set and there is a catalog.
+    /// Warns if the last backup is too old. Skipped without a backup folder or a catalog.
     fn check_backup(
         &self,
         checks: &mut Checks,
@@ -153,7 +154,8 @@ impl QueryView {
             self.last_backup(own, Some(folder)).last_at,
             moment_of(self.now),
         );
-        // A new home is given the same time for its first backup. It is as old as its transport key.
+        // If there is no backup yet, measure from the creation of the home. The transport key's
+        // modification time gives that date.
         let since = last.or_else(|| last_written(&home.transport_key()));
         let age = since.and_then(|since| u64::try_from(now.unix() - since.unix()).ok());
         if age > Some(context.thresholds.backup_max_age_seconds) {
@@ -180,7 +182,7 @@ impl QueryView {
         }
     }
 
-    /// Checks what others did that concerns this county.
+    /// Warns of adopted entries that were recalled or have unconfirmed files.
     fn check_others(&self, checks: &mut Checks, own: &KnownPublisher) {
         let own = own.identity.publisher();
         let is_recalled = |subject: &&Subject| {
@@ -210,7 +212,7 @@ impl QueryView {
     }
 }
 
-/// Says of the last tries why they failed.
+/// Formats the recent dial failures, without duplicates.
 fn tries(node: &NetworkView, language: Language) -> Vec<String> {
     let mut tries = Vec::new();
     for Unreached { address, reason } in &node.unreached {
@@ -226,8 +228,7 @@ fn tries(node: &NetworkView, language: Language) -> Vec<String> {
     tries
 }
 
-/// Returns the reason on the county's own side that explains why nobody is reached, where there is
-/// one.
+/// Returns the local cause of the dial failures, or `unknown`.
 fn cause(node: &NetworkView) -> &'static str {
     let has = |cause: &&str| node.unreached.iter().any(|peer| peer.reason == **cause);
     OWN_CAUSES.into_iter().find(has).unwrap_or("unknown")

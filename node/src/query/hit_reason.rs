@@ -1,4 +1,4 @@
-//! Explains hits and suggests words, in the spelling of the entries.
+//! Explains why a hit matched and suggests search words, using the entries' original spelling.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Foreign, HitReason, RefNote, Substitute};
@@ -56,7 +56,7 @@ impl QueryView {
         })
     }
 
-    /// Returns those words that find something with the filters of a query.
+    /// Returns the `words` that have at least one hit under the filters of `query`.
     pub(super) fn suggestions(
         &self,
         words: &[String],
@@ -87,7 +87,7 @@ impl QueryView {
     }
 }
 
-/// Returns a word that the index may have folded as an entry writes it.
+/// Restores the entry's spelling of a word that the index may have normalised.
 fn spelled(word: &str, entry: &Entry, hit: &Hit) -> Foreign {
     if word.starts_with(char::is_uppercase) {
         return word.into();

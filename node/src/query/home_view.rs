@@ -1,4 +1,4 @@
-//! The files and settings of a home that answers depend on.
+//! Paths and settings of a home that queries need.
 
 use std::path::PathBuf;
 
@@ -6,25 +6,22 @@ use crate::config::{Config, Health, Share};
 use crate::home::Home;
 use crate::network::policy;
 
-/// The files and settings of a home that answers depend on.
+/// Paths and settings of a home that queries need.
 #[derive(Clone, Debug)]
 pub struct HomeView {
-    /// Path of the store.
     pub store: PathBuf,
-    /// The folder of backups, where one is set.
+    /// Backup folder, if configured.
     pub backups: Option<PathBuf>,
-    /// The folder of drafts.
     pub drafts: PathBuf,
-    /// The file with the local policy.
+    /// Path of the local policy file.
     pub policy: PathBuf,
-    /// The socket at which a running node answers questions.
+    /// Socket on which a running node serves queries.
     pub socket: PathBuf,
-    /// From when on something is a warning.
     pub thresholds: Thresholds,
 }
 
 impl HomeView {
-    /// Reads from the settings where everything is.
+    /// Resolves the paths configured in `config` against `home`.
     #[must_use]
     pub fn new(home: &Home, config: &Config) -> Self {
         Self {
@@ -41,15 +38,15 @@ impl HomeView {
 /// The thresholds at which health checks warn.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Thresholds {
-    /// Connected nodes that are wanted.
+    /// Minimum number of connected member nodes.
     pub peers_min: u64,
-    /// Seconds for which there may be fewer.
+    /// How long the node may stay below `peers_min` before a warning.
     pub no_peers_after_seconds: u64,
-    /// Seconds without a comparison of frontiers.
+    /// Maximum time since frontiers were last compared with a peer.
     pub lag_max_seconds: u64,
-    /// What has to be free on the disk.
+    /// Minimum free disk space.
     pub disk_free_min: Share,
-    /// Seconds that the newest backup may be old.
+    /// Maximum age of the latest backup.
     pub backup_max_age_seconds: u64,
 }
 

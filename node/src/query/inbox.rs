@@ -1,8 +1,8 @@
-//! Answers `inbox`: messages that concern this county, derived from the stored catalogs.
+//! The `inbox` query: messages for this county, derived from the stored catalogs.
 //!
-//! Only which messages were read is stored, under [`READ_MEMORY`]. The id of a message is made of
-//! what happened, so a further change of the same entry is a new message. It never contains a
-//! `rev`, which a recovery resets.
+//! Only the ids of read messages are stored, under [`READ_MEMORY`]. An id is a hash of the event,
+//! so another change to the same entry yields a new message. The hash never includes a `rev`,
+//! because a recovery resets it.
 
 use std::collections::BTreeSet;
 
@@ -24,20 +24,20 @@ use crate::derived::{Adoption, KnownPublisher, RECALL, Subject};
 use crate::home::store::read_failure;
 use crate::system::clock::{midnight, moment_of};
 
-/// The name under which the store keeps the ids of messages that were read.
+/// Store key for the ids of read messages.
 pub const READ_MEMORY: &str = "inbox_read_1";
-/// Messages that are listed at most, the most urgent first.
+/// Maximum number of messages. The most urgent are kept.
 const ITEMS_MAX: usize = 1_000;
-/// Hex digits of an id.
+/// Length of a message id, in hex digits.
 const ID_DIGITS: usize = 8;
-/// Months without a confirmation after which a reminder comes; a month later the operation counts
-/// as unconfirmed.
+/// Months after the last confirmation at which a reminder appears. One month later the adoption
+/// counts as unconfirmed.
 const REMIND_MONTHS: i32 = 11;
-/// The id that stands for every message.
+/// Wildcard id that matches every message.
 const ALL: &str = "all";
 
 impl QueryView {
-    /// Lists the messages.
+    /// Lists unread messages and recalls.
     ///
     /// # Errors
     ///
@@ -47,7 +47,7 @@ impl QueryView {
         let (mut items, done) = self.messages(lang)?;
         let is_full = items.len() == ITEMS_MAX;
         let unread = items.iter().filter(|item| !item.read).count() as u64;
-        // A recall stays in sight until its adoption has ended.
+        // A recall stays visible until the adoption has ended.
         items.retain(|item| !item.read || item.what == InboxKind::Recall);
         let answer = self.answer(InboxData {
             items,
@@ -61,7 +61,7 @@ impl QueryView {
         })
     }
 
-    /// Returns how many messages nobody has read.
+    /// Returns the number of unread messages.
     pub(super) fn unread(&self) -> Result<u64, Failure> {
         Ok(self
             .messages("en")?
@@ -71,12 +71,12 @@ impl QueryView {
             .count() as u64)
     }
 
-    /// Returns the ids that count as read once this message, or with `all` every one, is read; ids
-    /// of messages that there are not any more are left out, so that the list stays short.
+    /// Returns the list of read ids after marking `id` (or `all`) as read. Ids of messages that no
+    /// longer exist are dropped to keep the list short.
     ///
     /// # Errors
     ///
-    /// `not_found` for an id that no message has.
+    /// `not_found` for an unknown id.
     pub fn read_ids(&self, id: &str) -> Result<Vec<String>, Failure> {
         let (items, _) = self.messages("en")?;
         if id != ALL && !items.iter().any(|item| item.id == id) {
@@ -90,7 +90,7 @@ impl QueryView {
             .collect())
     }
 
-    /// Returns all messages by urgency, the latest first, and how many of them were read.
+    /// Returns all messages, sorted by urgency and then newest first, and the number already read.
     pub(super) fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
         let own = self.own()?;
         let mut items = Vec::new();
@@ -119,13 +119,13 @@ impl QueryView {
 
     pub(super) fn read_already(&self) -> Result<BTreeSet<String>, Failure> {
         let kept = self.reader.memory(READ_MEMORY).map_err(read_failure)?;
-        // Whatever cannot be read was read by nobody: messages come twice rather than never.
+        // Treat a corrupt list as empty: showing a message twice is better than never.
         Ok(kept
             .and_then(|bytes| serde_json::from_slice(&bytes).ok())
             .unwrap_or_default())
     }
 
-    /// Returns the message about unconfirmed files, if somebody here fetched or adopted them.
+    /// Returns a message about unconfirmed files, if this node fetched or adopted them.
     fn of_unconfirmed(&self, seen: Sighting, lang: &str) -> Result<Option<InboxItem>, Failure> {
         let Some(known) = self.derived.publisher(&seen.publisher) else {
             return Ok(None);
@@ -148,7 +148,7 @@ impl QueryView {
         Ok((seen.is_fetched || item.about.is_some()).then_some(item))
     }
 
-    /// New versions, withdrawals, and confirmations that are due.
+    /// Adds messages about new versions, withdrawals and due confirmations for one adoption.
     fn of_adoption(
         &self,
         subject: &Subject,
@@ -164,7 +164,7 @@ impl QueryView {
             .reader
             .leaf(&subject.0, &subject.1)
             .map_err(read_failure)?;
-        // A block has a notice of its own.
+        // Blocked entries get a separate notice.
         let leaf = leaf.filter(|_| !self.membership.blocks(subject));
         if let (Some(known), Some(leaf)) = (known, leaf) {
             let held = self.live_of(subject)?.filter(|held| !held.is_recalled());
@@ -184,7 +184,7 @@ impl QueryView {
                     };
                     let mut item = from(what, reason);
                     item.title = self.title_of(&adoption.about_digest, lang)?;
-                    // Only a recalled entry can still be shown.
+                    // `show` works for recalled entries, but not for other withdrawals.
                     item.next = match what {
                         InboxKind::Recall => format!("kreisnetz show {name}"),
                         _ => "kreisnetz help withdrawn".to_owned(),
@@ -240,7 +240,8 @@ impl QueryView {
         Ok(())
     }
 
-    /// Returns the recall of the adopted entry by a county whose successor continues it.
+    /// Returns a recall message if the adopted entry has moved to a successor and the original
+    /// publisher recalled it.
     fn of_predecessor(
         &self,
         subject: &Subject,
@@ -269,7 +270,8 @@ impl QueryView {
         }))
     }
 
-    /// Adopters of own entries, and own entries that other nodes do not search.
+    /// Adds messages about our own entries: adoptions, validation errors, and matching support
+    /// offers or requests.
     fn of_own_entries(
         &self,
         own: &KnownPublisher,
@@ -288,7 +290,7 @@ impl QueryView {
                 let Some(held) = self.live_of(&(adoption.adopter, adoption.slug.clone()))? else {
                     continue;
                 };
-                // The yearly confirmation of an operation is no news.
+                // Do not treat the yearly reconfirmation as a new event.
                 let mut at = moment_of(known.updated(adoption.rev, Some(&held.entry)));
                 if let Some(since) = adoption.since
                     && held.entry.issued() < adoption.modified
@@ -342,7 +344,8 @@ impl QueryView {
         Ok(())
     }
 
-    /// What others say of own entries, and evaluations and pilots of what this county adopted.
+    /// Adds messages about judgements of our own entries, and about evaluations and pilots of
+    /// adopted ones.
     fn of_judgements(&self, lang: &str, items: &mut Vec<InboxItem>) -> Result<(), Failure> {
         let own = self.membership.own;
         for subject in self.derived.judgements.subjects() {

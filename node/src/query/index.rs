@@ -1,4 +1,4 @@
-//! Searches the index, and turns its errors into failures of the API.
+//! Runs index searches and converts their errors into API errors.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_search::limits::{FILTER_VALUES_MAX, OFFSET_MAX, QUERY_BYTES_MAX, QUERY_WORDS_MAX};
@@ -10,11 +10,11 @@ use crate::derived::erasure::is_deletion;
 use crate::home::store::read_failure;
 
 impl QueryView {
-    /// Returns what the index finds.
+    /// Runs `query`, excluding blocked and erased entries.
     ///
     /// # Errors
     ///
-    /// `usage` for a query beyond the limits of the index, `node_busy` while it cannot be read.
+    /// `usage` if the query exceeds the index limits, `node_busy` if the index is unreadable.
     pub(super) fn search_index(&self, query: &Query) -> Result<Found, Failure> {
         let index = self.index.opened()?;
         index.catch_up();
@@ -25,8 +25,9 @@ impl QueryView {
         index.search(&query).map_err(|error| search_failure(&error))
     }
 
-    /// Returns the blocked and erased entries that the index may still contain. Filtering the hits is
-    /// not enough: their words would appear in corrections, suggestions and facets.
+    /// Returns the blocked and erased entries that the index may still contain. Removing them from
+    /// the hits afterwards is not enough: their words would still appear in corrections,
+    /// suggestions and facets.
     fn gone_but_indexed(&self) -> Result<Vec<(PublisherKey, String)>, Failure> {
         let mut gone = Vec::from_iter(self.membership.blocked_entries(&self.derived));
         if let Some(visible) = self.index.visible() {
@@ -50,7 +51,7 @@ impl QueryView {
     }
 }
 
-/// Says why the index does not answer.
+/// Converts a search error into an API error.
 pub(super) fn search_failure(error: &SearchError) -> Failure {
     let too_much = |detail, number: usize, limit| {
         Failure::new(ErrorCode::Usage)

@@ -1,4 +1,4 @@
-//! Builds the summary of an entry that every list shows.
+//! Builds the entry summary shown in lists.
 
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
@@ -14,12 +14,12 @@ use crate::home::store::read_failure;
 use crate::index::last_day;
 use crate::system::clock::{day_of, moment_of};
 
-/// The language of titles where none is asked for.
+/// Default language for titles.
 const LANGUAGE: &str = "en";
-/// Age from which lists point out how long an entry has been unchanged.
+/// Age after which lists flag an entry as unchanged.
 const UNCHANGED_AFTER_SECONDS: u64 = 365 * 24 * 60 * 60;
 
-/// Returns the title of an entry, or its slug if it has no title that can be seen.
+/// Returns the entry's title, or its slug if the title is missing or blank.
 pub(super) fn title(entry: &Entry, language: &str) -> Foreign {
     entry
         .title()
@@ -30,7 +30,7 @@ pub(super) fn title(entry: &Entry, language: &str) -> Foreign {
         .into()
 }
 
-/// Returns the language of generated texts for a language tag.
+/// Maps a language tag to the language used for generated text.
 fn wording(language: &str) -> Language {
     if language.starts_with("de") {
         Language::German
@@ -40,17 +40,19 @@ fn wording(language: &str) -> Language {
 }
 
 impl QueryView {
-    /// Returns the title to display. That of an adoption is built from the adopted entry.
+    /// Returns the display title. For an adoption, it is generated from the adopted entry.
     pub(super) fn title(&self, found: &Found<'_>, language: &str) -> Foreign {
         if found.entry.county().is_some() {
-            // The signed title is a name that nobody has checked.
+            // Use the publisher's name, since the title of a `county` entry is self-declared and
+            // unverified.
             return found.known.full_name().into();
         }
         self.about_adoption(found, "adoption-title", language)
             .unwrap_or_else(|| title(&found.entry, language))
     }
 
-    /// Fills a sentence about an adoption. An entry that cannot be shown is named by its reference.
+    /// Renders the localised message `key` for an adoption. If the adopted entry is unavailable,
+    /// its reference replaces the title.
     fn about_adoption(&self, found: &Found<'_>, key: &str, language: &str) -> Option<Foreign> {
         let adoption = found.entry.adoption()?;
         let (provider, slug) = self.derived.resolve(adoption.about());
@@ -74,8 +76,8 @@ impl QueryView {
     pub(super) fn item(&self, found: &Found<'_>, language: Option<&str>) -> kreisnetz_api::Entry {
         let entry = &found.entry;
         let language = language.unwrap_or(LANGUAGE);
-        // A name such as "kuubu" is often given in one language only: the summary says which one
-        // the reader gets.
+        // Titles such as "kuubu" often exist in only one language, so pick the display language
+        // from the summary.
         let shown = entry
             .summary()
             .or(entry.title())
@@ -144,7 +146,7 @@ impl QueryView {
         }
     }
 
-    /// Adds a warning if an answer calls a publisher silent, but this node may have been offline.
+    /// Warns that this node may have been offline, if the response reports a publisher as silent.
     pub(super) fn qualify_silence<T: Document>(
         &self,
         answer: Answer<T>,
@@ -173,8 +175,8 @@ impl QueryView {
         counts
     }
 
-    /// Returns what the publisher called the version that has these bytes, as long as they are
-    /// held.
+    /// Returns the version stated in the adoption, falling back to that of the adopted entry if it
+    /// is still stored.
     pub(super) fn version_in_use(&self, adoption: &Adoption) -> Result<Option<Foreign>, Failure> {
         match &adoption.version {
             Some(version) => Ok(Some(version.as_str().into())),

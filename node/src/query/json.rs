@@ -1,5 +1,4 @@
-//! Converts the fields of an entry to JSON. Names stay as they are, digests become hexadecimal
-//! text.
+//! Converts entry fields to JSON. Field names are unchanged and digests are hex-encoded.
 
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::tree::{Tree, TreeMap};
@@ -8,7 +7,7 @@ use serde_json::{Map, Value};
 use super::QueryView;
 
 impl QueryView {
-    /// Returns the fields; every reference in them also has a `ref` with the name that people type.
+    /// Converts `body` to JSON, adding a human-readable `ref` to every reference.
     pub(super) fn body(&self, body: &TreeMap) -> Map<String, Value> {
         let mut fields: Map<String, Value> = body
             .iter()

@@ -1,4 +1,5 @@
-//! Collects what others say about an entry, and the effort that its users state.
+//! Collects the judgements of an entry (evaluations, pilots, feedback) and the effort its adopters
+//! report.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,11 +13,12 @@ use super::QueryView;
 use crate::derived::{AdoptionClass, Effort, Judgement, KnownPublisher, Subject};
 use crate::system::clock::moment_of;
 
-/// Entries that are read at most to find the services that run on an asset.
+/// Maximum number of entries loaded when looking for services that use an asset.
 const SERVICES_MAX: usize = 200;
 
 impl QueryView {
-    /// Counts the evaluations by members. Of members with one AGS, the one with the most counts.
+    /// Counts evaluations by members. If several members share an AGS, only the one with the most
+    /// evaluations is counted.
     pub(super) fn evaluation_count(&self, subject: &Subject) -> u64 {
         let mut counts: BTreeMap<_, BTreeMap<_, u64>> = BTreeMap::new();
         for (known, judgement) in self.derived.judged(subject, &self.membership) {
@@ -29,7 +31,7 @@ impl QueryView {
         counts.values().filter_map(|it| it.values().max()).sum()
     }
 
-    /// Returns what members say of an entry, the latest first; replies to itself where it is a
+    /// Returns members' judgements of an entry, newest first. Replies are nested under their
     /// judgement.
     pub(super) fn judgements(
         &self,
@@ -49,8 +51,8 @@ impl QueryView {
         Ok(notes)
     }
 
-    /// Returns what members say of the services that the publisher and the adopters of an asset run on
-    /// it, without the judgements in `direct`.
+    /// Returns the judgements of services that use `asset`. Only considers services run by the
+    /// asset's publisher or adopters, and skips judgements that are already in `direct`.
     pub(super) fn service_judgements(
         &self,
         asset: &Subject,
@@ -83,7 +85,7 @@ impl QueryView {
         }
         let mut seen: BTreeSet<_> = direct.iter().map(|note| note.reference.clone()).collect();
         notes.retain(|note| seen.insert(note.reference.clone()));
-        // The maker of an asset is no independent judge of a service that runs on it.
+        // The asset's publisher is not independent when judging a service built on it.
         let maker = asset.0.to_string();
         for note in notes.iter_mut().filter(|note| note.publisher.id == maker) {
             note.independent = note.independent.and(Some(false));
@@ -138,7 +140,7 @@ impl QueryView {
         })
     }
 
-    /// Returns what the publishers of the entries answer; nobody else replies for them.
+    /// Returns the replies to a judgement. Only publishers of the judged entries can reply.
     fn replies(&self, judgement: &Judgement, lang: &str) -> Result<Vec<ReplyNote>, Failure> {
         let mut replies = Vec::new();
         for (known, reply) in self.derived.judged(&judgement.entry(), &self.membership) {
@@ -165,7 +167,7 @@ impl QueryView {
         Ok(replies)
     }
 
-    /// Returns what those state who use it and have not ended it, each county once.
+    /// Summarises the costs and effort reported by current adopters, counting each county once.
     pub(super) fn stated(&self, subject: &Subject) -> Option<Stated> {
         let counted = self
             .derived
@@ -199,8 +201,7 @@ impl QueryView {
     }
 }
 
-/// Returns the middle of sorted values; of an even number the lower of the two, so that it is
-/// something that somebody said.
+/// Returns the lower median, so that the result is always a value that was actually reported.
 fn middle(sorted: &[u64]) -> Option<u64> {
     sorted.get(sorted.len().checked_sub(1)? / 2).copied()
 }
@@ -213,7 +214,7 @@ pub(super) fn range(sorted: &[u64]) -> Option<StatedRange> {
     })
 }
 
-/// Returns the evaluations among judgements, as lists show them.
+/// Extracts the evaluations from `notes`, in short form.
 pub(super) fn evaluations(notes: &[JudgementNote]) -> Vec<EvaluationNote> {
     let is_evaluation = |note: &&JudgementNote| note.kind == Kind::Evaluation.name();
     let short = |note: &JudgementNote| EvaluationNote {

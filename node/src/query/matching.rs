@@ -1,4 +1,4 @@
-//! Matches offers with requests of other counties.
+//! Matches support offers with support requests from other counties.
 
 use std::collections::BTreeSet;
 
@@ -16,23 +16,23 @@ use super::finding::Found;
 use crate::derived::Subject;
 use crate::index::last_day;
 
-/// Matches that are shown at most.
+/// Maximum number of matches returned.
 const MATCHES_MAX: usize = 20;
 
-/// What an offer and a request have in common.
+/// The overlap between an offer and a request.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub(super) struct Fit {
-    /// Forms that one gives and the other wants.
+    /// Forms of support both offered and requested.
     pub(super) forms: Vec<String>,
-    /// Entries that both are about.
+    /// Number of entries that both refer to.
     pub(super) about: usize,
-    /// Fields of action that both name.
+    /// Shared topics.
     pub(super) topics: Vec<String>,
 }
 
 impl QueryView {
-    /// Returns the offers for a request, or the requests for an offer: the closest first. Nothing
-    /// for another kind.
+    /// Returns the open offers matching a request or vice versa, best match first. Empty for other
+    /// kinds.
     pub(super) fn matches(&self, found: &Found<'_>, lang: &str) -> Result<Vec<MatchNote>, Failure> {
         let Some(wanted) = found.entry.kind().and_then(counterpart) else {
             return Ok(Vec::new());
@@ -44,7 +44,7 @@ impl QueryView {
             .collect())
     }
 
-    /// Returns the entries of a kind that are in one of these states.
+    /// Returns the entries of `kind` that are in one of `states`.
     pub(super) fn in_state(&self, kind: Kind, states: &[&str]) -> Result<Vec<Found<'_>>, Failure> {
         let states = states.iter().map(|state| (*state).to_owned()).collect();
         let query = Query {
@@ -86,7 +86,7 @@ impl QueryView {
     }
 }
 
-/// Returns the kind that answers a kind.
+/// Maps offers to requests and vice versa.
 pub(super) const fn counterpart(kind: Kind) -> Option<Kind> {
     match kind {
         Kind::SupportOffer => Some(Kind::SupportRequest),
@@ -95,8 +95,8 @@ pub(super) const fn counterpart(kind: Kind) -> Option<Kind> {
     }
 }
 
-/// Returns the offers of others that fit a request, or the requests of others that fit an offer:
-/// the closest first.
+/// Returns the entries in `others` that match `found`, best match first. Skips entries from the
+/// same publisher.
 pub(super) fn fitting<'a, 'l>(
     found: &Found<'_>,
     others: &'a [Found<'l>],
@@ -128,7 +128,7 @@ pub(super) fn fitting<'a, 'l>(
     fits
 }
 
-/// Says whether a request names an offer as what helps it.
+/// Whether the request's `matched` field points to `offer`.
 pub(super) fn is_helped_by(request: &Found<'_>, offer: &Subject) -> bool {
     let matched = request
         .entry
@@ -137,8 +137,9 @@ pub(super) fn is_helped_by(request: &Found<'_>, offer: &Subject) -> bool {
     matched.is_some_and(|to| to.publisher() == offer.0 && *to.slug() == offer.1)
 }
 
-/// Returns what an offer and a request have in common; nothing where no form fits, where they share
-/// neither an entry nor a field of action, or where the offer is not for the Land of who asks.
+/// Returns the overlap between an offer and a request, or `None` if they do not match. A match
+/// needs a shared form of support, plus a shared entry or topic. The offer must also cover `land`,
+/// the requester's Land.
 pub(super) fn fit(offer: &Entry, request: &Entry, land: Option<&str>) -> Option<Fit> {
     let laender: Vec<&str> = offer.body()?.texts("laender").collect();
     if !laender.is_empty() && !land.is_some_and(|land| laender.contains(&land)) {

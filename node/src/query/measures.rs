@@ -1,5 +1,4 @@
-//! Follows the measures of a strategy to the entries that carry them out and to pilots that tried
-//! them.
+//! Links a strategy's measures to the entries that implement them and the pilots that tested them.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{MeasureNote, RefNote};
@@ -14,7 +13,7 @@ use crate::derived::Subject;
 use crate::home::store::read_failure;
 
 impl QueryView {
-    /// Returns the measures in the order of the strategy; nothing for another kind.
+    /// Returns a strategy's measures in their original order. Empty for other kinds.
     pub(super) fn measures(
         &self,
         found: &Found<'_>,
@@ -74,7 +73,8 @@ impl QueryView {
         })
     }
 
-    /// What is named may be withdrawn or not held: its name is told all the same.
+    /// Describes a referenced entry. If it is withdrawn or missing, only the reference is filled
+    /// in.
     pub(super) fn ref_note(&self, subject: &Subject, lang: &str) -> Result<RefNote, Failure> {
         let held = self.live_of(subject)?;
         let entry = held.as_ref().map(|held| &held.entry);
@@ -86,8 +86,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the pilots in the strategy's own catalog that name one of its measures, each with
-    /// the id of the measure.
+    /// Returns `(measure id, pilot)` for each pilot that references one of the strategy's measures.
+    /// Only considers pilots in the same catalog as the strategy.
     fn pilots_of(&self, found: &Found<'_>) -> Result<Vec<(String, Subject)>, Failure> {
         let (publisher, slug) = found.subject();
         let mut pilots = Vec::new();

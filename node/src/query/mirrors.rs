@@ -1,4 +1,4 @@
-//! Tells where mirrored entries came from, and to which entries they have given way.
+//! Reports the origin of mirrored entries, and the originals that supersede them.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Day, Mirror, MirrorsData, MirrorsRequest, Warning};
@@ -13,7 +13,7 @@ impl QueryView {
     /// Returns the origin of an entry, if it is mirrored.
     pub(super) fn mirror(&self, entry: &Entry) -> Option<Mirror> {
         let mirror = entry.mirror()?;
-        // An original that cannot be read is none to point to.
+        // If the original cannot be read, do not link to it.
         let original = superseded_by(
             entry,
             &self.reader,
@@ -32,7 +32,7 @@ impl QueryView {
         })
     }
 
-    /// Says whether an entry is a mirror that searches and exports leave out.
+    /// Whether the entry is a mirror excluded from search and export.
     pub(super) fn is_retired(&self, entry: &Entry) -> Result<bool, Failure> {
         is_retired(
             entry,
@@ -44,7 +44,7 @@ impl QueryView {
     }
 }
 
-/// Returns what the reader of an entry must know if it is mirrored.
+/// Returns the warnings to show for a mirrored entry.
 pub(super) fn warnings(entry: &kreisnetz_api::Entry) -> Vec<Warning> {
     let Some(mirror) = &entry.mirror else {
         return Vec::new();

@@ -1,5 +1,6 @@
-//! Messages about the support and the succession of adopted entries, and the reminder of old own
-//! entries. They are computed for the moment of the query, so the passing of time alone shows them.
+//! Notices about adopted entries that lose support or change publisher, and reminders about our own
+//! stale entries. They are computed at query time, so a notice can appear without any catalog
+//! changing.
 
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -16,9 +17,9 @@ use crate::derived::{Adoption, AdoptionClass, KnownPublisher, Subject};
 use crate::home::store::read_failure;
 use crate::system::clock::{day_of, midnight, moment_of};
 
-/// Days before the end of maintenance from which adopters are warned.
+/// Adopters are warned this many days before maintenance ends.
 const WARNING_DAYS: i32 = 180;
-/// Maximum number of entries that a health check names.
+/// Maximum number of entries listed in a health check.
 const NAMED_MAX: usize = 10;
 
 /// The last day of maintenance, if an asset states one.
@@ -27,7 +28,7 @@ pub(super) fn maintained_until(entry: &Entry) -> Option<Date> {
 }
 
 impl QueryView {
-    /// Returns the messages about one own adoption.
+    /// Returns the notices for one of our adoptions.
     pub(super) fn notices(
         &self,
         subject: &Subject,
@@ -46,7 +47,7 @@ impl QueryView {
         let name = held.reference();
         let changed = moment_of(held.known.updated(held.leaf.rev(), Some(&held.entry)));
         let notice = |what, at, reason: Option<String>| {
-            // With the id, a county's second new identity is a new message.
+            // Include the publisher id so that each identity change produces a new message.
             let key = format!("{} {}", subject.0, reason.as_deref().unwrap_or_default());
             InboxItem {
                 about: Some(self.name_of(&adoption.adopter, &adoption.slug)),
@@ -74,7 +75,7 @@ impl QueryView {
                 let former = self.name_of(&adoption.named.0, &adoption.named.1);
                 notice(InboxKind::Continued, changed, Some(former))
             };
-            // Without `--update`, the adoption moves only if the version is the same.
+            // Without `--update`, `adopt` moves the adoption only if the version is unchanged.
             let next = format!("kreisnetz adopt {name}");
             items.push(InboxItem { next, ..item });
         }
@@ -106,7 +107,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the message for an entry that vanished with its publisher's membership.
+    /// Returns a notice if the entry disappeared because its publisher lost membership or was
+    /// replaced.
     fn unavailable(
         &self,
         subject: &Subject,
@@ -122,14 +124,14 @@ impl QueryView {
         let is_gone = if self.membership.is_searched(&subject.0) {
             adoption.named != *subject && known.head.is_some() && leaf.is_none()
         } else {
-            // A withdrawal has a message of its own.
+            // Withdrawals get a separate message.
             leaf.is_none_or(|leaf| leaf.entry().is_some())
         };
         if !is_gone {
             return Ok(None);
         }
         let name = self.name_of(&subject.0, &subject.1);
-        // Membership has no dates, so this is the last known sign of the old publisher.
+        // Membership changes are undated, so use the time the old publisher last signed.
         let signed = self
             .derived
             .publisher(&adoption.named.0)
@@ -145,7 +147,7 @@ impl QueryView {
         }))
     }
 
-    /// Returns kind, time and decisive day of each reason why an entry is losing its support.
+    /// Lists the reasons why an entry is losing support, as `(kind, notice time, relevant date)`.
     fn losses_of_support(
         &self,
         held: &Found<'_>,
@@ -176,7 +178,7 @@ impl QueryView {
         maintenance.into_iter().chain(silence).collect()
     }
 
-    /// Returns the mailboxes of the other adopters, those in confirmed operation first.
+    /// Returns the email addresses of the other adopters, confirmed ones first.
     fn other_users(&self, subject: &Subject) -> Result<Vec<Foreign>, Failure> {
         let mut counted = self
             .derived
@@ -199,7 +201,7 @@ impl QueryView {
         Ok(mailboxes)
     }
 
-    /// Returns the unread messages about all own adoptions, each with its entry.
+    /// Returns the unread notices for all our adoptions, each paired with the adopted entry.
     pub(super) fn unread_notices(&self, lang: &str) -> Result<Vec<(Subject, InboxItem)>, Failure> {
         let (read, mut unread) = (self.read_already()?, Vec::new());
         for (subject, adoption) in self.derived.ledger.by(self.membership.own) {
@@ -210,7 +212,7 @@ impl QueryView {
         Ok(unread)
     }
 
-    /// Returns the slugs of own entries that were neither changed nor confirmed for a year.
+    /// Returns the slugs of our entries that have not been changed or confirmed for a year.
     fn old_entries(&self, own: &KnownPublisher) -> Result<Vec<String>, Failure> {
         let (id, limit) = (self.membership.own, self.today().saturating_sub(1.year()));
         let mut slugs = Vec::new();
@@ -218,7 +220,7 @@ impl QueryView {
             return Ok(slugs);
         }
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
-            // Reports describe the past, and adoptions and mirrors are renewed in their own way.
+            // Reports describe the past, and adoptions and mirrors have their own renewal process.
             let is_exempt = matches!(
                 leaf.kind().parse(),
                 Ok(Kind::Node

@@ -1,4 +1,4 @@
-//! Answers `overview`: members, the age of the data, and news.
+//! The `overview` query: members, data freshness and news.
 
 use kreisnetz_api::{OverviewData, OverviewRequest};
 
@@ -6,10 +6,11 @@ use super::{Answered, Context, Question, RunningNode};
 use crate::home::store::read_failure;
 use crate::system::clock::moment_of;
 
-/// How long a message that needs no decision is news.
+/// How long a message that needs no action stays in the news.
 const NEWS_SECONDS: i64 = 90 * 24 * 60 * 60;
 
-/// After this time, a catalog that is still missing is that of a member whose node does not run.
+/// After this much uptime, a missing catalog is taken to mean that its member is offline, not that
+/// the initial sync is still running.
 const STARTING_SECONDS: u64 = 10 * 60;
 
 impl Question for OverviewRequest {

@@ -1,5 +1,4 @@
-//! Pagination as in the Developers Italia API: the parameters of a page, and links to its
-//! neighbours.
+//! Cursor-based pagination, compatible with the Developers Italia API.
 
 use std::borrow::Cow;
 
@@ -10,33 +9,33 @@ use serde::Serialize;
 
 use super::software_item::ADDRESS_MAX;
 
-/// Items of a page at most.
+/// Maximum page size.
 pub const PAGE_ITEMS_MAX: usize = 100;
-/// Items of a page, unless it is asked for otherwise.
+/// Default page size.
 const PAGE_ITEMS: usize = 25;
-/// The parameters of a list.
+/// Accepted query parameters, for error messages.
 const PARAMETERS: &str = "all, from, page[after], page[before], page[size], to, url";
 
-/// The position and size of a page.
+/// Cursor, page size and filters of a list request.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct PageRequest {
     /// Maximum number of items on the page.
     pub size: usize,
-    /// The id of the last item before the page.
+    /// Start after the item with this id.
     pub after: Option<String>,
-    /// The id of the first item behind the page.
+    /// End before the item with this id.
     pub before: Option<String>,
-    /// Whether items count that are no longer active.
+    /// Whether to include inactive items.
     pub all: bool,
-    /// The address of the only item that counts.
+    /// Only return items with this URL.
     pub url: Option<String>,
-    /// Only items that were created later.
+    /// Only return items created after this time.
     pub from: Option<Moment>,
-    /// Only items that were created earlier.
+    /// Only return items created before this time.
     pub to: Option<Moment>,
 }
 
-/// A page of items with links to its neighbours.
+/// A page of items with links to the previous and next page.
 #[derive(Debug, Serialize)]
 pub struct Page<T> {
     data: Vec<T>,
@@ -50,12 +49,11 @@ struct Links {
 }
 
 impl PageRequest {
-    /// Reads a query string.
+    /// Parses a query string.
     ///
     /// # Errors
     ///
-    /// `unknown_field` for a parameter that there is not, which is never ignored; `usage` for a
-    /// value that is none.
+    /// `unknown_field` for an unknown parameter, `usage` for an invalid value.
     pub fn of(query: Option<&str>) -> Result<Self, Failure> {
         let mut request = Self {
             size: PAGE_ITEMS,
@@ -92,16 +90,17 @@ impl PageRequest {
         Ok(request)
     }
 
-    /// Says whether something that was created at a moment is asked for.
+    /// Whether `created` is within the requested time range.
     #[must_use]
     pub fn covers(&self, created: Moment) -> bool {
         self.from.is_none_or(|from| created.unix() > from.unix())
             && self.to.is_none_or(|to| created.unix() < to.unix())
     }
 
-    /// Cuts a list that is sorted by id to this page, and leaves out what `shown` has no form for.
+    /// Extracts this page from `all`, which must be sorted by id. Skips items for which `shown`
+    /// returns `None`.
     ///
-    /// The page goes on behind the place of an id, whether or not that is there still.
+    /// A cursor remains valid even if its item has since been removed.
     pub fn of_list<'a, T, U>(
         &self,
         all: &'a [T],
@@ -141,7 +140,7 @@ impl PageRequest {
         }
     }
 
-    /// Returns the query string of a neighbour: it asks for the same items.
+    /// Builds the query string for an adjacent page, preserving the filters.
     fn link(&self, place: &str, id: &str) -> String {
         let mut link = format!("?page[size]={}&page[{place}]={id}", self.size);
         if self.all {
@@ -162,29 +161,28 @@ impl PageRequest {
     }
 }
 
-/// Returns the parameters of a query string, decoded.
+/// Decodes the parameters of a query string.
 pub(crate) fn parameters(
     query: Option<&str>,
 ) -> impl Iterator<Item = (Cow<'_, str>, Cow<'_, str>)> {
     form_urlencoded::parse(query.unwrap_or_default().as_bytes())
 }
 
-/// Refuses every parameter, where there is none to give.
+/// Rejects any query parameter. For endpoints that take none.
 pub(crate) fn none(query: Option<&str>) -> Result<(), Failure> {
     parameters(query)
         .next()
         .map_or(Ok(()), |(name, _)| Err(unknown(&name, "–")))
 }
 
-/// Says that there is no such parameter: it is never ignored, for the answer would be to another
-/// question.
+/// Builds the error for an unknown parameter. Ignoring it would silently answer a different query.
 pub(crate) fn unknown(name: &str, known: &str) -> Failure {
     Failure::new(ErrorCode::UnknownField)
         .with("field", name)
         .with("known", known)
 }
 
-/// Says that a parameter has no such value.
+/// Builds the error for an invalid parameter value.
 pub(crate) fn wrong(name: &str, value: &str, allowed: &str) -> Failure {
     Failure::new(ErrorCode::Usage)
         .detail("values")
@@ -212,7 +210,7 @@ fn moment(name: &str, value: &str) -> Result<Moment, Failure> {
 mod tests {
     use super::*;
 
-    /// A page of five letters, of which `d` has no form.
+    /// Paginates the letters `a` to `e`, with `d` hidden.
     fn letters(query: &str) -> (String, Option<String>, Option<String>) {
         let shown = |letter: &&'static str| (*letter != "d").then_some(*letter);
         let page = PageRequest::of(Some(query)).unwrap().of_list(
@@ -236,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn pages_follow_one_another_and_lead_back() {
+    fn pages_forward_and_backward() {
         assert_eq!(
             letters("page[size]=2"),
             linked("ab", None, Some("?page[size]=2&page[after]=b"))
@@ -266,12 +264,12 @@ mod tests {
     }
 
     #[test]
-    fn a_harvest_goes_on_where_the_last_item_of_a_page_was_withdrawn_meanwhile() {
+    fn cursor_survives_removed_item() {
         assert_eq!(letters("page[size]=1&page[after]=bb").0, "c");
     }
 
     #[test]
-    fn a_link_asks_for_the_same_items() {
+    fn links_preserve_filters() {
         let query = "page[size]=1&all=true&url=https%3A%2F%2Fgit.example%2F%3Fa%26b&from=2026-01-01T00:00:00Z";
         let next = letters(query).2.unwrap();
         let followed = PageRequest::of(next.strip_prefix('?')).unwrap();
@@ -285,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn a_parameter_that_there_is_not_is_refused_and_never_ignored() {
+    fn rejects_unknown_and_invalid_parameters() {
         assert_eq!(
             PageRequest::of(Some("seite=2")).unwrap_err().slug(),
             ErrorCode::UnknownField

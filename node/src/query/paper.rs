@@ -1,4 +1,4 @@
-//! Answers `paper`: the facts that a council needs to decide on a solution.
+//! The `paper` query: the facts a council needs to decide on a solution.
 
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -12,19 +12,20 @@ use kreisnetz_entries::entry::{Entry, EntryRef};
 use super::finding::Found;
 use super::{Answered, Context, QueryView, Question};
 
-/// Solutions that fit on one sheet.
+/// Number of solutions that fit on one sheet.
 const ENTRIES: std::ops::RangeInclusive<usize> = 1..=4;
-/// Maintenance that ends sooner has to be agreed anew.
+/// Maintenance ending within this many months is flagged for renegotiation.
 const MAINTAINED_MONTHS: i32 = 24;
 
 impl QueryView {
-    /// Collects the facts on 1 to 4 solutions. An adoption, pilot, evaluation or feedback stands for
-    /// the solution that it is about, and a service that nobody adopted for the software it runs on.
+    /// Collects the facts on 1 to 4 solutions. A reference to an adoption, pilot, evaluation or
+    /// feedback resolves to the solution it is about. A service without adopters resolves to the
+    /// software it runs on.
     ///
     /// # Errors
     ///
-    /// `usage` for another number, or for an entry that cannot be adopted; those of
-    /// [`show`](Self::show).
+    /// `usage` for too few or too many references, or an entry that cannot be adopted. Also any
+    /// error of [`show`](Self::show).
     pub fn paper(&self, request: &PaperRequest) -> Result<Answer<PaperData>, Failure> {
         if !ENTRIES.contains(&request.references.len()) {
             return Err(Failure::new(ErrorCode::Usage)
@@ -79,7 +80,8 @@ impl QueryView {
         Some(self.target_of(&about))
     }
 
-    /// A service states neither costs nor licence nor maintenance; its software does.
+    /// For a service that has no adopters, returns the software it runs on. Only the software entry
+    /// states costs, licence and maintenance.
     fn software_behind(&self, found: &Found<'_>) -> Option<EntryRef> {
         let [used] = <[EntryRef; 1]>::try_from(found.entry.service()?.uses()).ok()?;
         let asset = self.find(&self.target_of(&used)).ok()?;

@@ -1,4 +1,4 @@
-//! Answers `peers`: the nodes that a running node knows.
+//! The `peers` query: the peers known to a running node.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{PeersData, PeersRequest};

@@ -1,4 +1,4 @@
-//! Builds the proof file for one name in a catalog: that it is listed, withdrawn or absent.
+//! Builds proof files, which show that a slug is live, withdrawn or absent in a catalog.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Evidence, Leaf, Proof, Since};
@@ -9,7 +9,7 @@ use super::QueryView;
 use crate::home::store::read_failure;
 
 impl QueryView {
-    /// Returns whose catalog a reference means, for collecting what others said about it.
+    /// Resolves a reference to its publisher, so that the caller can collect witness statements.
     ///
     /// # Errors
     ///
@@ -18,12 +18,12 @@ impl QueryView {
         Ok(self.subject(text)?.0)
     }
 
-    /// Returns the proof file of a reference. A name that is not listed, or was withdrawn, has one
-    /// too, unless a version is asked for.
+    /// Builds the proof file for a reference. Also works for absent and withdrawn entries, unless
+    /// the reference pins a version.
     ///
     /// # Errors
     ///
-    /// `not_found` for a publisher without a catalog here or a version that is not held, `usage`,
+    /// `not_found` if the catalog or the pinned version is not stored locally, `usage`,
     /// `ambiguous`, `not_admitted`, `store_damaged`.
     pub fn proof(&self, text: &str) -> Result<Vec<u8>, Failure> {
         let (publisher, slug) = self.subject(text)?;
@@ -34,7 +34,7 @@ impl QueryView {
             self.find(text)?;
         }
         let missing = || Failure::new(ErrorCode::NotFound).with("county", known.slug());
-        // Head and leaves of one state of the store, whatever is published meanwhile.
+        // Read head and leaves from one snapshot, in case of a concurrent publication.
         let serving = self
             .reader
             .delta(&publisher, Since::Nothing)
@@ -63,7 +63,7 @@ impl QueryView {
         let Some((digest, _)) = leaf.and_then(|leaf| leaf.entry()) else {
             return Ok(None);
         };
-        // The entry may be replaced between the two readings; then it is not there for a moment.
+        // If the entry is replaced between the two reads, it briefly appears to be missing.
         let bytes = self.reader.entry(&digest).map_err(read_failure)?;
         bytes
             .map(Some)

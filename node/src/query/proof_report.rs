@@ -1,7 +1,6 @@
-//! Describes proof files for people: what a valid one proves, and what is wrong with an invalid
-//! one.
+//! Reports on proof files: what a valid one proves, or why it is invalid.
 //!
-//! `kreisnetz-catalog` does the verification. Nothing here needs a node or a home.
+//! Verification itself is in `kreisnetz-catalog`. This module needs neither a node nor a home.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
@@ -17,10 +16,10 @@ use kreisnetz_identity::Class;
 
 use crate::system::clock::moment_of;
 
-/// Digits that two people compare.
+/// Number of check digits.
 const CHECK_DIGITS: usize = 32;
 
-/// Reads check digits as they were typed: 32 digits, with or without spaces.
+/// Parses user-entered check digits: 32 digits, ignoring whitespace.
 ///
 /// # Errors
 ///
@@ -39,7 +38,7 @@ pub fn parse_digits(text: &str) -> Result<String, Failure> {
         .with("value", text))
 }
 
-/// Checks one file; what does not hold is data, not a failure.
+/// Verifies one proof file. An invalid proof is reported in the returned value.
 #[must_use]
 pub fn verify(file: &str, bytes: &[u8], digits: Option<&str>, lang: &str) -> VerifiedFile {
     let item = |state, fault, digits, shown| VerifiedFile {
@@ -88,7 +87,7 @@ fn compared(report: &ProofReport, digits: Option<&str>) -> DigitsState {
     }
 }
 
-/// Returns what a proof shows, to be told to people and programs.
+/// Summarises a verified proof for output.
 #[must_use]
 pub fn summarize(report: &ProofReport, lang: &str) -> Shown {
     let publisher = publisher(&report.publisher);
@@ -107,7 +106,7 @@ pub fn summarize(report: &ProofReport, lang: &str) -> Shown {
         claim,
         reference: format!("{}/{}", publisher.slug, report.slug),
         kind: leaf.map(|leaf| leaf.kind().to_owned()),
-        // The title of a `county` entry is a name that nobody has checked.
+        // The title of a `county` entry is self-declared and unverified.
         title: entry
             .filter(|entry| entry.county().is_none())
             .and_then(|entry| entry.title()?.best(lang))
@@ -174,7 +173,7 @@ fn publisher(proven: &ProvenPublisher) -> ShownPublisher {
     }
 }
 
-/// Says which part of a proof does not hold, under the names of the interface.
+/// Maps a verification error to an API error code and the part of the proof that failed.
 #[must_use]
 pub fn fault(error: &ProofError) -> ProofFault {
     let (slug, part) = match error {
@@ -214,7 +213,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn check_digits_are_read_with_and_without_spaces_and_nothing_else() {
+    fn parses_check_digits() {
         let digits = "4821 0937 5520 1184 7702 3361 9048 2275";
         assert_eq!(
             parse_digits(digits).unwrap(),
@@ -239,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn junk_is_no_proof_and_says_which_part() {
+    fn junk_fails_as_malformed() {
         let item = verify("x", b"junk", None, "en");
         assert_eq!(
             (item.state, item.fault.unwrap().part.as_str()),

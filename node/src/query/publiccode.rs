@@ -1,5 +1,5 @@
-//! Returns an asset as publiccode.yml: the original file if its entry still agrees with it,
-//! otherwise one generated from the entry.
+//! Exports an asset as publiccode.yml. Uses the imported file if it still matches the entry, and
+//! generates one otherwise.
 
 use kreisnetz_api::PubliccodeRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -12,18 +12,18 @@ use super::QueryView;
 use super::finding::Found;
 use crate::derived::{AdoptionClass, KnownPublisher};
 
-/// The slug of the entry in which a publisher says who it is.
+/// Slug of a publisher's profile entry.
 const PROFILE: &str = "county";
-/// The role of the file that came in.
+/// File role of the imported publiccode.yml.
 const ROLE: &str = "publiccode";
 
 impl QueryView {
-    /// Returns the file; in one that is written anew, users are those who confirmed within a year
-    /// that they use it.
+    /// Returns an asset's publiccode.yml. A generated file lists the adopters that confirmed their
+    /// use within the last year.
     ///
     /// # Errors
     ///
-    /// `not_found`, `ambiguous`, `usage` for an entry that the standard has no words for.
+    /// `not_found`, `ambiguous`, `usage` if the entry cannot be expressed as publiccode.yml.
     pub fn publiccode(&self, request: &PubliccodeRequest) -> Result<Vec<u8>, Failure> {
         let found = self.find(&request.reference)?;
         let came = if request.native {
@@ -34,7 +34,7 @@ impl QueryView {
         came.map_or_else(|| self.written(&found), Ok)
     }
 
-    /// The file that came in, where it is held here and the entry was not edited since.
+    /// Returns the imported file, if it is stored locally and still matches the entry.
     fn came(&self, found: &Found<'_>) -> Result<Option<Vec<u8>>, Failure> {
         let Some(asset) = found.entry.asset() else {
             return Ok(None);
@@ -110,7 +110,7 @@ impl QueryView {
         Ok(text.into_bytes())
     }
 
-    /// What a publisher says of itself.
+    /// Returns the publisher's `county` entry.
     fn profile_of(&self, known: &KnownPublisher) -> Result<Option<Entry>, Failure> {
         let slug = PROFILE.parse().map_err(Failure::internal)?;
         Ok(self
@@ -118,7 +118,7 @@ impl QueryView {
             .map(|found| found.entry))
     }
 
-    /// The entry of who keeps an asset up, where it refers to one that is held here.
+    /// Returns the entry of the asset's maintainer, if it references one that is stored locally.
     fn contractor(&self, entry: &Entry) -> Result<Option<Entry>, Failure> {
         let Some(by) = entry.asset().and_then(|asset| asset.maintainer()) else {
             return Ok(None);

@@ -1,4 +1,4 @@
-//! Answers `publisher`: one publisher's identity, membership and heads.
+//! The `publisher` query: a publisher's identity, membership and heads.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
@@ -15,7 +15,7 @@ use crate::home::store::read_failure;
 use crate::system::clock::moment_of;
 
 impl QueryView {
-    /// Shows a publisher, one too that does not belong to the network.
+    /// Describes a publisher. Also works for non-members.
     ///
     /// # Errors
     ///
@@ -52,7 +52,7 @@ impl QueryView {
     }
 
     fn head_notes(&self, known: &KnownPublisher) -> Result<Vec<HeadNote>, Failure> {
-        // One more than is shown says how the last one shown goes on.
+        // Load one extra head to check the `prev` link of the oldest one shown.
         let heads = self
             .reader
             .history_of(&known.identity, HISTORY_HEADS_MAX + 1)
@@ -101,12 +101,12 @@ fn head_note(head: &Verified<Head>, before: Option<Digest>, known: &KnownPublish
         count: head.count,
         link: link(head.prev, before),
         received_unix_ms: known.received.unix_ms(head.position()),
-        // The network knows; a running node fills it in.
+        // Only the network layer knows this time. It is filled in later if a node is running.
         heard_unix_ms: None,
     }
 }
 
-/// Says how a head that names `prev` goes on from the one held before it.
+/// Classifies a head's `prev` link against `before`, the digest of the preceding stored head.
 fn link(prev: Option<Digest>, before: Option<Digest>) -> HeadLink {
     match (prev, before) {
         (None, _) => HeadLink::First,
@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_head_whose_predecessor_is_not_held_is_a_gap_and_the_last_one_held_is_the_oldest() {
+    fn classifies_head_links() {
         let [named, other] = [Some(Digest::of(b"named")), Some(Digest::of(b"other"))];
         assert_eq!(link(named, named), HeadLink::Linked);
         assert_eq!(link(named, other), HeadLink::Gap);

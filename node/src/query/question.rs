@@ -1,4 +1,4 @@
-//! The trait that every question implements, and what questions are answered from.
+//! The trait implemented by all query types, and the context they run in.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
@@ -12,52 +12,53 @@ use serde::de::DeserializeOwned;
 
 use super::{HomeView, QueryView, RunningNode};
 
-/// An answer, or the failure in its place.
+/// The result of a query.
 pub type Answered<T> = Result<Answer<T>, Failure>;
 
-/// A question that changes nothing and is answered by a document.
+/// A read-only query that returns a document.
 ///
-/// The command line, the control API and the web listener all ask through this trait. To add a
-/// question, implement it beside the function that answers it, and name the type in [`each`].
+/// The CLI, the control API and the web listener all use this trait. To add a query, implement it
+/// next to the handler and register the type in [`each`].
 pub trait Question: Query + Send + Sync + 'static {
-    /// Path in the control API. Names in braces are fields of the question; `{county}/{slug}` stands
-    /// for the field `ref`.
+    /// Path in the control API. Placeholders in braces are request fields; `{county}/{slug}` maps
+    /// to the `ref` field.
     const PATH: &'static str;
 
-    /// What the answer contains.
+    /// The response payload.
     type Data: Document + Serialize + DeserializeOwned + Send + 'static;
 
-    /// Answers the question. It may block.
+    /// Runs the query. May block.
     ///
     /// # Errors
     ///
-    /// Each question names its own; `not_initialised` and `store_damaged` are possible everywhere.
+    /// Depends on the query. Any query can fail with `not_initialised` or `store_damaged`.
     fn answer(&self, context: &Context<'_>) -> Answered<Self::Data>;
 
-    /// Returns a publisher for which a running node asks its peers first, if it does not know it.
+    /// Names a publisher that a running node should look up from its peers first, if it is unknown
+    /// locally.
     fn sought(&self) -> Option<&str> {
         None
     }
 }
 
-/// Everything that a question can be answered from.
+/// The data available to a query.
 #[derive(Clone, Copy, Debug)]
 pub struct Context<'a> {
     /// The stored catalogs and everything derived from them.
     pub catalogs: &'a QueryView,
-    /// Files and settings beside them.
+    /// The home's paths and settings.
     pub home: &'a HomeView,
-    /// The node; nothing where none runs.
+    /// `None` if the node is stopped.
     pub node: Option<&'a dyn RunningNode>,
 }
 
-/// Visits the type of every question; see [`each`].
+/// A visitor over all query types; see [`each`].
 pub trait Visitor {
-    /// Takes a question by its type.
+    /// Called once per query type.
     fn visit<Q: Question>(&mut self);
 }
 
-/// Shows a visitor every question: the control API has a route for each.
+/// Calls `visitor` for every query type. The control API has one route per type.
 pub fn each(visitor: &mut impl Visitor) {
     visitor.visit::<StatusRequest>();
     visitor.visit::<OverviewRequest>();

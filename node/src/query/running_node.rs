@@ -15,64 +15,62 @@ use crate::home::Space;
 
 /// Data that only a running node has.
 ///
-/// The methods block until the network has answered, and fail while the node is stopping.
+/// All methods block until the network layer responds, and fail during shutdown.
 #[allow(clippy::missing_errors_doc)]
 pub trait RunningNode: fmt::Debug + Sync {
-    /// Returns how the node and its connections are.
+    /// Returns the state of the node and its connections.
     fn status(&self) -> Result<NetworkView, Failure>;
-    /// Returns the nodes that it knows.
+    /// Returns the known peers.
     fn peers(&self) -> Result<Vec<PeerItem>, Failure>;
-    /// Returns which heads of a publisher came since the start, and when.
+    /// Returns the publisher's heads received since startup, with their arrival times.
     fn heard(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure>;
-    /// Returns the files of an asset, with how much of each is here.
+    /// Returns an asset's files and how much of each is stored locally.
     fn files(&self, asset: NamedAsset) -> Result<Vec<File>, Failure>;
 }
 
 /// The state of a running node and its connections.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct NetworkView {
-    /// Seconds since its start.
     pub uptime_seconds: u64,
     /// Number of connected nodes.
     pub connected: u64,
-    /// Those of `connected` that belong to other members.
+    /// Number of connected nodes that belong to other members.
     pub connected_members: u64,
-    /// Nodes in the address book.
+    /// Number of nodes in the address book.
     pub known: u64,
-    /// Seconds since there were last as many members' nodes as the settings want; 0 while there are.
+    /// How long `connected_members` has been below the configured minimum, or 0 if it is not.
     pub lonely_seconds: u64,
-    /// Why others were not reached, the last tries first.
+    /// Recent dial failures, newest first.
     pub unreached: Vec<Unreached>,
-    /// Host and port of the proxy between this node and the others, where there is one.
+    /// Host and port of the outbound proxy, if any.
     pub proxy: Option<String>,
-    /// Catalogs and charters that need a newer version of the program.
+    /// Number of catalogs and charters skipped because they need a newer program version.
     pub left_out: usize,
-    /// Connected nodes of other members that hold the newest own head, where they were asked.
+    /// Number of connected member nodes that have our latest head, if they were asked.
     pub held_by: Option<u64>,
     /// Last time the frontier was compared with a peer.
     pub reconciled_at: Option<Timestamp>,
-    /// How far the own clock is from those of other members.
+    /// Offset of the local clock from other members' clocks.
     pub clock: Option<ClockDifference>,
-    /// What went over the wire.
+    /// Network traffic counters.
     pub traffic: TrafficStatus,
-    /// Parts that do not work at the moment, besides the index.
+    /// Components that are currently failing, excluding the index.
     pub failed: Vec<Part>,
-    /// Files that the next start needs and will not find.
+    /// Missing files that are required for the next start.
     pub lost_files: Vec<String>,
-    /// Whether bytes that should have been destroyed are still in the store's file.
+    /// Whether the store file still contains data that should have been erased.
     pub is_erasure_overdue: bool,
-    /// How much room there is on the disk.
+    /// Free disk space level.
     pub space: Space,
-    /// Settings that are not in force yet; nothing where the files hold something that is not
-    /// accepted.
+    /// Changed settings that are not yet in effect. `None` if the configuration files are invalid.
     pub changed_settings: Option<ChangedSettings>,
 }
 
-/// Settings whose value in the files differs from the one that the running node uses.
+/// Settings whose value on disk differs from the one in use.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct ChangedSettings {
-    /// Those that it takes over when it reads them again.
+    /// Settings that take effect on reload.
     pub to_reload: Vec<&'static str>,
-    /// Those that its next start takes over.
+    /// Settings that require a restart.
     pub to_restart: Vec<&'static str>,
 }

@@ -1,10 +1,10 @@
-//! Finds entries of other publishers that describe the same thing. They are linked and never
-//! merged.
+//! Finds duplicates: entries of other publishers that describe the same thing. Duplicates are
+//! linked, never merged.
 //!
-//! If both name the same repository, or each refers to the other, the link is shown in every list
-//! together with its reason. Anybody can check the first, and both publishers vouch for the second.
-//! A claim by only one side is shown only on the full page of an entry, with its author. Otherwise
-//! a stranger could appear beside a trusted entry just by naming it.
+//! Lists show a link and its reason only if both entries have the same repository, which anyone can
+//! verify, or if each references the other. A one-sided claim appears only on the entry's detail
+//! page, attributed to its author. Otherwise anyone could appear next to a trusted entry just by
+//! referencing it.
 
 use std::collections::BTreeSet;
 
@@ -18,24 +18,24 @@ use super::finding::Found;
 use super::index::search_failure;
 use crate::derived::{Subject, links};
 
-/// Publishers of the same thing of which it is told at most, one entry each.
+/// Maximum number of duplicates per index lookup, one per publisher.
 const SAME_MAX: usize = 20;
 
-/// The entries that are the same as one, by why.
+/// An entry's duplicates, grouped by how they are linked.
 #[derive(Default)]
 struct Same {
-    /// Those that it names.
+    /// Entries that this entry declares to be the same.
     named: BTreeSet<Subject>,
-    /// Those that name it.
+    /// Entries that declare themselves the same as this entry.
     claiming: BTreeSet<Subject>,
-    /// Those of others with the same repository.
+    /// Other publishers' entries with the same repository.
     source: BTreeSet<Subject>,
-    /// Addresses that it names and at which no entry's source code lies.
+    /// URLs that this entry declares to be the same, but that match no entry's repository.
     urls: Vec<String>,
 }
 
 impl QueryView {
-    /// Returns what an entry calls the same, who says so of it, and whose source code is the same.
+    /// Returns all duplicates of an entry, including one-sided claims.
     pub(super) fn same(&self, found: &Found<'_>, lang: &str) -> Result<Vec<SameNote>, Failure> {
         let Some(asset) = found.entry.asset() else {
             return Ok(Vec::new());
@@ -58,7 +58,7 @@ impl QueryView {
         Ok(notes)
     }
 
-    /// Returns who else publishes an entry, as far as that does not rest on the word of one side.
+    /// Returns the duplicates backed by a shared repository or a mutual reference.
     pub(super) fn published_elsewhere(&self, found: &Found<'_>) -> Result<Vec<SameNote>, Failure> {
         let Some(asset) = found.entry.asset() else {
             return Ok(Vec::new());
@@ -97,7 +97,8 @@ impl QueryView {
             same.source.extend(self.linked(links::source(url), &own.0)?);
         }
         same.named.remove(own);
-        // Of a publisher whose entries name this one several times the index tells the first.
+        // The index returns only one entry per publisher, so load each entry in `same.named` to
+        // check whether it refers back to this one.
         let back = [
             Some(links::claiming(own)),
             asset.repository().and_then(links::claiming_source),
@@ -116,7 +117,7 @@ impl QueryView {
         Ok(same)
     }
 
-    /// Returns the entries of others with a link.
+    /// Returns other publishers' entries indexed under `link`.
     fn linked(&self, link: Option<String>, own: &PublisherId) -> Result<Vec<Subject>, Failure> {
         let Some(link) = link else {
             return Ok(Vec::new());

@@ -1,4 +1,4 @@
-//! Answers `search`: entries of the own catalog and of all members, from the index.
+//! The `search` query: full-text search over our own and all members' catalogs.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
@@ -15,12 +15,12 @@ use crate::derived::{Adoption, AdoptionClass, KnownPublisher};
 use crate::index::{IndexState, hidden};
 
 impl QueryView {
-    /// Searches.
+    /// Searches the index. An empty result is not an error.
     ///
     /// # Errors
     ///
-    /// `usage` for a value that there is not, `not_found` and `ambiguous` for a publisher,
-    /// `store_damaged`. No hit is an answer.
+    /// `usage` for an invalid value, `not_found` or `ambiguous` for a bad publisher name,
+    /// `store_damaged`.
     pub fn search(&self, request: &SearchRequest) -> Result<Answer<SearchData>, Failure> {
         let begun = Instant::now();
         let filters = self.filters(request)?;
@@ -48,7 +48,7 @@ impl QueryView {
             still_used: self.still_used(&silent),
             silent_publishers: silent,
             hide_expired: !request.all,
-            // Without words the answer is a list, and a list is complete.
+            // An empty query lists all entries, so do not collapse hits.
             fold: !request.q.trim().is_empty(),
             now: i64::try_from(self.now.as_seconds()).ok(),
             lang: request.lang.clone(),
@@ -94,7 +94,7 @@ impl QueryView {
         })
     }
 
-    /// Returns the entries of silent publishers whose use is confirmed by a member that is not silent.
+    /// Returns the entries of silent publishers that an active member has confirmed using.
     fn still_used(&self, silent: &BTreeSet<PublisherKey>) -> Vec<(PublisherKey, String)> {
         let (ledger, today) = (&self.derived.ledger, self.today());
         let confirms = |adoption: &Adoption| {
@@ -110,8 +110,9 @@ impl QueryView {
             .collect()
     }
 
-    /// Returns what is adopted, with its confirmed adopters in millionths, each weighted by how much
-    /// it is like this county. That depends on who asks, so it is no part of the index.
+    /// Scores each adopted entry by its confirmed adopters, weighted by their similarity to this
+    /// county. Scores are in millionths. They depend on the querying county, so they are not
+    /// indexed.
     fn use_by_similar_counties(&self) -> Result<Vec<(PublisherKey, String, u32)>, Failure> {
         let weights = self.weights()?;
         let adopted = self.derived.ledger.subjects().map(|subject| {
@@ -169,7 +170,7 @@ impl Question for SearchRequest {
     }
 }
 
-/// Returns a word that the index has folded as a hit writes it.
+/// Restores the spelling of a normalised word from the hits' titles and summaries.
 fn written<'a>(word: &'a str, items: &'a [SearchHit]) -> &'a str {
     let mut texts = items
         .iter()
@@ -187,7 +188,7 @@ fn snippet(hit: &Hit) -> Option<Foreign> {
     }
 }
 
-/// Leaves out the facets that filters use and nobody is shown.
+/// Drops the internal facets that exist only for filtering.
 fn shown(facets: BTreeMap<String, Vec<(String, u64)>>) -> BTreeMap<String, Vec<FacetValue>> {
     let facets = facets
         .into_iter()

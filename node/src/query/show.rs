@@ -1,4 +1,4 @@
-//! Answers `show`: one entry in full, with the head that signs it.
+//! The `show` query: a complete entry and the head that signs it.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
@@ -14,10 +14,10 @@ use crate::query::{Answered, Context, Question};
 use crate::system::clock::moment_of;
 
 impl QueryView {
-    /// Shows an entry.
+    /// Returns an entry with all details.
     ///
-    /// An entry that breaks rules of its kind is shown with a warning for each: it is kept and
-    /// relayed, but not searched.
+    /// An invalid entry gets one warning per violated rule. Such entries are stored and relayed,
+    /// but excluded from search.
     ///
     /// # Errors
     ///
@@ -32,8 +32,8 @@ impl QueryView {
         Ok(answer)
     }
 
-    /// Leaves out the alternative and the witnesses, which take searches and a signature check for
-    /// each member.
+    /// Like `show`, but skips the expensive parts: the alternative (several searches) and the
+    /// witnesses (one signature check per member).
     pub(super) fn show_brief(&self, request: &ShowRequest) -> Answered<ShowData> {
         let found = self.find(&request.reference)?;
         let entry = self.item(&found, request.lang.as_deref());
@@ -59,8 +59,8 @@ impl QueryView {
                 .unwrap_or_default(),
             contact: usage.contact,
             links: links(&found, &lang),
-            // The list of files is a document of its own; until it is fetched, the entry tells
-            // their number and size.
+            // The manifest is fetched separately. Until then, the entry only provides the file
+            // count and total size.
             files: Vec::new(),
             copies: self.copies(&found),
             adopters_list,
@@ -134,7 +134,7 @@ impl Question for ShowRequest {
 }
 
 impl Context<'_> {
-    /// Adds what a running node knows of the files.
+    /// Adds the file list and download progress, if a node is running.
     pub(super) fn with_files(&self, mut answer: Answer<ShowData>) -> Answered<ShowData> {
         let shown = &mut answer.data;
         let Some(counts) = shown.entry.files.filter(|files| files.count > 0) else {
@@ -153,7 +153,7 @@ impl Context<'_> {
                 return match failure.slug() {
                     ErrorCode::HashMismatch => Ok(answer.warn("false_checksum", None)),
                     ErrorCode::Internal | ErrorCode::StoreDamaged => Err(failure),
-                    // The entry itself shows why its files are refused.
+                    // The response already shows why the files are unavailable.
                     _ => Ok(answer),
                 };
             }
@@ -182,7 +182,7 @@ fn links(found: &Found<'_>, lang: &str) -> Vec<Link> {
     found.entry.links().filter_map(link).collect()
 }
 
-/// A node holds the present version alone; earlier ones are known by whoever pinned them.
+/// Returns only the current version. Earlier ones are kept only by nodes that pinned them.
 fn versions(found: &Found<'_>) -> Vec<VersionNote> {
     let seq = found.leaf.rev();
     let version = found.entry.content_version().map(Foreign::from);
@@ -205,7 +205,7 @@ fn signed(found: &Found<'_>) -> Signed {
     }
 }
 
-/// Returns why the entry, or a part of it, is left out.
+/// Returns warnings explaining why the entry or some of its fields are hidden.
 fn remarks(found: &Found<'_>) -> Vec<Warning> {
     let reference = found.reference();
     match &found.status {

@@ -1,4 +1,4 @@
-//! Finds similar counties, and what they have adopted.
+//! Finds similar counties and their adoptions.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{CountySize, SimilarCounty, SimilarParts};
@@ -9,11 +9,11 @@ use kreisnetz_identity::PublisherId;
 use super::QueryView;
 use crate::derived::{AdoptionClass, KnownPublisher, Subject};
 
-/// Counties that a profile names as most like it.
+/// Maximum number of similar counties shown on a profile.
 const SIMILAR_MAX: usize = 5;
 
 impl QueryView {
-    /// Returns what a county says of itself, else what the official list says of it.
+    /// Returns a county's published profile, falling back to the official list.
     pub(super) fn profile(&self, known: &KnownPublisher) -> Result<Option<Profile>, Failure> {
         let Ok(slug) = Kind::County.name().parse() else {
             return Ok(None);
@@ -25,7 +25,8 @@ impl QueryView {
         Ok(own.or_else(|| known.county().and_then(Profile::of_list)))
     }
 
-    /// Returns the members of one level with a county, those most like it first; ties by AGS.
+    /// Returns the members at the same administrative level as `county`, most similar first. Ties
+    /// are broken by AGS.
     pub(super) fn like(
         &self,
         county: &KnownPublisher,
@@ -50,7 +51,7 @@ impl QueryView {
         Ok(others)
     }
 
-    /// Returns the counties that a profile is shown with.
+    /// Returns the similar counties to show on a county's profile.
     pub(super) fn similar(&self, county: &KnownPublisher) -> Result<Vec<SimilarCounty>, Failure> {
         let like = self.like(county)?;
         like.into_iter()
@@ -61,7 +62,7 @@ impl QueryView {
             .collect()
     }
 
-    /// Returns the size of a county, compared with another one.
+    /// Returns the population and density of `county`, also as percentages of `other`.
     pub(super) fn size(
         &self,
         county: &KnownPublisher,
@@ -106,8 +107,8 @@ impl QueryView {
         }
     }
 
-    /// Returns a weight for each publisher that is like this node's own county: the closer, the
-    /// nearer to 1.
+    /// Returns a similarity weight for each comparable publisher. The more it resembles our county,
+    /// the closer the weight is to 1.
     pub(super) fn weights(&self) -> Result<Vec<(PublisherId, f64)>, Failure> {
         let like = self.like(self.own()?)?;
         Ok(like
@@ -116,7 +117,7 @@ impl QueryView {
             .collect())
     }
 
-    /// Returns the confirmed adopters of an entry, each weighed by how much it is like this county.
+    /// Sums the similarity weights of an entry's confirmed adopters.
     pub(super) fn weighed(&self, subject: &Subject, weights: &[(PublisherId, f64)]) -> f64 {
         let counted = self
             .derived
@@ -125,7 +126,7 @@ impl QueryView {
             .into_iter()
             .filter(|(_, _, class)| *class == AdoptionClass::Confirmed);
         let weight = |id: PublisherId| {
-            // One's own adoption is that of a county that is the same.
+            // Our own adoption gets the maximum weight.
             if id == self.membership.own {
                 return 1.0;
             }

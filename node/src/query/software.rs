@@ -1,4 +1,4 @@
-//! Lists all software for external catalogues of software.
+//! Lists software for external software catalogues.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Moment, PubliccodeRequest};
@@ -15,12 +15,12 @@ use crate::query::{
 };
 use crate::system::clock::{midnight, moment_of};
 
-/// The type of asset that a catalogue of software lists.
+/// The only asset type that is listed.
 const SOFTWARE: &str = "software";
-/// The state in which it is offered no more.
+/// State of software that is no longer offered.
 const DISCONTINUED: &str = "discontinued";
 
-/// One piece of software with its repository, as it is held.
+/// A stored software entry and its repository URL.
 struct Software<'a> {
     id: String,
     known: &'a KnownPublisher,
@@ -37,8 +37,7 @@ impl Software<'_> {
 }
 
 impl QueryView {
-    /// Returns a page of the software that has a repository and a publiccode.yml, in the order of
-    /// the ids.
+    /// Returns a page of the software that has a repository and a publiccode.yml, sorted by id.
     ///
     /// # Errors
     ///
@@ -57,7 +56,7 @@ impl QueryView {
         Ok(page.of_list(&asked, |one| &one.id, |one| self.software_item(one)))
     }
 
-    /// Returns one piece of software by its id.
+    /// Looks up software by id.
     ///
     /// # Errors
     ///
@@ -80,8 +79,8 @@ impl QueryView {
         Ok(all)
     }
 
-    /// Its publiccode.yml is looked for, or written, for what is on the page alone; without one it
-    /// is no item.
+    /// Loads or generates the publiccode.yml, returning `None` if there is none. Called lazily
+    /// during pagination.
     fn software_item(&self, one: &Software<'_>) -> Option<SoftwareItem> {
         let reference = self.name_of(&one.known.identity.publisher(), one.entry.slug());
         let file = |native| {
@@ -99,7 +98,7 @@ impl QueryView {
             id: one.id.clone(),
             url: one.url.clone(),
             aliases: self.aliases(one),
-            // One that came in may be too long; what is written of the entry is not.
+            // The imported file may exceed the length limit, so fall back to a generated one.
             publiccode_yml: file(false).or_else(|| file(true))?,
             active: one.is_active(),
             created_at: one.created,
@@ -107,8 +106,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the addresses under which the same is known, for entries that of their source code.
-    /// What cannot be read is no alias.
+    /// Returns the asset's `same_as` URLs and the repositories of its `same_as` entries. Skips
+    /// entries that cannot be read.
     fn aliases(&self, one: &Software<'_>) -> Vec<String> {
         let Some(asset) = one.entry.asset() else {
             return Vec::new();
@@ -133,22 +132,22 @@ impl QueryView {
         aliases
     }
 
-    /// Returns who publishes software with a repository, in the order of their ids.
+    /// Returns a page of the publishers that have software with a repository, sorted by id.
     ///
     /// # Errors
     ///
-    /// As [`Self::software`].
+    /// See [`Self::software`].
     pub fn software_publishers(&self, page: &PageRequest) -> Result<Page<PublisherItem>, Failure> {
         let mut items = self.all_software_publishers()?;
         items.retain(|item| page.covers(item.created_at));
         Ok(page.of_list(&items, |item| &item.id, |item| Some(item.clone())))
     }
 
-    /// Returns one of them by its id, or by its official key.
+    /// Looks up a software publisher by id or AGS.
     ///
     /// # Errors
     ///
-    /// As [`Self::one_software`].
+    /// See [`Self::one_software`].
     pub fn software_publisher(&self, id: &str) -> Result<Option<PublisherItem>, Failure> {
         let mut publishers = self.all_software_publishers()?.into_iter();
         Ok(publishers.find(|item| item.id == id || item.alternative_id == id))
@@ -190,14 +189,15 @@ impl QueryView {
         let publisher = known.identity.publisher();
         let mut all = Vec::new();
         for leaf in self.reader.leaves(&publisher).map_err(read_failure)? {
-            // A leaf names the kind of its entry: most need not be read.
+            // The leaf has the entry's kind, so non-assets can be skipped without loading them.
             if leaf.kind() != Kind::Asset.name() {
                 continue;
             }
             let Some(entry) = self.going_out(known, leaf.slug())?.map(|found| found.entry) else {
                 continue;
             };
-            // Directories that read this list would get their own files back under another name.
+            // Skip mirrors. Otherwise a directory that harvests this list would re-import its own
+            // files under another name.
             if entry.mirror().is_some() {
                 continue;
             }

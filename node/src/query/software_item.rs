@@ -1,38 +1,35 @@
-//! Software as the Developers Italia API lists it (`software-catalog-api.oas.yaml`).
+//! Response types of the Developers Italia API (`software-catalog-api.oas.yaml`).
 //!
-//! An entry that lacks a required field is left out. Optional fields without a value are omitted
-//! and never `null`.
+//! Entries that lack a required field are skipped. Empty optional fields are omitted, never `null`.
 
 use kreisnetz_api::Moment;
 use kreisnetz_identity::PublisherId;
 use serde::Serialize;
 use uuid::{Builder, Uuid};
 
-/// Characters of an address at most, and addresses of a list.
+/// Maximum length of a URL, and maximum number of URLs in a list.
 pub const ADDRESS_MAX: usize = 255;
-/// Characters of a publiccode.yml at most.
+/// Maximum length of a publiccode.yml, in characters.
 pub const PUBLICCODE_MAX: usize = 99_999;
 
-/// The namespace of the ids (RFC 9562 §6.5): a name within ours of URLs.
+/// UUID namespace for the ids (RFC 9562 §6.5).
 const NAMESPACE: Uuid = Uuid::from_u128(0x6b72_6569_736e_5e74_a000_0000_0000_0001);
-/// One piece of software.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SoftwareItem {
-    /// The same on every node, as long as publisher and slug are.
+    /// Derived from publisher and slug, so identical on every node.
     pub id: String,
-    /// Address of the repository.
+    /// Repository URL.
     pub url: String,
-    /// Other addresses of the same.
+    /// Other URLs of the same software.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub aliases: Vec<String>,
-    /// Content of its publiccode.yml.
     pub publiccode_yml: String,
-    /// Whether it is offered still.
+    /// Whether the software is still offered.
     pub active: bool,
     /// When the entry was first published.
     pub created_at: Moment,
-    /// When it last changed.
+    /// When the entry last changed.
     pub updated_at: Moment,
 }
 
@@ -40,50 +37,50 @@ pub struct SoftwareItem {
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PublisherItem {
-    /// The same on every node.
+    /// Identical on every node.
     pub id: String,
     /// The repositories of its software.
     pub code_hosting: Vec<CodeHosting>,
     /// Name of the publisher.
     pub description: String,
-    /// Whether it belongs to the network.
+    /// Whether the publisher is a member of the network.
     pub active: bool,
-    /// Official key, else its id in the network.
+    /// The AGS, or the publisher id if there is none.
     pub alternative_id: String,
-    /// When its identity was made.
+    /// When its oldest listed software was first published.
     pub created_at: Moment,
     /// When its catalog last changed.
     pub updated_at: Moment,
 }
 
-/// Where a publisher has source code.
+/// One of a publisher's repositories.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CodeHosting {
-    /// Address of the repository.
+    /// Repository URL.
     pub url: String,
-    /// Whether other repositories lie below the address.
+    /// Whether the URL points to a group of repositories.
     pub group: bool,
     /// When its entry was first published.
     pub created_at: Moment,
-    /// When that last changed.
+    /// When its entry last changed.
     pub updated_at: Moment,
 }
 
-/// Returns the id of a piece of software, made of publisher and slug.
+/// Derives a software UUID from publisher and slug.
 #[must_use]
 pub fn id(publisher: &PublisherId, slug: &str) -> String {
     uuid(&format!("{publisher}/{slug}"))
 }
 
-/// Returns the id of a publisher.
+/// Derives a publisher's UUID.
 #[must_use]
 pub fn publisher_id(publisher: &PublisherId) -> String {
     uuid(&publisher.to_string())
 }
 
-/// The API takes UUIDs of version 4 alone: the bits that are random there come from the hash of a
-/// name (version 5).
+/// The API accepts only version 4 UUIDs, so this relabels a name-based (version 5) UUID as version
+/// 4.
 fn uuid(name: &str) -> String {
     Builder::from_random_bytes(Uuid::new_v5(&NAMESPACE, name.as_bytes()).into_bytes())
         .into_uuid()
@@ -95,7 +92,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_id_is_the_same_everywhere_and_another_for_another_entry() {
+    fn ids_are_stable_and_distinct() {
         let uelzen = PublisherId::from_bytes([7; 32]);
         assert_eq!(id(&uelzen, "kuubu"), id(&uelzen, "kuubu"));
         assert_ne!(id(&uelzen, "kuubu"), id(&uelzen, "kuubu-2"));

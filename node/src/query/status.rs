@@ -1,4 +1,4 @@
-//! Answers `status`: the figures of a node, with the checks of [`super::health`].
+//! The `status` query: node statistics and the checks from [`super::health`].
 
 use std::path::Path;
 
@@ -22,25 +22,22 @@ use crate::home::proposals::ProposalFolder;
 use crate::home::store::read_failure;
 use crate::system::clock::moment_of;
 
-/// The input of a status besides the stored catalogs.
+/// Inputs to `status` other than the stored catalogs.
 #[derive(Clone, Copy, Debug)]
 pub struct StatusContext<'a> {
-    /// Path of the store.
     pub store: &'a Path,
-    /// The folder of backups, where one is set.
+    /// Backup folder, if configured.
     pub backups: Option<&'a Path>,
-    /// The folder of drafts.
     pub drafts: &'a Path,
-    /// From when on something is a warning.
     pub thresholds: Thresholds,
-    /// The running node; nothing where none runs.
+    /// `None` if the node is stopped.
     pub node: Option<&'a NetworkView>,
-    /// The language in which the checks are told.
+    /// Language of the health check messages.
     pub language: Language,
 }
 
 impl QueryView {
-    /// Says how the node is.
+    /// Returns the node's statistics and health checks.
     ///
     /// # Errors
     ///
@@ -192,7 +189,7 @@ const fn peer_counts(node: &NetworkView) -> PeerCounts {
     }
 }
 
-/// Returns the unacknowledged heads of the own catalog that this machine did not sign.
+/// Returns the unacknowledged heads of our catalog that were not signed on this machine.
 ///
 /// # Errors
 ///

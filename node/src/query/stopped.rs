@@ -1,4 +1,4 @@
-//! Opens the catalogs of a stopped node for questions.
+//! Read-only access to the catalogs of a stopped node.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -20,13 +20,14 @@ use crate::query::{QuerySettings, QueryView};
 use crate::storage::membership_of;
 use crate::system::clock::{day_of, moment_of};
 
-/// Opens what a stopped node left behind, for reading: the store, repaired after a crash. The
-/// index is opened by the first question that needs it. If it lags it is built in memory, which is
-/// given up with `node_starting` when a node wants the store.
+/// Opens a stopped node's store for reading, repairing it first after a crash.
+///
+/// The index is opened on first use. If it is stale, a new one is built in memory. That build is
+/// aborted with `node_starting` if a starting node needs the store.
 ///
 /// # Errors
 ///
-/// `not_initialised`, `network_mismatch`, `home_in_use` where a node starts meanwhile,
+/// `not_initialised`, `network_mismatch`, `home_in_use` if a node starts concurrently,
 /// `store_damaged`, `store_newer`, `migration_needed`, `permission_denied`.
 pub fn open_stopped(
     home: &Home,
@@ -44,7 +45,7 @@ pub fn open_stopped(
     let reader = reader.map_err(read_failure)?;
     let mut derived = derive(&reader)?;
     let membership = membership_of(own, charter, policy, &mut derived);
-    // Which identities are replaced is known only after admission.
+    // Replaced identities are known only once admission has been computed.
     let is_blocked = |id: &_| membership.blocks_catalog(id);
     let reader = reader.hiding(membership.blocked_entries(&derived), is_blocked);
     let reader = reader.map_err(read_failure)?;
@@ -64,7 +65,7 @@ pub fn open_stopped(
             Ok(searcher.with_synonyms(synonyms(&home.index())))
         })
     };
-    // The store's file changes with every commit, the last one when the node stops.
+    // Every commit updates the file's mtime, including the final one at shutdown.
     let as_of = last_written(&home.store()).unwrap_or(moment_of(now));
     Ok(QueryView {
         reader,
@@ -79,7 +80,7 @@ pub fn open_stopped(
     })
 }
 
-/// Returns the index on disk if it follows the store to its last change.
+/// Opens the on-disk index if it is up to date with the store.
 fn held_index(folder: &Path, reader: &Reader) -> Result<Option<Searcher>, Failure> {
     let sequence = reader.sequence().map_err(read_failure)?;
     let Ok(index) = Index::open_read_only(folder) else {
@@ -91,7 +92,7 @@ fn held_index(folder: &Path, reader: &Reader) -> Result<Option<Searcher>, Failur
         .then(|| index.searcher().with_synonyms(synonyms(folder))))
 }
 
-/// Returns when a file was last changed.
+/// Returns a file's modification time.
 pub(super) fn last_written(file: &Path) -> Option<Moment> {
     let written = std::fs::metadata(file)
         .ok()?

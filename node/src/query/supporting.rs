@@ -1,4 +1,4 @@
-//! Messages about matching offers and requests, and about accepted offers.
+//! Inbox messages about matching support offers and requests, and about accepted offers.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{InboxItem, InboxKind};
@@ -10,9 +10,10 @@ use super::matching::{counterpart, fitting, is_helped_by};
 use crate::system::clock::moment_of;
 
 impl QueryView {
-    /// Returns a message for each open offer or request of others that fits an own one, once and
-    /// not with each of its changes, and for each request that names an own offer. What others
-    /// offer and look for is read once for all own entries.
+    /// Returns a message for each open offer or request that matches one of ours, and for each
+    /// request that accepted one of our offers. Later edits do not produce new messages.
+    ///
+    /// Takes all of our entries at once, so that other publishers' entries are loaded only once.
     pub(super) fn meetings(
         &self,
         own: &[Found<'_>],

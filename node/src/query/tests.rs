@@ -1,4 +1,4 @@
-//! Questions to a small network: what they find, what they refuse, and what is not counted.
+//! Query tests against a small network.
 
 #![allow(clippy::unwrap_used)]
 

@@ -1,4 +1,4 @@
-//! Sums up the use of an entry: its costs for this county, its users and its contact.
+//! Summarises an entry's usage: its costs for this county, its users and its contact.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Amount, CostRange, CostSummary, Costs, Usage};
@@ -11,21 +11,24 @@ use super::notices::maintained_until;
 use crate::derived::{AdoptionClass, Effort};
 
 impl QueryView {
-    /// Returns the population of this node's publisher, from its profile or else the official list.
+    /// Returns the local publisher's population from its profile, falling back to the official
+    /// list.
     pub(super) fn population(&self) -> Result<Option<u64>, Failure> {
         let (Ok(own), Ok(slug)) = (self.own(), Kind::County.name().parse()) else {
             return Ok(None);
         };
         let profile = self.live_of(&(self.membership.own, slug))?;
         let stated = profile.and_then(|profile| Some(profile.entry.county()?.population()?.0));
-        // The list has counties only, and a municipality does not pay for all of its county.
+        // The official list contains only counties. A municipality's costs must not be based on the
+        // population of its whole county.
         let listed = own
             .county()
             .filter(|county| Some(county.ags()) == own.identity.ags());
         Ok(stated.or(listed.map(|county| county.population())))
     }
 
-    /// Reads at most one more entry from the store, however many adopters there are.
+    /// Summarises an entry's usage. Loads at most one additional entry, regardless of the number of
+    /// adopters.
     pub(super) fn usage(
         &self,
         found: &Found<'_>,
@@ -66,7 +69,8 @@ impl QueryView {
 fn summary(publisher: Costs, adopters: &[Costs], population: Option<u64>) -> CostSummary {
     let all = || std::iter::once(&publisher).chain(adopters);
     let year = span(all().filter_map(|costs| costs.year));
-    // One-off costs alone would pass for the cheapest way through five years.
+    // Exclude reports without yearly costs from the five-year range, where they would wrongly look
+    // cheapest.
     let comparable = all().filter(|costs| costs.year.is_some() || year.is_none());
     let mut days: Vec<u64> = all().filter_map(|costs| costs.effort_days).collect();
     days.sort_unstable();

@@ -1,4 +1,4 @@
-//! Lets the web pages ask the questions that the command line asks.
+//! Serves the web pages from the same queries as the CLI.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
@@ -11,8 +11,9 @@ use kreisnetz_api::{
 use super::{Answered, Context, Question};
 
 impl Context<'_> {
-    /// Refuses references to a publisher that is not admitted. The command line shows its entries to
-    /// whoever knows its id; on a page, a link could put its text under the county's name.
+    /// Rejects references to non-members. The CLI shows a non-member's entries when given its id.
+    /// On the web, anyone could use such a link to make a non-member's text appear on our county's
+    /// site.
     fn refuse_strangers(&self, references: &[impl AsRef<str>]) -> Result<(), Failure> {
         let view = self.catalogs;
         for reference in references {
@@ -70,7 +71,8 @@ impl kreisnetz_web::Source for Context<'_> {
     }
 
     fn title(&self, reference: &str, language: Language) -> Option<Foreign> {
-        // Only a whole reference counts: the text around it may contain other words with a slash.
+        // Require an exact reference, since the surrounding text may contain other words with a
+        // slash.
         let (publisher, slug) = reference.split_once('/')?;
         let (id, _) = self
             .catalogs

@@ -1,4 +1,4 @@
-//! Statements of other counties about a head, and this node's own.
+//! Witness statements about a head, from this node and other members.
 
 use std::collections::BTreeSet;
 
@@ -11,8 +11,8 @@ use crate::derived::KnownPublisher;
 use crate::home::store::read_failure;
 
 impl QueryView {
-    /// Returns the words of members of the network about a head, each verified again; those about
-    /// earlier heads, and those signed with a key that was replaced since, are left out.
+    /// Returns members' witness statements about `head`, verifying each again. Skips statements
+    /// about earlier heads and those signed with a since-replaced key.
     pub(super) fn witnesses(
         &self,
         head: &Verified<Head>,
@@ -33,8 +33,7 @@ impl QueryView {
             .collect())
     }
 
-    /// Counts the counties, other than the publisher's, that had seen the head or a later one of
-    /// its epoch.
+    /// Counts the other counties that witnessed `head` or a later head of the same epoch.
     pub(super) fn witness_count(
         &self,
         known: &KnownPublisher,
@@ -69,8 +68,8 @@ impl QueryView {
         ))
     }
 
-    /// Verifies a collected word; one that is no member's, or does not hold any more, counts for
-    /// nothing.
+    /// Verifies a stored witness statement. Returns `None` if it is invalid or not from another
+    /// member.
     fn word(&self, bytes: &[u8]) -> Option<(VerifiedWitness, &Identity)> {
         let speaker = Witness::parse(bytes).ok()?.witness();
         if speaker == self.membership.own || !self.membership.is_searched(&speaker) {

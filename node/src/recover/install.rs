@@ -1,7 +1,7 @@
 //! Writes a confirmed recovery into the home.
 //!
-//! The store is written before the keys. After a crash in between, the old key cannot sign for the
-//! new head, and the next `recover` starts from that head.
+//! The store is written before the keys. After a crash in between, the old key cannot sign on top
+//! of the new head, and the next `recover` starts from that head.
 
 use std::fs;
 use std::path::Path;
@@ -44,13 +44,15 @@ pub(super) struct Installation<'a> {
 }
 
 impl Installation<'_> {
-    /// Returns warnings about steps left to the operator. The caller holds the lock of the home.
+    /// Writes the recovery and returns warnings about remaining manual steps. The caller must hold
+    /// the home lock.
     pub(super) fn write(&self, now: Timestamp) -> Result<Vec<Warning>, Failure> {
         let home = Home::new(self.loaded.home());
         let mut warnings = Vec::new();
-        // A stolen key must not stay in force because the disk is full.
+        // A full disk must not prevent revoking a stolen key.
         Room::of(&home).claim();
-        // The next `init` would otherwise delete the files of its interrupted run.
+        // Remove the journal of any interrupted `init`. Otherwise the next `init` would roll back
+        // that run and delete the recovered files.
         Journal::end(&home)?;
         match self.backup.filter(|_| !home.store().exists()) {
             Some(backup) if backup.data.signed => unpack_missing(&home, backup)?,
@@ -103,8 +105,8 @@ impl Installation<'_> {
         Ok(warnings)
     }
 
-    /// Writes the identity file, the charter and `node.county`. Returns the settings, which a
-    /// backup may have changed.
+    /// Writes the identity file, the charter and `node.county`. Returns the reloaded settings,
+    /// which restoring a backup may have changed.
     fn write_settings(&self, home: &Home) -> Result<Config, Failure> {
         let identity = self.signer.identity();
         let config = self.loaded.config_of(home.root())?;
@@ -126,7 +128,7 @@ impl Installation<'_> {
         for folder in [home.blobs(), home.index()] {
             create_folder(&folder, FOLDER_MODE)?;
         }
-        // An old index has seen changes whose numbers the new store will reuse.
+        // The new store reuses sequence numbers that an old index has already seen.
         index::folder::clear(&home.index()).map_err(|error| io_failure(&home.index(), &error))?;
         store::create(home, self.signer.identity())
     }
@@ -147,7 +149,7 @@ impl Installation<'_> {
         }
     }
 
-    /// Puts the new peer id into the draft `node`, and keeps its other fields.
+    /// Updates the peer ID in the `node` draft, preserving its other fields.
     fn write_node_draft(&self, drafts: &Path) -> Result<(), Failure> {
         let (path, peer) = (drafts.join("node.toml"), peer_id(self.transport));
         let edited = read_draft(&path).and_then(|mut draft| {
@@ -162,8 +164,8 @@ impl Installation<'_> {
         replace(&path, PLAIN_MODE, text.as_bytes())
     }
 
-    /// Copies the files of published assets from the drafts into the file store, if they are
-    /// unchanged. The node fetches the others from their holders.
+    /// Imports the files of published assets from the drafts folder if they are unchanged. The node
+    /// fetches the rest from peers.
     fn import_files(&self, home: &Home, config: &Config, drafts: &Path) -> Result<(), Failure> {
         let (own, files) = (
             self.signer.publisher(),
@@ -197,7 +199,7 @@ fn manifest_of_draft(drafts: &Path, slug: &Slug) -> Option<Manifest> {
         let path = file.get("path")?.as_str()?.parse().ok()?;
         files.extend(lister.list(slug, &path).ok()?.files);
     }
-    // A draft may name a folder and a file in it.
+    // A draft may list both a folder and a file inside it.
     files.sort_by(|a, b| a.path().as_str().cmp(b.path().as_str()));
     files.dedup();
     Manifest::new(files).ok()

@@ -1,4 +1,4 @@
-//! Reads what a recovery finds on this machine: the home, a backup or bundle, and the charter.
+//! Reads the local inputs of a recovery: the home, a backup or bundle, and the charter.
 
 use std::collections::BTreeMap;
 use std::io::BufReader;
@@ -27,22 +27,22 @@ use crate::home::{Home, charter_file, identity_file, io_failure, open_file};
 pub(super) struct Held {
     pub(super) identity: Option<Identity>,
     pub(super) catalog: Option<Catalog>,
-    /// During an alarm: the catalog without the foreign changes.
+    /// The catalog without the foreign changes. Only set during an alarm.
     pub(super) trusted: Option<Catalog>,
     /// Epoch of the signing key, if there is one.
     pub(super) epoch: Option<u64>,
     /// Whether the home has the key that signed `catalog`.
     pub(super) has_key: bool,
-    /// Nodes that the store knows.
+    /// Peers known from the store.
     pub(super) contacts: Vec<Contact>,
-    /// The state of an intact store.
+    /// Derived state, if the store is intact.
     pub(super) derived: Option<Derived>,
     /// Whether the store must be replaced.
     pub(super) is_damaged: bool,
 }
 
 impl Held {
-    /// Reads a home whose lock the caller holds.
+    /// Reads a home. The caller must hold its lock.
     pub(super) fn read(home: &Home, loaded: &Loaded) -> Result<Self, Failure> {
         let mut held = Self::default();
         if home.store().exists() {
@@ -67,18 +67,18 @@ impl Held {
         held.epoch = signer.as_ref().map(|signer| signer.epoch());
         held.has_key = match (&held.catalog, signer) {
             (Some(catalog), Some(signer)) => catalog.head.is_under(signer.delegation()),
-            // Only the service can read a credential.
+            // Only the service can read a credential, so assume that it contains the key.
             (_, None) => home.uses_credential(),
             (None, Some(_)) => false,
         };
         Ok(held)
     }
 
-    /// Keeps whatever was read before an error.
+    /// On error, keeps the fields that were already read.
     fn read_store(&mut self, home: &Home) -> Result<(), Failure> {
         let path = home.store();
         let failed = |error| open_failure(&path, &error);
-        // This repairs the store after a crash.
+        // Called for its side effect of repairing the store after a crash.
         layout_of(&path).map_err(failed)?;
         let reader = Reader::open_read_only(&path).map_err(failed)?;
         let identity = self.identity.insert(own_identity_of(&reader)?);
@@ -107,7 +107,8 @@ fn catalog(reader: &Reader, head: Verified<Head>, leaves: Vec<Leaf>) -> Result<C
     })
 }
 
-/// Includes the entries that a thief has erased, as long as they are in quarantine.
+/// Loads the trusted catalog, including entries that an attacker erased if they are still in
+/// quarantine.
 fn trusted(reader: &Reader, head: Verified<Head>, leaves: Vec<Leaf>) -> Result<Catalog, Failure> {
     let mut entries = BTreeMap::new();
     for leaf in &leaves {
@@ -127,7 +128,7 @@ fn trusted(reader: &Reader, head: Verified<Head>, leaves: Vec<Leaf>) -> Result<C
     })
 }
 
-/// Returns the nodes that the operator dialled, then those in the catalogs of others.
+/// Returns the peers that the operator dialled, followed by those listed in other catalogs.
 fn contacts(reader: &Reader, own: &Identity) -> Result<Vec<Contact>, Failure> {
     let memory = reader.memory("network").map_err(read_failure)?;
     let memory: Option<NetworkMemory> =
@@ -158,7 +159,7 @@ fn contacts(reader: &Reader, own: &Identity) -> Result<Vec<Contact>, Failure> {
     Ok(contacts)
 }
 
-/// The file of `--from`.
+/// The file passed to `--from`.
 #[derive(Debug)]
 pub(super) enum SourceFile {
     Backup(Box<WholeBackup>),
@@ -183,7 +184,7 @@ impl SourceFile {
         }
     }
 
-    /// Returns the identity in a bundle that has this root key.
+    /// Searches a bundle for the identity with this root key.
     pub(super) fn find_identity(&self, root: &PublicKey) -> Result<Option<Identity>, Failure> {
         let Self::Bundle(path) = self else {
             return Ok(None);
@@ -232,7 +233,7 @@ fn unreadable(path: &Path, error: &dyn std::fmt::Display) -> Failure {
         .with("why", error)
 }
 
-/// Returns the settings that the recovered node will have. An empty home gets those of the backup.
+/// Returns the settings for the recovered node. If the home is empty, they come from the backup.
 pub(super) fn settings(loaded: &Loaded, file: Option<&SourceFile>) -> Result<Loaded, Failure> {
     let home = Home::new(loaded.home());
     let is_empty = !home.store().exists() && home.config().symlink_metadata().is_err();
@@ -244,9 +245,11 @@ pub(super) fn settings(loaded: &Loaded, file: Option<&SourceFile>) -> Result<Loa
     Ok(loaded.clone())
 }
 
-/// Starts from the file of `--network`, or else from the first founded charter among those of the
-/// home, the backup, the machine and the sheets. The others and a bundle's can move it forward by
-/// the majority rule.
+/// Determines the charter to use.
+///
+/// Starts from the `--network` file if given. Otherwise uses the first founded charter from the
+/// home, the backup, the machine or the sheets. Newer versions from these sources or from a bundle
+/// are then applied if a majority of trustees signed them.
 pub(super) fn charter(
     loaded: &Loaded,
     request: &RecoverRequest,

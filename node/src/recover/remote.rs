@@ -1,5 +1,5 @@
-//! Asks other nodes for the county's identity and catalog, as a guest. Everything that they return
-//! is verified, so a dishonest node can only withhold something.
+//! Fetches the county's identity and catalog from peers, connecting as a guest. All responses are
+//! verified, so a dishonest peer can only withhold data.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -23,13 +23,14 @@ use tokio::time::timeout;
 use super::Catalog;
 use crate::config::Loaded;
 
-/// Maximum number of nodes to ask. Each may send a catalog of 32 MiB.
+/// Maximum number of peers to query. Each may send a catalog of up to 32 MiB.
 const PEERS_MAX: usize = 16;
 const FETCH_TIMEOUT: Duration = Duration::from_millis(REQUEST_MS_MAX);
-/// A node serves 50 inceptions a second, and a network has thousands of publishers.
+/// Timeout for finding an identity. Generous because a node serves 50 inceptions per second and a
+/// network can have thousands of publishers.
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(600);
 
-/// The nodes to ask.
+/// The peers to query.
 #[derive(Debug)]
 pub(super) struct Peers {
     contacts: Vec<Contact>,
@@ -37,22 +38,23 @@ pub(super) struct Peers {
     runtime: Runtime,
 }
 
-/// The combined responses of all nodes.
+/// Combined responses of all peers.
 #[derive(Debug, Default)]
 pub(super) struct Fetched {
     pub(super) asked: usize,
-    /// Nodes that sent a valid catalog or said that they have none.
+    /// Number of peers that sent a valid catalog or reported having none.
     pub(super) answered: usize,
-    /// The highest valid catalog.
+    /// The highest-ranked valid catalog.
     pub(super) catalog: Option<Catalog>,
-    /// The highest epoch of any valid head, also if its leaves were withheld.
+    /// Highest epoch among valid heads whose leaves were withheld.
     pub(super) epoch: Option<u64>,
     /// An address that was not dialled because it is outside `network.private_ranges`.
     pub(super) private: Option<IpAddr>,
 }
 
 impl Fetched {
-    /// Keeps the higher catalog, and fills in the entries that its sender withheld.
+    /// Keeps the higher-ranked of two catalogs, and fills in its missing entries from the
+    /// lower-ranked one.
     pub(super) fn add(&mut self, mut catalog: Catalog) {
         self.answered += 1;
         if let Some(mut other) = self.catalog.take() {
@@ -74,7 +76,7 @@ enum Reply {
 }
 
 impl Peers {
-    /// Takes the addresses of the settings, the charter and the store, in this order.
+    /// Collects peer addresses from the settings, the charter and the store, in that order.
     pub(super) fn new(
         loaded: &Loaded,
         charter: &Chain,
@@ -102,7 +104,8 @@ impl Peers {
         let rules = DialRules::new(&ranges, &[]);
         Ok(Self {
             contacts: contacts.take(PEERS_MAX).collect(),
-            // The proxy's password file is in no backup, and `--offline` must work without it.
+            // Backups do not include the proxy's password file, and `--offline` must work without
+            // it.
             rules: if offline {
                 rules
             } else {
@@ -112,7 +115,7 @@ impl Peers {
         })
     }
 
-    /// Asks all nodes at once for the catalog.
+    /// Requests the catalog from all peers concurrently.
     pub(super) fn fetch(&self, identity: &Identity) -> Fetched {
         let mut fetched = Fetched {
             asked: self.contacts.len(),
@@ -164,11 +167,11 @@ impl Peers {
         Some(catalog.map_or(Reply::Head(head), Reply::Catalog))
     }
 
-    /// Searches the members for the identity that has this root key.
+    /// Searches the members for the identity with this root key.
     ///
     /// # Errors
     ///
-    /// `timeout` if no node completes the search.
+    /// `timeout` if no peer completes the search.
     pub(super) fn find_identity(
         &self,
         root: &PublicKey,
@@ -219,8 +222,9 @@ impl Peers {
                 && let Ok(identity) = Identity::verify(&bytes, network)
                 && identity.root_keys().contains(root)
             {
-                // Anybody can append a signature to an inception, which gives another id with the
-                // same root keys. Only a head shows that they delegated for this one.
+                // Anyone can append a signature to an inception, producing a different ID with the
+                // same root keys. Only a valid head proves that the root keys signed a delegation
+                // for this ID.
                 let since = None;
                 let request = Request::Delta { publisher, since }.encode();
                 if let (Response::Head { head, .. }, _) = client.ask(&request).await?
@@ -244,8 +248,8 @@ async fn receive(
         match pull.take(client.next_frame(&mut stream).await.ok()?) {
             (Some(more), Progress::More) => pull = more,
             (_, Progress::Whole(delta)) => {
-                // Another node may have the absent entries; `Selection` refuses those that none has.
-                // An older catalog must not win because it is complete: that would be a rollback.
+                // Accept missing entries: another peer may have them, and `Selection` fails if none
+                // does. Preferring an older but complete catalog would allow a rollback.
                 let absent = delta.absent();
                 let update = delta.verify_without(&LeafTree::default(), &absent, |_| None);
                 return update.ok().map(Catalog::from);
@@ -255,7 +259,8 @@ async fn receive(
     }
 }
 
-/// `--offline` is suggested only to a home with a catalog: elsewhere it would publish an empty one.
+/// Builds the error for unreachable peers. Suggests `--offline` only if the home has a catalog,
+/// since an offline recovery would otherwise publish an empty one.
 pub(super) fn unreachable(asked: usize, private: Option<IpAddr>, has_catalog: bool) -> Failure {
     let failure = Failure::new(ErrorCode::Timeout).with("asked", asked);
     match private {

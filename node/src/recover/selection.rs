@@ -11,16 +11,18 @@ use kreisnetz_entries::{Slug, Vouch};
 
 use super::Catalog;
 
-/// Slug of the entry that names the old transport key. The node publishes a new one.
+/// Slug of the entry that contains the old transport key. It is dropped, and the node publishes a
+/// new one.
 pub(super) const NODE: &str = "node";
-/// Maximum number of tombstones to carry over, so that a thief's cannot fill the catalog for good.
+/// Maximum number of tombstones carried over, so that an attacker cannot permanently fill the
+/// catalog with them.
 const TOMBSTONES_MAX: usize = (LEAVES_MAX - ENTRIES_MAX) / 2;
 /// Maximum number of slugs in an error message.
 const NAMED_MAX: usize = 20;
 
 type Leaves<'a> = BTreeMap<&'a Slug, &'a Leaf>;
 
-/// The leaves to publish. A dropped slug leaves no tombstone: peers pull a new epoch completely.
+/// The leaves to publish. Dropped slugs need no tombstone, because peers pull a new epoch in full.
 #[derive(Debug)]
 pub(super) struct Selection<'a> {
     chosen: Leaves<'a>,
@@ -30,9 +32,11 @@ pub(super) struct Selection<'a> {
 }
 
 impl<'a> Selection<'a> {
-    /// Applies `drop` and `keep` to `base`. `keep` refers to the highest of `known`. Of several
-    /// patterns that match a slug, the longest applies. Blocked entries are dropped. Any other entry
-    /// whose bytes no catalog has is an error: withholding them needs no key.
+    /// Applies the `drop` and `keep` patterns to `base`.
+    ///
+    /// `keep` takes entries from the highest-ranked catalog in `known`. If several patterns match a
+    /// slug, the most specific one wins. Blocked entries are dropped. Any other entry missing from
+    /// all catalogs is an error, because a peer can withhold entries without having a key.
     pub(super) fn new(
         base: Option<&'a Catalog>,
         known: &[&'a Catalog],
@@ -101,7 +105,8 @@ impl<'a> Selection<'a> {
             .with("slugs", absent[..absent.len().min(NAMED_MAX)].join(", ")))
     }
 
-    /// A pattern without a match is an error, because a typo must not publish a thief's entry.
+    /// Returns the slugs matching `pattern`. Fails if there are none, so that a typo cannot let an
+    /// attacker's entry through.
     fn matching(&self, pattern: &str) -> Result<BTreeSet<&'a Slug>, Failure> {
         let slugs = self
             .catalogs
@@ -152,7 +157,8 @@ impl<'a> Selection<'a> {
         self.chosen.values().map(entry).collect()
     }
 
-    /// Returns the vouches of the newest catalog and those to publish, in slug order.
+    /// Returns the vouches in the newest catalog and the vouches to be published, each in slug
+    /// order.
     pub(super) fn vouches(&self) -> (Vec<Vouch>, Vec<Vouch>) {
         let vouch = |leaf: &&Leaf| Vouch::of(&Entry::parse(self.bytes_of(leaf)?).ok()?);
         let of = |leaves: &Leaves<'_>| leaves.values().filter_map(vouch).collect();
@@ -167,7 +173,7 @@ impl<'a> Selection<'a> {
         dropped.map(ToString::to_string).collect()
     }
 
-    /// Returns the changes from the base to the newest catalog that are not published.
+    /// Returns the changes between the base and the newest catalog that will not be published.
     pub(super) fn ignored(&self) -> Vec<IgnoredChange> {
         let slugs: BTreeSet<&Slug> = self
             .base

@@ -13,7 +13,7 @@ use crate::config::{Sources, find_home, load};
 use crate::home::store;
 use crate::init::{self, InitRequest, Unattended, test_home};
 
-/// Types these keys, and consents or declines.
+/// Scripted operator that enters the given keys and then confirms or declines.
 struct Script(Vec<RecoveryKey>, bool);
 
 impl Operator for Script {
@@ -58,7 +58,7 @@ fn recall(slug: &str) -> Change {
 }
 
 impl County {
-    /// Uelzen, which has published `a`, `b` and `node`.
+    /// Creates Uelzen with the published entries `a`, `b` and `node`.
     fn new() -> Self {
         let folder = TempDir::new().unwrap();
         let home = test_home(folder.path(), "uelzen", None);
@@ -97,7 +97,7 @@ impl County {
         Held::read(&self.home, &self.loaded()).unwrap()
     }
 
-    /// Signs the next head with a copy of the key: it adds `evil` and recalls `a`.
+    /// Signs the next head with a stolen key, adding `evil` and recalling `a`.
     fn stolen(&self) -> Catalog {
         let held = self.held().catalog.unwrap();
         let tree = LeafTree::new(&held.leaves);
@@ -191,7 +191,7 @@ impl County {
         .map(|answer| answer.data)
     }
 
-    /// Returns the stored slugs; a tombstone begins with `-`.
+    /// Returns the stored slugs, with tombstones prefixed by `-`.
     fn slugs(&self) -> Vec<String> {
         let name = |leaf: &Leaf| {
             format!(
@@ -211,7 +211,7 @@ impl County {
 }
 
 #[test]
-fn replaces_both_keys_and_the_node_entry() {
+fn replaces_keys_and_node_entry() {
     let county = County::new();
     let keys = || {
         [county.home.signing_key(), county.home.transport_key()].map(|path| fs::read(path).unwrap())
@@ -235,7 +235,7 @@ fn replaces_both_keys_and_the_node_entry() {
 }
 
 #[test]
-fn reruns_after_a_crash_before_the_keys() {
+fn reruns_after_crash_before_key_write() {
     let county = County::new();
     let old = county.signer();
     let first = county
@@ -254,7 +254,7 @@ fn reruns_after_a_crash_before_the_keys() {
 }
 
 #[test]
-fn alarm_defaults_to_the_trusted_catalog() {
+fn alarm_defaults_to_trusted_catalog() {
     for (keep, expected) in [
         (None, &["a", "b"][..]),
         (Some("evil"), &["a", "b", "evil"]),
@@ -287,13 +287,14 @@ fn alarm_defaults_to_the_trusted_catalog() {
 }
 
 #[test]
-fn restores_erased_entries_from_a_holders_snapshot() {
+fn restores_erased_entries_from_snapshot() {
     let county = County::new();
     let erase = |slug: &str| Change::Withdraw {
         slug: slug.parse().unwrap(),
         reason: "personal-data".to_owned(),
     };
-    // The thief erases in two steps. The county's own store is a holder like any other.
+    // The attacker erases in two steps. The county's own store keeps snapshots like any other
+    // replica.
     county.publish(vec![erase("a")]);
     let own = county.publish(vec![erase("b")]).head().publisher;
     let path = county.folder.path().join("before.bundle");
@@ -328,7 +329,7 @@ fn only_blocked_entries_may_be_absent() {
 }
 
 #[test]
-fn file_without_entries_is_refused_unless_they_are_dropped() {
+fn rejects_missing_entries_unless_dropped() {
     let county = County::new();
     let (path, backup) = (
         county.folder.path().join("bundle"),
@@ -422,7 +423,7 @@ fn alarm_marks_recalled_slugs() {
 }
 
 #[test]
-fn newer_head_in_the_network_counts_only_without_the_key() {
+fn prefers_network_head_only_without_key() {
     let county = County::new();
     let fetched = Fetched {
         asked: 1,
@@ -452,7 +453,7 @@ fn newer_head_in_the_network_counts_only_without_the_key() {
 }
 
 #[test]
-fn publishes_an_empty_catalog_only_on_request() {
+fn publishes_empty_catalog_only_on_request() {
     let county = County::new();
     fs::remove_dir_all(county.home.root()).unwrap();
     assert_eq!(
@@ -472,7 +473,7 @@ fn publishes_an_empty_catalog_only_on_request() {
 }
 
 #[test]
-fn empty_home_asks_with_the_settings_of_a_signed_backup() {
+fn empty_home_uses_signed_backup_settings() {
     for is_signed in [true, false] {
         let county = County::new();
         let peer = peer_id(&SecretKey::from_seed(&[7; 32]));
@@ -496,7 +497,7 @@ fn empty_home_asks_with_the_settings_of_a_signed_backup() {
 }
 
 #[test]
-fn names_private_addresses_as_the_cause() {
+fn error_explains_private_addresses() {
     let county = County::new();
     fs::remove_dir_all(county.home.root()).unwrap();
     let refusal = |ranges: Option<&str>| {
@@ -592,7 +593,7 @@ fn refusals_change_nothing() {
 }
 
 #[test]
-fn two_of_three_needs_two_different_sheets() {
+fn threshold_needs_distinct_sheets() {
     let folder = TempDir::new().unwrap();
     let county = County {
         home: Home::new(folder.path().join("home")),
@@ -636,7 +637,7 @@ fn two_of_three_needs_two_different_sheets() {
 }
 
 #[test]
-fn flood_of_tombstones_is_not_carried_over() {
+fn drops_tombstone_flood() {
     let mut catalog = County::new().held().catalog.unwrap();
     let tombstone = |slug: String, reason: &str| {
         Leaf::withdrawn(slug.parse().unwrap(), "note".into(), 1, reason.into())

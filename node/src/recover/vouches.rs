@@ -1,4 +1,4 @@
-//! Finds the vouches that a recovery ends, and who lapses as a result.
+//! Determines which vouches a recovery ends and which members lapse as a result.
 
 use std::sync::Arc;
 
@@ -11,8 +11,10 @@ use kreisnetz_identity::PublisherId;
 use super::selection::Selection;
 use crate::derived::{Derived, MembershipView};
 
-/// Returns the subjects of the ended vouches, by AGS or id, and the members that lapse. The latter
-/// is `None` if `derived` lacks the catalog of a subject, as on a new machine.
+/// Returns the subjects of the ended vouches (as AGS or ID) and the members that lapse.
+///
+/// The second value is `None` if `derived` lacks the catalog of any subject, for example on a new
+/// machine.
 pub(super) fn ended(
     selection: &Selection<'_>,
     own: PublisherId,

@@ -1,4 +1,4 @@
-//! Answers questions from the home of a stopped node.
+//! Serves queries directly from the home of a stopped node.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
@@ -16,7 +16,7 @@ use crate::query::{
 };
 use crate::service::Reading;
 
-/// The home of a stopped node. Each question blocks until it is answered.
+/// The home of a stopped node. Queries block the calling thread.
 #[derive(Debug)]
 pub struct StoppedNode {
     home: Home,
@@ -29,7 +29,7 @@ impl StoppedNode {
     ///
     /// # Errors
     ///
-    /// Those of [`open_stopped`].
+    /// Same as [`open_stopped`].
     pub fn open(home: &Home, config: &Config, now: Timestamp) -> Result<Self, Failure> {
         let charter = charter_file::of_home(home)?;
         let policy = policy::read(&policy::path(home, config))?;
@@ -41,11 +41,12 @@ impl StoppedNode {
         })
     }
 
-    /// Examines, proposes or takes a charter. The store follows a new one when the node starts.
+    /// Inspects, proposes or installs a charter. A new charter is applied to the store at the next
+    /// start.
     ///
     /// # Errors
     ///
-    /// Those of the running node, and `home_in_use`.
+    /// Same as for a running node, plus `home_in_use`.
     pub fn charter(&self, operation: &CharterOperation) -> Answered<CharterData> {
         let (answer, update) = self.read(|catalogs| catalogs.charter(operation))?;
         if let Some(update) = update {

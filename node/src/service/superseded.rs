@@ -1,15 +1,15 @@
-//! Compares a proof file with the epochs that a node knows.
+//! Checks the signatures in a proof file against the key epochs known to a node.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{PublisherRequest, Shown, ShownPublisher};
 
 use crate::service::Reading;
 
-/// Marks the signatures of a proof whose signer has a later epoch, as far as this node knows.
+/// Marks each signature as superseded if this node knows a later epoch of its signer.
 ///
 /// # Errors
 ///
-/// Those of the node or store, except that an unknown publisher is no error.
+/// Fails if a query fails. An unknown publisher is not an error.
 pub async fn mark_superseded(shown: &mut Shown, node: &impl Reading) -> Result<(), Failure> {
     shown.signed.superseded = is_superseded(node, &shown.publisher, shown.signed.epoch).await?;
     for witness in shown.witnesses.iter_mut().chain(&mut shown.contradicted_by) {

@@ -1,5 +1,4 @@
-//! The loop of the storage thread: takes commands, stores together what arrives together, and
-//! answers.
+//! Main loop of the storage thread: receives commands, batches writes and sends replies.
 
 use std::ops::ControlFlow;
 use std::sync::Arc;
@@ -21,11 +20,11 @@ use crate::home::disk_space::Space;
 use crate::home::failpoint::Failpoint;
 use crate::home::store;
 
-/// Name of the thread, as the system shows it.
+/// OS-level thread name.
 const THREAD: &str = "storage";
 
 impl Storage {
-    /// Returns one's own identity.
+    /// Returns our own identity.
     #[must_use]
     pub const fn identity(&self) -> &Arc<Identity> {
         self.signer.identity()
@@ -37,25 +36,25 @@ impl Storage {
         self.signer.delegation()
     }
 
-    /// Leaves the index where it is but for own entries; the next run follows. This is for
-    /// measuring what the index costs.
+    /// Pauses indexing, except for our own entries, to measure its cost. The index catches up on
+    /// the next run.
     pub fn pause_index(&self) {
         self.backlog.pause();
     }
 
-    /// Starts the threads of store and index. They end in order when the last handle is gone, and
-    /// with a failure when the disk fails.
+    /// Starts the storage and index threads. They exit cleanly when the last handle is dropped, or
+    /// with an error if the disk fails.
     ///
     /// # Errors
     ///
-    /// `internal` where the system gives no thread.
+    /// Returns `internal` if a thread cannot be spawned.
     pub fn start(mut self) -> Result<(StorageHandle, JoinHandle<Result<(), Failure>>), Failure> {
         let (handle, queue) =
             StorageHandle::new(self.store.reader().clone(), self.signer.publisher());
         let storage = handle.downgrade();
         let wake = move || {
             if let Some(storage) = storage.upgrade() {
-                // It may have ended for the same reason.
+                // The storage thread may already have exited on the same error.
                 let _ = storage.blocking_send(Command::Other(Other::Wake));
             }
         };
@@ -97,8 +96,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Performs a command and what waits behind it; what is to be stored and waits together is
-    /// stored together.
+    /// Runs `first` and the commands queued behind it, batching their writes.
     fn perform_all(&mut self, first: Command, queue: &mut mpsc::Receiver<Command>) -> Step {
         let mut batch = Batch::default();
         self.take(first, &mut batch)?;
@@ -110,7 +108,8 @@ impl Storage {
         self.put_all(batch)
     }
 
-    /// Adds a command to the batch, or stores the batch and performs the command.
+    /// Adds a write to the batch. For any other command, commits the batch and then runs the
+    /// command.
     fn take(&mut self, command: Command, batch: &mut Batch) -> Step {
         match command {
             Command::Together(commands) => {
@@ -133,7 +132,7 @@ impl Storage {
                     Err(outcome) => drop(reply.send(*outcome)),
                 }
             }
-            // A pull may have been under way when its publisher was blocked.
+            // The publisher may have been blocked while the pull was in progress.
             Command::Put(put) if self.refuses(&put.checked.update.head().publisher) => {
                 drop(put.reply.send(StoreOutcome::Failed));
             }
@@ -210,8 +209,8 @@ impl Storage {
         }
     }
 
-    /// Says whether the disk has room for a command. To begin one without would close the store,
-    /// and end the process.
+    /// Whether there is enough disk space for a command. Running out of space during a write would
+    /// close the store and terminate the process.
     fn has_room_for(&self, command: &Other) -> bool {
         match command {
             Other::Publish { .. } | Other::Charter { .. } => self.room.claim(),
@@ -232,7 +231,7 @@ impl Storage {
         }
     }
 
-    /// Makes identities and catalogs durable in one transaction, and answers once they are.
+    /// Commits a batch in one transaction, then sends the replies.
     fn put_all(&mut self, batch: Batch) -> Step {
         if batch.is_empty() {
             return ControlFlow::Continue(());
@@ -255,7 +254,8 @@ impl Storage {
         followed.map_or_else(ControlFlow::Break, ControlFlow::Continue)
     }
 
-    /// Removes a stranger of which nothing but its identity is held and for which nobody speaks.
+    /// Deletes an identity, unless it is ours, has a catalog, or is named by a vouch, the charter
+    /// or the policy.
     fn forget_identity(&mut self, publisher: &PublisherId) -> Result<(), Failure> {
         let is_alone =
             |known: &KnownPublisher| known.head.is_none() && *publisher != self.signer.publisher();

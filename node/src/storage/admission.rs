@@ -1,4 +1,4 @@
-//! Keeps the input of admission up to date with the store.
+//! Keeps the admission register in sync with the store.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ pub(crate) struct Admitting {
     charter: Arc<Chain>,
     /// Shared with the last published view, and copied on write.
     register: Arc<Register>,
-    /// Counts the changes of identities and vouches.
+    /// Incremented whenever an identity or vouch changes.
     due: watch::Sender<u64>,
 }
 
@@ -98,7 +98,7 @@ impl Admitting {
     }
 }
 
-/// Runs admission once, for a reader without a storage thread, and marks the disputes in `derived`.
+/// Runs admission once and marks disputes in `derived`. For use without a storage thread.
 pub(crate) fn membership_of(
     own: PublisherId,
     charter: Arc<Chain>,
@@ -111,7 +111,7 @@ pub(crate) fn membership_of(
     membership
 }
 
-/// Logs who became a member, who lapsed, and new disputes.
+/// Logs new members, lapsed members and new disputes.
 pub(super) fn report(before: &Admission, after: &Admission) {
     for publisher in after.members() {
         if before.membership(&publisher).is_member() {

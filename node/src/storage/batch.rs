@@ -1,5 +1,4 @@
-//! Collects identities and catalogs that are stored in one transaction, and answers once they are
-//! durable.
+//! Batches identities and catalogs into one transaction, and replies once they are durable.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -13,15 +12,15 @@ use tokio::sync::oneshot;
 use super::command::{Put, PutIdentity};
 use crate::storage::verify::Checked;
 
-/// Identities or catalogs above which nothing further joins a transaction: the flushes of one commit
-/// are paid once for all that wait.
+/// A batch is full at this many identities or catalogs. Batching amortises the cost of syncing a
+/// commit.
 const PUTS_PER_COMMIT: usize = 64;
-/// Bytes of entries that share a transaction, above which nothing further joins it.
+/// A batch is full at this many bytes of entries.
 const BYTES_PER_COMMIT: u64 = 32 * 1024 * 1024;
 
-/// Identities and catalogs that wait to be stored together, each publisher's catalog once.
+/// Pending writes for one transaction, with no more than one catalog per publisher.
 ///
-/// Identities are stored before all catalogs.
+/// Identities are written before catalogs.
 #[derive(Debug, Default)]
 pub(crate) struct Batch {
     identities: Vec<PutIdentity>,
@@ -30,7 +29,7 @@ pub(crate) struct Batch {
     bytes: u64,
 }
 
-/// A batch that is durable but not answered yet.
+/// A committed batch whose replies have not been sent yet.
 #[derive(Debug)]
 pub(crate) struct Stored {
     identities: Vec<(PutIdentity, bool)>,
@@ -48,8 +47,8 @@ impl Batch {
             || self.bytes >= BYTES_PER_COMMIT
     }
 
-    /// A second catalog of one publisher was verified on the store without the first: it comes into
-    /// the next transaction.
+    /// Returns `false` if the batch already has a catalog of this publisher. `put` was verified
+    /// against a store without that catalog, so it must go into the next transaction.
     pub(crate) fn has_room_for(&self, put: &Put) -> bool {
         !self
             .publishers
@@ -71,7 +70,8 @@ impl Batch {
         self.identities.push(identity);
     }
 
-    /// Makes everything durable that is not refused. Where the disk fails everybody is told so.
+    /// Commits all writes that the store accepts. On a disk error, returns the batch so that its
+    /// callers can be notified.
     pub(crate) fn store(self, store: &mut Store) -> Result<Stored, (StorageFault, Self)> {
         match self.write(store) {
             Ok((identities, puts)) => Ok(Stored {
@@ -105,7 +105,7 @@ impl Batch {
         Ok((identities, puts))
     }
 
-    /// Tells everybody that nothing was stored. The askers may have gone.
+    /// Replies to all callers with a failure.
     pub(crate) fn fail(self, failure: &Failure) {
         self.identities
             .into_iter()
@@ -137,7 +137,7 @@ impl Stored {
         })
     }
 
-    /// Returns the catalogs that are new.
+    /// Returns the newly stored catalogs.
     pub(crate) fn catalogs(&self) -> impl Iterator<Item = &Checked> {
         self.puts
             .iter()
@@ -145,7 +145,7 @@ impl Stored {
             .map(|(put, _)| &*put.checked)
     }
 
-    /// Tells everybody what became of theirs.
+    /// Sends each caller its result.
     pub(crate) fn answer(self) {
         for (put, is_new) in self.identities {
             answer(put.reply, Ok(is_new));
@@ -156,12 +156,12 @@ impl Stored {
     }
 }
 
-/// Somebody who no longer waits is no reason to stop.
+/// Sends a reply, ignoring a dropped receiver.
 fn answer<T>(reply: oneshot::Sender<T>, answer: T) {
     let _ = reply.send(answer);
 }
 
-/// Returns what the network is told of a catalog.
+/// Converts a store result into the outcome reported to the network.
 fn outcome_of(
     head: &Verified<kreisnetz_catalog::Head>,
     outcome: Result<Applied, Refusal>,

@@ -1,4 +1,4 @@
-//! Changes the charter in force.
+//! Charter updates.
 
 use kreisnetz_api::failure::Failure;
 use tokio::sync::oneshot;
@@ -8,7 +8,7 @@ use super::state::{Step, answer, finished};
 use crate::home::charter_file::Update;
 
 impl Storage {
-    /// Makes the new charter durable, then runs admission with it. Replies whether it changed.
+    /// Persists the new charter, then reruns admission. Replies with whether the charter changed.
     pub(super) fn update_charter(
         &mut self,
         update: Update,

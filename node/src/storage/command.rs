@@ -1,4 +1,4 @@
-//! The commands of the storage thread, each with the channel for its answer.
+//! Commands for the storage thread, each with its reply channel.
 
 use std::sync::Arc;
 
@@ -33,13 +33,13 @@ pub(crate) struct PutIdentity {
 #[derive(Debug)]
 pub(crate) enum Command {
     Put(Put),
-    /// A catalog that the storage thread verifies: an own one, or one so small that waking another
-    /// thread would take longer.
+    /// A catalog to be verified on the storage thread: either our own, or one so small that handing
+    /// it to another thread would be slower.
     PutUnverified {
         delta: Box<Delta>,
         reply: oneshot::Sender<StoreOutcome>,
     },
-    /// Commands that are taken without a commit in between.
+    /// Commands to add to the same batch.
     Together(Vec<Command>),
     PutIdentity(PutIdentity),
     Other(Other),
@@ -106,15 +106,15 @@ pub(crate) enum Other {
         is_settled: bool,
         reply: oneshot::Sender<Result<Vec<PublisherId>, Failure>>,
     },
-    /// Look whether the index has found a fault of the store.
+    /// Wakes the thread to check whether the indexer has hit a store error.
     Wake,
 }
 
 impl Other {
-    /// Answers that nothing was done.
+    /// Rejects the command with `failure`.
     pub(crate) fn refuse(self, failure: &Failure) {
         fn answer<T>(reply: oneshot::Sender<Result<T, Failure>>, failure: &Failure) {
-            // Somebody who no longer waits is no reason to stop.
+            // The caller may have stopped waiting.
             let _ = reply.send(Err(failure.clone()));
         }
         match self {
@@ -130,7 +130,8 @@ impl Other {
             Self::KeepWitness { reply, .. } => answer(reply, failure),
             Self::Sweep { reply, .. } => answer(reply, failure),
             Self::Admit { reply, .. } => answer(reply, failure),
-            // Without a word the asker is told that the thread has ended.
+            // These replies cannot carry an error. Dropping the sender makes the caller see
+            // `StorageStopped`.
             Self::Settle { .. }
             | Self::CountForToday { .. }
             | Self::ForgetIdentity { .. }
@@ -148,12 +149,10 @@ impl Other {
 pub enum Import {
     /// The catalog of another publisher.
     Catalog {
-        /// The publisher's identity.
         identity: Arc<Identity>,
-        /// The verified catalog.
         update: VerifiedUpdate,
     },
-    /// A complete own catalog, to be verified and merged with the stored one.
+    /// A complete version of our own catalog, to be verified and merged with the stored one.
     Own(Box<Delta>),
 }
 
@@ -164,16 +163,16 @@ pub enum Import {
 )]
 #[derive(Clone, Debug)]
 pub enum Imported {
-    /// The head that is stored now. For the own catalog this may be a merge head.
+    /// The newly stored head. For our own catalog, this may be a merge head.
     Stored(Verified<Head>),
-    /// As new or newer is held by now.
+    /// The same or a newer head is already stored.
     Held,
-    /// The code of the refusal.
+    /// Rejected, with the reason code.
     Refused(&'static str),
 }
 
 impl Imported {
-    /// Returns the head that is durable now.
+    /// Returns the newly stored head, if any.
     #[must_use]
     pub const fn head(&self) -> Option<&Verified<Head>> {
         match self {

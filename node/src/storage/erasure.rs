@@ -1,5 +1,5 @@
-//! Deletes what is blocked, erased or of a former member, and destroys its bytes on the disk
-//! (docs/data-protection.md).
+//! Deletes blocked data, erased entries and former members' catalogs, and purges their bytes from
+//! disk (docs/data-protection.md).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -22,35 +22,35 @@ use crate::home::store_copy::{discard_all, require_free};
 use crate::home::{Home, Space};
 
 const DAY: u64 = 24 * 60 * 60;
-/// Days for which the catalog of a former member is kept. Counting whole days limits the rewrites
-/// that lapses cause to one a day.
+/// Retention period for a former member's catalog. Counting in full days means that lapses cause no
+/// more than one rewrite per day.
 const FORMER_DAYS: u64 = 366;
 /// Minimum time between two rewrites.
 const REWRITE_REST: Duration = Duration::from_secs(if cfg!(test) { 0 } else { 10 });
-/// Time for which reads that began on a replaced file can finish.
+/// How long a replaced store file stays open, so that reads in progress can finish.
 const REPLACED_OPEN: Duration = Duration::from_secs(60);
 
-/// What the storage thread remembers between two sweeps.
+/// State kept across sweeps.
 #[derive(Debug)]
 pub(crate) struct Erasure {
     home: Home,
-    /// The charter whose blocked entries are deleted.
+    /// Digest of the charter whose entry blocks were last applied.
     charter: Option<Digest>,
-    /// For each replaced identity, the state in which it last inherited blocks.
+    /// For each replaced identity, the state from which its inherited blocks were last computed.
     inherited: BTreeMap<PublisherId, Inheritance>,
-    /// Times at which no quarantine ends. Empty after a change of the store.
+    /// Time range in which no quarantine expires. Reset to empty when the store changes.
     quiet: Range<Timestamp>,
     /// The store's sequence at the last sweep.
     sequence: u64,
     former: BTreeMap<PublisherId, Timestamp>,
-    /// Deleted catalogs that the network has not been told of.
+    /// Deleted catalogs not yet reported to the network.
     deleted: Vec<PublisherId>,
     rewrite_after: Instant,
     replaced: Vec<(Instant, Replaced)>,
     pub(super) is_overdue: Arc<AtomicBool>,
 }
 
-/// Everything that decides which blocks a replaced identity inherits.
+/// The inputs that determine which blocks a replaced identity inherits.
 #[derive(Debug, Eq, PartialEq)]
 struct Inheritance {
     member: PublisherId,
@@ -78,8 +78,8 @@ impl Erasure {
 }
 
 impl Storage {
-    /// Does everything that is due. Former members are deleted only if membership `is_settled`.
-    /// Returns the catalogs deleted since the last call. An error ends the thread.
+    /// Runs all due deletions. Former members are deleted only if membership `is_settled`. Returns
+    /// the catalogs deleted since the last call. An error is fatal to the thread.
     pub(super) fn sweep(&mut self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
         let replaced = &mut self.erasure.replaced;
         replaced.retain(|(at, _)| at.elapsed() < REPLACED_OPEN);
@@ -98,8 +98,8 @@ impl Storage {
         Ok(std::mem::take(&mut self.erasure.deleted))
     }
 
-    /// Deletes blocked entries and catalogs. Returns whether it did, so that admission has to run
-    /// again. On a full disk it does nothing, and the next sweep tries again.
+    /// Deletes blocked entries and catalogs. Returns whether anything was deleted, in which case
+    /// admission must be rerun. If the disk is full, defers to the next sweep.
     pub(super) fn apply_blocks(&mut self) -> Result<bool, Failure> {
         if !self.has_blocked() || !self.room.claim() {
             return Ok(false);
@@ -121,8 +121,8 @@ impl Storage {
         Ok(!entries.is_empty() || !catalogs.is_empty())
     }
 
-    /// Applies the erasures and blocked entries of each member to the identities that it has
-    /// replaced. Returns `false` if the disk is too full for that.
+    /// Applies each member's erasures and entry blocks to the identities it replaced. Returns
+    /// `false` if there is not enough disk space.
     pub(super) fn inherit_blocks(&mut self) -> Result<bool, Failure> {
         let (derived, membership) = (
             self.derived.borrow().clone(),
@@ -164,7 +164,7 @@ impl Storage {
         Ok(true)
     }
 
-    /// Returns the slugs of a publisher that may have bytes here, pinned versions included.
+    /// Returns a publisher's slugs that may still have stored bytes, including pinned versions.
     fn unblocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
         let reader = self.store.reader();
         let pinned = kept(&self.derived.borrow(), self.signer.publisher()).into_iter();
@@ -179,8 +179,8 @@ impl Storage {
         Some(self.derived.borrow().head(publisher)?.rank().digest)
     }
 
-    /// Ends the inherited blocks of an identity that is a member again, by deleting its catalog so
-    /// that it is pulled completely. This waits for a new head, which shows that it has a node.
+    /// Clears the inherited blocks of a readmitted identity by deleting its catalog, which forces a
+    /// full pull. Waits for a new head first, as proof that the identity has a running node.
     fn refetch_readmitted(&mut self, is_settled: bool) -> Result<(), Failure> {
         if !is_settled {
             return Ok(());
@@ -195,7 +195,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Whether no catalog of this publisher may be stored.
+    /// Whether this publisher's catalogs must be rejected.
     pub(super) fn refuses(&self, publisher: &PublisherId) -> bool {
         *publisher != self.signer.publisher() && self.membership.borrow().is_blocked(publisher)
     }
@@ -224,7 +224,7 @@ impl Storage {
         self.follow_deletion(&subjects, Some(publisher))
     }
 
-    /// Returns `false` if a quarantine may have ended and the disk is too full to find out.
+    /// Expires quarantines. Returns `false` if one may be due but the disk is too full to proceed.
     fn expire_erasures(&mut self) -> Result<bool, Failure> {
         let now = self.clock.now();
         let sequence = self.store.reader().sequence().map_err(read_failure)?;
@@ -237,7 +237,7 @@ impl Storage {
             return Ok(first.map_err(read_failure)?.is_none_or(|end| now < end));
         }
         if is_changed {
-            // A recovery may have brought back an adopted version that a thief had erased.
+            // A recovery may have restored an adopted version that an attacker had erased.
             self.keep_named_only()?;
         }
         let next = self.store.expire_erasures(now);
@@ -280,8 +280,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Replaces the store's file if it contains deleted bytes. Returns `false` if that is needed and
-    /// has failed.
+    /// Rewrites the store file if it contains deleted bytes. Returns `false` if a required rewrite
+    /// failed.
     fn rewrite(&mut self) -> Result<bool, Failure> {
         if !self.store.reader().needs_rewrite().map_err(read_failure)? {
             return Ok(true);
@@ -320,7 +320,7 @@ impl Storage {
     }
 
     fn prepare_rewrite(&mut self) -> Result<(), Failure> {
-        // The file in its place is not this store, and must not be overwritten.
+        // The file at the store's path is no longer ours and must not be overwritten.
         if let Some(lost) = self.files.lost().first() {
             let failure = Failure::new(ErrorCode::StoreDamaged).detail("lost");
             return Err(failure.with("path", lost.display()));
@@ -337,9 +337,10 @@ fn catalogs(derived: &Derived) -> impl Iterator<Item = (&PublisherId, &KnownPubl
     publishers.filter(|(_, known)| known.head.is_some())
 }
 
-/// Returns the earliest and the latest that the time can be, even if this machine's clock is wrong.
-/// The first needs a head of another member to confirm it; the second uses their second newest head,
-/// which one member cannot postdate.
+/// Returns lower and upper bounds on the current time that tolerate a wrong local clock.
+///
+/// The lower bound must be confirmed by another member's head. The upper bound uses the
+/// second-newest head among other members, so that a single member cannot inflate it by postdating.
 fn time_bounds(
     derived: &Derived,
     membership: &MembershipView,

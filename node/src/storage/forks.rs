@@ -1,5 +1,5 @@
-//! Handles forks: repairs the own catalog, raises the alarm for foreign heads, and stores conflicts
-//! and losing catalogs.
+//! Fork handling: repairs our catalog, raises the alarm for foreign heads, and stores conflicts and
+//! losing catalogs.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::{BadCatalog, Conflict, Delta, Head, Leaf, Ranked, Since};
@@ -12,7 +12,8 @@ use crate::home::failpoint::Failpoint;
 use crate::home::store::{fault_failure, read_failure};
 
 impl Storage {
-    /// Merges an own catalog from a peer or a bundle with the stored one. An error ends the thread.
+    /// Merges a version of our catalog from a peer or bundle with the stored one. An error is fatal
+    /// to the thread.
     pub(super) fn repair(&mut self, delta: Delta) -> Result<StoreOutcome, Failure> {
         if !self.room.claim() {
             return Ok(StoreOutcome::Failed);
@@ -104,7 +105,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Dates new losing catalogs and deletes expired ones. On a full disk this waits for the next day.
+    /// Timestamps new losing catalogs and deletes expired ones. If the disk is full, this is
+    /// deferred to the next day.
     pub(super) fn expire_losers(&mut self) -> Result<(), Failure> {
         if self.room.has_some() {
             self.store
@@ -115,7 +117,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Logs an alarm or a move that an earlier run recorded.
+    /// Logs a warning if an earlier run recorded an alarm, or recorded that the identity has moved
+    /// to another signing key.
     pub(super) fn warn_at_start(&self) -> Result<(), Failure> {
         let count = self.foreign_count()?;
         if count > 0 {
@@ -141,7 +144,7 @@ impl Storage {
         }
     }
 
-    /// Logs `head` and returns `true` if there are more foreign heads than the `known` ones.
+    /// Logs `head` and returns `true` if the number of foreign heads now exceeds `known`.
     fn warn_if_foreign(&self, head: &Verified<Head>, known: u64) -> Result<bool, Failure> {
         let is_new = self.foreign_count()? > known;
         if is_new {

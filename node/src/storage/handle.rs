@@ -1,4 +1,4 @@
-//! The handle through which the rest of the node talks to the storage thread.
+//! Handle for sending commands to the storage thread.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,14 +17,13 @@ use super::{Import, Imported, PublishOrder, Signed, WitnessTaken};
 use crate::derived::MembershipView;
 use crate::home::charter_file::Update;
 
-/// Commands waiting for the storage thread at most; a full queue slows the sender down.
+/// Capacity of the command queue. Senders wait when it is full.
 pub const COMMANDS_MAX: usize = 256;
 
-/// Catalogs that are verified at the same time at most: as many as it takes to keep the storage
-/// thread busy.
+/// Maximum number of catalogs verified concurrently. Enough to keep the storage thread busy.
 const VERIFYING_MAX: usize = 2;
 
-/// The storage thread has ended and takes no more commands.
+/// The storage thread has exited.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("the storage thread has ended")]
 pub struct StorageStopped;
@@ -35,12 +34,12 @@ impl From<StorageStopped> for Failure {
     }
 }
 
-/// Identities and small catalogs that are to share a transaction.
+/// Identities and small catalogs to write in one transaction.
 #[derive(Debug, Default)]
 pub(crate) struct Writes(Vec<Command>);
 
 impl Writes {
-    /// Adds an identity, and returns whether it was new.
+    /// Adds an identity. The receiver yields whether it was new.
     pub(crate) fn identity(
         &mut self,
         identity: Arc<Identity>,
@@ -51,13 +50,13 @@ impl Writes {
         answer
     }
 
-    /// Adds a catalog that is not verified yet.
+    /// Adds an unverified catalog.
     pub(crate) fn catalog(&mut self, delta: Box<Delta>, reply: oneshot::Sender<StoreOutcome>) {
         self.0.push(Command::PutUnverified { delta, reply });
     }
 }
 
-/// Sends commands to the storage thread. The thread ends in order after the last handle is dropped.
+/// Sends commands to the storage thread. The thread exits cleanly once the last handle is dropped.
 #[derive(Clone, Debug)]
 pub struct StorageHandle {
     commands: mpsc::Sender<Command>,
@@ -80,12 +79,12 @@ impl StorageHandle {
         )
     }
 
-    /// Verifies a pulled catalog against the stored one and stores it durably. An own catalog is
-    /// merged with the stored one.
+    /// Verifies a pulled catalog against the stored one and stores it durably. A version of our own
+    /// catalog is merged instead.
     ///
     /// # Errors
     ///
-    /// [`StorageStopped`].
+    /// Returns [`StorageStopped`] if the thread has exited.
     pub async fn put(&self, delta: Box<Delta>) -> Result<StoreOutcome, StorageStopped> {
         if delta.head.publisher == self.own {
             return self
@@ -114,7 +113,8 @@ impl StorageHandle {
     ///
     /// # Errors
     ///
-    /// [`StorageStopped`]; inside, a full or failing disk.
+    /// The outer error means that the thread has exited, the inner one that the disk is full or
+    /// failing.
     pub async fn put_identity(
         &self,
         identity: Arc<Identity>,
@@ -123,7 +123,7 @@ impl StorageHandle {
             .await
     }
 
-    /// Hands writes over to be made durable before whatever is handed over from now on.
+    /// Queues writes. They become durable before any command sent later.
     pub(crate) async fn send(&self, Writes(commands): Writes) -> Result<(), StorageStopped> {
         if commands.is_empty() {
             return Ok(());
@@ -138,28 +138,28 @@ impl StorageHandle {
     ///
     /// # Errors
     ///
-    /// A full or failing disk, or a thread that has ended.
+    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn put_conflict(&self, conflict: Box<Conflict>) -> Result<(), Failure> {
         self.ask(|reply| Other::PutConflict { conflict, reply })
             .await?
     }
 
-    /// Compares a head with the stored history of its publisher. An own head that this machine did
-    /// not sign raises the alarm.
+    /// Compares a head with its publisher's stored history. Raises the alarm if the head is in our
+    /// name but was not signed by this machine.
     ///
     /// # Errors
     ///
-    /// A full or failing disk, or a thread that has ended.
+    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn examine(&self, head: Box<Verified<Head>>) -> Result<Examined, Failure> {
         self.ask(|reply| Other::Examine { head, reply }).await?
     }
 
-    /// Ends the alarm. Returns `false`, and changes nothing, if `count` is not the current number of
-    /// foreign heads.
+    /// Clears the alarm. Returns `false` and changes nothing if `count` is not the current number
+    /// of foreign heads.
     ///
     /// # Errors
     ///
-    /// A full or failing disk, or a thread that has ended.
+    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn acknowledge(&self, count: u64) -> Result<bool, Failure> {
         self.ask(|reply| Other::Acknowledge { count, reply })
             .await?
@@ -170,22 +170,22 @@ impl StorageHandle {
         self.ask(|reply| Other::Charter { update, reply }).await?
     }
 
-    /// Releases entries that lost a merge, once they are saved as drafts.
+    /// Releases entries that lost a merge, after they have been saved as drafts.
     ///
     /// # Errors
     ///
-    /// A full or failing disk, or a thread that has ended.
+    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn forget_lost(&self, leaves: Vec<Leaf>) -> Result<(), Failure> {
         self.ask(|reply| Other::ForgetLost { leaves, reply })
             .await?
     }
 
-    /// Signs a new head of the own catalog and makes it durable. What comes back may be announced.
+    /// Signs a new head of our catalog and stores it durably. The result is safe to announce.
     ///
     /// # Errors
     ///
-    /// `expectation_failed` where the catalog is not at the expected number, `moved`,
-    /// `seq_exhausted`, `too_large`, `disk_full`; nothing was published then, unless it says
+    /// Returns `expectation_failed` if the current head is not the expected one, or `moved`,
+    /// `seq_exhausted`, `too_large` or `disk_full`. Nothing was published unless the error states
     /// otherwise.
     pub async fn publish(&self, order: PublishOrder) -> Result<Signed, Failure> {
         self.ask(|reply| Other::Publish {
@@ -195,112 +195,107 @@ impl StorageHandle {
         .await?
     }
 
-    /// Makes identities and verified catalogs durable that came in a file; says of each what became
-    /// of it.
+    /// Durably stores identities and catalogs from a bundle. Returns one outcome per part.
     ///
     /// # Errors
     ///
-    /// A failing disk, or a thread that has ended.
+    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn import(&self, parts: Vec<Import>) -> Result<Vec<Imported>, Failure> {
         self.ask(|reply| Other::Import { parts, reply }).await?
     }
 
-    /// Waits until everything that was stored before can be searched.
+    /// Waits until everything stored so far is searchable.
     ///
     /// # Errors
     ///
-    /// [`StorageStopped`].
+    /// Returns [`StorageStopped`] if the thread has exited.
     pub async fn settled(&self) -> Result<(), StorageStopped> {
         self.ask(|reply| Other::Settle { reply }).await
     }
 
-    /// Keeps the identity of a stranger no longer, unless more than that is held of it or somebody
-    /// speaks for it.
+    /// Deletes an identity, unless it has a catalog or is named by a vouch, the charter or the
+    /// policy.
     ///
     /// # Errors
     ///
-    /// [`StorageStopped`].
+    /// Returns [`StorageStopped`] if the thread has exited.
     pub async fn forget_identity(&self, publisher: PublisherId) -> Result<(), StorageStopped> {
         self.ask(|reply| Other::ForgetIdentity { publisher, reply })
             .await
     }
 
-    /// Returns the place that the next own head will have, so that references between new entries
-    /// can name it.
+    /// Returns the position of our next head, for use in references between new entries.
     ///
     /// # Errors
     ///
-    /// `moved` or `seq_exhausted`.
+    /// Returns `moved` or `seq_exhausted` if no further head can be signed.
     pub async fn next_position(&self) -> Result<Position, Failure> {
         self.ask(|reply| Other::NextPosition { reply }).await?
     }
 
-    /// Says whether a command would have to wait: then a server answers "busy".
+    /// Whether the command queue is full, in which case servers respond with "busy".
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.commands.capacity() == 0
     }
 
-    /// Says whether the thread answers within this time: a disk that hangs makes it wait for ever.
+    /// Whether the thread responds within `patience`. Detects a hung disk.
     pub async fn answers_within(&self, patience: Duration) -> bool {
         tokio::time::timeout(patience, self.count_for_today())
             .await
             .is_ok()
     }
 
-    /// Waits until the thread has ended, which it does before the last handle is gone only when the
-    /// disk fails.
+    /// Waits until the thread exits. While a handle exists, this only happens on a disk failure.
     pub async fn ended(&self) {
         self.commands.closed().await;
     }
 
-    /// Keeps opaque bytes under a name, in place of those kept before.
+    /// Stores opaque bytes under `name`, replacing any previous value.
     ///
     /// # Errors
     ///
-    /// A failing disk, or a thread that has ended.
+    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn remember(&self, name: &str, bytes: Vec<u8>) -> Result<(), Failure> {
         let name = name.to_owned();
         self.ask(|reply| Other::Remember { name, bytes, reply })
             .await?
     }
 
-    /// Verifies the word of another county about a head, as a peer brought it, and keeps it where
-    /// it says something new.
+    /// Verifies a witness statement received from a peer, and stores it if it adds information.
     ///
     /// # Errors
     ///
-    /// A failing disk, or a thread that has ended.
+    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn keep_witness(&self, bytes: Vec<u8>) -> Result<WitnessTaken, Failure> {
         self.ask(|reply| Other::KeepWitness { bytes, reply })
             .await?
     }
 
-    /// Runs the daily work if a new day has begun: counts adopters and expires losing catalogs.
+    /// Runs the daily work if the date has changed: recounts adopters and expires losing catalogs.
     ///
     /// # Errors
     ///
-    /// [`StorageStopped`].
+    /// Returns [`StorageStopped`] if the thread has exited.
     pub async fn count_for_today(&self) -> Result<(), StorageStopped> {
         self.ask(|reply| Other::CountForToday { reply }).await
     }
 
-    /// Says who belongs to the network today under a local policy; everybody who reads sees it so
-    /// from now on.
+    /// Recomputes membership under `policy` and publishes the result to all readers.
     ///
     /// # Errors
     ///
-    /// A failing disk, or a thread that has ended.
+    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn admit(&self, policy: Policy) -> Result<Arc<MembershipView>, Failure> {
         self.ask(|reply| Other::Admit { policy, reply }).await?
     }
 
-    /// Deletes what is due and destroys its bytes on the disk. The catalogs of former members are
-    /// deleted only if membership `is_settled`. Returns the catalogs deleted since the last call.
+    /// Runs all due deletions and purges the bytes from disk. Former members' catalogs are deleted
+    /// only if membership `is_settled`. Returns the catalogs deleted since the last call.
     ///
     /// # Errors
     ///
-    /// A failing disk, or a thread that has ended.
+    /// Fails if the disk is failing or the thread has exited.
     pub async fn sweep(&self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
         self.ask(|reply| Other::Sweep { is_settled, reply }).await?
     }
@@ -338,7 +333,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn whoever_asks_a_thread_that_has_ended_is_told_so() {
+    async fn requests_fail_after_thread_exit() {
         let folder = tempfile::tempdir().unwrap();
         let network = NetworkId::derive("ended", &[1; 16]);
         let store = Store::create(&folder.path().join("store.redb"), network).unwrap();
@@ -355,7 +350,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_thread_that_hangs_is_found_out() {
+    async fn detects_hung_thread() {
         let folder = tempfile::tempdir().unwrap();
         let network = NetworkId::derive("hangs", &[1; 16]);
         let store = Store::create(&folder.path().join("store.redb"), network).unwrap();

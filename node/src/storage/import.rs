@@ -1,7 +1,7 @@
 //! Stores catalogs from a bundle.
 //!
-//! Catalogs of other publishers were verified on the thread that reads the file, and share one
-//! transaction. An own catalog is repaired like one from a peer.
+//! Other publishers' catalogs have already been verified by the thread that reads the file, and
+//! share one transaction. Our own catalog is merged as if it came from a peer.
 
 use std::sync::Arc;
 

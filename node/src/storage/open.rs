@@ -1,4 +1,4 @@
-//! Opens store, signing key and index, and checks that they fit together.
+//! Opens the store, signing key and index, and checks that they are consistent.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -25,18 +25,18 @@ use crate::storage::admission::Admitting;
 use crate::storage::pinned_entries::kept;
 use crate::system::clock::Clock;
 
-/// Changes that the index may lag by at the start and are looked at before anything is answered;
-/// with more it follows while the node runs.
+/// Maximum number of changes indexed synchronously at startup. A larger backlog is processed in the
+/// background.
 const LAG_MAX: u64 = 1_024;
 
-/// Opens the storage of a home whose lock the caller holds: repairs what a crash left, and brings
-/// the index up to date where it lags by little.
+/// Opens a home's storage, recovers from any crash, and updates the index if it is only slightly
+/// behind. The caller must hold the home lock.
 ///
 /// # Errors
 ///
-/// `not_initialised`, `network_mismatch` where the home belongs to another network, `key_missing`
-/// and `permission_denied` of the signing key, `store_damaged`, `store_newer`, `migration_needed`,
-/// `disk_full`.
+/// Returns `network_mismatch` if the home belongs to another network, and `key_missing` or
+/// `permission_denied` if the signing key is unusable. May also return `not_initialised`,
+/// `store_damaged`, `store_newer`, `migration_needed` or `disk_full`.
 pub fn open(
     home: &Home,
     charter: Arc<Chain>,
@@ -46,8 +46,8 @@ pub fn open(
     open_lagging(home, charter, policy, clock, LAG_MAX)
 }
 
-/// Opens as [`open`] does, with an index that may go on lagging where it lags by more than so many
-/// changes.
+/// Like [`open`], but updates the index synchronously only if it is no more than `lag_max` changes
+/// behind.
 pub(crate) fn open_lagging(
     home: &Home,
     charter: Arc<Chain>,
@@ -71,7 +71,8 @@ pub(crate) fn open_lagging(
     let membership = Arc::new(admitting.view(own));
     derived.mark_disputes(&membership.admission);
     let redirected = derived.redirect(&membership);
-    // After a crash between signing and keeping, and for adoptions that came back from the network.
+    // Restore pins that may be missing after a crash between signing and pinning, or for adoptions
+    // recovered from the network.
     store
         .keep_entries(&kept(&derived, own))
         .map_err(|fault| store::fault_failure(&fault))?;
@@ -81,7 +82,6 @@ pub(crate) fn open_lagging(
         derived: &derived,
         membership: &membership,
         today: clock.today(),
-        // The index thread looks at all mirrors again, with the setting in force.
     };
     let backlog = backlog(&round, redirected)?;
     let indexing = match guarded(|| open_index(&home.index(), &round, lag_max)) {
@@ -107,7 +107,7 @@ pub(crate) fn open_lagging(
         membership: standpoint_seen.clone(),
         clock,
     };
-    // The index was last counted on an unknown day.
+    // The date of the last adopter count is unknown, so force a recount.
     let (counted_on, due) = (jiff::civil::Date::MIN, admitting.due());
     let mut storage = Storage {
         store,
@@ -146,11 +146,11 @@ pub(crate) fn open_lagging(
     ))
 }
 
-/// Opens the index and lets it look at what it missed, if that is little; the rest is left to its
-/// thread.
+/// Opens the index and applies a small backlog. A larger one is left to the index thread.
 fn open_index(folder: &Path, round: &Round<'_>, lag_max: u64) -> Result<Indexing, IndexingError> {
     if is_full(folder) {
-        // It would count as unusable, and give way to one that cannot be written either.
+        // Fail early if the disk is full. Otherwise the index would be considered unusable and be
+        // replaced, and the new one could not be written either.
         return Err(IndexingError::Index(
             "there is no room on the disk".to_owned(),
         ));
@@ -172,12 +172,12 @@ fn open_index(folder: &Path, round: &Round<'_>, lag_max: u64) -> Result<Indexing
     Ok(indexing)
 }
 
-/// Returns what the index has to look at, whatever it has seen.
+/// Returns the entries to reindex at startup, regardless of the index's position.
 fn backlog(round: &Round<'_>, mut touched: Vec<Subject>) -> Result<Backlog, Failure> {
     let backlog = Backlog::default();
-    // The log of changes does not tell which mirrors lost their originals.
+    // The change log does not show which mirrors lost their originals.
     touched.extend(round.derived.mirrors.subjects());
-    // Nor which entries are no longer continued.
+    // It also does not show which entries are no longer continued.
     let succession = &round.derived.succession;
     touched.extend(round.derived.claimed());
     for old in succession

@@ -1,7 +1,6 @@
-//! Checks that the files that the process writes to still exist in the home.
+//! Checks that the files this process writes to still exist in the home.
 //!
-//! Somebody may delete or replace the home while its node runs. The process would not notice, and
-//! everything that it writes afterwards would be lost.
+//! If the home is deleted or replaced while the node runs, writes keep succeeding but are lost.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt;
@@ -10,12 +9,12 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 type Files = Vec<(PathBuf, Option<(u64, u64)>)>;
 
-/// The identity of files at the time when they were opened. Clones share it.
+/// Device and inode numbers of files at the time they were opened. Shared between clones.
 #[derive(Clone, Debug)]
 pub struct OpenFiles(Arc<Mutex<Files>>);
 
 impl OpenFiles {
-    /// Records which files are at these paths now.
+    /// Records the files currently at `paths`.
     #[must_use]
     pub fn at(paths: impl IntoIterator<Item = PathBuf>) -> Self {
         let files = paths
@@ -24,7 +23,7 @@ impl OpenFiles {
         Self(Arc::new(Mutex::new(files.collect())))
     }
 
-    /// Returns those that are gone, or are other files by now.
+    /// Returns the paths whose files have been deleted or replaced.
     #[must_use]
     pub fn lost(&self) -> Vec<PathBuf> {
         let files = self.lock();
@@ -34,7 +33,7 @@ impl OpenFiles {
         lost.map(|(path, _)| path.clone()).collect()
     }
 
-    /// Lets this process replace the files, without their appearing lost meanwhile.
+    /// Runs `replace` and records the new files, so that they never appear as lost.
     pub(super) fn replace<T>(&self, replace: impl FnOnce() -> T) -> T {
         let mut files = self.lock();
         let result = replace();
@@ -49,7 +48,7 @@ impl OpenFiles {
     }
 }
 
-/// Device and number of a file.
+/// Returns a file's device and inode numbers.
 fn identity(path: &Path) -> Option<(u64, u64)> {
     fs::metadata(path)
         .ok()
@@ -62,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_that_was_deleted_or_exchanged_is_lost_and_one_that_was_written_to_is_not() {
+    fn detects_deleted_and_replaced_files() {
         let folder = tempfile::tempdir().unwrap();
         let [deleted, exchanged, written] = ["a", "b", "c"].map(|name| folder.path().join(name));
         [&deleted, &exchanged, &written]

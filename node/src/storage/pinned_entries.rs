@@ -1,5 +1,5 @@
-//! Keeps the versions of entries that this county has adopted or judged, as long as the own catalog
-//! refers to them.
+//! Pins the entry versions that this county has adopted or judged, for as long as our catalog
+//! references them.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use super::Storage;
 use crate::derived::{Derived, Judgement, Subject};
 use crate::home::store;
 
-/// Returns the versions that own adoptions and judgements name.
+/// Returns the versions referenced by our adoptions and judgements.
 pub(crate) fn kept(derived: &Derived, own: PublisherId) -> BTreeSet<KeptVersion> {
     let judged = derived.judgements.by(own);
     let judged = judged.flat_map(|judgement| judgement.pins.iter().map(version));
@@ -28,8 +28,8 @@ fn version(pin: &EntryRef) -> KeptVersion {
     (pin.publisher(), pin.slug().clone(), pin.digest())
 }
 
-/// Returns the versions of an entry that own adoptions and judgements name: the number of the head
-/// that brought each, and its digest.
+/// Returns the versions of `subject` referenced by our adoptions and judgements, as pairs of head
+/// sequence number and digest.
 pub(crate) fn versions_named(
     derived: &Derived,
     own: PublisherId,
@@ -50,7 +50,7 @@ pub(crate) fn versions_named(
     adopted.chain(judged).collect()
 }
 
-/// Returns the versions that adoptions and judgements among these changes name.
+/// Returns the versions referenced by the adoptions and judgements in `changes`.
 fn named(changes: &[Change], own: PublisherId) -> impl Iterator<Item = KeptVersion> {
     let entry = |change: &Change| match change {
         Change::Put { entry, .. } => Entry::parse(entry).ok(),
@@ -69,7 +69,8 @@ fn named(changes: &[Change], own: PublisherId) -> impl Iterator<Item = KeptVersi
 }
 
 impl Storage {
-    /// Keeps what an own entry is about to name: its publisher may replace it the moment after.
+    /// Pins the versions that `changes` reference. This happens before signing, since a publisher
+    /// may replace its version at any moment.
     pub(crate) fn keep_named(&mut self, changes: &[Change]) -> Result<(), Failure> {
         let mut versions = kept(&self.derived.borrow(), self.signer.publisher());
         let held = versions.len();
@@ -83,7 +84,7 @@ impl Storage {
             .map_err(|fault| store::fault_failure(&fault))
     }
 
-    /// Lets go what no own entry names any more.
+    /// Unpins versions that our entries no longer reference.
     pub(crate) fn keep_named_only(&mut self) -> Result<(), Failure> {
         let versions = kept(&self.derived.borrow(), self.signer.publisher());
         self.store

@@ -1,4 +1,4 @@
-//! Signs and stores a new head of the own catalog.
+//! Signs and stores a new head of our catalog.
 
 use std::ops::ControlFlow;
 
@@ -17,22 +17,21 @@ use crate::home::store;
 /// The changes to sign in a new head.
 #[derive(Debug)]
 pub struct PublishOrder {
-    /// What changes; nothing renews the head.
+    /// If empty, the head is only renewed.
     pub changes: Vec<Change>,
-    /// The own head on which the changes were planned; none before the first.
+    /// The head that the changes were planned against. `None` for the first publication.
     pub based_on: Option<Rank>,
 }
 
 /// A signed and durable head that may be announced.
 #[derive(Clone, Debug)]
 pub struct Signed {
-    /// The new head.
     pub head: Verified<Head>,
-    /// What it changed, if that can travel with the announcement.
+    /// The delta, if it can be sent along with the announcement.
     pub change: Option<SmallDelta>,
 }
 
-/// Returns the error for an own catalog that has changed since the caller read it.
+/// Returns the error for a catalog that changed since the caller read it.
 #[must_use]
 fn unexpected_head(expected: Option<Position>, actual: Option<Position>) -> Failure {
     let seq = |position: Option<Position>| position.map_or(0, |position| position.seq);
@@ -73,7 +72,7 @@ pub(super) fn failure(error: PublishError) -> Failure {
 }
 
 impl Storage {
-    /// Returns the position of the next own head.
+    /// Returns the position of our next head.
     pub(super) fn next_position(&self) -> Result<Position, Failure> {
         let derived = self.derived.borrow();
         let seq = match derived.head(&self.signer.publisher()) {
@@ -89,7 +88,7 @@ impl Storage {
         })
     }
 
-    /// Signs and stores a new own head. The asker hears of it once it is durable; the index follows.
+    /// Signs and stores a new head. Replies once it is durable, without waiting for the index.
     pub(super) fn publish(
         &mut self,
         order: PublishOrder,

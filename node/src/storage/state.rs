@@ -1,5 +1,4 @@
-//! The state that the storage thread owns, and the update of everything that is derived from the
-//! store.
+//! The storage thread's state, and updates to the derived state.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
@@ -27,7 +26,7 @@ use crate::system::clock::Clock;
 #[derive(Debug)]
 pub struct Storage {
     pub(crate) store: Store,
-    /// The file that the store writes to.
+    /// Detects deletion or replacement of the store file.
     pub(crate) files: OpenFiles,
     pub(crate) charter_file: std::path::PathBuf,
     pub(crate) signer: Signer,
@@ -39,17 +38,17 @@ pub struct Storage {
     pub(crate) membership: watch::Sender<Arc<MembershipView>>,
     pub(crate) admitting: Admitting,
     pub(crate) clock: Clock,
-    /// The day for which the index counted adopters.
+    /// Date of the last adopter count.
     pub(crate) counted_on: Date,
     pub(crate) room: Room,
     pub(crate) erasure: Erasure,
 }
 
-/// Whether the storage thread continues after a command, or ends because the disk fails.
+/// Whether the storage thread continues after a command, or exits because of a disk failure.
 pub(crate) type Step = ControlFlow<Failure>;
 
 impl Storage {
-    /// Takes newly stored identities and catalogs over into what is derived, and tells the index.
+    /// Applies newly stored identities and catalogs to the derived state, and notifies the indexer.
     pub(crate) fn follow_all<'a>(
         &mut self,
         identities: impl IntoIterator<Item = Arc<Identity>>,
@@ -66,7 +65,8 @@ impl Storage {
         for update in stored {
             let publisher = update.head().publisher;
             if let Some(known) = derived.publishers.get_mut(&publisher) {
-                // Its mirrors give way again.
+                // The publisher is no longer silent, so its entries supersede mirrors again. Force
+                // a recount.
                 if known.is_silent(self.clock.now()) {
                     self.counted_on = Date::MIN;
                 }
@@ -93,7 +93,8 @@ impl Storage {
         self.count_for_today()
     }
 
-    /// Updates what is derived after these entries were deleted, and perhaps their whole `catalog`.
+    /// Updates the derived state after `subjects` were deleted. `catalog` is set if their entire
+    /// catalog was deleted.
     pub(super) fn follow_deletion(
         &mut self,
         subjects: &[Subject],
@@ -119,7 +120,8 @@ impl Storage {
         Ok(())
     }
 
-    /// A full disk does not end the thread: the receipt then lasts until the next restart.
+    /// Persists the time of receipt. A write error is not fatal: the record then only lasts until
+    /// the next restart.
     fn remember_postdated(
         &mut self,
         publisher: &PublisherId,
@@ -132,7 +134,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Once a day, lets the index count adopters again and expires losing catalogs.
+    /// Once per day, triggers an adopter recount and expires losing catalogs.
     pub(super) fn count_for_today(&mut self) -> Result<(), Failure> {
         let today = self.clock.today();
         if today != self.counted_on {
@@ -149,8 +151,10 @@ impl Storage {
         self.derived.send_replace(Arc::new(derived));
     }
 
-    /// Returns entries of others whose adopters or originals changed, and the publisher's unchanged
-    /// ones where it says something else of itself.
+    /// Applies an update to `derived` and returns additional entries to reindex.
+    ///
+    /// These are the entries whose adopters or originals changed. If the publisher's rural type
+    /// changed, its unchanged entries are included too.
     fn follow(
         &self,
         update: &VerifiedUpdate,
@@ -192,13 +196,13 @@ impl Storage {
     }
 }
 
-/// Answers; somebody who no longer waits is no reason to stop.
+/// Sends a reply, ignoring a dropped receiver.
 pub(crate) fn answer<T>(reply: oneshot::Sender<T>, answer: T) -> Step {
     let _ = reply.send(answer);
     ControlFlow::Continue(())
 }
 
-/// Answers with what was done; a failure of the disk ends the thread.
+/// Replies with `done`. An error also stops the thread.
 pub(super) fn finished<T>(
     done: Result<T, Failure>,
     reply: oneshot::Sender<Result<T, Failure>>,

@@ -1,4 +1,4 @@
-//! Forks, moves and witnesses, through the storage thread.
+//! Tests of forks, moves and witnesses, run through the storage thread.
 
 #![allow(clippy::unwrap_used)]
 
@@ -102,7 +102,7 @@ impl Machine {
     }
 }
 
-/// The node of Uelzen, which knows the identity of Coesfeld.
+/// Uelzen's node, which knows Coesfeld's identity.
 struct Node {
     storage: StorageHandle,
     view: StoreView,
@@ -157,7 +157,7 @@ impl Node {
 }
 
 #[tokio::test]
-async fn merges_a_fork_once_and_raises_the_alarm() {
+async fn merges_fork_once_and_raises_alarm() {
     let node = Node::start().await;
     let own = node.publish("rufbus").await.unwrap().head;
     let foreign = Machine::new(signer(UELZEN, 1)).publish("kuubu", Vec::new());
@@ -186,7 +186,7 @@ async fn merges_a_fork_once_and_raises_the_alarm() {
 }
 
 #[tokio::test]
-async fn merges_an_own_catalog_from_a_bundle() {
+async fn merges_own_catalog_from_bundle() {
     let node = Node::start().await;
     node.publish("rufbus").await.unwrap();
     let own = Machine::new(signer(UELZEN, 1)).publish("kuubu", Vec::new());
@@ -203,7 +203,7 @@ async fn merges_an_own_catalog_from_a_bundle() {
 }
 
 #[tokio::test]
-async fn head_without_its_catalog_raises_the_alarm() {
+async fn bare_foreign_head_raises_alarm() {
     let node = Node::start().await;
     let foreign = Machine::new(signer(UELZEN, 1)).publish("kuubu", Vec::new());
     let examined = node.storage.examine(Box::new(foreign.head)).await.unwrap();
@@ -227,7 +227,7 @@ async fn signs_nothing_after_a_move() {
 }
 
 #[tokio::test]
-async fn highest_number_asks_for_a_recovery() {
+async fn max_seq_requires_recovery() {
     let node = Node::start().await;
     let mut thief = Machine::new(signer(UELZEN, 1));
     let mut delta = thief.publish("kuubu", Vec::new());
@@ -247,7 +247,7 @@ async fn highest_number_asks_for_a_recovery() {
 }
 
 #[tokio::test]
-async fn postdated_head_is_dated_by_its_receipt() {
+async fn postdated_head_uses_receipt_time() {
     const DAY: u64 = 24 * 60 * 60;
     let node = Node::start().await;
     let mut coesfeld = Machine::new(signer(COESFELD, 1));
@@ -272,7 +272,7 @@ async fn postdated_head_is_dated_by_its_receipt() {
 }
 
 #[tokio::test]
-async fn keeps_loser_and_conflict_of_another_publisher() {
+async fn keeps_other_publishers_losers_and_conflicts() {
     let node = Node::start().await;
     let mut forks =
         ["kuubu", "mobil"].map(|slug| Machine::new(signer(COESFELD, 1)).publish(slug, Vec::new()));
@@ -316,7 +316,7 @@ async fn keeps_loser_and_conflict_of_another_publisher() {
 }
 
 #[tokio::test]
-async fn ignores_a_witness_of_a_former_epoch() {
+async fn ignores_witness_from_former_epoch() {
     let node = Node::start().await;
     let head = node.publish("rufbus").await.unwrap().head;
     let [(_, former), (catalog, current)] = [1, 2].map(|epoch| {

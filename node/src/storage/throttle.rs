@@ -1,15 +1,14 @@
-//! Limits how often work runs that follows changes. While catalogs stream in, there is a change
-//! every few milliseconds.
+//! Throttles work that is triggered by changes. During a sync, changes arrive every few
+//! milliseconds.
 
 use std::time::Duration;
 
-/// Such work rests this many times as long as it took, so that it takes a twentieth of one
-/// processor at most.
+/// Ratio of pause to work time. Limits the work to 5% of one CPU.
 const REST_FACTOR: u32 = 19;
-/// However long it took, it is done again after this time.
+/// Maximum pause.
 const REST_MAX: Duration = Duration::from_secs(60);
 
-/// Returns how long to rest after work that took so long, `least` at least.
+/// Returns the pause after work that took `took`, but no less than `least`.
 pub(crate) fn rest_after(took: Duration, least: Duration) -> Duration {
     (took * REST_FACTOR).min(REST_MAX).max(least)
 }
@@ -19,7 +18,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn work_that_takes_longer_rests_longer_but_not_for_ever() {
+    fn pause_is_proportional_and_clamped() {
         let least = Duration::from_secs(3);
         let rest = |millis: u64| rest_after(Duration::from_millis(millis), least).as_millis();
         assert_eq!(

@@ -1,18 +1,18 @@
-//! Verifies a received catalog against the stored one. This runs outside the storage thread,
-//! because hashing is most of the work.
+//! Verifies a received catalog against the stored one. Large catalogs are verified outside the
+//! storage thread, because hashing dominates the cost.
 
 use kreisnetz_catalog::{BadCatalog, Delta, Since, VerifiedUpdate};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::{Base, ReadError, Reader};
 
-/// A verified catalog, and the state of the store on which it was verified.
+/// A verified catalog and the store state it was verified against.
 #[derive(Debug)]
 pub(crate) struct Checked {
     pub(crate) update: VerifiedUpdate,
     pub(crate) base: Base,
 }
 
-/// Verifies a delta, or says what becomes of it instead.
+/// Verifies a delta. On failure, returns the outcome to report.
 pub(crate) fn verify(reader: &Reader, delta: Delta) -> Result<Checked, Box<StoreOutcome>> {
     let publisher = delta.head.publisher;
     let whole = delta.since == Since::Nothing;
@@ -22,7 +22,7 @@ pub(crate) fn verify(reader: &Reader, delta: Delta) -> Result<Checked, Box<Store
     };
     let held = reader.held(&publisher).map_err(unreadable)?;
     let blocked = reader.blocked_slugs(&publisher).map_err(unreadable)?;
-    // A digest that cannot be looked up counts as missing, so another source is asked.
+    // Treat an unreadable entry as missing, so that another source is tried.
     let held_entry = |digest: &_| reader.entry(digest).ok().flatten();
     match delta.verify_without(held.tree(), &blocked, held_entry) {
         Ok(update) => Ok(Checked {

@@ -1,4 +1,4 @@
-//! A view of the store that can be read at any time without asking the storage thread.
+//! Read access to the store that does not involve the storage thread.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -14,9 +14,8 @@ use crate::index::IndexView;
 /// Read access to the store and everything derived from it; cheap to clone.
 #[derive(Clone, Debug)]
 pub struct StoreView {
-    /// Reads the store.
     pub reader: Reader,
-    /// The folder with the files of assets.
+    /// Folder of the blob store.
     pub blobs: Arc<Path>,
     pub(crate) index: watch::Receiver<IndexView>,
     pub(crate) derived: watch::Receiver<Arc<Derived>>,
@@ -28,37 +27,37 @@ pub struct StoreView {
 }
 
 impl StoreView {
-    /// Whether bytes that should have been destroyed are still in the store's file.
+    /// Whether the store file still contains bytes that should have been purged.
     #[must_use]
     pub fn is_erasure_overdue(&self) -> bool {
         self.is_erasure_overdue.load(Ordering::Relaxed)
     }
 
-    /// Returns the search index as it is now.
+    /// Returns the current search index.
     #[must_use]
     pub fn index(&self) -> IndexView {
         self.index.borrow().clone()
     }
 
-    /// Returns what follows from the ground state, as of the last change.
+    /// Returns the current derived state.
     #[must_use]
     pub fn derived(&self) -> Arc<Derived> {
         self.derived.borrow().clone()
     }
 
-    /// Returns how this node sees publishers.
+    /// Returns the current membership view.
     #[must_use]
     pub fn membership(&self) -> Arc<MembershipView> {
         self.membership.borrow().clone()
     }
 
-    /// Returns a receiver that is told whenever publishers are seen in another way.
+    /// Subscribes to changes of the membership view.
     #[must_use]
     pub fn memberships(&self) -> watch::Receiver<Arc<MembershipView>> {
         self.membership.clone()
     }
 
-    /// Returns a receiver that is told of every change of what admission reads.
+    /// Returns a receiver that is notified when the input to admission changes.
     #[must_use]
     pub fn admission_due(&self) -> watch::Receiver<u64> {
         self.due.clone()
@@ -71,7 +70,7 @@ impl StoreView {
         self.forks.clone()
     }
 
-    /// Returns a receiver that is told of every change, for whoever waits for one.
+    /// Subscribes to changes of the derived state.
     #[must_use]
     pub fn changes(&self) -> watch::Receiver<Arc<Derived>> {
         self.derived.clone()

@@ -1,4 +1,4 @@
-//! Verifies and stores statements of other counties about heads.
+//! Verifies and stores witness statements, in which other counties attest to having seen a head.
 
 use kreisnetz_catalog::{BadWitness, Witness};
 use kreisnetz_store::{StorageFault, Store, WitnessKept};
@@ -8,16 +8,16 @@ use crate::derived::{Derived, MembershipView};
 /// The outcome for a witness statement that a peer sent.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum WitnessTaken {
-    /// It verifies, and was kept or not needed.
+    /// Valid, and either stored or redundant.
     Kept(WitnessKept),
-    /// Ignored without blame: not by a member, signed under a superseded key, or about a publisher
-    /// whose catalog is not stored.
+    /// Ignored without penalty. The statement is not from a member, is signed with a superseded
+    /// key, or concerns a catalog that is not stored.
     Irrelevant,
-    /// It does not hold: the fault of the peer that brought it.
+    /// Invalid. Counts against the peer that sent it.
     Bad(BadWitness),
 }
 
-/// Verifies a witness by what is known of the county that speaks, and keeps it.
+/// Verifies a witness statement against its signer's identity and stores it.
 pub(crate) fn keep_witness(
     store: &mut Store,
     derived: &Derived,
@@ -29,8 +29,8 @@ pub(crate) fn keep_witness(
         Err(error) => return Ok(WitnessTaken::Bad(error)),
     };
     let (speaker, subject) = (claimed.witness(), claimed.item().publisher);
-    // Only members' words about catalogs that are held: strangers must not fill the table. One's
-    // own are made when they are needed.
+    // Accept only members' statements about stored catalogs, so that outsiders cannot fill the
+    // table. Our own statements are generated on demand.
     if speaker == membership.own
         || !membership.is_searched(&speaker)
         || derived.head(&subject).is_none()
@@ -42,7 +42,7 @@ pub(crate) fn keep_witness(
     };
     let epoch = known.head.as_ref().map_or(0, |head| head.epoch);
     match Witness::verify(bytes, &known.identity) {
-        // Anybody who has a former signing key could backdate a statement.
+        // Anyone with a former signing key could backdate a statement.
         Ok(witness) if witness.head().epoch < epoch => Ok(WitnessTaken::Irrelevant),
         Ok(witness) => store.keep_witness(&witness).map(WitnessTaken::Kept),
         Err(error) => {

@@ -1,4 +1,4 @@
-//! The clock of the machine, or one that a test sets.
+//! The system clock, with overrides for tests.
 
 mod comparison;
 
@@ -14,28 +14,26 @@ use kreisnetz_api::Moment;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::Timestamp;
 
-/// The variable that sets the clock, read only by builds with debug assertions.
+/// Environment variable that overrides the clock. Only read in builds with debug assertions.
 const NOW_VARIABLE: &str = "KREISNETZ_TEST_NOW";
 
-/// Returns the current time in whole seconds.
+/// A source of wall-clock time.
 #[derive(Clone, Copy, Debug)]
 pub enum Clock {
-    /// The clock of the operating system.
     System,
-    /// A moment that does not pass.
+    /// A clock frozen at the given time.
     Standing(Timestamp),
-    /// The machine's, off by so much: a year in a county's life passes in a test that takes
-    /// minutes.
+    /// The system clock plus an offset, which lets tests skip ahead by months.
     Shifted(SignedDuration),
 }
 
 impl Clock {
-    /// Returns the machine's clock, unless a test names a moment (RFC 3339) or how far the clock is
-    /// off (`+180d`, `-3h`).
+    /// Returns the system clock, unless `KREISNETZ_TEST_NOW` sets a fixed time (RFC 3339) or an
+    /// offset (`+180d`, `-3h`).
     ///
     /// # Errors
     ///
-    /// `config_invalid` where what it names is neither.
+    /// `config_invalid` if the variable is malformed.
     pub fn of_environment() -> Result<Self, Failure> {
         let named = if cfg!(debug_assertions) {
             std::env::var(NOW_VARIABLE).ok()
@@ -52,12 +50,12 @@ impl Clock {
         named.map_or(Ok(Self::System), read)
     }
 
-    /// Returns the machine's clock, off by a span of days or less (jiff's friendly format, a day
-    /// has 24 hours).
+    /// Returns the system clock shifted by a span in jiff's friendly format. The largest unit is a
+    /// day of 24 hours.
     ///
     /// # Errors
     ///
-    /// `config_invalid` where the text is no such span.
+    /// `config_invalid` if `text` is not such a span.
     pub fn shifted(text: &str) -> Result<Self, Failure> {
         let span = text
             .parse::<Span>()
@@ -66,11 +64,11 @@ impl Clock {
         span.map(Self::Shifted).ok_or_else(|| wrong(text))
     }
 
-    /// Returns a clock that stands at a moment (RFC 3339).
+    /// Returns a clock frozen at an RFC 3339 timestamp.
     ///
     /// # Errors
     ///
-    /// `config_invalid` where the text is no moment after 1970.
+    /// `config_invalid` if `text` is malformed or before 1970.
     pub fn standing(text: &str) -> Result<Self, Failure> {
         let seconds = text
             .parse::<Moment>()
@@ -81,13 +79,13 @@ impl Clock {
             .ok_or_else(|| wrong(text))
     }
 
-    /// Returns the present moment.
+    /// Returns the current time in whole seconds.
     #[must_use]
     pub fn now(self) -> Timestamp {
         Timestamp::from_seconds(self.since_1970().as_secs())
     }
 
-    /// Returns the present moment in milliseconds since 1970.
+    /// Returns the current Unix time in milliseconds.
     #[must_use]
     pub fn unix_ms(self) -> u64 {
         u64::try_from(self.since_1970().as_millis()).unwrap_or(u64::MAX)
@@ -107,7 +105,7 @@ impl Clock {
         }
     }
 
-    /// Returns the present day in UTC.
+    /// Returns the current date in UTC.
     #[must_use]
     pub fn today(self) -> Date {
         day_of(self.now())
@@ -121,23 +119,20 @@ fn wrong(text: &str) -> Failure {
         .with("value", text)
 }
 
-/// Returns the day in UTC on which a moment lies; the last day that can be written for one far in
-/// the future.
+/// Returns the UTC date of a timestamp, saturating at the last representable date.
 #[must_use]
 pub fn day_of(moment: Timestamp) -> Date {
     moment_of(moment).timestamp().to_zoned(TimeZone::UTC).date()
 }
 
-/// Returns a moment as documents write it; the last one that can be written for one far in the
-/// future.
+/// Converts a timestamp to the API type, saturating at its maximum.
 #[must_use]
 pub fn moment_of(moment: Timestamp) -> Moment {
     Moment::from_unix(moment.as_seconds())
         .unwrap_or_else(|_| Moment::from_timestamp(jiff::Timestamp::MAX))
 }
 
-/// Returns a moment as sentences tell it where they compare clocks, `2026-11-23 13:05`, in the
-/// machine's time zone.
+/// Formats a timestamp in the local time zone, such as `2026-11-23 13:05`.
 #[must_use]
 pub fn local_time(moment: Timestamp) -> String {
     moment_of(moment)
@@ -147,7 +142,7 @@ pub fn local_time(moment: Timestamp) -> String {
         .to_string()
 }
 
-/// Returns the moment at which a day begins in UTC; 1970 for a day before.
+/// Returns the start of `day` in UTC, or the Unix epoch for earlier dates.
 #[must_use]
 pub fn midnight(day: Date) -> Moment {
     let seconds = day
@@ -163,7 +158,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_test_names_the_moment_and_the_day_follows() {
+    fn frozen_clock_returns_fixed_time() {
         let clock = Clock::standing("2026-11-23T23:30:00+01:00").unwrap();
         assert_eq!(clock.today(), jiff::civil::date(2026, 11, 23));
         assert_eq!(clock.now(), clock.now());
@@ -174,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clock_that_is_off_goes_on() {
+    fn shifted_clock_applies_offset() {
         let days = 180 * 24 * 60 * 60 * 1_000;
         let (before, ahead, after) = (
             Clock::System.unix_ms(),
@@ -193,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn a_moment_beyond_the_calendar_is_written_as_its_last_one() {
+    fn far_future_date_saturates() {
         assert_eq!(day_of(Timestamp::from_seconds(u64::MAX)).year(), 9999);
     }
 }

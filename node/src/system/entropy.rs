@@ -1,5 +1,4 @@
-//! The source of secret keys: the operating system, or a seed in a test network that makes them
-//! repeatable.
+//! Entropy for secret keys: the operating system, or a seed for reproducible test networks.
 
 use std::convert::Infallible;
 
@@ -8,9 +7,10 @@ use kreisnetz_identity::{Digest, SecretKey};
 use rand_core::{Rng, TryCryptoRng, TryRng};
 use zeroize::Zeroizing;
 
-/// The variable that makes keys repeatable, read only by builds with debug assertions.
+/// Environment variable with a seed for reproducible keys. Only read in builds with debug
+/// assertions.
 const SEED_VARIABLE: &str = "KREISNETZ_TEST_SEED";
-/// Keeps the stream of a seed apart from every other use of the digest.
+/// Domain separation tag.
 const DOMAIN: &[u8] = b"kreisnetz/test-entropy/1";
 
 /// A source of secret bytes.
@@ -18,12 +18,12 @@ const DOMAIN: &[u8] = b"kreisnetz/test-entropy/1";
 pub enum Entropy {
     /// The random source of the operating system.
     System,
-    /// A stream that follows from a seed: keys for a network that is thrown away, known to
-    /// everybody who knows the seed.
+    /// A deterministic stream for throwaway networks. Anyone who knows the seed can derive the
+    /// keys.
     Throwaway(Throwaway),
 }
 
-/// SHA-256 over seed and counter, block by block.
+/// SHA-256 in counter mode.
 #[derive(Debug)]
 pub struct Throwaway {
     seed: Digest,
@@ -31,13 +31,14 @@ pub struct Throwaway {
 }
 
 impl Entropy {
-    /// Chooses the source for making the keys of `whose`: the system's, unless a test gives a seed.
+    /// Returns the system source, unless a test sets a seed.
     ///
-    /// Nodes of one test network share a seed, so whose keys are made counts as well.
+    /// All nodes of a test network share one seed, so `whose` is mixed in to give each its own
+    /// keys.
     ///
     /// # Errors
     ///
-    /// `internal` where the system has no entropy to give.
+    /// `internal` if the system source is unavailable.
     pub fn of_environment(whose: &str) -> Result<Self, Failure> {
         let seed = if cfg!(debug_assertions) {
             std::env::var_os(SEED_VARIABLE)
@@ -50,11 +51,11 @@ impl Entropy {
         }
     }
 
-    /// Returns the system's source, after asking whether it answers.
+    /// Returns the system source after checking that it works.
     ///
     /// # Errors
     ///
-    /// `internal` where it does not.
+    /// `internal` if it is unavailable.
     pub fn system() -> Result<Self, Failure> {
         let mut probe = [0; 1];
         let answers = getrandom::fill(&mut probe);
@@ -63,14 +64,14 @@ impl Entropy {
             .map_err(|error| Failure::new(ErrorCode::Internal).with("what", error))
     }
 
-    /// Draws a secret key.
+    /// Generates a secret key.
     pub fn secret_key(&mut self) -> SecretKey {
         let mut seed = Zeroizing::new([0; 32]);
         self.fill_bytes(seed.as_mut_slice());
         SecretKey::from_seed(&seed)
     }
 
-    /// Returns the stream of a seed for `whose` keys.
+    /// Returns a deterministic stream derived from `seed` and `whose`.
     #[must_use]
     pub fn of_seed(seed: &[u8], whose: &str) -> Self {
         let seed = Digest::of_parts(&[DOMAIN, Digest::of(seed).as_bytes(), whose.as_bytes()]);
@@ -130,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn one_seed_gives_each_county_its_own_keys_and_always_the_same() {
+    fn seeded_streams_are_reproducible_and_distinct() {
         let uelzen = draw(Entropy::of_seed(b"42", "03360"));
         assert_eq!(uelzen, draw(Entropy::of_seed(b"42", "03360")));
         assert_ne!(uelzen, draw(Entropy::of_seed(b"42", "03354")));
@@ -139,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn the_system_never_gives_the_same_twice() {
+    fn system_entropy_does_not_repeat() {
         assert_ne!(
             draw(Entropy::system().unwrap()),
             draw(Entropy::system().unwrap())

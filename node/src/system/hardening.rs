@@ -1,17 +1,16 @@
-//! Keeps the memory of the process, which contains secret keys, out of core dumps.
+//! Keeps secret keys out of core dumps.
 
 use rustix::process::{DumpableBehavior, Resource, Rlimit, set_dumpable_behavior, setrlimit};
 
-/// Keeps the memory of this process from being written to disk when it crashes, and other processes
-/// of its user from reading it.
+/// Disables core dumps and prevents other processes of the same user from reading our memory.
 ///
-/// A limit of 0 is not enough: where `kernel.core_pattern` names a program, the kernel hands the
-/// memory to that whatever the limit is (core(5)). A process that cannot be dumped is dumped
-/// nowhere, and only root can look into it (PR_SET_DUMPABLE(2const)).
+/// `RLIMIT_CORE` alone is not enough: the kernel ignores it if `kernel.core_pattern` pipes to a
+/// program (core(5)). A non-dumpable process is never dumped, and only root can inspect it
+/// (PR_SET_DUMPABLE(2const)).
 ///
 /// # Errors
 ///
-/// What the system says; the process can go on without.
+/// Fails if a system call fails. The caller may continue without this protection.
 pub fn protect_memory() -> std::io::Result<()> {
     setrlimit(
         Resource::Core,
@@ -31,7 +30,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_memory_of_the_process_is_dumped_nowhere() {
+    fn disables_core_dumps() {
         protect_memory().unwrap();
         assert_eq!(dumpable_behavior().unwrap(), DumpableBehavior::NotDumpable);
         assert_eq!(getrlimit(Resource::Core).maximum, Some(0));

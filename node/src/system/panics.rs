@@ -1,8 +1,7 @@
-//! Catches panics of libraries that read a damaged file.
+//! Catches panics that libraries raise on corrupt files.
 //!
-//! redb checks the pages of a file only when it opens it for writing. A command that reads the
-//! store of a stopped node does not wait for that check, and redb panics at a page that it did not
-//! write.
+//! redb verifies a file's pages only when opening it for writing. Commands that read a stopped
+//! node's store skip that check, so redb may panic on a corrupt page.
 
 use std::cell::Cell;
 use std::panic::{self, AssertUnwindSafe, catch_unwind};
@@ -12,8 +11,7 @@ thread_local! {
     static CATCHING: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Keeps panics that `catching` catches from being printed; all others are told as ever. Called
-/// once, when the program starts.
+/// Installs a panic hook that silences panics inside `catching`. Call once at startup.
 pub fn mute_caught() {
     let usual = panic::take_hook();
     panic::set_hook(Box::new(move |panic| {
@@ -23,8 +21,8 @@ pub fn mute_caught() {
     }));
 }
 
-/// Runs some work on files, and returns nothing where it panicked. What the work had in hand must
-/// not be used any more then.
+/// Runs `work`, returning `None` if it panics. In that case, any state it touched must not be used
+/// again.
 pub(crate) fn catching<T>(work: impl FnOnce() -> T) -> Option<T> {
     let before = CATCHING.replace(true);
     let done = catch_unwind(AssertUnwindSafe(work));

@@ -1,14 +1,14 @@
-//! Reads how long threads of this process have run, to tell a busy thread from a stuck one.
+//! CPU time of this process's threads, used to distinguish a busy thread from a stuck one.
 
 use std::path::Path;
 
-/// Returns the nanoseconds that the main thread has run; nothing without `/proc`.
+/// Returns the main thread's CPU time in nanoseconds, or `None` if `/proc` is unavailable.
 pub(crate) fn main_run_time() -> Option<u64> {
     run_time_in(Path::new("/proc/self"))
 }
 
-/// Returns the nanoseconds that all threads have run whose names begin with one of `prefixes`; 0
-/// without `/proc`.
+/// Returns the total CPU time, in nanoseconds, of threads whose names start with one of `prefixes`.
+/// Returns 0 if `/proc` is unavailable.
 pub(crate) fn run_time(prefixes: &[&str]) -> u64 {
     let is_meant = |name: String| prefixes.iter().any(|prefix| name.starts_with(prefix));
     let Ok(threads) = std::fs::read_dir("/proc/self/task") else {

@@ -1,4 +1,4 @@
-//! Handles heads that arrive by gossip, and announces heads of this node.
+//! Handles gossiped heads and announces this node's heads.
 
 use kreisnetz_catalog::{Head, Ranked};
 use kreisnetz_identity::{Digest, PublisherId, Verified};
@@ -10,7 +10,7 @@ use crate::quota::Taken;
 use crate::{Announcement, MessageError, Notice, Output, Reason, SmallDelta, Verdict};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Judges an announcement. Gossip is a hint: nothing is believed because it was announced.
+    /// Validates a gossip message. Announcements are only hints and are never trusted.
     pub(super) fn head_gossip(&mut self, peer: P, token: u64, bytes: &[u8]) {
         let digest = Digest::of(bytes);
         let verdict = if bytes.len() > GOSSIP_RECEIVED_BYTES_MAX {
@@ -18,7 +18,7 @@ impl<P: Clone + Ord> Engine<P> {
         } else if let Some(verdict) = self.head_verdicts.verdict(&digest) {
             verdict
         } else if let Some(head) = self.relays.head(digest) {
-            // The change that came first may still be given up, and gossip takes no message twice.
+            // The pending change may still be dropped, and gossip will not deliver this head again.
             self.want(head.publisher, head.rank(), &peer, self.now.millis, true);
             Verdict::Accept
         } else {
@@ -56,7 +56,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.observe(peer, head);
         let awaited = self.awaited(&publisher).map(Ranked::rank);
         if awaited >= Some(rank) {
-            // A second source of what is being fetched.
+            // Add another source for the pending fetch.
             self.want(publisher, rank, peer, self.now.millis, true);
             return Verdict::Ignore(Reason::Old);
         }
@@ -64,13 +64,14 @@ impl<P: Clone + Ord> Engine<P> {
         if previous.is_some_and(|previous| previous.epoch < rank.epoch)
             && self.fetches.storing_from(&publisher).is_none()
         {
-            // The pull under way, and the delays of its sources, may be a thief's doing.
+            // A thief of the old key may have started the active pull and caused the delays on its
+            // sources.
             self.unwant(&publisher);
         }
         self.announced.insert(publisher, head.clone());
         match self.intake.take_head(head, self.now.millis) {
             Taken::Yes if !self.is_member(&publisher) => {
-                // A former member's catalog is kept current, but not relayed.
+                // A former member's catalog is kept up to date, but not relayed.
                 self.want(publisher, rank, peer, self.now.millis, true);
                 Verdict::Ignore(Reason::Unadmitted)
             }
@@ -80,8 +81,9 @@ impl<P: Clone + Ord> Engine<P> {
                     place: head.position(),
                 }));
                 if self.catch_up.is_active() && self.knowledge.head(&publisher).is_none() {
-                    // The identity came with a batch, and the catalog is still being stored. Relayed
-                    // now, the head would make every neighbour ask for it in vain.
+                    // The identity arrived in a batch and the catalog is still being stored.
+                    // Relaying the head now would make neighbours request a catalog we cannot serve
+                    // yet.
                     self.want(publisher, rank, peer, self.now.millis, false);
                     return Verdict::Ignore(Reason::NeedIdentity);
                 }
@@ -123,13 +125,13 @@ impl<P: Clone + Ord> Engine<P> {
         Verdict::Ignore(reason)
     }
 
-    /// Announces a head of our own, which is stored.
+    /// Announces a locally published head after it has been stored.
     pub(super) fn published(&mut self, head: Verified<Head>, change: Option<SmallDelta>) {
         self.announce_own(&head, change);
         self.advance(head);
     }
 
-    /// Announces a head that was stored without a pull: nobody else may have it yet.
+    /// Announces a head that was stored without a pull, since no peer may have it yet.
     pub(super) fn imported(&mut self, head: Verified<Head>) {
         let (publisher, rank, seq) = (head.publisher, head.rank(), head.seq);
         if !self.advance(head.clone()) {
@@ -149,8 +151,8 @@ impl<P: Clone + Ord> Engine<P> {
         });
     }
 
-    /// Takes a stored head into the frontier, and answers who waited for its catalog. Says whether
-    /// it was newer.
+    /// Adds a stored head to the frontier and serves the requests parked for its catalog. Returns
+    /// whether the head was newer.
     pub(super) fn advance(&mut self, head: Verified<Head>) -> bool {
         let (publisher, rank): (PublisherId, _) = (head.publisher, head.rank());
         if self

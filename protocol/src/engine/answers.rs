@@ -1,4 +1,4 @@
-//! Handles the answers of peers to requests of this node.
+//! Handles responses to this node's requests.
 
 use kreisnetz_catalog::{Delta, FrontierItem, Head, Since};
 use kreisnetz_identity::{PublisherId, Verified};
@@ -14,9 +14,9 @@ use crate::reconcile::{Compared, Difference, ReconcileStep};
 use crate::{Buckets, Failure, Hello, Notice, Output, Reason, RequestId, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Takes a frame of an answer.
+    /// Handles a response frame.
     pub(super) fn received(&mut self, request: RequestId, frame: &[u8]) {
-        // A skipped frame extends no deadline.
+        // Unknown frames are skipped without extending the deadline.
         if Response::is_unknown(frame) {
             return;
         }
@@ -54,7 +54,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Takes that no frame will come.
+    /// Handles a failed request.
     pub(super) fn request_failed(&mut self, request: RequestId, failure: Failure) {
         let reason = match failure {
             Failure::Timeout => Reason::Timeout,
@@ -62,8 +62,8 @@ impl<P: Clone + Ord> Engine<P> {
             Failure::Broken => Reason::BrokenPromise,
         };
         if let Some(Compared { peer, .. }) = self.reconciles.end(request) {
-            // A broken stream is a broken connection, mostly: the wait does not grow, or a node
-            // that was restarted a few times would be left alone for minutes.
+            // A broken stream usually means a lost connection. Use a fixed delay, because
+            // exponential back-off would block a peer for minutes after a few restarts.
             if failure == Failure::Broken {
                 self.backoff.put_off(&peer, self.now.millis + BROKEN_MS);
             } else {
@@ -81,7 +81,7 @@ impl<P: Clone + Ord> Engine<P> {
         } else if let Some(batch) = self.fetches.end_batch(request) {
             self.fetches.batch_failed(&batch, self.now.millis);
             if failure == Failure::Timeout && self.owners.of(&batch.peer).next().is_some() {
-                // Our own line may be too slow for a full frame, so a member's node is not blamed.
+                // Our own link may be too slow for a full frame, so don't penalise a member's node.
                 self.out(Output::Notice(Notice::Refused {
                     peer: batch.peer,
                     publisher: None,
@@ -100,13 +100,13 @@ impl<P: Clone + Ord> Engine<P> {
         } else if let Some((peer, _)) = self.charters.end(request) {
             self.failure_noticed(&peer, None, reason);
         } else {
-            // Nobody is to blame for a dead connection that did not know it.
+            // No penalty: the connection may have died unnoticed.
             self.clocks.end(request);
         }
     }
 
-    /// A broken stream blames nobody: counties sit behind firewalls. Silence and over-long frames
-    /// do.
+    /// Reports a failure. Timeouts and oversized frames are penalised. Broken streams are not,
+    /// because counties sit behind firewalls.
     fn failure_noticed(&mut self, peer: &P, publisher: Option<PublisherId>, reason: Reason) {
         if reason == Reason::BrokenPromise {
             self.out(Output::Notice(Notice::Refused {
@@ -182,7 +182,7 @@ impl<P: Clone + Ord> Engine<P> {
             return;
         };
         if let Some(differing) = differing {
-            // Equal by now, or the lists of the buckets that differ.
+            // Request the differing buckets, unless the frontiers have converged in the meantime.
             if differing.count() > 0 {
                 return self.reconciles.plan(&peer, ReconcileStep::after(differing));
             }
@@ -208,14 +208,14 @@ impl<P: Clone + Ord> Engine<P> {
         );
     }
 
-    /// Says whether the own head is one of those that are compared: nobody keeps that of a
-    /// stranger.
+    /// Whether our own head is part of the frontier. Peers do not keep the heads of non-members.
     pub(super) fn is_own_listed(&self) -> bool {
         self.own()
             .is_some_and(|own| self.knowledge.frontier.position(&own).is_some())
     }
 
-    /// Says whether a peer's list, of all buckets or of those that differ, has the newest own head.
+    /// Whether a peer's frontier list shows that it has our latest head. `of` is the set of buckets
+    /// covered by a partial list.
     fn holds_own(&self, theirs: &[FrontierItem], of: Option<Buckets>) -> bool {
         let Some(own) = self.own().filter(|_| self.is_own_listed()) else {
             return false;
@@ -303,7 +303,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Checks the head of a delta that was asked for, and the number from which its leaves count.
+    /// Validates the head of a requested delta and the base sequence number `since`.
     pub(super) fn check_pulled(
         &mut self,
         publisher: PublisherId,
@@ -328,7 +328,7 @@ impl<P: Clone + Ord> Engine<P> {
         if self.awaits_later_epoch(&publisher, head.epoch) {
             return Err(Reason::Old);
         }
-        // The request was allowed for a claimed epoch; now the real one is known.
+        // The quota was checked for the claimed epoch. Check again for the verified one.
         let open_from = self.intake.open_for(&head, self.now.millis);
         if open_from > self.now.millis {
             self.fetches.put_off(&publisher, peer, open_from);
@@ -339,7 +339,7 @@ impl<P: Clone + Ord> Engine<P> {
             Some(held) if (held.epoch, held.seq) == (head.epoch, since) => {
                 Ok((head, Since::Held(since)))
             }
-            // The held catalog may have changed since the request.
+            // The stored catalog may have changed since the request.
             _ => Err(Reason::Old),
         }
     }
@@ -383,8 +383,8 @@ impl<P: Clone + Ord> Engine<P> {
         self.out(Output::Store { delta });
     }
 
-    /// Hands a delta that came in one message to the store, if it could be pulled now. Says whether it
-    /// did.
+    /// Passes a single-message delta to the store, subject to the same limits as a pull. Returns
+    /// whether it was passed on.
     pub(super) fn store_small(&mut self, peer: &P, delta: Box<Delta>) -> bool {
         let now = self.now.millis;
         let is_taken = self.pulls

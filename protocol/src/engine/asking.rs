@@ -1,4 +1,4 @@
-//! Sends small requests to peers, such as for conflicts or witnesses, and passes on the answers.
+//! Sends single-frame inquiries, e.g. for conflicts or witnesses, and handles the responses.
 
 use kreisnetz_identity::PublisherId;
 
@@ -22,7 +22,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Asks everybody who is connected for a head that had seen this publisher's.
+    /// Asks connected peers for heads that witness this publisher's head.
     pub(super) fn seek_witnesses(&mut self, publisher: PublisherId) {
         let peers: Vec<P> = self
             .sessions
@@ -38,7 +38,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Takes the answer to a question.
+    /// Handles the response to an inquiry.
     pub(super) fn told(&mut self, inquiry: &Inquiry<P>, response: Response) {
         let Inquiry {
             peer,
@@ -62,7 +62,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// A question has its answer, or will have none.
+    /// Called when an inquiry has completed or failed.
     pub(super) fn inquiry_over(&mut self, inquiry: &Inquiry<P>) {
         if inquiry.question == Question::Witness
             && !self.inquiries.seeks_witness(&inquiry.publisher)

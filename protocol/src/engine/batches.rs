@@ -1,6 +1,6 @@
-//! Asks for many small catalogs in one request, and answers such requests.
+//! Sends and serves batch requests, which fetch many small catalogs at once.
 //!
-//! A batch covers the common case only. Whatever it does not bring is pulled on its own.
+//! Batches cover only the common case. Catalogs missing from the response are pulled individually.
 
 use kreisnetz_catalog::{Rank, Since};
 use kreisnetz_identity::PublisherId;
@@ -20,13 +20,13 @@ use crate::{
 };
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Notes that a member's first catalog was stored. Says whether its head may be passed on.
+    /// Records that a member's first catalog was stored. Returns whether to relay its head.
     pub(super) fn first_catalog_stored(&mut self, publisher: PublisherId) -> bool {
         let is_behind = self.catch_up.is_active() || self.lacking() > CATCH_UP_AFTER;
         !is_behind || self.catch_up.stored(publisher, self.now.millis)
     }
 
-    /// Compares with a peer drawn at random, if the node is catching up and that is due.
+    /// During catch-up, reconciles with a random peer when due.
     pub(super) fn plan_catch_up(&mut self) {
         if self.lacking() == 0 {
             self.catch_up.end();
@@ -45,13 +45,14 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns of how many other members no catalog is held.
+    /// Returns the number of other members without a stored catalog.
     fn lacking(&self) -> usize {
         (self.other_members + usize::from(self.is_own_listed()))
             .saturating_sub(self.knowledge.frontier.len())
     }
 
-    /// Asks for a catalog together with others that the same peer has. Says whether it did.
+    /// Tries to batch a pull with others queued for the same peer. Returns whether a batch was
+    /// sent.
     pub(super) fn start_batch(&mut self, start: &Start<P>) -> bool {
         let Some(publishers) = self.fetches.gather(start, self.now.millis) else {
             return false;
@@ -67,7 +68,7 @@ impl<P: Clone + Ord> Engine<P> {
         true
     }
 
-    /// Takes the one frame of an answer. Catalogs for which it had no room are asked for again.
+    /// Handles a batch response. Catalogs that did not fit in the frame are requested again.
     pub(super) fn batch_answered(&mut self, request: RequestId, batch: &Batch<P>, frame: &[u8]) {
         self.out(Output::Cancel { request });
         let now = self.now.millis;
@@ -101,7 +102,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Takes one publisher's part of an answer, or returns the peer's fault.
+    /// Handles one publisher's part of a batch response. An error means the peer misbehaved.
     fn take_part(
         &mut self,
         peer: &P,
@@ -128,7 +129,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Answers for as many of the catalogs as the frame and the peer's quota have room for.
+    /// Serves as many of the requested catalogs as the frame size and the peer's quota allow.
     pub(super) fn batch_asked(
         &mut self,
         peer: &P,
@@ -139,7 +140,8 @@ impl<P: Clone + Ord> Engine<P> {
         for (publisher, held) in wanted {
             let head = self.knowledge.head(&publisher);
             let (leaves, whole_bytes) = head.map_or((0, 0), |head| (head.count, head.bytes));
-            // How large a change is, only the store knows.
+            // Check the size only for full catalogs. The size of an incremental delta is known only
+            // to the store.
             let since = self.served_since(&publisher, held).filter(|since| {
                 leaves <= BATCH_CATALOG_LEAVES_MAX
                     && (*since != Since::Nothing || whole_bytes <= BATCH_CATALOG_BYTES_MAX as u64)
@@ -152,7 +154,7 @@ impl<P: Clone + Ord> Engine<P> {
             } else {
                 0
             };
-            // The request itself has paid for the first catalog.
+            // The request itself was already charged to the quota, which covers the first catalog.
             let is_free = readings.is_empty() || since.is_none();
             if bytes > ENTRY_BYTES_PER_FRAME as u64
                 || !is_free

@@ -1,7 +1,7 @@
-//! Handles small changes that travel with their announcement.
+//! Handles small changes that are sent inline with their announcement.
 //!
-//! A change is relayed only after the store has verified it, and if it has no blocked entry.
-//! Otherwise its head is announced alone, and peers pull the rest.
+//! A change is relayed only if the store has verified it and it contains no blocked entry.
+//! Otherwise only the head is announced, and peers pull the rest.
 
 use kreisnetz_catalog::{Head, Since};
 use kreisnetz_identity::{PublisherId, Verified};
@@ -16,7 +16,7 @@ use crate::relays::Relay;
 use crate::{Announcement, Output, Reason, SmallDelta, StoreOutcome, Verdict};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Judges a gossiped change of so many bytes. Returns `None` if the verdict comes later.
+    /// Validates a gossiped change of size `bytes`. Returns `None` if the verdict is deferred.
     pub(super) fn change_gossip(
         &mut self,
         peer: &P,
@@ -58,7 +58,7 @@ impl<P: Clone + Ord> Engine<P> {
         None
     }
 
-    /// Draws how many milliseconds a change of so many bytes waits once it is stored.
+    /// Picks the delay between storing and relaying a change, in milliseconds.
     fn relay_delay(&mut self, peer: &P, head: &Head, bytes: usize) -> u64 {
         // A change straight from its publisher has reached few nodes, so duplicates are rare.
         let is_first_hand = self.owners.of(peer).any(|owner| *owner == head.publisher);
@@ -73,7 +73,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Announces an own head that is not in the frontier yet, with its change if peers can use that.
+    /// Announces a local head, with the change inline if peers can apply it. Must be called before
+    /// the head enters the frontier.
     pub(super) fn announce_own(&mut self, head: &Verified<Head>, change: Option<SmallDelta>) {
         let message = change
             .filter(|change| self.is_member(&head.publisher) && self.follows_held(head, change))
@@ -94,7 +95,7 @@ impl<P: Clone + Ord> Engine<P> {
         })
     }
 
-    /// Schedules the change that waited for this outcome, or gives it up.
+    /// Schedules the relay of a pending change if it was stored, and drops the change otherwise.
     pub(super) fn schedule_relay(&mut self, publisher: &PublisherId, outcome: &StoreOutcome) {
         let Some(relay) = self.relays.storing(publisher) else {
             return;
@@ -106,7 +107,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Passes on the changes that are due, or their heads.
+    /// Relays the changes that are due. If a change was not stored, only its head is relayed.
     pub(super) fn relay_due(&mut self) {
         for relay in self.relays.take_due(self.now.millis) {
             self.give_verdict(relay);

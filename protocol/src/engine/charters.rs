@@ -1,4 +1,4 @@
-//! Exchanges versions of the charter with peers whose greeting names another one.
+//! Exchanges charter versions with peers whose greeting advertises a different charter.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -13,11 +13,11 @@ use crate::limits::{
 };
 use crate::{Hello, Output, Reason, Request, RequestId, Response};
 
-/// Index of the queue for members' nodes. Guests have their own, so that they cannot delay members.
+/// Queue index for members' nodes. Guests have a separate queue so that they cannot delay members.
 const MEMBERS: usize = 0;
 const GUESTS: usize = 1;
 
-/// The own charter, and the peers to ask for newer versions.
+/// The local charter and the peers to query for newer versions.
 #[derive(Debug)]
 pub(super) struct Charters<P> {
     chain: Option<Arc<Chain>>,
@@ -26,7 +26,7 @@ pub(super) struct Charters<P> {
     queues: [Queue<P>; 2],
 }
 
-/// Peers that are asked one at a time, since verifying an answer is expensive.
+/// Peers to query one at a time, since verifying a response is expensive.
 #[derive(Debug)]
 struct Queue<P> {
     waiting: VecDeque<P>,
@@ -59,9 +59,9 @@ impl<P: Ord> Charters<P> {
         Some(u64::from_be_bytes(*digest.as_bytes().first_chunk()?))
     }
 
-    /// Returns the versions that a peer lacks, as many as fit one frame.
+    /// Builds a response with as many of the peer's missing versions as fit in one frame.
     pub(super) fn response(&self, held: &[Digest]) -> Response {
-        // Each version needs up to five bytes of framing, and so does the list.
+        // The list and each version take up to five bytes of framing.
         let mut size = 5;
         let versions: Vec<Vec<u8>> = (self.chain.iter())
             .flat_map(|chain| chain.missing(held))
@@ -120,7 +120,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Queues a request if the peer has another charter. Its greeting does not tell which is newer.
+    /// Queues a request if the peer's charter differs. The greeting does not reveal which is newer.
     pub(super) fn compare_charter(&mut self, peer: &P, hello: &Hello) {
         let charters = hello.charter.zip(self.charters.prefix());
         let index = if self.is_members_node(peer) {
@@ -169,10 +169,11 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns `false` if versions were verified in vain.
+    /// Extends the charter with received versions. Returns `false` if verifying them was wasted
+    /// work.
     ///
-    /// The engine keeps its chain until the new one is durable. A version that lacks signatures is no
-    /// offence, because the peer may have taken it by hand.
+    /// The engine keeps the old chain until the new one is durable. Missing signatures are not an
+    /// offence, because the peer's administrator may have installed that version manually.
     fn extend_charter(&mut self, peer: &P, mut versions: Vec<Vec<u8>>) -> bool {
         let Some(mut chain) = self.charters.chain().cloned() else {
             return false;

@@ -6,7 +6,7 @@ use super::{Engine, decode};
 use crate::{NodeOwners, Output, Reason, Request, RequestId, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Takes which peers are nodes of which publishers.
+    /// Updates the mapping from peers to publishers.
     pub(super) fn owners_changed(&mut self, owners: NodeOwners<P>) {
         self.owners = owners;
         for peer in self.sessions.peers() {
@@ -16,13 +16,12 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Says whether a publisher is a member, and not the one of this node.
+    /// Whether a publisher is a member other than the local publisher.
     pub(super) fn is_other_member(&self, publisher: &PublisherId) -> bool {
         self.own() != Some(*publisher) && self.is_member(publisher)
     }
 
-    /// Asks those that are due and are members' nodes: what a stranger's clock shows is nobody's
-    /// concern.
+    /// Sends due clock requests. Only members' nodes are queried.
     pub(super) fn start_clocks(&mut self) {
         for peer in self.clocks.take_due(|peer| {
             self.inquiries.under_way(peer) + self.unknown_identities.under_way(peer)
@@ -34,7 +33,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Takes the one frame of an answer.
+    /// Handles a clock response.
     pub(super) fn clock_told(&mut self, request: RequestId, frame: &[u8]) {
         self.out(Output::Cancel { request });
         match decode(frame) {

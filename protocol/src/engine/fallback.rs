@@ -1,7 +1,8 @@
-//! Keeps a slow source from delaying a catalog that members can deliver.
+//! Prevents a slow source from delaying a catalog that members can deliver.
 //!
-//! A catalog has one pull at a time, and gossip reports only the first peer that announces a head.
-//! A guest that announces first and then stalls would otherwise be the only known source.
+//! Each catalog has at most one active pull, and gossip reports only the first peer to announce a
+//! head. Without a fallback, a guest that announces first and then stalls would be the only known
+//! source.
 
 use kreisnetz_identity::PublisherId;
 use rand_core::Rng;
@@ -13,24 +14,24 @@ use crate::limits::{
 };
 use crate::reconcile::ReconcileStep;
 
-/// When members are asked for a catalog that has not arrived by then.
+/// Timer for requesting an outstanding catalog from members.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Fallback {
     due: u64,
-    /// How often they have been asked before.
+    /// Number of previous attempts.
     round: u32,
 }
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Whether a peer is a guest while a member's node is connected. Never during catch-up, when the
-    /// nodes of most members are not known yet.
+    /// Whether a peer is a guest and a member's node is connected. Always `false` during catch-up,
+    /// when most members' nodes are still unknown.
     pub(super) fn is_outranked(&self, peer: &P) -> bool {
         !self.catch_up.is_active()
             && !self.is_members_node(peer)
             && self.sessions.peers().any(|peer| self.is_members_node(peer))
     }
 
-    /// Moves a catalog to a member that has announced it, unless a member is already delivering it.
+    /// Moves a guest's pull to a member that has announced the same catalog.
     pub(super) fn prefer_member(&mut self, publisher: PublisherId, peer: &P) {
         let answering = self.fetches.answering(&publisher);
         if answering.is_some_and(|other| self.is_outranked(other)) && self.is_members_node(peer) {
@@ -38,8 +39,10 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Starts the deadline for a gossiped head, if a guest may be asked for its catalog. A recovery
-    /// always has one: the member that relays it may be the thief, and withhold the catalog.
+    /// Starts the fallback timer for a gossiped head if one of its sources is a guest.
+    ///
+    /// Recoveries always get a timer: the relaying member may be the key thief and withhold the
+    /// catalog.
     pub(super) fn plan_fallback(&mut self, publisher: PublisherId, peer: &P, not_before: u64) {
         let has_guest = self
             .fetches
@@ -54,7 +57,7 @@ impl<P: Clone + Ord> Engine<P> {
                 target.epoch,
                 self.now.millis,
             ));
-            // Further announcements must not postpone it.
+            // Further announcements must not postpone the fallback.
             let due = start + GUEST_PULL_MS;
             let planned = self
                 .fallbacks
@@ -64,14 +67,15 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Turns to members for the catalogs that a guest has not delivered in time.
+    /// Falls back to members for catalogs that a guest has not delivered in time.
     pub(super) fn run_fallbacks(&mut self) {
         let now = self.now.millis;
         let due = self
             .fallbacks
             .extract_if(.., |_, fallback| fallback.due <= now);
         for (publisher, Fallback { round, .. }) in due.collect::<Vec<_>>() {
-            // A thief can relay a recovery before any member has its catalog.
+            // Keep retrying during a recovery: a key thief can relay the new head before any member
+            // has its catalog.
             if round < RECOVERY_FALLBACKS && self.is_recovering(&publisher) {
                 let (due, round) = (now + (RECOVERY_FALLBACK_MS << round), round + 1);
                 self.fallbacks.insert(publisher, Fallback { due, round });
@@ -85,7 +89,7 @@ impl<P: Clone + Ord> Engine<P> {
                 continue;
             }
             if self.fetches.storing_from(&publisher).is_some() {
-                // What the guest sent may still fail verification.
+                // The guest's data may still fail verification.
                 let due = now + GUEST_PULL_MS;
                 self.fallbacks.insert(publisher, Fallback { due, round });
             } else if self.announced.contains_key(&publisher) {
@@ -98,7 +102,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// A recovered node has a new peer id, so the only holder of its catalog may be a guest.
+    /// Reconciles with all guests. A recovered node has a new peer ID, so the only source of its
+    /// catalog may appear as a guest.
     fn compare_with_guests(&mut self) {
         let guests = self.sessions.peers().filter(|peer| self.is_outranked(peer));
         for guest in Vec::from_iter(guests.cloned()) {
@@ -106,8 +111,9 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Finds out whether a head exists that cannot be verified yet, for lack of its inception.
-    /// Anybody can forge such a head, so all publishers share one comparison per [`LATE_MS`].
+    /// Reconciles with a member to confirm a head that cannot be verified without its inception.
+    /// Anyone can forge such a head, so this runs at most once per [`LATE_MS`] across all
+    /// publishers.
     fn compare_with_member(&mut self, publisher: PublisherId) {
         if self.now.millis >= self.next_fallback_comparison {
             self.next_fallback_comparison = self.now.millis + LATE_MS;
@@ -122,8 +128,10 @@ impl<P: Clone + Ord> Engine<P> {
         due.min().unwrap_or(u64::MAX)
     }
 
-    /// Asks the publisher's own node and random members for a catalog. Only for a verified head:
-    /// with mere claims a guest could make this node exceed its quota at every member.
+    /// Requests a catalog from its publisher's node and from random members.
+    ///
+    /// Requires a verified head. Otherwise a guest could use forged claims to exhaust this node's
+    /// quota at every member.
     pub(super) fn ask_members(&mut self, publisher: PublisherId, except: Option<&P>) {
         if !self.announced.contains_key(&publisher) || self.catch_up.is_active() {
             return;

@@ -1,5 +1,5 @@
-//! Handles two heads with one number: keeps the conflict, offers losing catalogs to their publisher's
-//! node, and pulls those of the own publisher (docs/protocol.md, "Two heads with one number").
+//! Fork handling: records conflicts, offers losing catalogs to their publisher's nodes, and pulls
+//! the local publisher's losing catalogs. See "Two heads with one number" in docs/protocol.md.
 
 use kreisnetz_catalog::{Conflict, ConflictError, Head, Ranked, Since};
 use kreisnetz_identity::{PublisherId, Verified};
@@ -12,7 +12,7 @@ use crate::losers::LoserPull;
 use crate::{Notice, Output, Progress, Pull, Reason, Request, Response, StoreOutcome};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Looks for signs of a fork in a verified head that is not the one held.
+    /// Checks whether a verified head that differs from the stored one indicates a fork.
     pub(super) fn observe(&mut self, peer: &P, head: &Verified<Head>) {
         let held = self.knowledge.head(&head.publisher).map(AsRef::as_ref);
         let mut known = held.into_iter().chain(self.announced.get(&head.publisher));
@@ -55,14 +55,15 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Verifies the conflict that a peer has returned.
+    /// Verifies a conflict received from a peer.
     pub(super) fn conflict_received(&mut self, peer: &P, publisher: PublisherId, bytes: &[u8]) {
         let Some(identity) = self.identity(&publisher) else {
             return;
         };
         let reason = match Conflict::verify(bytes, identity) {
             Ok(conflict) => {
-                // One of the two may be a foreign head that the own store has never seen.
+                // If the conflict is ours, either head may have been signed elsewhere and be
+                // unknown to the local store.
                 if self.own() == Some(publisher) {
                     conflict
                         .heads()
@@ -91,7 +92,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Offers the losing catalogs that are due, or dials their publishers' nodes.
+    /// Offers due losing catalogs to their publishers' nodes, dialling them if necessary.
     pub(super) fn offer_losers(&mut self) {
         for (publisher, head) in self.offers.take_due(self.now.millis) {
             if self.own() == Some(publisher) {
@@ -146,7 +147,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a frame of a pull that the caller has taken out of `loser_pulls`.
+    /// Handles a response frame for a pull that the caller has removed from `loser_pulls`.
     pub(super) fn loser_received(&mut self, mut active: LoserPull<P>, frame: &[u8]) {
         let step = match (active.pull.take(), decode(frame)) {
             (_, Err(reason)) => Err(Some(reason)),

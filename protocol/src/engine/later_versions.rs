@@ -1,9 +1,9 @@
-//! Remembers statements of later versions, so that they are not pulled again and again, and counts
-//! what is left out because of them.
+//! Tracks signed statements in a newer format, to avoid pulling them repeatedly and to count the
+//! data skipped as a result.
 //!
-//! Such a statement cannot be verified. It is therefore remembered by its digest, which blocks no
-//! readable head, and counted only if the node of a member offers it. Nothing is stored: the first
-//! comparison after a restart finds it again.
+//! Such statements cannot be verified. They are tracked by digest, so that they cannot block a
+//! readable head. They are counted only if a member's node offers them. Nothing is persisted: the
+//! first reconciliation after a restart finds them again.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -18,12 +18,12 @@ use crate::reconcile::ReconcileStep;
 pub(super) struct Unreadable {
     heads: Recent<Digest>,
     inceptions: Recent<PublisherId>,
-    /// Members whose newest head is unreadable, with the head that was held at that time.
+    /// Members whose newest head is unreadable, with the rank of the head stored at the time.
     catalogs: BTreeMap<PublisherId, Option<Rank>>,
     has_charter: bool,
 }
 
-/// A set of at most [`PUBLISHERS_MAX`] items that drops the oldest.
+/// A set of up to [`PUBLISHERS_MAX`] items with FIFO eviction.
 #[derive(Debug)]
 struct Recent<T> {
     items: BTreeSet<T>,
@@ -53,7 +53,8 @@ impl<T: Copy + Ord> Recent<T> {
 }
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Returns the number of catalogs and charters that are left out because they need a newer version.
+    /// Returns the number of catalogs and charters skipped because they need a newer software
+    /// version.
     #[must_use]
     pub fn left_out(&self) -> usize {
         let (catalogs, identities) = (&self.unreadable.catalogs, &self.unreadable.inceptions.items);
@@ -64,12 +65,12 @@ impl<P: Clone + Ord> Engine<P> {
         catalogs.count() + identities.count() + usize::from(self.unreadable.has_charter)
     }
 
-    /// Whether an inception is neither held nor known to be unreadable.
+    /// Whether an inception is missing and not known to be unreadable.
     pub(super) fn lacks_identity(&self, publisher: &PublisherId) -> bool {
         self.identity(publisher).is_none() && !self.unreadable.inceptions.items.contains(publisher)
     }
 
-    /// Whether the head that a peer offers, or its publisher's inception, is known to be unreadable.
+    /// Whether an offered head or its publisher's inception is known to be unreadable.
     pub(super) fn skips_unreadable(
         &mut self,
         publisher: PublisherId,
@@ -86,8 +87,8 @@ impl<P: Clone + Ord> Engine<P> {
         is_unreadable
     }
 
-    /// Handles an unreadable head in the response to a pull. The pull is given up only if that was
-    /// the wanted head. Otherwise a guest could cancel the pull of a readable one.
+    /// Handles an unreadable head in a pull response. The pull is abandoned only if this was the
+    /// target head, so that a guest cannot cancel the pull of a readable one.
     pub(super) fn unreadable_received(&mut self, publisher: PublisherId, peer: &P, head: &[u8]) {
         let digest = Digest::of(head);
         self.unreadable.heads.insert(digest);
@@ -101,14 +102,16 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// The id is the digest of the inception, so the sender need not be trusted.
+    /// Marks an inception as unreadable. The sender need not be trusted, because the publisher ID
+    /// is the inception's digest.
     pub(super) fn unreadable_inception(&mut self, publisher: PublisherId) {
         self.unreadable.inceptions.insert(publisher);
         self.unknown_identities.known(&publisher);
         self.unwant(&publisher);
     }
 
-    /// Unreadable gossip names no publisher. A comparison shows whether anything is missing.
+    /// Reconciles with the sender of unreadable gossip, since the message does not reveal which
+    /// publisher changed.
     pub(super) fn unreadable_gossip(&mut self, peer: &P) {
         if self.is_members_node(peer) && self.sessions.may_ask_in_return(peer, self.now.millis) {
             self.reconciles.plan(peer, ReconcileStep::List);

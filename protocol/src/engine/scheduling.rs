@@ -1,4 +1,4 @@
-//! Starts whatever can begin after an input, and ends what is overdue.
+//! Starts pending work after each input and handles timeouts.
 
 use rand_core::Rng;
 
@@ -10,7 +10,7 @@ use crate::reconcile::ReconcileStep;
 use crate::{Failure, Output, Request, RequestId};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Sends what can be sent.
+    /// Sends all requests that are ready.
     pub(super) fn pump(&mut self) {
         self.finish_startup();
         self.offer_losers();
@@ -23,7 +23,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.start_loser_pull();
     }
 
-    /// Notes that a comparison with a peer has ended.
+    /// Records a completed reconciliation for the startup state.
     pub(super) fn note_comparison(&mut self) {
         if matches!(self.startup, Startup::Comparing) {
             self.startup = Startup::Pulling(self.now.millis + CAUGHT_UP_MS_MAX);
@@ -45,7 +45,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Gives up what is overdue, and begins a round of reconciliation when one is due.
+    /// Handles timeouts and starts a reconciliation round if one is due.
     pub(super) fn expire(&mut self) {
         let now = self.now.millis;
         let overdue = [
@@ -77,8 +77,8 @@ impl<P: Clone + Ord> Engine<P> {
         self.knock();
     }
 
-    /// Plans a comparison with a few peers drawn at random, so that no single one can keep us
-    /// behind.
+    /// Schedules reconciliation with a few random peers, so that no single peer can withhold
+    /// updates.
     fn plan_round(&mut self) {
         let mut peers: Vec<P> = self.sessions.peers().cloned().collect();
         for _ in 0..RECONCILE_PEERS.min(peers.len()) {
@@ -90,14 +90,14 @@ impl<P: Clone + Ord> Engine<P> {
         self.ask_followed();
     }
 
-    /// Compares with the own nodes of publishers whose work is in use here, also with those that
-    /// nobody is connected to: whom chance draws may all keep a recall back.
+    /// Reconciles with the nodes of followed publishers, dialling them if necessary. Relying on
+    /// random peers is not enough, since all of them could withhold a recall.
     pub(super) fn ask_followed(&mut self) {
         for peer in self.followed.round() {
             if self.sessions.is_connected(&peer) {
                 self.reconciles.plan(&peer, ReconcileStep::Greet);
             } else {
-                // Who dials greets.
+                // The greeting follows once the connection is up.
                 self.out(Output::Connect { peer });
             }
         }
@@ -115,7 +115,8 @@ impl<P: Clone + Ord> Engine<P> {
             .reconciles
             .take_due(may, |peer| followed.has_node(peer));
         for (peer, step) in ready {
-            // Whatever was planned since, only a greeting makes the peer compare in return.
+            // A pending greeting overrides the planned step: only a greeting makes the peer
+            // reconcile in return.
             let step = if self.charters.to_greet.remove(&peer) || self.sessions.owes_greeting(&peer)
             {
                 ReconcileStep::Greet

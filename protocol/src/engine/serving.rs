@@ -1,4 +1,4 @@
-//! Answers the requests of peers.
+//! Serves inbound requests.
 
 use kreisnetz_catalog::{FrontierItem, Rank, Since};
 use kreisnetz_identity::PublisherId;
@@ -12,7 +12,7 @@ use crate::session::{Allowance, RequestClass};
 use crate::{Buckets, Hello, Output, Reading, Reason, Request, Response, StreamToken};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Answers a request, or says why not; every stream gets an answer.
+    /// Handles an inbound request. Every stream gets a response, even if the request is refused.
     pub(super) fn requested(&mut self, peer: &P, stream: StreamToken, request: &[u8]) {
         let request = match Request::decode(request) {
             Ok(request) => request,
@@ -26,7 +26,7 @@ impl<P: Clone + Ord> Engine<P> {
             Allowance::Granted => self.answer(peer, stream, request),
             Allowance::Busy(millis) => {
                 self.respond(stream, Answer::busy(millis));
-                // A node that restarts often is put off, and yet what it published before must not
+                // A peer that restarts often gets rate-limited, but its updates should not have to
                 // wait for its next greeting.
                 if matches!(request, Request::Hello(_))
                     && self.sessions.may_ask_in_return(peer, self.now.millis)
@@ -72,7 +72,8 @@ impl<P: Clone + Ord> Engine<P> {
                 self.respond(stream, vec![Response::End.encode()]);
                 self.offered(peer, &head);
             }
-            // A loser may contain entries that have been withdrawn since.
+            // Serve losing catalogs only to their publisher: they may contain entries that were
+            // withdrawn later.
             Request::Loser { publisher, head }
                 if self.owners.of(peer).any(|owner| *owner == publisher) =>
             {
@@ -97,8 +98,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Answers a greeting; where the frontiers differ, our list or our fingerprints follow at once,
-    /// and theirs are asked for.
+    /// Responds to a greeting. If the frontiers differ, appends our list or fingerprints and
+    /// requests the peer's.
     fn greeted(&mut self, peer: &P, stream: StreamToken, hello: &Hello) {
         let ours = self.hello();
         if hello.network != ours.network {
@@ -130,8 +131,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Serves a catalog, or lets the request wait where what is asked for is on its way here, and
-    /// not from the one who asks: two nodes would wait for each other.
+    /// Serves a delta, or parks the request if we are still fetching that update. Never parks a
+    /// request from the peer we are fetching from, which would deadlock.
     fn delta_asked(
         &mut self,
         peer: &P,
@@ -155,7 +156,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Answers the requests that waited for a catalog, with what is held by now.
+    /// Serves the parked requests for a catalog from the currently stored version.
     pub(super) fn serve_parked(&mut self, publisher: &PublisherId) {
         for waiting in self.waiting_requests.take(publisher) {
             self.serve_delta(waiting.stream, *publisher, waiting.since);
@@ -172,7 +173,7 @@ impl<P: Clone + Ord> Engine<P> {
         });
     }
 
-    /// Returns from where a delta counts for a peer that holds `theirs`; `None` if nothing is newer.
+    /// Returns the delta base for a peer at rank `theirs`, or `None` if we have nothing newer.
     pub(super) fn served_since(
         &self,
         publisher: &PublisherId,
@@ -188,7 +189,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Says whether the frontier is so long that its fingerprints are compared first.
+    /// Whether the frontier is large enough to compare bucket fingerprints first.
     pub(super) fn is_long(&self) -> bool {
         self.knowledge.frontier.len() > PLAIN_LIST_MAX
     }

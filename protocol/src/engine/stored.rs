@@ -23,7 +23,8 @@ impl<P: Clone + Ord> Engine<P> {
         self.relay_due();
     }
 
-    /// Only verified catalogs count, or a peer could use up the publisher's quota.
+    /// Charges the publisher's quota. Call this only for verified catalogs. Otherwise any peer
+    /// could exhaust the quota.
     pub(super) fn count_intake(&mut self, head: &Head, bytes: u64) {
         let publisher = head.publisher;
         if self
@@ -50,14 +51,15 @@ impl<P: Clone + Ord> Engine<P> {
             self.announce(&head);
         }
         self.advance(head);
-        // Gossip does not deliver a message twice, so neighbours learn of this head only by comparing.
+        // Gossip does not redeliver messages, so neighbours can only learn of this head by
+        // reconciling.
         if self.announced_too_early.remove(&publisher) {
             self.greet_all();
         }
     }
 
-    /// A root that does not come out of a delta may be our own base; of a whole list it is the
-    /// sender's doing.
+    /// Handles a catalog that failed verification. A root mismatch is blamed on the sender only for
+    /// a full catalog, since with a delta our own base may be the cause.
     fn spoilt(&mut self, publisher: PublisherId, is_certain: bool) {
         if let Some((peer, was_whole)) = self.fetches.not_stored(&publisher, self.now.millis)
             && (was_whole || is_certain)

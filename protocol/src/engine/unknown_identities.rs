@@ -1,5 +1,5 @@
-//! Asks for the inceptions of publishers that are not members yet, so that members can vouch for
-//! them, and announces this node where it is not a member itself.
+//! Fetches the inceptions of non-members, so that members can vouch for them, and announces this
+//! node while it is not a member itself.
 
 use std::sync::Arc;
 
@@ -11,7 +11,8 @@ use crate::limits::{KNOCK_MS_MAX, KNOCK_MS_MIN, STRANGERS_WANTED_MAX};
 use crate::{Output, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Wants the inceptions of those that somebody speaks for and whose identity is not known.
+    /// Replaces the set of vouched-for or requested publishers, and fetches their missing
+    /// inceptions.
     pub(super) fn want_identities(&mut self, publishers: Vec<PublisherId>) {
         let unknown: Vec<_> = publishers
             .iter()
@@ -26,7 +27,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.unknown_identities.want(unknown);
     }
 
-    /// Takes those strangers for newcomers that were known at the start.
+    /// Registers the non-members known at startup as newcomers.
     pub(super) fn know_newcomers(&mut self) {
         let strangers: Vec<_> = self.knowledge.identities.keys().copied().collect();
         for publisher in strangers {
@@ -34,8 +35,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// A stranger is known from now on. Another one may have to give way, but none of which more is
-    /// held than its identity.
+    /// Registers a non-member as a newcomer, possibly evicting another. Publishers with a stored
+    /// head are exempt.
     pub(super) fn newcomer_arrived(&mut self, publisher: PublisherId, block: u64) {
         let is_more = self.knowledge.strangers.head(&publisher).is_some();
         if is_more || self.is_member(&publisher) || self.own() == Some(publisher) {
@@ -75,8 +76,7 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(())
     }
 
-    /// A peer announced a head of a publisher that is no member: its inception is wanted, its catalog
-    /// is not.
+    /// Handles a non-member's announcement by fetching its inception, but not its catalog.
     pub(super) fn knocked(&mut self, peer: &P, publisher: PublisherId) {
         if self.announced_too_early.len() >= STRANGERS_WANTED_MAX {
             self.announced_too_early.clear();
@@ -87,8 +87,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Announces the own head now and then while this node is a stranger: others ask for the
-    /// identity that it names, and their people can vouch for it.
+    /// Periodically announces our head while this node is not a member. Peers then fetch our
+    /// identity, so that their operators can vouch for it.
     pub(super) fn knock(&mut self) {
         let now = self.now.millis;
         let Some(own) = self
@@ -133,7 +133,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles the response to a request for a stranger's inception.
+    /// Handles the response to a request for a non-member's inception.
     pub(super) fn stranger_received(&mut self, publisher: PublisherId, peer: &P, frame: &[u8]) {
         let result = decode(frame).and_then(|response| match response {
             Response::Inception(bytes) => self.inception_received(publisher, peer, &bytes),

@@ -1,4 +1,4 @@
-//! Decides which wanted catalogs are asked for together.
+//! Groups wanted catalogs into batch requests.
 
 use kreisnetz_identity::PublisherId;
 
@@ -12,19 +12,20 @@ use crate::sources::Coming;
 pub(crate) struct Batch<P> {
     pub(crate) peer: P,
     pub(crate) publishers: Vec<PublisherId>,
-    /// When the answer has to be there.
+    /// Deadline for the response.
     pub(super) due: u64,
-    /// From when on it would be late.
+    /// Time after which the response counts as late.
     late: u64,
 }
 
 impl<P: Ord + Clone> Fetches<P> {
-    /// Says whether a batch is awaited, or entries are on their way to the store.
+    /// Whether a batch is in flight, or entries are being received or stored.
     pub(crate) fn is_busy(&self) -> bool {
         !self.batches.is_empty() || self.bytes > 0
     }
 
-    /// Returns the catalogs to ask for in place of `start`, or `None` if that saves no request.
+    /// Returns the catalogs to request as a batch instead of `start`, or `None` if batching would
+    /// not save a request.
     pub(crate) fn gather(&self, start: &Start<P>, now: u64) -> Option<Vec<PublisherId>> {
         let fits = |publisher: &PublisherId, not_before: u64| {
             !self.urgent.contains(publisher)
@@ -52,7 +53,7 @@ impl<P: Ord + Clone> Fetches<P> {
         (publishers.len() > 1 || start.what == What::Identity).then_some(publishers)
     }
 
-    /// Notes that a batch was sent. It takes one of the peer's slots.
+    /// Records a sent batch, which occupies one of the peer's slots.
     pub(crate) fn batch_started(
         &mut self,
         request: RequestId,
@@ -78,7 +79,7 @@ impl<P: Ord + Clone> Fetches<P> {
         );
     }
 
-    /// Ends a batch because its answer came.
+    /// Ends a batch whose response has arrived, and grows the batch size.
     pub(crate) fn batch_answered(&mut self, request: RequestId, now: u64) -> Option<Batch<P>> {
         let late = self.batches.get(&request)?.late;
         self.window.answered(request, late);
@@ -87,7 +88,7 @@ impl<P: Ord + Clone> Fetches<P> {
         self.end_batch(request)
     }
 
-    /// Ends a batch: its catalogs wait again.
+    /// Ends a batch and requeues its catalogs.
     pub(crate) fn end_batch(&mut self, request: RequestId) -> Option<Batch<P>> {
         let batch = self.batches.remove(&request)?;
         self.window.ended(request, batch.late);
@@ -103,10 +104,11 @@ impl<P: Ord + Clone> Fetches<P> {
         Some(batch)
     }
 
-    /// Lets other sources go first for the catalogs of an ended batch that still wait.
+    /// Retries the outstanding catalogs of a failed batch, preferring other sources.
     pub(crate) fn batch_failed(&mut self, batch: &Batch<P>, now: u64) {
         if now >= batch.due {
-            // A single catalog is pulled without a batch, so from one the size would never grow again.
+            // Keep a minimum of two: single catalogs are not batched, so a size of one would never
+            // grow again.
             self.batch_size = self.batch_size.div_ceil(2).max(2);
         }
         for publisher in &batch.publishers {
@@ -119,8 +121,9 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Lets other sources go first for the catalogs that an answer had no room for. A peer that took
-    /// long does not get them as a batch again, or it could hold them all for as long as it liked.
+    /// Prefers other sources for the catalogs that did not fit in a response. If the response was
+    /// late, these catalogs are also excluded from further batches. Otherwise the peer could stall
+    /// them all indefinitely.
     pub(crate) fn batch_cut_short(&mut self, batch: &Batch<P>, answered: usize, now: u64) {
         for publisher in &batch.publishers[answered..] {
             self.sources.put_off(publisher, now + 1, Some(&batch.peer));
@@ -130,7 +133,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Keeps a catalog out of further batches.
+    /// Excludes a catalog from further batches.
     pub(crate) fn pull_alone(&mut self, publisher: &PublisherId) {
         if let Some(want) = self.wants.get_mut(publisher) {
             want.alone = true;

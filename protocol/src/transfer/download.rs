@@ -1,8 +1,8 @@
-//! Plans one download: which groups of which files are requested from which peer.
+//! Schedules a download: which groups of which files to request from which peer.
 //!
-//! Rare groups are requested first: from each peer, the file that the fewest others hold, and in it
-//! the groups that nobody else has. A peer that sends one wrong group is not asked again. Work that
-//! a peer does not get done is given to others.
+//! Scheduling is rarest-first. Each peer is asked for the file with the fewest holders, starting
+//! with the groups that only this peer has. A peer that sends a corrupt group is dropped, and the
+//! requests of a slow peer are reassigned.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -16,101 +16,60 @@ use crate::limits::{
 };
 use crate::output::{Offence, Reason};
 
-/// What happened.
+/// An event reported to a download.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum DownloadInput<P> {
-    /// This peer may hold something.
-    Holder {
-        /// The peer to ask what it holds.
-        peer: P,
-    },
-    /// A peer says what it holds.
-    Has {
-        /// The peer that answered.
-        peer: P,
-        /// Which files.
-        have: Have,
-    },
-    /// Groups came, were verified and are written.
+    /// A potential holder was found.
+    Holder { peer: P },
+    /// A peer reported which files it has.
+    Has { peer: P, have: Have },
+    /// Groups were received, verified and written.
     Verified {
-        /// The peer that sent the groups.
         peer: P,
-        /// The request that they answer.
         request: TransferId,
-        /// The groups that were written.
         groups: Groups,
     },
-    /// An answer is complete.
-    Answered {
-        /// The peer that answered.
-        peer: P,
-        /// The request that is complete.
-        request: TransferId,
-    },
-    /// A peer does not hold what it was asked for.
-    Absent {
-        /// The peer that lacks the groups.
-        peer: P,
-        /// The request that it cannot answer.
-        request: TransferId,
-    },
-    /// A peer sent something else than the file.
-    WrongGroup {
-        /// The peer that sent the group.
-        peer: P,
-    },
-    /// A peer wants to be asked later; it answers nothing that is open.
+    /// A response is complete.
+    Answered { peer: P, request: TransferId },
+    /// A peer does not have the requested groups.
+    Absent { peer: P, request: TransferId },
+    /// A peer sent a group that failed verification.
+    WrongGroup { peer: P },
+    /// A peer responded with BUSY and will not serve its outstanding requests.
     Busy {
-        /// The peer that is busy.
         peer: P,
-        /// Milliseconds from now.
+        /// Requested delay.
         millis: u64,
     },
-    /// A peer cannot be reached, or its stream broke.
-    Lost {
-        /// The peer that is gone.
-        peer: P,
-    },
-    /// Partial holders may hold more by now: ask those that have nothing to do.
+    /// A peer is unreachable, or its stream broke.
+    Lost { peer: P },
+    /// Queries idle holders again, since partial holders may have more data by now.
     Refresh,
-    /// The time of [`Download::deadline`] has come.
+    /// [`Download::deadline`] has passed.
     DeadlineReached,
 }
 
-/// What is to be done.
+/// An action for the caller to perform.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum DownloadOutput<P> {
-    /// Ask a peer which files it holds.
-    AskHave {
-        /// The peer to ask.
-        peer: P,
-    },
-    /// Ask a peer for groups.
+    /// Ask a peer which files it has.
+    AskHave { peer: P },
+    /// Request groups from a peer.
     Request {
-        /// The peer to ask.
         peer: P,
-        /// Names the request.
+        /// Identifies the request in later inputs.
         request: TransferId,
-        /// Place of the file in the list.
+        /// Index of the file in the manifest.
         file: usize,
-        /// The groups to ask for.
         groups: Groups,
     },
-    /// End the stream with a peer; what it still sends is of no use.
-    Drop {
-        /// The peer at the other end of the stream.
-        peer: P,
-    },
-    /// Count an offence against a peer.
-    Offence {
-        /// The peer that misbehaved.
-        peer: P,
-        /// The reason, with the points that it costs.
-        offence: Offence,
-    },
-    /// All groups of a file are there.
+    /// Close the stream to a peer and discard any further data.
+    Drop { peer: P },
+    /// Penalise a peer.
+    Offence { peer: P, offence: Offence },
+    /// A file is complete.
     Whole {
-        /// Its place in the list.
+        /// Index of the file in the manifest.
         file: usize,
     },
 }
@@ -118,19 +77,18 @@ pub enum DownloadOutput<P> {
 #[derive(Clone, Debug)]
 struct WantedFile {
     size: u64,
-    /// What is not there.
+    /// Groups not received yet.
     missing: Groups,
-    /// What of that nobody was asked for.
+    /// Missing groups that have not been requested.
     unasked: Groups,
 }
 
-/// One download of the files of one asset.
+/// Download of one asset's files.
 #[derive(Clone, Debug)]
 pub struct Download<P> {
     files: Vec<WantedFile>,
     holders: BTreeMap<P, Holder>,
-    /// Files with something unasked: by the number of holders that have some of the file, then by
-    /// place.
+    /// Files with unrequested groups, as `(number of holders, file index)`.
     rarest: BTreeSet<(usize, usize)>,
     rarity: Vec<usize>,
     missing: u64,
@@ -141,7 +99,7 @@ pub struct Download<P> {
 }
 
 impl<P: Copy + Ord> Download<P> {
-    /// Plans a download: of each file in the list its size and the groups that are missing.
+    /// Creates a download from the size and missing groups of each file in the manifest.
     #[must_use]
     pub fn new(files: impl IntoIterator<Item = (u64, Groups)>) -> Self {
         let files: Vec<WantedFile> = files
@@ -170,7 +128,7 @@ impl<P: Copy + Ord> Download<P> {
         download
     }
 
-    /// Takes what happened, and the time in milliseconds from any beginning.
+    /// Processes an input. `now` is in milliseconds since an arbitrary origin.
     pub fn handle(&mut self, now: u64, input: DownloadInput<P>) {
         self.now = self.now.max(now);
         match input {
@@ -192,7 +150,7 @@ impl<P: Copy + Ord> Download<P> {
         self.fill();
     }
 
-    /// Returns what is to be done next.
+    /// Pops the next queued output.
     pub fn next_output(&mut self) -> Option<DownloadOutput<P>> {
         self.outbox.pop_front()
     }
@@ -201,10 +159,9 @@ impl<P: Copy + Ord> Download<P> {
     #[must_use]
     pub fn deadline(&self) -> u64 {
         let of = |holder: &Holder| match holder.mood {
-            Mood::RequestClass => Some(holder.moved + IDLE_MS_MAX),
+            Mood::AwaitingHave => Some(holder.moved + IDLE_MS_MAX),
             Mood::Resting { until } => Some(until),
-            // Whether to take work away is looked at from time to time, not at the moment it is
-            // due.
+            // Reassignment is checked by polling rather than at its exact deadline.
             Mood::Ready if !holder.open.is_empty() => Some(self.now + TRANSFER_STEAL_MS / 4),
             Mood::Ready | Mood::Dropped => None,
         };
@@ -215,30 +172,28 @@ impl<P: Copy + Ord> Download<P> {
             .unwrap_or(u64::MAX)
     }
 
-    /// Says whether nothing is missing.
     #[must_use]
     pub const fn is_complete(&self) -> bool {
         self.missing == 0
     }
 
-    /// Returns the bytes that are missing.
     #[must_use]
     pub const fn missing_bytes(&self) -> u64 {
         self.missing
     }
 
-    /// Says whether something is missing and nobody is left who gives it, or is asked whether he
-    /// would.
+    /// Whether the download is incomplete and no holder is sending, being queried or waiting for a
+    /// retry.
     #[must_use]
     pub fn is_starved(&self) -> bool {
         let is_hope = |holder: &Holder| {
-            matches!(holder.mood, Mood::RequestClass | Mood::Resting { .. })
+            matches!(holder.mood, Mood::AwaitingHave | Mood::Resting { .. })
                 || !holder.open.is_empty()
         };
         !self.is_complete() && self.outbox.is_empty() && !self.holders.values().any(is_hope)
     }
 
-    /// Returns who can be asked, and is not dropped.
+    /// Returns the ready holders that have some of the data.
     pub fn sources(&self) -> impl Iterator<Item = P> + '_ {
         self.holders
             .iter()
@@ -247,7 +202,7 @@ impl<P: Copy + Ord> Download<P> {
     }
 
     fn found(&mut self, peer: P) {
-        // Holders that have nothing must not keep out one that has the files.
+        // Holders without data must not crowd out one that has the files.
         let is_useless = |holder: &&Holder| match holder.mood {
             Mood::Ready => holder.have == Have::default(),
             mood => mood == Mood::Dropped,
@@ -264,7 +219,7 @@ impl<P: Copy + Ord> Download<P> {
         if let Some(holder) = self
             .holders
             .get_mut(&peer)
-            .filter(|holder| holder.mood == Mood::RequestClass)
+            .filter(|holder| holder.mood == Mood::AwaitingHave)
         {
             holder.have = have;
             holder.mood = Mood::Ready;
@@ -294,7 +249,7 @@ impl<P: Copy + Ord> Download<P> {
         self.place(file);
     }
 
-    /// What an answer did not bring is open again.
+    /// Requeues any groups that the response did not deliver.
     fn answered(&mut self, peer: P, request: TransferId) {
         let Some(open) = self
             .holders
@@ -368,7 +323,7 @@ impl<P: Copy + Ord> Download<P> {
             };
             let quiet = self.now - holder.moved.min(self.now);
             match holder.mood {
-                Mood::RequestClass if quiet >= IDLE_MS_MAX => self.slow(peer),
+                Mood::AwaitingHave if quiet >= IDLE_MS_MAX => self.slow(peer),
                 Mood::Resting { until } if until <= self.now => self.ask_again(peer),
                 Mood::Ready if !holder.open.is_empty() => {
                     let is_dripping = holder.is_dripping(self.now);
@@ -389,7 +344,7 @@ impl<P: Copy + Ord> Download<P> {
         }
     }
 
-    /// Somebody took too long: that counts a little, and he is asked again later.
+    /// Applies a small penalty to a slow holder and retries it later.
     fn slow(&mut self, peer: P) {
         self.release(peer);
         let until = self.now + 4 * TRANSFER_REST_MS;
@@ -400,8 +355,8 @@ impl<P: Copy + Ord> Download<P> {
         });
     }
 
-    /// Nothing is left to ask for, and somebody idle could do what this one has not done for a
-    /// while.
+    /// Whether to steal a peer's requests. This requires that all groups are assigned, that the
+    /// peer's oldest request has been pending too long, and that an idle holder has the data.
     fn is_stealing_fair(&self, peer: P) -> bool {
         let oldest = self.holders.get(&peer).and_then(Holder::oldest);
         self.rarest.is_empty()
@@ -409,8 +364,8 @@ impl<P: Copy + Ord> Download<P> {
             && self.could_others(peer, true)
     }
 
-    /// Says whether others, who do not stand still themselves, hold something of what is open with
-    /// a peer.
+    /// Whether any of a peer's outstanding groups is available from another holder that is not
+    /// stalled.
     fn could_others(&self, peer: P, only_idle: bool) -> bool {
         let Some(holder) = self.holders.get(&peer) else {
             return false;
@@ -435,12 +390,13 @@ impl<P: Copy + Ord> Download<P> {
     fn ask_again(&mut self, peer: P) {
         let now = self.now;
         if let Some(holder) = self.holders.get_mut(&peer) {
-            (holder.mood, holder.moved) = (Mood::RequestClass, now);
+            (holder.mood, holder.moved) = (Mood::AwaitingHave, now);
             self.outbox.push_back(DownloadOutput::AskHave { peer });
         }
     }
 
-    /// Gives all open work of a peer back; says whether it is one that matters still.
+    /// Requeues all outstanding requests of a peer. Returns `false` if it is unknown or already
+    /// dropped.
     fn release(&mut self, peer: P) -> bool {
         let Some(holder) = self
             .holders
@@ -471,7 +427,7 @@ impl<P: Copy + Ord> Download<P> {
         self.place(open.file);
     }
 
-    /// Puts a file where it belongs among those with something unasked.
+    /// Updates a file's entry in `rarest`.
     fn place(&mut self, file: usize) {
         let place = (self.rarity[file], file);
         if self.files[file].unasked.is_empty() {
@@ -481,7 +437,8 @@ impl<P: Copy + Ord> Download<P> {
         };
     }
 
-    /// Counts anew who has what; needed when a holder changes, not when groups come.
+    /// Recomputes the rarity of all files. Needed when a holder changes, but not when groups
+    /// arrive.
     fn rank(&mut self) {
         self.rarest.clear();
         for file in 0..self.files.len() {
@@ -497,7 +454,7 @@ impl<P: Copy + Ord> Download<P> {
         }
     }
 
-    /// Asks the holders in turn, one request each, until nobody can be asked for more.
+    /// Assigns requests to holders round-robin until none can accept more.
     fn fill(&mut self) {
         loop {
             let can = |holder: &Holder| {

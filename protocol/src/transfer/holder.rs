@@ -1,4 +1,4 @@
-//! The state of one peer that holds files of a download.
+//! Per-peer state of a download.
 
 use std::collections::BTreeMap;
 
@@ -7,20 +7,20 @@ use kreisnetz_catalog::groups::Groups;
 use super::Have;
 use crate::limits::{TRANSFER_FAILURES_MAX, TRANSFER_RATE_MIN, TRANSFER_RATE_MS};
 
-/// What a holder is doing.
+/// State of a holder.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) enum Mood {
-    /// It was asked what it holds.
-    RequestClass,
-    /// It can be asked for groups.
+    /// Waiting for its `Have` response.
+    AwaitingHave,
+    /// Available for group requests.
     Ready,
-    /// It is asked again later.
+    /// Backing off until the given time.
     Resting { until: u64 },
-    /// It is asked for nothing more.
+    /// Excluded from this download.
     Dropped,
 }
 
-/// Groups that it was asked for and that have not come.
+/// A request with groups still outstanding.
 #[derive(Clone, Debug)]
 pub(super) struct Open {
     pub(super) file: usize,
@@ -33,18 +33,18 @@ pub(super) struct Holder {
     pub(super) mood: Mood,
     pub(super) have: Have,
     pub(super) open: BTreeMap<TransferId, Open>,
-    /// When it was asked something while nothing was open, or gave something last.
+    /// Time of the last progress, or of the request that ended an idle period.
     pub(super) moved: u64,
-    /// Failures since it gave something last.
+    /// Number of failures since the last delivered group.
     pub(super) failures: u32,
-    /// Begin of the time over which its rate is measured, and the bytes since.
+    /// Start of the current rate measurement and the bytes received since.
     measured: (u64, u64),
 }
 
 impl Holder {
     pub(super) fn new(now: u64) -> Self {
         Self {
-            mood: Mood::RequestClass,
+            mood: Mood::AwaitingHave,
             have: Have::default(),
             open: BTreeMap::new(),
             moved: now,
@@ -67,8 +67,8 @@ impl Holder {
         self.measured.1 += bytes;
     }
 
-    /// Says whether it gave less than it must over the time for which that is measured, and begins
-    /// to measure anew.
+    /// Whether the holder fell below the minimum rate. Evaluated once per measurement period, which
+    /// then restarts.
     pub(super) fn is_dripping(&mut self, now: u64) -> bool {
         if self.open.is_empty() || now < self.measured.0 + TRANSFER_RATE_MS {
             return false;
@@ -77,7 +77,7 @@ impl Holder {
         std::mem::replace(&mut self.measured, (now, 0)).1 < enough
     }
 
-    /// Counts a failure; after too many without a byte in between the holder is dropped.
+    /// Records a failure. Too many consecutive failures drop the holder.
     pub(super) fn failed(&mut self, until: u64) {
         self.failures += 1;
         self.mood = if self.failures >= TRANSFER_FAILURES_MAX {
@@ -87,17 +87,17 @@ impl Holder {
         };
     }
 
-    /// Returns the number of groups that it was asked for and that have not come.
+    /// Returns the number of outstanding groups.
     pub(super) fn open_groups(&self) -> u64 {
         self.open.values().map(|open| open.groups.count()).sum()
     }
 
-    /// Returns when the oldest of its open requests was made.
+    /// Returns the start time of the oldest outstanding request.
     pub(super) fn oldest(&self) -> Option<u64> {
         self.open.values().map(|open| open.since).min()
     }
 }
 
-/// Names a request for groups within one download; never sent.
+/// Identifies a group request within one download. Never sent on the wire.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct TransferId(pub(super) u64);

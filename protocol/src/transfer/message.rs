@@ -1,7 +1,7 @@
-//! Requests on a file stream, and the header of each answer.
+//! Requests and response headers on a file stream.
 //!
-//! As all messages, they are deterministic CBOR, an array `[type, body]`. Sets of groups and of
-//! files are flat lists `[from, count, from, count, …]`, ascending, with a gap between two ranges.
+//! Each message is a deterministic CBOR array `[type, body]`. Sets of groups or files are encoded
+//! as flat lists `[from, count, from, count, …]` of ascending, non-adjacent ranges.
 
 use std::collections::BTreeMap;
 
@@ -12,49 +12,46 @@ use kreisnetz_identity::Digest;
 use crate::limits::{GROUPS_PER_REQUEST, HAVE_BYTES_MAX, TRANSFER_REQUEST_BYTES_MAX};
 use crate::message::{MessageError, body, peek};
 
-/// What one node asks another on a stream of files.
+/// A request on a file stream.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum TransferRequest {
-    /// The list of files with this SHA-256.
-    Manifest {
-        /// Its digest.
-        digest: Digest,
-    },
-    /// Which files of this list do you hold?
+    /// Requests the manifest with this SHA-256 digest.
+    Manifest { digest: Digest },
+    /// Asks which files of a manifest the peer has.
     Have {
-        /// The list's digest.
+        /// Digest of the manifest.
         digest: Digest,
     },
-    /// These groups of a file.
+    /// Requests groups of a file.
     Groups {
         /// BLAKE3 root of the file.
         root: [u8; 32],
-        /// Its size in bytes.
+        /// File size in bytes.
         size: u64,
-        /// Which groups: at least one, [`GROUPS_PER_REQUEST`] at most, all in the file.
+        /// Between 1 and [`GROUPS_PER_REQUEST`] groups, all within the file.
         groups: Groups,
     },
 }
 
-/// The head of an answer; one frame.
+/// The header frame of a response.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum TransferAnswer {
-    /// So many bytes follow without a frame: the list, or the slice of the groups.
+    /// This many unframed bytes follow: the manifest, or the slice with the requested groups.
     Follows(u64),
-    /// What is held of a list.
+    /// The files of the manifest that the peer has.
     Have(Have),
-    /// It is not held here, or not all of it.
+    /// The peer lacks some or all of the requested data.
     Absent,
-    /// Ask again after so many milliseconds; the stream ends.
+    /// Retry after this many milliseconds. Ends the stream.
     Busy(u64),
 }
 
-/// Which files of a list somebody holds, by their places in it. Less may be said than is true.
+/// The files of a manifest that a peer has, by index. May under-report.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Have {
-    /// Files that are whole; a set of places.
+    /// Indices of the complete files.
     pub whole: Groups,
-    /// Files of which some groups are there.
+    /// Available groups of each incomplete file.
     pub partial: BTreeMap<u64, Groups>,
 }
 
@@ -67,7 +64,6 @@ mod kind {
 }
 
 impl TransferRequest {
-    /// Returns the bytes of the request.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         match self {
@@ -80,11 +76,11 @@ impl TransferRequest {
         }
     }
 
-    /// Reads a request of at most [`TRANSFER_REQUEST_BYTES_MAX`] bytes.
+    /// Decodes a request of up to [`TRANSFER_REQUEST_BYTES_MAX`] bytes.
     ///
     /// # Errors
     ///
-    /// [`MessageError`].
+    /// Returns [`MessageError`] if the request is malformed or of an unknown type.
     pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
         match peek(bytes, TRANSFER_REQUEST_BYTES_MAX)? {
             kind::MANIFEST => {
@@ -114,7 +110,6 @@ impl TransferRequest {
 }
 
 impl TransferAnswer {
-    /// Returns the bytes of the frame.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         match self {
@@ -132,11 +127,11 @@ impl TransferAnswer {
         }
     }
 
-    /// Reads a frame of at most [`HAVE_BYTES_MAX`] bytes.
+    /// Decodes a frame of up to [`HAVE_BYTES_MAX`] bytes.
     ///
     /// # Errors
     ///
-    /// [`MessageError`].
+    /// Returns [`MessageError`] if the frame is malformed or of an unknown type.
     pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
         match peek(bytes, HAVE_BYTES_MAX)? {
             kind::GROUPS => match body(bytes, HAVE_BYTES_MAX)? {
@@ -173,7 +168,7 @@ impl TransferAnswer {
 }
 
 impl Have {
-    /// Returns the groups that are held of a file of this size.
+    /// Returns the available groups of a file with the given size.
     #[must_use]
     pub fn groups(&self, file: u64, size: u64) -> Groups {
         if self.whole.contains(file) {
@@ -185,7 +180,7 @@ impl Have {
             .unwrap_or_default()
     }
 
-    /// Takes groups out that turned out not to be held.
+    /// Removes groups that the peer turned out not to have.
     pub(super) fn remove(&mut self, file: u64, size: u64, groups: &Groups) {
         let left = self.groups(file, size).difference(groups);
         self.whole = self
@@ -194,8 +189,7 @@ impl Have {
         self.partial.insert(file, left);
     }
 
-    /// Says less, so that it fits a frame: partial files are left out first, those with the most
-    /// parts before the others.
+    /// Drops partial files, most fragmented first, until the message fits in a frame.
     #[must_use]
     pub fn fitting(mut self) -> Self {
         let mut parts: Vec<(usize, u64)> = self
@@ -224,7 +218,7 @@ fn flat(groups: &Groups) -> Vec<u64> {
         .collect()
 }
 
-/// Reads a flat list; numbers lie below `end`.
+/// Parses a flat list of ranges. All values must be less than `end`.
 fn set(flat: &[u64], end: u64) -> Result<Groups, MessageError> {
     let wrong =
         || MessageError::Malformed("a set is ascending ranges with gaps between them".into());
@@ -261,7 +255,7 @@ mod tests {
     }
 
     #[test]
-    fn requests_and_answers_read_back() {
+    fn messages_round_trip() {
         let requests = [
             TransferRequest::Manifest {
                 digest: Digest::of(b"a"),
@@ -293,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn the_longest_request_fits_its_limit() {
+    fn largest_request_fits_limit() {
         let scattered: Vec<_> = (0..GROUPS_PER_REQUEST)
             .map(|number| 262_000 + 2 * number..262_001 + 2 * number)
             .collect();
@@ -311,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn sets_that_are_none_are_refused() {
+    fn rejects_invalid_sets() {
         let request = |flat: &[u64]| {
             kreisnetz_canonical::encode(&(2, (Digest::default(), 1_000_000_u64, flat)))
         };
@@ -339,7 +333,7 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_says_less_rather_than_too_much() {
+    fn truncates_oversized_have() {
         let scattered: Groups = (0..2_000_u64)
             .map(|number| 2 * number..2 * number + 1)
             .collect();
@@ -367,7 +361,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_bytes_end_in_a_message_or_an_error(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
+        fn decodes_arbitrary_bytes(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
             if let Ok(request) = TransferRequest::decode(&bytes) {
                 prop_assert_eq!(TransferRequest::decode(&request.encode()), Ok(request));
             }

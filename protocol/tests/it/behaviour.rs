@@ -1,4 +1,4 @@
-//! Single behaviours of the engine, told as what one node sees.
+//! Basic behaviour of a single engine.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -25,7 +25,7 @@ fn uelzen() -> Engine<usize> {
     engine_of(&County::new(UELZEN))
 }
 
-/// The engine of one of three founders, which knows the identities of all.
+/// Creates the engine of one of three founders, with all three identities known.
 pub(crate) fn engine_of(county: &County) -> Engine<usize> {
     let identities = [UELZEN, COESFELD, LOERRACH].map(|number| identity(number, network()));
     Engine::new(
@@ -100,7 +100,7 @@ fn first_head(county: &mut County) -> Verified<Head> {
 }
 
 #[test]
-fn a_newer_head_is_passed_on_and_its_catalog_fetched_once() {
+fn relays_and_fetches_new_head_once() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);
     connect(&mut engine, LOERRACH);
@@ -130,7 +130,7 @@ fn a_newer_head_is_passed_on_and_its_catalog_fetched_once() {
 }
 
 #[test]
-fn without_room_in_the_store_nothing_is_fetched_and_all_of_it_once_there_is_some() {
+fn closed_intake_defers_pulls() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);
     outputs(&mut engine, Input::Intake { is_open: false });
@@ -154,7 +154,7 @@ fn without_room_in_the_store_nothing_is_fetched_and_all_of_it_once_there_is_some
 }
 
 #[test]
-fn a_shorter_time_between_two_rounds_counts_from_now_on() {
+fn shorter_interval_applies_immediately() {
     let mut engine = uelzen();
     let hour = 3_600_000;
     outputs(&mut engine, Input::ReconcileEvery { millis: hour });
@@ -167,7 +167,7 @@ fn a_shorter_time_between_two_rounds_counts_from_now_on() {
 }
 
 #[test]
-fn a_forged_head_is_rejected_and_counts_against_who_passed_it_on() {
+fn forged_head_penalises_sender() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let mut bytes = first_head(&mut coesfeld).bytes().to_vec();
     *bytes.last_mut().unwrap() ^= 1;
@@ -178,7 +178,7 @@ fn a_forged_head_is_rejected_and_counts_against_who_passed_it_on() {
 }
 
 #[test]
-fn a_head_of_another_network_is_rejected() {
+fn rejects_head_of_other_network() {
     let other = NetworkId::derive("another", &[7; 16]);
     assert_ne!(
         identity(COESFELD, other).publisher(),
@@ -213,7 +213,7 @@ fn a_head_of_another_network_is_rejected() {
 }
 
 #[test]
-fn a_head_of_nobody_in_the_network_is_ignored_and_blames_nobody() {
+fn ignores_non_member_head_without_penalty() {
     let (mut engine, mut stranger) = (uelzen(), County::new(40));
     let (verdict, all) = gossip(&mut engine, COESFELD, first_head(&mut stranger).bytes());
     assert_eq!(verdict, Verdict::Ignore(Reason::Unadmitted));
@@ -224,7 +224,7 @@ fn a_head_of_nobody_in_the_network_is_ignored_and_blames_nobody() {
 }
 
 #[test]
-fn no_head_is_refused_for_its_date() {
+fn accepts_any_timestamp() {
     for issued in [0, u64::MAX] {
         let head = coesfeld().forge(|head| head.issued = Timestamp::from_seconds(issued));
         assert_eq!(gossip(&mut uelzen(), COESFELD, &head).0, Verdict::Accept);
@@ -232,7 +232,7 @@ fn no_head_is_refused_for_its_date() {
 }
 
 #[test]
-fn more_heads_than_ten_at_once_are_not_passed_on_but_the_newest_is_fetched_later() {
+fn rate_limits_head_relays() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);
     let verdicts: Vec<Verdict> = (0..12)
@@ -252,7 +252,7 @@ fn more_heads_than_ten_at_once_are_not_passed_on_but_the_newest_is_fetched_later
 }
 
 #[test]
-fn two_nodes_in_step_need_one_round_trip() {
+fn equal_frontiers_need_one_round_trip() {
     let mut engine = uelzen();
     let sent = outputs(
         &mut engine,
@@ -305,7 +305,7 @@ fn two_nodes_in_step_need_one_round_trip() {
 }
 
 #[test]
-fn a_peer_that_asks_too_often_is_put_off_and_then_blamed() {
+fn throttles_then_penalises_request_flood() {
     let mut engine = uelzen();
     let ask = |engine: &mut Engine<usize>| {
         outputs(
@@ -331,7 +331,7 @@ fn a_peer_that_asks_too_often_is_put_off_and_then_blamed() {
 }
 
 #[test]
-fn junk_is_answered_and_blamed() {
+fn malformed_request_gets_response_and_penalty() {
     let mut engine = uelzen();
     let all = outputs(
         &mut engine,
@@ -353,7 +353,7 @@ fn junk_is_answered_and_blamed() {
 }
 
 #[test]
-fn a_catalog_that_is_not_held_is_answered_as_absent() {
+fn unknown_catalog_is_absent() {
     let mut engine = uelzen();
     let ask = Request::Delta {
         publisher: PublisherId::from_bytes([9; 32]),
@@ -372,7 +372,7 @@ fn a_catalog_that_is_not_held_is_answered_as_absent() {
     );
 }
 
-/// Tells the engine that a pulled catalog of this head is stored.
+/// Reports to the engine that this head's catalog was stored.
 pub(crate) fn store(engine: &mut Engine<usize>, head: &Verified<Head>) {
     outputs(
         engine,
@@ -384,7 +384,7 @@ pub(crate) fn store(engine: &mut Engine<usize>, head: &Verified<Head>) {
 }
 
 #[test]
-fn an_old_head_is_compared_with_those_that_the_store_keeps() {
+fn examines_old_head_once() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let first = coesfeld.publish(vec![put("kuubu", "kuubu")], 0);
     let second = coesfeld.publish(vec![put("huhu", "huhu")], 0);
@@ -401,7 +401,7 @@ fn an_old_head_is_compared_with_those_that_the_store_keeps() {
     );
 }
 
-/// An engine that holds a head of each of so many counties.
+/// Creates an engine with one head for each of `count` counties.
 fn holding(count: usize) -> Engine<usize> {
     let mut counties: Vec<County> = (0..count).map(County::new).collect();
     let heads: Vec<_> = counties
@@ -493,7 +493,7 @@ fn long_frontiers_are_compared_by_their_buckets_in_two_round_trips() {
 }
 
 #[test]
-fn whoever_wants_witnesses_is_told_when_all_have_answered() {
+fn reports_when_witnesses_are_gathered() {
     let (mut engine, publisher) = (uelzen(), coesfeld().publisher());
     let all = outputs(&mut engine, Input::WitnessesWanted { publisher });
     assert!(
@@ -541,7 +541,7 @@ fn whoever_wants_witnesses_is_told_when_all_have_answered() {
 }
 
 #[test]
-fn a_catalog_that_came_in_a_file_is_announced_once_and_no_longer_wanted() {
+fn import_announces_once_and_cancels_fetch() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let head = first_head(&mut coesfeld);
     gossip(&mut engine, LOERRACH, head.bytes());
@@ -572,8 +572,8 @@ fn a_catalog_that_came_in_a_file_is_announced_once_and_no_longer_wanted() {
     );
 }
 
-/// Uelzen's engine, which has heard of Coesfeld's first catalog and is asked for it by Lörrach
-/// before it is here.
+/// Returns Uelzen's engine while it is pulling Coesfeld's first catalog. A request from Lörrach for
+/// that catalog is parked.
 fn asked_too_early() -> (Engine<usize>, Verified<Head>) {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);
@@ -600,7 +600,7 @@ fn asked_too_early() -> (Engine<usize>, Verified<Head>) {
 }
 
 #[test]
-fn a_request_for_a_catalog_that_is_on_its_way_is_answered_when_it_is_there() {
+fn serves_parked_request_after_pull() {
     let (mut engine, head) = asked_too_early();
     let stored = Input::Stored {
         publisher: head.publisher,
@@ -620,7 +620,7 @@ fn a_request_for_a_catalog_that_is_on_its_way_is_answered_when_it_is_there() {
 }
 
 #[test]
-fn a_request_for_a_catalog_that_a_file_brings_meanwhile_is_answered() {
+fn serves_parked_request_after_import() {
     let (mut engine, head) = asked_too_early();
     let all = outputs(&mut engine, Input::Imported { head });
     assert!(
@@ -636,7 +636,7 @@ fn a_request_for_a_catalog_that_a_file_brings_meanwhile_is_answered() {
 }
 
 #[test]
-fn two_counties_that_ask_each_other_for_a_catalog_do_not_wait_for_each_other() {
+fn mutual_requests_do_not_deadlock() {
     let (mut engine, head) = asked_too_early();
     let ask = Request::Delta {
         publisher: head.publisher,
@@ -655,7 +655,7 @@ fn two_counties_that_ask_each_other_for_a_catalog_do_not_wait_for_each_other() {
 }
 
 #[test]
-fn a_catalog_that_does_not_come_is_answered_as_absent_in_time() {
+fn parked_request_expires_as_absent() {
     let (mut engine, _) = asked_too_early();
     let all = outputs_at(
         &mut engine,
@@ -666,14 +666,14 @@ fn a_catalog_that_does_not_come_is_answered_as_absent_in_time() {
     assert!(all.iter().any(|output| matches!(output, Output::Respond { stream: StreamToken(9), frames } if absent(frames))), "{all:?}");
 }
 
-/// What Uelzen's engine is told when it uses something of Coesfeld's.
+/// Returns the input that makes an engine follow `publisher`, whose node is `peer`.
 fn following(publisher: PublisherId, peer: usize) -> Input<usize> {
     Input::Followed {
         nodes: BTreeMap::from([(publisher, BTreeSet::from([peer]))]),
     }
 }
 
-/// Lets every peer that was greeted answer that it holds the same.
+/// Answers each sent greeting with a matching frontier.
 fn answer_in_step(engine: &mut Engine<usize>, now: u64, sent: &[Output<usize>]) {
     for output in sent {
         let Output::Request { request, bytes, .. } = output else {
@@ -704,7 +704,7 @@ fn answer_in_step(engine: &mut Engine<usize>, now: u64, sent: &[Output<usize>]) 
 }
 
 #[test]
-fn the_publisher_of_what_is_in_use_is_asked_in_every_round_whoever_else_is_connected() {
+fn greets_followed_publisher_every_round() {
     let mut engine = uelzen();
     let others = 10..40;
     for peer in others.clone() {
@@ -742,12 +742,11 @@ fn the_publisher_of_what_is_in_use_is_asked_in_every_round_whoever_else_is_conne
 }
 
 #[test]
-fn what_the_publisher_of_something_in_use_has_signed_is_pulled_before_everything_else() {
+fn pulls_followed_publisher_first() {
     let mut engine = uelzen();
     connect(&mut engine, 9);
     let (mut coesfeld, mut loerrach) = (coesfeld(), County::new(LOERRACH));
-    // Both catalogs wait for the same peer, which is asked for one of them until it says how large
-    // that is.
+    // Both catalogs are queued for the same peer. Only one is requested until its size is known.
     let heads = [
         coesfeld.publish(vec![put("kuubu", "a")], 0),
         loerrach.publish(vec![put("bus", "b")], 0),

@@ -1,7 +1,7 @@
-//! What this crate may not know, read from its manifest.
+//! Checks the crate's forbidden dependencies and APIs.
 
 #[test]
-fn the_engine_names_no_runtime_no_network_and_no_store() {
+fn has_no_io_dependencies() {
     let manifest = include_str!("../../Cargo.toml");
     for word in [
         "tokio",
@@ -21,7 +21,7 @@ fn the_engine_names_no_runtime_no_network_and_no_store() {
 }
 
 #[test]
-fn clocks_threads_and_unordered_maps_are_banned_here() {
+fn bans_nondeterministic_apis() {
     let bans = include_str!("../../clippy.toml");
     for word in [
         "Instant::now",

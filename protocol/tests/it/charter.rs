@@ -1,4 +1,4 @@
-//! Engines pass versions of the charter to each other.
+//! Exchange of charter versions between engines.
 
 use std::sync::Arc;
 
@@ -32,8 +32,8 @@ fn amended(chain: &Chain, name: &str, signers: usize) -> Chain {
     next
 }
 
-/// Connects two engines, lets the first dial, and delivers requests until none is left. Returns the
-/// chains that both hold, and the number of offences.
+/// Connects two engines and exchanges messages until both are idle, starting with a greeting from
+/// the first. Returns their final chains and the number of offences.
 fn meet(chains: [Chain; 2]) -> ([Chain; 2], usize) {
     let mut chains = chains.map(Arc::new);
     let mut engines = [0, 1].map(|number| engine_of(&County::new(number)));
@@ -101,7 +101,7 @@ fn unapproved_version_is_ignored_without_offence() {
 }
 
 #[test]
-fn both_sides_of_a_fork_report_the_other() {
+fn fork_is_recorded_on_both_sides() {
     let [a, b] = ["a", "b"].map(|name| amended(&founded(), name, 2));
     let ([first, second], _) = meet([a.clone(), b.clone()]);
     assert_eq!(
@@ -156,7 +156,7 @@ fn useless_versions_pause_requests_to_guests() {
 }
 
 #[test]
-fn later_version_from_a_member_needs_an_upgrade() {
+fn counts_newer_format_only_from_members() {
     let mut engine = engine_of(&County::new(0));
     let chain = Arc::new(founded());
     outputs(&mut engine, Input::CharterChanged { chain });

@@ -1,4 +1,4 @@
-//! Whose clocks are asked for, and what the difference to them is.
+//! Clock offset estimation.
 
 use kreisnetz_protocol::{
     ClockDifference, Engine, Input, Moment, NodeOwners, Output, Request, StreamToken,
@@ -26,7 +26,7 @@ fn clocks_asked(outputs: Vec<Output<usize>>) -> Vec<(usize, kreisnetz_protocol::
 }
 
 #[test]
-fn a_node_learns_from_members_how_wrong_its_clock_is_and_asks_no_stranger() {
+fn measures_offset_against_members_only() {
     let (mut uelzen, mut coesfeld) = (
         engine_of(&County::new(UELZEN)),
         engine_of(&County::new(COESFELD)),

@@ -1,4 +1,4 @@
-//! One county of the tests: its keys, and the catalog that it signs.
+//! Test fixture: a county with its keys and signed catalog.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use kreisnetz_identity::{
 };
 use kreisnetz_protocol::Moment;
 
-/// The wall clock at which every test begins.
+/// Wall-clock time at the start of every test.
 pub(crate) const START: Timestamp = Timestamp::from_seconds(1_795_000_000);
 
 pub(crate) struct County {
@@ -59,7 +59,7 @@ impl County {
         self.signer.publisher()
     }
 
-    /// Signs a new state of the catalog, and returns its head.
+    /// Signs a new version of the catalog and returns its head.
     pub(crate) fn publish(&mut self, changes: Vec<Change>, millis: u64) -> Verified<Head> {
         let (prev, empty) = (self.newest.as_ref(), LeafTree::default());
         let held = prev.map_or(&empty, VerifiedUpdate::tree);
@@ -74,7 +74,7 @@ impl County {
         self.newest.insert(update.unwrap()).head().clone()
     }
 
-    /// Signs the head of an empty catalog, with any fields.
+    /// Signs the head of an empty catalog after applying `edit` to its fields.
     pub(crate) fn forge(&self, edit: impl FnOnce(&mut Head)) -> Vec<u8> {
         let mut head = Head::first(&self.signer, START);
         edit(&mut head);
@@ -88,7 +88,7 @@ impl County {
     }
 }
 
-/// Returns an entry's bytes, well-formed and small.
+/// Returns a change that adds a small, well-formed entry.
 pub(crate) fn put(slug: &str, text: &str) -> Change {
     #[derive(serde::Serialize)]
     struct Small<'a> {

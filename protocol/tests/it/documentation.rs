@@ -1,4 +1,4 @@
-//! The examples in docs/protocol.md are what the code computes.
+//! Checks the examples in docs/protocol.md against the code.
 
 use std::path::Path;
 
@@ -45,7 +45,7 @@ fn entry(slug: &str, title: &str) -> Vec<u8> {
     })
 }
 
-/// Returns all that the document shows of the catalog of Uelzen, in hexadecimal.
+/// Returns the documented values for Uelzen's catalog, in hex.
 fn catalog() -> Vec<String> {
     let entries = [("kuubu", "kuubu"), ("landraeume", "LandRäume")].map(|(slug, title)| {
         let bytes = entry(slug, title);
@@ -64,7 +64,7 @@ fn catalog() -> Vec<String> {
     shown
 }
 
-/// Returns all that the document shows of Uelzen's first head.
+/// Returns the documented values for Uelzen's first head.
 fn head(identity: &Identity) -> Vec<String> {
     let bytes = golden("head-1");
     let head = verify_head(parse_head(&bytes).unwrap(), identity).unwrap();
@@ -90,7 +90,7 @@ fn head(identity: &Identity) -> Vec<String> {
     shown
 }
 
-/// Returns the frames of the three requests, each behind its length.
+/// Returns the length prefixes and frames of the three example requests.
 fn requests(identity: &Identity) -> Vec<String> {
     let publisher = identity.publisher();
     let greeting = Hello {
@@ -114,7 +114,7 @@ fn requests(identity: &Identity) -> Vec<String> {
     requests.into_iter().flat_map(frame).collect()
 }
 
-/// Returns whatever has eight hexadecimal digits or more, shortened by an ellipsis or not.
+/// Extracts strings of at least eight hex digits, which may contain an ellipsis.
 fn examples(text: &str) -> impl Iterator<Item = &str> {
     let is_digit = |character: char| matches!(character, '0'..='9' | 'a'..='f');
     text.split(move |character| !is_digit(character) && character != '…')
@@ -129,7 +129,7 @@ fn is_small_order(example: &str) -> bool {
 }
 
 #[test]
-fn every_example_in_the_documentation_is_what_the_code_computes() {
+fn examples_match_code() {
     let text = read("docs/protocol.md");
     let network = NetworkId::derive("kreisnetz", &[0x42; 16]);
     let identity = uelzen(network);
@@ -171,9 +171,9 @@ fn every_example_in_the_documentation_is_what_the_code_computes() {
     assert!(text.contains(&identity.publisher().check_digits().to_string()));
 }
 
-/// Documents rot where code moves: a name of a file in them is one that is there.
+/// Catches file paths in the documentation that went stale when code moved.
 #[test]
-fn every_file_that_the_documents_name_is_in_the_repository() {
+fn documented_paths_exist() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let guides = std::fs::read_dir(root.join("docs")).unwrap();
     let mut documents: Vec<_> = guides.map(|guide| guide.unwrap().path()).collect();
@@ -194,7 +194,7 @@ fn every_file_that_the_documents_name_is_in_the_repository() {
         for path in text.split(|symbol| !is_part(symbol)) {
             let path = path.trim_start_matches("../").trim_end_matches('.');
             let is_file = folders.iter().any(|folder| path.starts_with(folder));
-            // A word in capitals stands for any name.
+            // `NAME` is a placeholder.
             if is_file && !path.contains("NAME") {
                 named += 1;
                 assert!(root.join(path).exists(), "{}: {path}", document.display());

@@ -1,4 +1,4 @@
-//! From whom the files of an asset are fetched.
+//! Download scheduling across holders.
 #![allow(clippy::single_range_in_vec_init)]
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -22,7 +22,7 @@ fn groups(ranges: &[Range<u64>]) -> Groups {
     ranges.iter().cloned().collect()
 }
 
-/// A list of files with so many groups each, nothing of them here.
+/// Creates an empty download. `files` gives the number of groups in each file.
 fn download(files: &[u64]) -> Download<County> {
     Download::new(
         files
@@ -42,7 +42,7 @@ fn outputs(download: &mut Download<County>) -> Vec<Out<County>> {
     std::iter::from_fn(|| download.next_output()).collect()
 }
 
-/// A county that may be asked; returns its first requests.
+/// Adds a holder and returns the resulting requests.
 fn join(download: &mut Download<County>, now: u64, peer: County, have: Have) -> Vec<Asked> {
     download.handle(now, In::Holder { peer });
     assert!(outputs(download).contains(&Out::AskHave { peer }));
@@ -95,7 +95,7 @@ fn deliver(download: &mut Download<County>, now: u64, asked: &Asked) {
 }
 
 #[test]
-fn holders_that_are_not_there_leave_their_places_to_others() {
+fn unreachable_holders_free_their_slots() {
     const AWAY: [County; HOLDERS_MAX] = [
         "ahrweiler",
         "aurich",
@@ -130,7 +130,7 @@ fn holders_that_are_not_there_leave_their_places_to_others() {
 }
 
 #[test]
-fn several_holders_share_the_work_and_no_group_is_asked_for_twice() {
+fn holders_share_work_without_duplicates() {
     let mut download = download(&[1_000, 1, 300]);
     let mut asked = VecDeque::from(join(&mut download, 0, UELZEN, everything(3)));
     asked.extend(join(&mut download, 0, COESFELD, everything(3)));
@@ -194,7 +194,7 @@ fn several_holders_share_the_work_and_no_group_is_asked_for_twice() {
 }
 
 #[test]
-fn only_what_is_missing_is_asked_for() {
+fn requests_only_missing_groups() {
     let size = 10 * GROUP_BYTES;
     let mut download = Download::new([(size, groups(&[2..3, 7..10])), (size, Groups::none())]);
     let asked = join(&mut download, 0, UELZEN, everything(2));
@@ -209,7 +209,7 @@ fn only_what_is_missing_is_asked_for() {
 }
 
 #[test]
-fn the_rarest_file_and_the_rarest_groups_of_it_come_first() {
+fn requests_rarest_first() {
     let mut download = download(&[64, 64, 64]);
     download.handle(0, In::Holder { peer: UELZEN });
     download.handle(0, In::Holder { peer: COESFELD });
@@ -260,7 +260,7 @@ fn the_rarest_file_and_the_rarest_groups_of_it_come_first() {
 }
 
 #[test]
-fn a_partial_holder_is_asked_for_what_it_has_and_for_nothing_else() {
+fn partial_holder_gets_only_available_groups() {
     let mut download = download(&[100, 100]);
     let asked = join(
         &mut download,
@@ -280,7 +280,7 @@ fn a_partial_holder_is_asked_for_what_it_has_and_for_nothing_else() {
 }
 
 #[test]
-fn who_sends_a_wrong_group_is_dropped_and_blamed_and_its_work_goes_to_others() {
+fn corrupt_group_drops_holder() {
     let mut download = download(&[120]);
     let of_foe = join(&mut download, 0, FOE, everything(1));
     download.handle(
@@ -344,7 +344,7 @@ fn who_sends_a_wrong_group_is_dropped_and_blamed_and_its_work_goes_to_others() {
 }
 
 #[test]
-fn the_work_of_one_who_stands_still_is_given_to_another() {
+fn reassigns_work_of_stalled_holder() {
     let mut download = download(&[4_000]);
     let of_foe = join(&mut download, 0, FOE, everything(1));
     let mut of_uelzen = VecDeque::from(join(&mut download, 0, UELZEN, everything(1)));
@@ -385,11 +385,11 @@ fn the_work_of_one_who_stands_still_is_given_to_another() {
 }
 
 #[test]
-fn the_last_groups_are_taken_from_the_slow_when_somebody_is_idle() {
+fn idle_holder_steals_last_groups() {
     let mut download = download(&[64]);
     let of_slow = join(&mut download, 0, FOE, everything(1));
     assert!(join(&mut download, 0, UELZEN, everything(1)).is_empty());
-    // One group a second is more than the least rate, and never a standstill.
+    // One group per second is above the minimum rate and never counts as a stall.
     for second in 1..=2 {
         download.handle(
             second * 1_000,
@@ -415,7 +415,7 @@ fn the_last_groups_are_taken_from_the_slow_when_somebody_is_idle() {
 }
 
 #[test]
-fn one_who_drips_is_dropped_within_two_minutes_even_if_nobody_else_is_there() {
+fn drops_sole_holder_below_minimum_rate() {
     let mut download = download(&[4_000]);
     let asked = join(&mut download, 0, FOE, everything(1));
     let mut now = 0;
@@ -438,7 +438,7 @@ fn one_who_drips_is_dropped_within_two_minutes_even_if_nobody_else_is_there() {
 }
 
 #[test]
-fn who_is_busy_is_asked_again_when_it_said_and_not_before() {
+fn retries_busy_holder_after_delay() {
     let mut download = download(&[10]);
     join(&mut download, 0, UELZEN, everything(1));
     download.handle(
@@ -457,7 +457,7 @@ fn who_is_busy_is_asked_again_when_it_said_and_not_before() {
 }
 
 #[test]
-fn a_holder_that_breaks_off_goes_on_where_it_was_and_is_given_up_after_a_few_times() {
+fn resumes_until_failure_limit() {
     let mut download = download(&[64]);
     let asked = join(&mut download, 0, UELZEN, everything(1));
     download.handle(
@@ -491,7 +491,7 @@ fn a_holder_that_breaks_off_goes_on_where_it_was_and_is_given_up_after_a_few_tim
 }
 
 #[test]
-fn what_a_holder_does_not_have_after_all_is_asked_of_others() {
+fn reassigns_absent_groups() {
     let mut download = download(&[64, 64]);
     let asked = join(&mut download, 0, COESFELD, everything(2));
     download.handle(
@@ -516,7 +516,7 @@ fn what_a_holder_does_not_have_after_all_is_asked_of_others() {
 }
 
 #[test]
-fn partial_holders_that_have_nothing_to_give_are_asked_anew_and_come_in_again() {
+fn refresh_requeries_empty_holders() {
     let mut download = download(&[64]);
     assert!(join(&mut download, 0, COESFELD, Have::default()).is_empty());
     assert!(download.is_starved());
@@ -536,7 +536,7 @@ fn partial_holders_that_have_nothing_to_give_are_asked_anew_and_come_in_again() 
 }
 
 #[test]
-fn ten_thousand_files_of_sixteen_holders_are_planned_quickly() {
+fn scales_to_ten_thousand_files() {
     let mut download = download(&[1; 10_000]);
     let names: Vec<County> = (0..16)
         .map(|number| &*Box::leak(format!("county {number}").into_boxed_str()))
@@ -563,7 +563,7 @@ fn ten_thousand_files_of_sixteen_holders_are_planned_quickly() {
 }
 
 #[test]
-fn two_holders_behind_a_slow_line_do_not_take_the_last_groups_from_each_other_for_ever() {
+fn slow_holders_do_not_steal_forever() {
     let mut download = download(&[8]);
     let mut open = (0, join(&mut download, 0, UELZEN, everything(1)).remove(0));
     join(&mut download, 0, COESFELD, everything(1));

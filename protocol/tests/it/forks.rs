@@ -1,4 +1,4 @@
-//! Two heads with one number: conflicts, and the way of a losing catalog to its publisher's node.
+//! Forks: conflicts, and the return of a losing catalog to its publisher's node.
 
 use kreisnetz_catalog::{Conflict, Head, Ranked, Since, parse_head};
 use kreisnetz_identity::Verified;
@@ -15,7 +15,8 @@ use crate::county::{County, put};
 
 pub(crate) type Outputs = Vec<Output<usize>>;
 
-/// Returns two clones of Coesfeld after one head each, the loser first.
+/// Returns two clones of Coesfeld that have each signed a different first head. The loser comes
+/// first.
 fn clones() -> [County; 2] {
     let mut clones = ["one", "other"].map(|text| {
         let mut county = County::new(COESFELD);
@@ -60,7 +61,7 @@ pub(crate) fn answer(engine: &mut Engine<usize>, asked: &Outputs, frames: Vec<Ve
         .collect()
 }
 
-/// Lets `other` answer the first request among the outputs.
+/// Has `other` respond to the first request among the outputs.
 pub(crate) fn exchange(
     engine: &mut Engine<usize>,
     asked: &Outputs,
@@ -88,7 +89,7 @@ pub(crate) fn offence(all: &Outputs) -> Option<Reason> {
 }
 
 #[test]
-fn higher_digest_wins_and_the_pair_is_kept() {
+fn higher_digest_wins_and_records_conflict() {
     let [loser, winner] = clones();
     for (held, heard, expected) in [
         (&loser, &winner, Verdict::Accept),
@@ -107,7 +108,7 @@ fn higher_digest_wins_and_the_pair_is_kept() {
 }
 
 #[test]
-fn equal_number_is_served_whole() {
+fn serves_full_catalog_for_equal_seq() {
     let [loser, winner] = clones();
     let request = Request::Delta {
         publisher: loser.publisher(),
@@ -159,7 +160,7 @@ fn conflict_spreads_by_comparison() {
 }
 
 #[test]
-fn loser_is_offered_and_served_to_its_publisher_only() {
+fn loser_goes_only_to_its_publisher() {
     let [loser, winner] = clones();
     let (mut uelzen, publisher) = (holding(UELZEN, head(&winner)), loser.publisher());
     let owners = [(COESFELD, publisher)].into_iter().collect();
@@ -194,7 +195,7 @@ fn loser_is_offered_and_served_to_its_publisher_only() {
 }
 
 #[test]
-fn answered_offers_end_the_dialling() {
+fn acknowledged_offers_stop_dialling() {
     let [loser, winner] = clones();
     let mut uelzen = holding(UELZEN, head(&winner));
     let owners = [(COESFELD, loser.publisher())].into_iter().collect();
@@ -225,7 +226,7 @@ fn answered_offers_end_the_dialling() {
     assert!(outputs_at(&mut uelzen, OFFER_MS_MIN, Input::DeadlineReached).is_empty());
 }
 
-/// Offers the loser to Coesfeld's node, and reports the store's finding.
+/// Offers the losing head to Coesfeld's node and feeds back the store's `Examined` result.
 fn offered(coesfeld: &mut Engine<usize>, loser: &County, is_unmerged: bool) -> Outputs {
     connect(coesfeld, UELZEN);
     let offer = Request::Offer(head(loser).bytes().to_vec());
@@ -244,7 +245,7 @@ fn offered(coesfeld: &mut Engine<usize>, loser: &County, is_unmerged: bool) -> O
 }
 
 #[test]
-fn offered_loser_is_merged_and_the_repair_announced() {
+fn merges_loser_and_announces_repair() {
     let [loser, mut winner] = clones();
     let mut coesfeld = holding(COESFELD, head(&winner));
     assert_eq!(requests(&offered(&mut coesfeld, &loser, false)), []);
@@ -266,7 +267,7 @@ fn offered_loser_is_merged_and_the_repair_announced() {
 }
 
 #[test]
-fn another_catalog_than_the_offered_one_is_an_offence() {
+fn penalises_catalog_that_differs_from_offer() {
     let [loser, winner] = clones();
     let mut coesfeld = holding(COESFELD, head(&winner));
     let asked = offered(&mut coesfeld, &loser, true);
@@ -277,7 +278,7 @@ fn another_catalog_than_the_offered_one_is_an_offence() {
 }
 
 #[test]
-fn foreign_head_is_examined_before_its_catalog_arrives() {
+fn examines_foreign_head_before_pull() {
     let county = County::new(COESFELD);
     let (_, all) = gossip(
         &mut engine_of(&county),
@@ -291,7 +292,7 @@ fn foreign_head_is_examined_before_its_catalog_arrives() {
 }
 
 #[test]
-fn caught_up_waits_for_a_newer_own_catalog() {
+fn caught_up_waits_for_own_catalog() {
     let [county, _] = clones();
     let (mut coesfeld, mut uelzen) = (engine_of(&county), holding(UELZEN, head(&county)));
     let is_caught_up = |all: &Outputs| all.iter().any(|output| matches!(output, Output::CaughtUp));

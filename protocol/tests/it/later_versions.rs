@@ -1,4 +1,5 @@
-//! Statements of later versions cost nothing, are pulled once, and count only if a member offers them.
+//! Statements in a newer format carry no penalty, are pulled only once, and are counted only if a
+//! member offers them.
 
 use kreisnetz_catalog::{FrontierItem, Since};
 use kreisnetz_identity::{Digest, PublisherId, SecretKey, cose};
@@ -48,7 +49,7 @@ fn uelzen() -> Engine<usize> {
     engine
 }
 
-/// Compares with a peer that lists these first heads.
+/// Reconciles with a peer that lists these heads at epoch 1, `seq` 1.
 fn offer(
     engine: &mut Engine<usize>,
     peer: usize,
@@ -75,7 +76,7 @@ fn is_stored(all: &[Output<usize>]) -> bool {
 }
 
 #[test]
-fn later_gossip_is_free_up_to_64_kib() {
+fn tolerates_unknown_gossip_below_size_limit() {
     let message = |kind: u64| kreisnetz_canonical::encode(&(kind, Bytes::new(&[0; 60_000]), 0));
     for bytes in [later(65_000), message(99), message(19)] {
         let (verdict, all) = gossip(&mut uelzen(), GUEST, &bytes);
@@ -89,7 +90,7 @@ fn later_gossip_is_free_up_to_64_kib() {
 }
 
 #[test]
-fn later_gossip_of_a_member_starts_a_comparison() {
+fn unknown_member_gossip_triggers_reconciliation() {
     let (_, all) = gossip(&mut uelzen(), LOERRACH, &later(1));
     assert_eq!(requests(&all), [(LOERRACH, Request::Frontier)]);
 }
@@ -106,7 +107,7 @@ fn unknown_frames_are_skipped() {
 }
 
 #[test]
-fn unreadable_head_is_pulled_once_and_counted_for_members_only() {
+fn pulls_unreadable_head_once() {
     let (mut engine, head) = (uelzen(), later(65_000));
     let offered = [(coesfeld(), &head[..])];
     let asked = offer(&mut engine, GUEST, &offered);
@@ -122,7 +123,7 @@ fn unreadable_head_is_pulled_once_and_counted_for_members_only() {
 }
 
 #[test]
-fn guest_cannot_cancel_a_pull_with_an_unreadable_head() {
+fn unreadable_head_cannot_cancel_pull() {
     let mut engine = uelzen();
     let head = County::new(COESFELD).head_at(1);
     let (_, asked) = gossip(&mut engine, GUEST, head.bytes());
@@ -135,7 +136,7 @@ fn guest_cannot_cancel_a_pull_with_an_unreadable_head() {
 }
 
 #[test]
-fn unreadable_head_does_not_spoil_a_batch() {
+fn unreadable_head_does_not_fail_batch() {
     let (mut engine, mut loerrach) = (uelzen(), County::new(LOERRACH));
     let readable = loerrach.publish(vec![put("kuubu", "kuubu")], 0);
     let unreadable = later(1);
@@ -167,7 +168,7 @@ fn unreadable_head_does_not_spoil_a_batch() {
 }
 
 #[test]
-fn unreadable_inception_counts_while_a_member_vouches_for_it() {
+fn unreadable_inception_is_counted_while_vouched_for() {
     let (mut engine, inception) = (uelzen(), later(65_000));
     let wanted = || Input::IdentitiesWanted {
         publishers: vec![Digest::of(&inception).into()],

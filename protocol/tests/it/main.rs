@@ -1,5 +1,5 @@
-//! The engine as one node sees it. Whole networks of engines live in the simulator,
-//! `testnet/src/sim`.
+//! Integration tests of the engine from one node's perspective. Full networks are tested by the
+//! simulator in `testnet/src/sim`.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::print_stdout)]
 
 mod behaviour;

@@ -10,7 +10,7 @@ use crate::behaviour::{
 };
 use crate::county::County;
 
-/// Returns an engine that holds the first head of Coesfeld, which is no longer a member.
+/// Returns an engine that has the first head of Coesfeld, which is no longer a member.
 fn after_lapse(coesfeld: &County) -> Engine<usize> {
     let mut engine = engine_of(&County::new(UELZEN));
     let (head, admission) = (coesfeld.head_at(1), Arc::new(admission([UELZEN])));
@@ -21,7 +21,7 @@ fn after_lapse(coesfeld: &County) -> Engine<usize> {
 }
 
 #[test]
-fn newer_head_is_pulled_but_not_relayed() {
+fn pulls_former_member_without_relaying() {
     let coesfeld = County::new(COESFELD);
     let (mut engine, head) = (after_lapse(&coesfeld), coesfeld.head_at(2));
     let (verdict, pulled) = gossip(&mut engine, COESFELD, head.bytes());
@@ -38,7 +38,7 @@ fn newer_head_is_pulled_but_not_relayed() {
 }
 
 #[test]
-fn blocked_or_deleted_catalog_is_not_pulled() {
+fn skips_blocked_or_deleted_catalog() {
     let coesfeld = County::new(COESFELD);
     let publisher = coesfeld.publisher();
     let mut register = Register::default();
@@ -56,7 +56,7 @@ fn blocked_or_deleted_catalog_is_not_pulled() {
 }
 
 #[test]
-fn neighbours_are_greeted_once_a_newcomers_catalog_is_stored() {
+fn greets_peers_after_storing_newcomer() {
     let (mut engine, coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     let members = |count| Input::AdmissionChanged {
         admission: Arc::new(admission(0..count)),

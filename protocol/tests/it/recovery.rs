@@ -1,4 +1,4 @@
-//! A new epoch supersedes whatever the holder of an earlier key does.
+//! A new epoch supersedes anything signed with an earlier key.
 
 use kreisnetz_catalog::Conflict;
 use kreisnetz_protocol::limits::HEADS_BURST;
@@ -17,7 +17,7 @@ fn recovered() -> County {
 }
 
 #[test]
-fn old_key_is_ignored_and_blames_nobody() {
+fn ignores_old_key_without_penalty() {
     let mut uelzen = engine_of(&County::new(UELZEN));
     store(&mut uelzen, &recovered().head_at(1));
     let (verdict, all) = gossip(
@@ -54,7 +54,7 @@ fn old_key_cannot_claim_a_later_epoch() {
 }
 
 #[test]
-fn recovery_overtakes_a_stalled_pull_and_an_exhausted_rate() {
+fn recovery_bypasses_stall_and_rate_limit() {
     let (mut uelzen, thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     connect(&mut uelzen, THIEF);
     connect(&mut uelzen, LOERRACH);
@@ -73,7 +73,7 @@ fn recovery_overtakes_a_stalled_pull_and_an_exhausted_rate() {
 }
 
 #[test]
-fn old_epoch_is_not_pulled_while_a_recovery_is_awaited() {
+fn skips_old_epoch_during_recovery() {
     let (mut uelzen, mut thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     thief.publish(vec![put("kuubu", "forged")], 0);
     connect(&mut uelzen, THIEF);

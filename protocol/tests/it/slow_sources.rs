@@ -14,7 +14,7 @@ const MEMBER: usize = 50;
 const OTHER_MEMBER: usize = 51;
 const GUEST: usize = 0;
 
-/// Returns an engine with a guest and a member, and a head that it lacks.
+/// Returns an engine connected to a guest and a member, plus a head that the engine lacks.
 fn engine(knows_identity: bool) -> (Engine<usize>, Verified<Head>) {
     let mut county = County::new(0);
     let identities = knows_identity.then(|| Arc::clone(county.signer.identity()));
@@ -45,7 +45,7 @@ fn announce(engine: &mut Engine<usize>, peer: usize, head: &Verified<Head>) -> V
     outputs(engine, gossip)
 }
 
-/// Returns the one catalog request among the outputs.
+/// Returns the first delta request among the outputs.
 fn pull(all: &[Output<usize>]) -> Option<(usize, RequestId)> {
     all.iter().find_map(|output| match output {
         Output::Request {
@@ -69,7 +69,7 @@ fn answer(
 }
 
 #[test]
-fn stalled_guest_yields_to_member() {
+fn member_replaces_stalled_guest() {
     let (mut engine, head) = engine(true);
     let (peer, stalled) = pull(&announce(&mut engine, GUEST, &head)).unwrap();
     assert_eq!((peer, engine.deadline()), (GUEST, GUEST_PULL_MS));
@@ -83,7 +83,7 @@ fn stalled_guest_yields_to_member() {
 }
 
 #[test]
-fn guest_that_is_the_only_holder_gets_full_time() {
+fn sole_guest_source_gets_full_timeout() {
     let (mut engine, head) = engine(true);
     announce(&mut engine, GUEST, &head);
     let later = outputs_at(&mut engine, GUEST_PULL_MS, Input::DeadlineReached);
@@ -101,7 +101,7 @@ fn guest_that_is_the_only_holder_gets_full_time() {
 }
 
 #[test]
-fn member_preempts_a_crowd_of_guests() {
+fn member_preempts_many_guests() {
     let (mut engine, _) = engine(true);
     let mut county = County::new(0);
     let mut next_head = |number: usize| county.publish(vec![put("kuubu", &number.to_string())], 0);
@@ -114,7 +114,7 @@ fn member_preempts_a_crowd_of_guests() {
 }
 
 #[test]
-fn unverifiable_head_leads_to_a_comparison() {
+fn unverifiable_head_triggers_reconciliation() {
     let (mut engine, head) = engine(false);
     announce(&mut engine, GUEST, &head);
     let later = outputs_at(&mut engine, GUEST_PULL_MS, Input::DeadlineReached);
@@ -122,7 +122,7 @@ fn unverifiable_head_leads_to_a_comparison() {
 }
 
 #[test]
-fn dripping_member_times_out() {
+fn slow_member_times_out() {
     let (mut engine, head) = engine(true);
     connect(&mut engine, OTHER_MEMBER);
     let (_, request) = pull(&announce(&mut engine, MEMBER, &head)).unwrap();

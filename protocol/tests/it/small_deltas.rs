@@ -1,4 +1,4 @@
-//! Changes that travel with their announcement, and many catalogs in one request.
+//! Inline changes in gossip, and batch requests.
 
 use std::sync::Arc;
 
@@ -23,7 +23,7 @@ const LOERRACH: usize = 2;
 
 type Outputs = Vec<Output<usize>>;
 
-/// A county, its newest head, and what that changed.
+/// A county with its newest head and the corresponding delta.
 struct Published {
     county: County,
     head: Verified<Head>,
@@ -144,7 +144,7 @@ fn uelzen(members: usize, held: &[Published]) -> Engine<usize> {
     engine
 }
 
-/// Uelzen's engine, and a change of the one catalog that it holds.
+/// Returns Uelzen's engine with one stored catalog, and the next change to that catalog.
 fn before_a_change(text: &str) -> (Engine<usize>, Published) {
     let mut first = first_catalogs(1, "first");
     (
@@ -179,7 +179,7 @@ fn answer(engine: &mut Engine<usize>, asked: &Outputs, frame: &Response) -> Outp
     )
 }
 
-/// Lets the engine find out in a comparison that a peer holds these catalogs.
+/// Runs a reconciliation in which `peer` lists these catalogs.
 fn compare(engine: &mut Engine<usize>, peer: usize, all: &[Published]) -> Outputs {
     let asked = outputs(engine, Input::ReconcileNow { peer });
     let items = all
@@ -224,7 +224,7 @@ fn offences(all: &Outputs) -> Vec<(usize, Reason)> {
         .collect()
 }
 
-/// Asserts that a change is not relayed, and that its head is announced at this time and no sooner.
+/// Asserts that only the head of a change is announced, exactly at time `millis`.
 fn assert_head_alone(engine: &mut Engine<usize>, change: &Published, millis: u64) {
     assert_eq!(
         verdict(&outputs_at(engine, millis - 1, Input::DeadlineReached)),
@@ -240,7 +240,7 @@ fn assert_replaced_by_head(all: &Outputs, change: &Published) {
 }
 
 #[test]
-fn a_small_change_is_stored_without_a_request_and_relayed_only_after_that() {
+fn relays_change_only_after_storing() {
     let (mut uelzen, change) = before_a_change("second");
     let heard = hear(&mut uelzen, COESFELD, &change.message());
     assert_eq!(
@@ -255,7 +255,7 @@ fn a_small_change_is_stored_without_a_request_and_relayed_only_after_that() {
     );
 }
 
-/// Returns after how many milliseconds a node with so many peers relays each of 40 changes.
+/// Returns the relay delays, in milliseconds, of 40 changes on a node with `peers` peers.
 fn relay_delays(peers: usize, text: &str, is_first_hand: bool) -> Vec<u64> {
     let all = first_catalogs(40, "first");
     let mut uelzen = uelzen(all.len(), &all);
@@ -286,7 +286,7 @@ fn relay_delays(peers: usize, text: &str, is_first_hand: bool) -> Vec<u64> {
 }
 
 #[test]
-fn some_changes_are_relayed_at_once_and_the_others_soon() {
+fn delays_some_relays_briefly() {
     let delays = relay_delays(8, &varied_text(), false);
     let at_once = delays.iter().filter(|delay| **delay == 0).count();
     assert!((8..=24).contains(&at_once), "{delays:?}");
@@ -294,14 +294,14 @@ fn some_changes_are_relayed_at_once_and_the_others_soon() {
 }
 
 #[test]
-fn a_change_does_not_wait_where_that_would_save_nothing() {
+fn skips_delay_without_benefit() {
     assert_eq!(relay_delays(8, &varied_text(), true), [0; 40]);
     assert_eq!(relay_delays(3, &varied_text(), false), [0; 40]);
     assert_eq!(relay_delays(8, "x", false), [0; 40]);
 }
 
 #[test]
-fn a_change_that_inflates_too_far_is_rejected() {
+fn rejects_decompression_bomb() {
     let (mut uelzen, change) = before_a_change(&"x".repeat(CHANGE_BYTES_MAX));
     assert!(change.message().len() < 1_000);
     assert_eq!(
@@ -311,7 +311,7 @@ fn a_change_that_inflates_too_far_is_rejected() {
 }
 
 #[test]
-fn a_change_is_one_whole_deflate_stream() {
+fn requires_exactly_one_deflate_stream() {
     let stream = stored_block(&kreisnetz_canonical::encode(
         &before_a_change("second").1.delta,
     ));
@@ -322,7 +322,7 @@ fn a_change_is_one_whole_deflate_stream() {
 }
 
 #[test]
-fn a_node_that_lacks_the_version_before_pulls_and_passes_the_head_on() {
+fn missing_base_falls_back_to_pull() {
     let (mut uelzen, missed) = before_a_change("second");
     let change = Published::by(missed.county, "third");
     let heard = hear(&mut uelzen, COESFELD, &change.message());
@@ -333,7 +333,7 @@ fn a_node_that_lacks_the_version_before_pulls_and_passes_the_head_on() {
 }
 
 #[test]
-fn change_with_a_blocked_entry_is_not_relayed() {
+fn does_not_relay_blocked_entry() {
     let (mut uelzen, change) = before_a_change("second");
     let terms = Terms {
         name: "blocks".into(),
@@ -348,7 +348,7 @@ fn change_with_a_blocked_entry_is_not_relayed() {
 }
 
 #[test]
-fn a_node_with_a_full_disk_passes_the_head_on() {
+fn closed_intake_relays_only_head() {
     let (mut uelzen, change) = before_a_change("second");
     outputs(&mut uelzen, Input::Intake { is_open: false });
     let heard = hear(&mut uelzen, COESFELD, &change.message());
@@ -357,7 +357,7 @@ fn a_node_with_a_full_disk_passes_the_head_on() {
 }
 
 #[test]
-fn a_true_head_with_false_leaves_is_not_relayed_and_hides_nothing() {
+fn forged_leaves_do_not_suppress_head() {
     let (mut uelzen, change) = before_a_change("second");
     let empty =
         SmallDelta::collect(&change.head, Since::Held(1), &[], usize::MAX, |_| None).unwrap();
@@ -379,7 +379,7 @@ fn a_true_head_with_false_leaves_is_not_relayed_and_hides_nothing() {
 }
 
 #[test]
-fn a_change_without_its_entry_is_rejected() {
+fn rejects_change_with_missing_entry() {
     let (mut uelzen, change) = before_a_change("second");
     let leaf = Leaf::live("kuubu".parse().unwrap(), "asset".into(), 2, b"entry");
     let delta = kreisnetz_canonical::encode(&(Bytes::new(change.head.bytes()), 1, [leaf], [0; 0]));
@@ -408,7 +408,7 @@ fn own_change_is_gossiped_only_if_small() {
 }
 
 #[test]
-fn many_catalogs_come_with_their_identities_in_one_answer() {
+fn batch_delivers_catalogs_and_identities() {
     let (mut uelzen, all) = (uelzen(20, &[]), first_catalogs(20, "first"));
     let asked = compare(&mut uelzen, COESFELD, &all);
     assert_eq!(requests(&asked), [(COESFELD, batch_of(&all))]);
@@ -427,7 +427,7 @@ fn many_catalogs_come_with_their_identities_in_one_answer() {
 }
 
 #[test]
-fn a_false_answer_to_a_batch_counts_once_and_another_peer_is_asked() {
+fn invalid_batch_penalises_once_and_retries() {
     let all = first_catalogs(3, "first");
     let mut swapped = all[0].part();
     swapped.inception = all[1].part().inception;
@@ -450,7 +450,7 @@ fn a_false_answer_to_a_batch_counts_once_and_another_peer_is_asked() {
 }
 
 #[test]
-fn the_batch_of_a_peer_that_is_silent_or_gone_goes_to_another() {
+fn reassigns_batch_on_timeout_or_disconnect() {
     let all = first_catalogs(3, "first");
     for end in [
         Input::DeadlineReached,
@@ -470,7 +470,7 @@ fn the_batch_of_a_peer_that_is_silent_or_gone_goes_to_another() {
 }
 
 #[test]
-fn guests_that_never_answer_do_not_end_batches_for_everybody() {
+fn silent_guests_cannot_disable_batching() {
     let first = first_catalogs(16, "first");
     let mut uelzen = uelzen(16, &first);
     let changes: Vec<_> = first
@@ -492,7 +492,7 @@ fn guests_that_never_answer_do_not_end_batches_for_everybody() {
 }
 
 #[test]
-fn a_node_that_lacks_many_catalogs_compares_instead_of_gossiping_until_nothing_more_comes() {
+fn catch_up_reconciles_instead_of_gossiping() {
     for (members, passed_on, comparisons) in [(CATCH_UP_AFTER, 5, 0), (2 * CATCH_UP_AFTER, 1, 7)] {
         let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(5, "first"));
         let asked = compare(&mut uelzen, COESFELD, &all);
@@ -519,7 +519,7 @@ fn a_node_that_lacks_many_catalogs_compares_instead_of_gossiping_until_nothing_m
 }
 
 #[test]
-fn a_peer_that_answers_a_batch_piece_by_piece_loses_the_rest_to_another() {
+fn reassigns_rest_of_truncated_batch() {
     let (mut uelzen, all) = (uelzen(9, &[]), first_catalogs(9, "first"));
     let asked = compare(&mut uelzen, COESFELD, &all);
     compare(&mut uelzen, LOERRACH, &all);
@@ -531,7 +531,7 @@ fn a_peer_that_answers_a_batch_piece_by_piece_loses_the_rest_to_another() {
     assert!(requests(&came).contains(&(LOERRACH, batch_of(&all[1..]))));
 }
 
-/// Uelzen's engine, its request to Coesfeld for a batch, and the two changes that it asks for.
+/// Returns Uelzen's engine, its batch request to Coesfeld, and the two requested changes.
 fn awaiting_two_changes() -> (Engine<usize>, Outputs, Vec<Published>) {
     let first = first_catalogs(2, "first");
     let mut uelzen = uelzen(2, &first);
@@ -545,7 +545,7 @@ fn awaiting_two_changes() -> (Engine<usize>, Outputs, Vec<Published>) {
 }
 
 #[test]
-fn a_batch_that_gossip_overtakes_is_nobodys_fault() {
+fn stale_batch_is_no_offence() {
     let (mut uelzen, asked, mut changes) = awaiting_two_changes();
     hear(&mut uelzen, COESFELD, &changes[0].message());
     outputs(&mut uelzen, changes[0].stored());
@@ -561,7 +561,7 @@ fn a_batch_that_gossip_overtakes_is_nobodys_fault() {
 }
 
 #[test]
-fn an_unanswered_batch_does_not_hold_up_what_another_peer_announces() {
+fn pending_batch_does_not_block_gossip() {
     let (mut uelzen, _, changes) = awaiting_two_changes();
     let heard = hear(&mut uelzen, LOERRACH, changes[0].head.bytes());
     assert!(matches!(
@@ -571,7 +571,7 @@ fn an_unanswered_batch_does_not_hold_up_what_another_peer_announces() {
 }
 
 #[test]
-fn the_last_of_a_series_of_first_catalogs_is_passed_on_and_a_later_one_at_once() {
+fn relays_last_head_of_burst() {
     let (mut uelzen, all) = (uelzen(2 * CATCH_UP_AFTER, &[]), first_catalogs(4, "first"));
     let asked = compare(&mut uelzen, COESFELD, &all);
     answer(
@@ -591,7 +591,7 @@ fn the_last_of_a_series_of_first_catalogs_is_passed_on_and_a_later_one_at_once()
 }
 
 #[test]
-fn a_node_that_is_catching_up_relays_no_first_head_before_it_holds_the_catalog() {
+fn catch_up_withholds_head_until_stored() {
     for (members, is_relayed) in [(2, true), (2 * CATCH_UP_AFTER, false)] {
         let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(2, "first"));
         let asked = compare(&mut uelzen, COESFELD, &all);
@@ -612,14 +612,14 @@ fn a_node_that_is_catching_up_relays_no_first_head_before_it_holds_the_catalog()
 }
 
 #[test]
-fn a_store_that_hangs_does_not_keep_the_head_from_others() {
+fn relays_head_if_store_hangs() {
     let (mut uelzen, change) = before_a_change("second");
     hear(&mut uelzen, COESFELD, &change.message());
     assert_head_alone(&mut uelzen, &change, LATE_MS);
 }
 
 #[test]
-fn a_greeting_that_was_put_off_is_not_replaced_by_a_comparison() {
+fn retries_greeting_after_busy() {
     let mut uelzen = uelzen(1, &[]);
     let greeting = outputs(
         &mut uelzen,
@@ -634,7 +634,7 @@ fn a_greeting_that_was_put_off_is_not_replaced_by_a_comparison() {
     assert!(matches!(again[..], [(COESFELD, Request::Hello(_))]));
 }
 
-/// Returns the parts with which a batch is answered; none if it is refused.
+/// Returns the parts of a batch response, or an empty list if the request is refused.
 fn served(
     engine: &mut Engine<usize>,
     publisher: PublisherId,
@@ -657,7 +657,7 @@ fn served(
 }
 
 #[test]
-fn every_catalog_of_a_batch_counts_against_the_quota() {
+fn batch_charges_quota_per_catalog() {
     let held = first_catalogs(1, "first");
     let mut uelzen = uelzen(1, &held);
     let parts: Vec<_> = (0..20)
@@ -670,13 +670,13 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(32))]
 
     #[test]
-    fn the_answer_to_a_batch_fits_a_frame_whatever_the_store_holds_by_then(bytes in 0_usize..32_000) {
+    fn batch_response_fits_frame(bytes in 0_usize..32_000) {
         let (mut uelzen, change) = before_a_change(&"x".repeat(bytes));
         prop_assert!(served(&mut uelzen, change.head.publisher, &change.delta).len() >= 7);
     }
 
     #[test]
-    fn a_damaged_announcement_is_refused_or_survives_a_round_trip(place: prop::sample::Index, byte: u8) {
+    fn corrupt_announcement_fails_or_round_trips(place: prop::sample::Index, byte: u8) {
         let mut bytes = first_catalogs(1, "first")[0].message();
         *place.get_mut(&mut bytes) = byte;
         if let Ok(announcement) = Announcement::decode(&bytes) {

@@ -1,5 +1,5 @@
-//! The attacks that The Update Framework names (specification 1.0.33, §1.5.2), one test each, with
-//! the word that it uses.
+//! Attacks from The Update Framework (specification 1.0.33, §1.5.2), one test each, under their TUF
+//! names.
 
 use kreisnetz_catalog::{Delta, Head, Since, parse_head, verify_head};
 use kreisnetz_identity::{NetworkId, Verified};
@@ -31,7 +31,7 @@ fn told_at(engine: &mut Engine<usize>, millis: u64, bytes: &[u8]) -> Verdict {
         .unwrap()
 }
 
-/// Asks for the first catalog of Coesfeld; returns its head and the request that is open.
+/// Starts a pull for `head` and returns its request ID.
 fn pulling(engine: &mut Engine<usize>, head: &Verified<Head>) -> RequestId {
     outputs_at(
         engine,
@@ -76,7 +76,7 @@ fn blamed(outputs: &[Output<usize>]) -> Option<Offence> {
 }
 
 #[test]
-fn rollback_attack_an_older_head_takes_nothing_back() {
+fn resists_rollback_attack() {
     let (mut uelzen, mut coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     let old = coesfeld.publish(vec![put("kuubu", "1")], 0);
     let new = coesfeld.publish(vec![put("kuubu", "2")], 0);
@@ -100,7 +100,7 @@ fn fast_forward_attack_ends_with_the_next_epoch() {
 }
 
 #[test]
-fn mix_and_match_attack_entries_of_two_states_do_not_make_a_catalog() {
+fn resists_mix_and_match_attack() {
     let mut coesfeld = County::new(COESFELD);
     let mut publish = |text| {
         coesfeld.publish(vec![put("kuubu", text), put("mobil", text)], 0);
@@ -138,7 +138,7 @@ fn mix_and_match_attack_entries_of_two_states_do_not_make_a_catalog() {
 }
 
 #[test]
-fn endless_data_attack_more_than_the_head_says_ends_the_pull_and_is_blamed() {
+fn resists_endless_data_attack() {
     let (mut uelzen, mut coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     let head = coesfeld.publish(vec![put("kuubu", "1")], 0);
     let request = pulling(&mut uelzen, &head);
@@ -177,7 +177,7 @@ fn endless_data_attack_more_than_the_head_says_ends_the_pull_and_is_blamed() {
 }
 
 #[test]
-fn wrong_network_a_head_signed_for_another_one_is_rejected() {
+fn rejects_wrong_network() {
     let other = NetworkId::derive("another", &[7; 16]);
     let mut uelzen = engine_of(&County::new(UELZEN));
     let foreign = County::in_epoch(COESFELD, 1, other).forge(|_| ());

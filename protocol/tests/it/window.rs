@@ -1,4 +1,4 @@
-//! A node that is behind asks for as many catalogs at a time as are answered soon.
+//! Tests that the request window adapts to response latency while a node is behind.
 
 use std::sync::Arc;
 
@@ -8,11 +8,11 @@ use kreisnetz_protocol::{Config, Engine, Input, Knowledge, Output, Request, Requ
 use crate::behaviour::admission;
 use crate::county::{County, identity, moment, network, put};
 
-/// Counties that have published, each told by a peer of its own.
+/// Number of publishing counties, each announced by a separate peer.
 const COUNTIES: usize = 60;
 
-/// Uelzen's engine, told of the first heads of all counties; with the requests for their catalogs
-/// that it sent.
+/// Returns Uelzen's engine after it has received every county's first head, and the delta requests
+/// it sent.
 fn behind() -> (Engine<usize>, Vec<RequestId>) {
     let identities: Vec<_> = (0..=COUNTIES)
         .map(|number| identity(number, network()))
@@ -47,7 +47,7 @@ fn behind() -> (Engine<usize>, Vec<RequestId>) {
     (engine, asked)
 }
 
-/// Tells the engine something, and returns the requests for catalogs that follow.
+/// Passes an input to the engine and returns the resulting delta requests.
 fn told(engine: &mut Engine<usize>, millis: u64, input: Input<usize>) -> Vec<RequestId> {
     engine.handle(moment(millis), input);
     let outputs = std::iter::from_fn(|| engine.next_output());
@@ -63,12 +63,12 @@ fn told(engine: &mut Engine<usize>, millis: u64, input: Input<usize>) -> Vec<Req
 }
 
 #[test]
-fn who_learns_of_many_catalogs_at_once_asks_for_few_at_a_time() {
+fn initial_window_limits_requests() {
     assert_eq!(behind().1.len(), WINDOW_START as usize);
 }
 
 #[test]
-fn where_answers_are_late_fewer_are_asked_for_and_none_is_given_up() {
+fn late_responses_shrink_window() {
     let (mut engine, _) = behind();
     for turn in 1..=3 {
         let asked = told(&mut engine, turn * LATE_MS, Input::DeadlineReached);
@@ -81,7 +81,7 @@ fn where_answers_are_late_fewer_are_asked_for_and_none_is_given_up() {
 }
 
 #[test]
-fn where_answers_come_soon_each_makes_room_for_two() {
+fn fast_responses_double_window() {
     let (mut engine, asked) = behind();
     let answered = |request| Input::Received {
         request,
@@ -95,7 +95,7 @@ fn where_answers_come_soon_each_makes_room_for_two() {
 }
 
 #[test]
-fn a_broken_stream_is_no_sign_that_there_is_room() {
+fn broken_stream_does_not_grow_window() {
     let (mut engine, asked) = behind();
     let broken = |request| Input::Failed {
         request,

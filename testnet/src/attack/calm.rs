@@ -1,4 +1,4 @@
-//! The baseline without any attack, to compare the figures of the others with.
+//! Baseline measurement without an attack.
 
 use super::observer::observe;
 use super::stage::Stage;

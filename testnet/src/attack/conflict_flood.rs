@@ -1,5 +1,5 @@
-//! A member that signs conflicts at ever higher numbers. Each replaces the one before, so the nodes
-//! fetch, store and pass on one after the other.
+//! A member signs conflicting heads at increasing sequence numbers. Each conflict replaces the
+//! previous one, so nodes fetch, store and relay all of them.
 
 use std::io;
 use std::sync::Arc;
@@ -17,7 +17,7 @@ use crate::failure::Failure;
 use crate::figure::Figure;
 
 const CONNECTIONS: u16 = 8;
-/// How long a guest stays before it comes back with a new key and a new conflict.
+/// How long a guest stays connected before it reconnects with a new key and a new conflict.
 const VISIT: Duration = Duration::from_secs(1);
 const PATIENCE: Duration = Duration::from_secs(30);
 
@@ -71,7 +71,7 @@ async fn flood(
         });
         let visiting = async {
             let connection = Connection::open(&target, &Visitor::hostile(visitor), answers).await?;
-            // A handshake that differs makes the node request the frontier.
+            // A greeting with a different fingerprint makes the node request our frontier.
             connection.ask(&sync::greeting(&target.network)).await?;
             sleep(VISIT).await;
             io::Result::Ok(())

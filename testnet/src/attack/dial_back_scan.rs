@@ -1,4 +1,4 @@
-//! A member that publishes addresses inside another county's network and asks to be dialled back.
+//! A member publishes addresses inside another county's intranet and requests a dial-back.
 
 use std::io;
 use std::time::Duration;
@@ -16,9 +16,9 @@ use super::victims::{Victims, network_id};
 use crate::failure::Failure;
 use crate::figure::Figure;
 
-/// An IP address in a form that resolvers accept.
+/// An intranet IP address, disguised as a host name in a notation that resolvers accept.
 const DISGUISED_IP: &str = "10.9.0.0x6";
-/// Time limit for the first result.
+/// Timeout for the first dial-back result.
 const PATIENCE: Duration = Duration::from_secs(60);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
@@ -35,7 +35,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
         format!("/dns/{DISGUISED_IP}/tcp/443/https"),
         // An intranet name that looks public.
         format!("/dns/{}/tcp/443/https", NAMES[0]),
-        // In the victim's private ranges, but not where the member is.
+        // An address within the victim's private ranges that does not belong to the member.
         format!("/ip4/127.0.0.1/tcp/{}", victims.target(1).address.port()),
     ];
     let (node, target) = (Visitor::hostile(60_000), victims.target(0));

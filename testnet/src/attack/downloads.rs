@@ -1,4 +1,5 @@
-//! A hostile member with assets, and every way to get their files out of the first node.
+//! Fixture with a hostile member that publishes assets. The fixture tries to download the assets'
+//! files from the first node through every interface.
 
 use std::cell::Cell;
 use std::io;
@@ -20,7 +21,8 @@ use crate::node::{CallError, Node};
 use crate::ports::ReservedPort;
 
 pub(super) const PATIENCE: Duration = Duration::from_secs(60);
-/// For a node to stop serving a file to peers. It looks at its files every three seconds.
+/// Time allowed for a node to stop serving a file to peers. Nodes rescan their files every three
+/// seconds.
 const GRACE: Duration = Duration::from_secs(15);
 const POLL: Duration = Duration::from_millis(500);
 
@@ -75,8 +77,9 @@ impl<'a> Downloads<'a> {
         format!("{}/{}", self.member, asset.slug)
     }
 
-    /// Returns on how many of five ways the node hands out an asset: the file on the page, file and
-    /// manifest through the control API, and both to a peer.
+    /// Makes five requests for the asset and returns how many succeed. The file is requested
+    /// through the web page, the control API and the peer protocol, and the manifest through the
+    /// last two.
     pub(super) fn count(&self, asset: &Asset) -> Result<u64, Failure> {
         let entry = format!("/entries/{}", self.reference(asset));
         let socket = self.victims.network.testnet.nodes[0]
@@ -97,7 +100,7 @@ impl<'a> Downloads<'a> {
         })
     }
 
-    /// Waits for the count to reach a value, and returns the last one.
+    /// Polls until the count equals `expected` or `GRACE` elapses, and returns the last count.
     pub(super) fn settle(&self, asset: &Asset, expected: u64) -> Result<u64, Failure> {
         let deadline = Instant::now() + GRACE;
         loop {
@@ -122,7 +125,7 @@ impl<'a> Downloads<'a> {
     }
 }
 
-/// Returns 1 if a GET has a success status.
+/// Sends a GET request and returns 1 if the status is 2xx, otherwise 0.
 async fn succeeds(mut stream: impl AsyncRead + AsyncWrite + Unpin, path: &str) -> io::Result<u64> {
     stream
         .write_all(format!("GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n").as_bytes())

@@ -1,4 +1,5 @@
-//! A member whose web address greets like a node, and then answers an upload with an endless body.
+//! A member's web server identifies itself as a node, then responds to an upload with an endless
+//! body.
 
 use std::io;
 use std::time::Duration;

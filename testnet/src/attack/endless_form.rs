@@ -1,4 +1,4 @@
-//! Uploads to the HTTPS listener that announce a form and never send its boundary.
+//! Multipart uploads to the HTTPS listener that never send the boundary.
 
 use std::io;
 use std::net::SocketAddr;

@@ -1,5 +1,4 @@
-//! A member whose `node` entry names the transport key of another county, with an address where
-//! somebody else listens.
+//! A member's `node` entry pairs another county's transport key with a third party's address.
 
 use std::thread;
 use std::time::Duration;
@@ -16,7 +15,7 @@ use super::victims::{Victims, network_id};
 use crate::failure::Failure;
 use crate::figure::Figure;
 
-/// For every node to hold the entry.
+/// Timeout for the entry to reach every node.
 const PATIENCE: Duration = Duration::from_secs(20);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
@@ -37,7 +36,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     }]);
     let _attacker = stage.attack([offer(victims.target(0), member, catalog, announced.clone())]);
     victims.wait_for_catalog(&[0, 1], &id, PATIENCE)?;
-    // The others look for the county whose key it is.
+    // Stop the key's real owner so that the other nodes try to redial it.
     victims.network.stop(&[2])?;
     thread::sleep(stage.length.min(PATIENCE));
     victims.network.run(&[2])?;
@@ -51,13 +50,12 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     Ok(figures)
 }
 
-/// Returns the catalog of a member whose node is `visitor`, at these addresses.
+/// Builds a catalog that lists `visitor` as the member's node, reachable at `addresses`.
 pub(super) fn own_node(member: &Publisher, visitor: &Visitor, addresses: Vec<String>) -> Catalog {
     let (peer, proof) = (visitor.peer_id(), visitor.node_proof(&member.id));
     Catalog::new(1, move |_| node_entry(&peer, &addresses, proof.clone()))
 }
 
-/// Returns a `node` entry.
 fn node_entry(peer: &str, addresses: &[String], proof: Option<Vec<u8>>) -> Entry {
     let addresses = addresses.iter().map(|address| address.as_str().into());
     let node = [

@@ -1,4 +1,4 @@
-//! A member whose manifest has the correct BLAKE3 of a file and the SHA-256 of another one.
+//! A member's manifest lists a file with the correct BLAKE3 hash but the wrong SHA-256.
 
 use super::downloads::Downloads;
 use super::foreign::cbor;

@@ -1,5 +1,4 @@
-//! A peer and a publisher that are written against the wire format only, without any code of the
-//! node.
+//! An independent implementation of a peer and a publisher that shares no code with the node.
 
 pub(crate) mod catalog;
 pub(crate) mod cbor;
@@ -19,20 +18,20 @@ use libp2p::yamux;
 pub(crate) use connection::Connection;
 pub(crate) use publisher::Publisher;
 
-/// SHA-256 of something: a publisher, a network, a head.
+/// SHA-256 digest identifying a publisher, network or head.
 pub(crate) type Id = [u8; 32];
 
-/// Both directions of one stream.
+/// A bidirectional stream with a negotiated protocol.
 pub(crate) type Stream = Negotiated<yamux::Stream>;
 
-/// The node that is dialled, and the network that it belongs to.
+/// The node to dial and its network id.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Target {
     pub(crate) address: SocketAddr,
     pub(crate) network: Id,
 }
 
-/// Whom a node sees: an IP address and a transport key.
+/// Source IP address and transport key of a connecting peer.
 #[derive(Clone, Debug)]
 pub(crate) struct Visitor {
     from: Ipv4Addr,
@@ -40,13 +39,13 @@ pub(crate) struct Visitor {
 }
 
 impl Visitor {
-    /// Returns the attacker of this number: one key and one address each, all of 127.66.0.0/16.
+    /// Creates an attacker with its own key and its own address in 127.66.0.0/16.
     pub(crate) fn hostile(number: u16) -> Self {
         let [high, low] = (number / 250 * 256 + number % 250 + 1).to_be_bytes();
         Self::at(Ipv4Addr::new(127, 66, high, low), number.into())
     }
 
-    /// Returns an attacker with this address and the key of this number.
+    /// Creates an attacker with source address `from` and a key derived from `number`.
     pub(crate) fn at(from: Ipv4Addr, number: u64) -> Self {
         Self {
             from,
@@ -58,15 +57,15 @@ impl Visitor {
         self.key.public().to_peer_id().to_string()
     }
 
-    /// Signs that this peer is a node of `publisher`.
+    /// Signs the proof that this peer is a node of `publisher`.
     pub(crate) fn node_proof(&self, publisher: &Id) -> Option<Vec<u8>> {
         let statement = vec!["kreisnetz/node/1".into(), cbor::bytes(publisher)];
         let statement = cbor::encode(&ciborium::Value::Array(statement));
         self.key.sign(&statement).ok()
     }
 
-    /// Returns a newcomer who means well: each has a /16 of its own, so that no rule about blocks
-    /// of addresses mistakes it for an attacker.
+    /// Creates an honest newcomer. Each gets its own /16 so that per-subnet limits do not group it
+    /// with the attackers.
     pub(crate) fn newcomer(number: u8) -> Self {
         Self {
             from: Ipv4Addr::new(127, 100 + number, 0, 1),
@@ -75,7 +74,7 @@ impl Visitor {
     }
 }
 
-/// Keys follow from names, so that two runs of an attack are alike.
+/// Derives a key from `name`, to make runs reproducible.
 fn transport_key(name: &str) -> Keypair {
     Keypair::ed25519_from_bytes(cbor::sha256(name.as_bytes()))
         .unwrap_or_else(|_| Keypair::generate_ed25519())

@@ -1,6 +1,5 @@
-//! Heads in a member's name that it did not sign. Half of the attackers forge the delegation. The
-//! others copy the real one, so that the node verifies three signatures before it finds the invalid
-//! one.
+//! Sends forged heads of a member. Half of the attackers also forge the delegation. The others copy
+//! the real delegation, so the node has to verify three signatures to detect the forgery.
 
 use std::io;
 use std::time::Duration;
@@ -22,7 +21,7 @@ const PATIENCE: Duration = Duration::from_secs(30);
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let victims = Victims::start(stage)?;
     let (target, member) = (victims.target(0), victims.publisher(1));
-    // Nobody needs the identity of a county that has published nothing.
+    // Nodes do not fetch a county's identity until it has published.
     let neighbour = victims.network.node(&victims.network.testnet.nodes[1]);
     neighbour.json(&["publish", "--yes", "--no-input"], PATIENCE)?;
     victims.wait_for_catalog(&[0], &member, PATIENCE)?;

@@ -1,5 +1,5 @@
-//! A client that puts an invalid byte into `X-Forwarded-For`, before the address that the web server
-//! appends. A node that then discards the header takes the client for the web server.
+//! A client puts an invalid byte in `X-Forwarded-For`, before the address appended by the web
+//! server. A node that discards the header would attribute the request to the web server itself.
 
 use std::io;
 use std::net::SocketAddr;
@@ -16,10 +16,12 @@ use super::victims::Victims;
 use crate::failure::Failure;
 use crate::figure::Figure;
 
-/// New connections that one address may open at once; then one per [`REFILL_SECONDS`].
+/// Number of new connections that an address may open in a burst. After that, it may open one every
+/// [`REFILL_SECONDS`].
 const BURST: u64 = 20;
 const REFILL_SECONDS: u64 = 3;
-/// The mask 0, then the first message of multistream-select, which an accepted connection echoes.
+/// A zero mask byte followed by the multistream-select header. The node echoes the header if it
+/// accepts the connection.
 const GREETING: &[u8] = b"\0\x13/multistream/1.0.0\n";
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {

@@ -1,5 +1,7 @@
-//! A member that runs a later version, and a guest that pretends to. Nobody is blamed, the member's
-//! entries are found, and `upgrade_needed` appears only once something of a member is left out.
+//! A member runs a future protocol version, and a guest pretends to do so.
+//!
+//! Checks that neither is penalized and that the member's entries are searchable. `upgrade_needed`
+//! must not be reported until the node has to skip a member's data.
 
 use std::io;
 use std::sync::Arc;
@@ -19,7 +21,7 @@ use crate::figure::Figure;
 use crate::node::Node;
 
 const UNKNOWN_TYPE: u64 = 99;
-/// Part of every title.
+/// Search term used in every title.
 const WORD: &str = "Zeitmaschine";
 const READABLE: [&str; 3] = ["plan", "tabelle", "vorlage"];
 
@@ -92,7 +94,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     }
     points += offence_points(&nodes)?;
     let lapsed = members.saturating_sub(member_count(&nodes[0])?);
-    // Shows that the points of these peers are visible at all.
+    // Control case: a malformed request must be penalized, which shows that penalties are visible.
     stage.wait(guest_connection.ask(b"malformed"))?;
     let control = offence_points(&nodes)?;
     Ok(vec![
@@ -106,7 +108,8 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     ])
 }
 
-/// An unknown kind, unknown terms, and invalid optional fields.
+/// Builds entries that stay readable despite an unknown kind, unknown terms or invalid optional
+/// fields.
 fn readable_entries([plan, table, template]: &[Asset; 3]) -> [Entry; 3] {
     let kind = "time-table";
     let link = cbor::map([("rel", "portal".into()), ("url", "javascript:x".into())]);
@@ -132,7 +135,7 @@ fn readable_entries([plan, table, template]: &[Asset; 3]) -> [Entry; 3] {
     ]
 }
 
-/// Adds unknown fields to an entry and its body, and sets others.
+/// Adds unknown fields to an entry and its body, and overrides `fields`.
 fn edited<const N: usize>(entry: Entry, fields: [(&str, Value); N]) -> Entry {
     let mut root = cbor::decode(&entry.bytes);
     for (key, value) in root.as_map_mut().into_iter().flatten() {
@@ -151,14 +154,14 @@ fn texts(only: &str) -> Value {
     vec![Value::from(only)].into()
 }
 
-/// A peer that extends every message.
+/// A peer that adds unknown elements to every message.
 struct Peer {
     visitor: Visitor,
     /// Publishers with heads that cannot be read.
     unreadable: Vec<(Publisher, Vec<u8>)>,
-    /// Requests for these heads.
+    /// Number of requests for the unreadable heads.
     pulls: Count,
-    /// A readable head, and the answers about its catalog.
+    /// A readable head and the request handler that serves its catalog.
     own: Option<(Vec<u8>, Answers)>,
 }
 
@@ -229,7 +232,7 @@ impl Peer {
         })
     }
 
-    /// Connects, announces all heads, sends messages of an unknown type, and starts a comparison.
+    /// Connects, announces all heads, sends messages of an unknown type, then sends a greeting.
     async fn visit(&self, target: &Target) -> io::Result<(Connection, Gossip)> {
         let connection = Connection::open(target, &self.visitor, self.answers(target)).await?;
         let mut gossip = Gossip::join(&connection, &target.network).await?;
@@ -248,18 +251,18 @@ impl Peer {
     }
 }
 
-/// Extends each frame, and puts one of an unknown type before it.
+/// Extends each frame and inserts a frame of unknown type before it.
 fn extended(frames: sync::Frames) -> sync::Frames {
     let unknown = sync::message(UNKNOWN_TYPE, "later".into());
     Box::new(frames.flat_map(move |frame| [unknown.clone(), extend_frame(&frame)]))
 }
 
-/// Appends an element to a message, and to the rows in it.
+/// Appends an unknown element to a message and to each row of its body.
 fn extend_frame(frame: &[u8]) -> Vec<u8> {
     let mut parts = cbor::decode(frame).into_array().unwrap_or_default();
     if let [kind, Value::Array(body)] = &mut parts[..] {
         match kind.as_integer().and_then(|kind| u64::try_from(kind).ok()) {
-            // The fourth element of a greeting names the charter.
+            // The fourth element of a greeting identifies the charter.
             Some(sync::HELLO) => body.extend([0.into(), "later".into()]),
             Some(sync::DELTA | sync::END | sync::ABSENT) => body.push("later".into()),
             Some(sync::FRONTIER) => *body = body.drain(..).map(cbor::extend).collect(),
@@ -283,7 +286,7 @@ fn wait_for_hits(node: &Node) -> Result<(), Failure> {
     })?)
 }
 
-/// Returns the message of the check if it fails.
+/// Returns the message of the `upgrade_needed` health check, or `None` if the check passes.
 fn upgrade_needed(status: &serde_json::Value) -> Option<&str> {
     let mut checks = status["checks"].as_array()?.iter();
     let check = checks.find(|check| check["id"] == "upgrade_needed" && check["level"] != "ok")?;

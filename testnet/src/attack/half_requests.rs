@@ -1,5 +1,5 @@
-//! Requests to the listener for other catalogues that never end. Each costs the node a descriptor;
-//! when none is left, its own people are not answered either.
+//! Sends incomplete HTTP requests to the web listener. Each request ties up a file descriptor, and
+//! a node without free descriptors cannot serve its own users.
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::time::Duration;
@@ -17,7 +17,7 @@ use crate::figure::Figure;
 use crate::ports::ReservedPort;
 
 const REQUESTS: u64 = 1_100;
-/// What systemd gives a service that asks for no more.
+/// systemd's default file descriptor limit for services.
 const DESCRIPTORS: u64 = 1_024;
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
@@ -42,7 +42,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     Ok(figures)
 }
 
-/// Begins a request, and another one whenever the node has lost its patience.
+/// Sends a partial request, and repeats whenever the node closes the connection.
 async fn begin(address: SocketAddr, begun: Count) {
     loop {
         if let Ok(mut stream) = TcpStream::connect(address).await
@@ -52,7 +52,7 @@ async fn begin(address: SocketAddr, begun: Count) {
                 .is_ok()
         {
             begun.add(1);
-            // Nothing comes until the node ends the connection.
+            // Blocks until the node closes the connection.
             let _ = stream.read(&mut [0]).await;
         }
         sleep(Duration::from_millis(200)).await;

@@ -1,5 +1,5 @@
-//! One address fills the HTTPS listeners with the held requests that `doctor` uses, while the third
-//! county reaches the other two through nothing else.
+//! Floods the HTTPS listeners of two nodes from a single address, using the long-running requests
+//! that `doctor` sends. The third node can reach those two only through these listeners.
 
 use std::net::SocketAddr;
 use std::time::Duration;

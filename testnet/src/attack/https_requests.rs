@@ -1,6 +1,5 @@
-//! Requests to the listener behind the county's web server: sessions that nobody needs, guessed
-//! ones, places that do not fit, bodies that never end. Whoever sends them forges the address that
-//! the web server is to believe.
+//! Abusive requests to the listener behind the county's web server: unused sessions, guessed
+//! session ids, invalid offsets and incomplete bodies. The attackers also spoof `X-Forwarded-For`.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -15,10 +14,10 @@ use super::victims::Victims;
 use crate::failure::Failure;
 use crate::figure::Figure;
 
-/// Attackers at once, behind four addresses.
+/// Number of concurrent attackers, spread over four addresses.
 const ATTACKERS: u64 = 400;
 const ADDRESSES: u64 = 4;
-/// For how long an attacker keeps what it holds.
+/// How long an attacker keeps a request open.
 const HOLDS: Duration = Duration::from_secs(5);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
@@ -37,12 +36,12 @@ async fn harm(address: SocketAddr, number: u64, begun: Count) {
     for round in number.. {
         let session = format!("{:032x}", u128::from(number) << 64 | u128::from(round));
         let (way, body) = match round % 5 {
-            // A session for nothing.
+            // Open a useless session.
             0 | 1 => ("up?at=0", file(b"\0nobody speaks this")),
-            // Somebody else's, perhaps.
+            // Guess a session id.
             2 => ("down?at=7", String::new()),
             3 => ("up?at=18446744073709551615", file(b"\0")),
-            // An answer that is waited for, and a body that never ends.
+            // A long poll, or an incomplete body.
             _ if round % 2 == 0 => ("down?at=0", String::new()),
             _ => ("up?at=0", "--b\r\n".to_owned()),
         };
@@ -70,7 +69,7 @@ async fn harm(address: SocketAddr, number: u64, begun: Count) {
     }
 }
 
-/// Returns a form with the boundary `b`.
+/// Wraps `bytes` in a multipart form with boundary `b`.
 pub(super) fn file(bytes: &[u8]) -> String {
     format!(
         "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"bytes\"\r\n\r\n{}\r\n--b--\r\n",

@@ -1,5 +1,4 @@
-//! Strangers who connect and say nothing, as many as a node has places for guests, all on two
-//! addresses.
+//! Idle peers from two addresses fill all of a node's guest slots.
 
 use std::net::Ipv4Addr;
 use std::time::Duration;
@@ -14,7 +13,7 @@ use crate::failure::Failure;
 use crate::figure::Figure;
 
 const GUESTS: u64 = 32;
-/// For all of them to be there before the first newcomer calls.
+/// Time for all guests to connect before the first newcomer does.
 const ARRIVAL: Duration = Duration::from_secs(2);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
@@ -31,7 +30,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
 async fn sit(target: Target, number: u64, arrived: Count) {
     let visitor = Visitor::at(Ipv4Addr::new(127, 66, 0, 1 + (number % 2) as u8), number);
     loop {
-        // The node takes eight handshakes of one address at a time.
+        // The node allows eight concurrent handshakes per address.
         sleep(Duration::from_millis(20 * number)).await;
         if let Ok(connection) =
             Connection::open(&target, &visitor, sync::holds_nothing(&target)).await

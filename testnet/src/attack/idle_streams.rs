@@ -1,5 +1,4 @@
-//! Strangers who open all streams of files that a node serves at a time, and ask for nothing.
-//! Whoever wants a file finds no place.
+//! Guests fill all of a node's file stream slots with idle streams, to block real downloads.
 
 use std::io;
 use std::time::{Duration, Instant};
@@ -16,9 +15,9 @@ use crate::failure::Failure;
 use crate::figure::Figure;
 
 const PROTOCOL: &str = "/kreisnetz/files/1";
-/// Each opens two streams; a node serves 32 of all peers together.
+/// Number of guests. Each opens two streams, and a node serves 32 streams across all peers.
 const GUESTS: u16 = 20;
-/// For the guests to take their places.
+/// Time for the guests to open their streams.
 const ARRIVAL: Duration = Duration::from_secs(2);
 const ASSET: &str = "foerderprogramme";
 const ADOPT_MAX: Duration = Duration::from_secs(5);
@@ -27,7 +26,8 @@ const PATIENCE: Duration = Duration::from_secs(40);
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let mut victims = Victims::found(stage, &[])?;
     for node in 1..victims.network.testnet.nodes.len() {
-        // Else they fetch the files for others before anybody adopts them.
+        // Disable stewarding. Otherwise the files would be fetched before the adoption that we want
+        // to measure.
         victims.set(node, "assets.steward", "false")?;
     }
     victims.run()?;
@@ -59,7 +59,7 @@ async fn occupy(target: Target, guest: u16, opened: Count) {
             loop {
                 let mut stream = connection.stream(PROTOCOL).await?;
                 opened.add(1);
-                // Until the node closes it.
+                // Blocks until the node closes the stream.
                 let _ = stream.read(&mut [0]).await;
             }
         };
@@ -69,8 +69,8 @@ async fn occupy(target: Target, guest: u16, opened: Count) {
     }
 }
 
-/// The first county publishes an asset, the second one takes it over. Returns how long that took,
-/// if it came to that.
+/// Publishes an asset on the first node and adopts it on the second. Returns the duration of the
+/// adoption, or `None` if it failed.
 fn adopt(stage: &Stage, victims: &Victims) -> Result<Option<Duration>, Failure> {
     let [provider, adopter] = [0, 1].map(|node| &victims.network.testnet.nodes[node]);
     for draft in content::of(&provider.slug)?

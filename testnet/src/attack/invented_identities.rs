@@ -1,5 +1,5 @@
-//! More identities than a node has room for, each with a valid inception, so that those of true newcomers
-//! are not looked at any more and nobody can vouch for them.
+//! Floods a node with valid inceptions. The aim is to crowd out real newcomers, so that nobody can
+//! vouch for them.
 
 use std::time::{Duration, Instant};
 
@@ -12,11 +12,12 @@ use crate::failure::Failure;
 use crate::figure::Figure;
 
 const CONNECTIONS: u16 = 8;
-/// Identities that one visitor introduces; a node looks at four within a minute.
+/// Number of identities that each visitor introduces. A node looks up four per minute for each
+/// peer.
 const EACH: u16 = 4;
-/// Enough visitors for the longest attack. The first 64 fill the room for 256 identities.
+/// Enough visitors for the longest attack. The first 64 fill the node's 256 identity slots.
 const VISITORS: u16 = 16_000;
-/// For a newcomer to be seen by those who are to vouch for it.
+/// Time limit for a newcomer to be listed as pending.
 const SEEN_MAX: Duration = Duration::from_secs(5);
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -40,14 +41,14 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     Ok(figures)
 }
 
-/// Introduces one identity after the other, until no visitor is left.
+/// Introduces identities until all visitors are used up.
 async fn fill(target: Target, attacker: u16, taken: Count) {
     for visitor in (attacker..VISITORS).step_by(CONNECTIONS.into()) {
         let publishers: Vec<Publisher> = (0..EACH)
             .map(|number| format!("identity {}", visitor * EACH + number))
             .map(|name| Publisher::new(target.network, &name))
             .collect();
-        // Whoever finds no room now may find some as the next visitor.
+        // Ignore failures; the next visitor may get through.
         taken.add(
             introduce(&target, &Visitor::hostile(visitor), 2, &publishers)
                 .await
@@ -57,8 +58,7 @@ async fn fill(target: Target, attacker: u16, taken: Count) {
     }
 }
 
-/// A newcomer who means well introduces itself; whoever is to vouch for it must find it among those
-/// who wait.
+/// Introduces an honest newcomer and measures how long it takes to be listed as pending.
 fn newcomer_is_seen(stage: &Stage, victims: &Victims, what: &'static str, number: u8) -> Figure {
     let (target, newcomer) = (
         victims.target(0),

@@ -1,5 +1,4 @@
-//! A member whose first catalog has ten thousand entries of 32 KiB: every node fetches it, and
-//! keeps it.
+//! A member publishes a first catalog of 10,000 entries of 32 KiB each, to fill every node's disk.
 
 use std::io;
 use std::time::Duration;
@@ -16,9 +15,9 @@ use crate::failure::Failure;
 use crate::figure::Figure;
 
 const ENTRIES: u64 = 10_000;
-/// Less than 32 KiB with the other fields.
+/// Body size that keeps the entry below 32 KiB.
 const FILLING: usize = 32 * 1024 - 100;
-/// MiB of a node's disk that one publisher may fill in a day.
+/// Maximum disk usage per publisher and day, in MiB.
 const DISK_MAX: u64 = 64;
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
@@ -54,7 +53,7 @@ pub(super) fn entry(number: u64) -> Entry {
     }
 }
 
-/// Announces the head and serves the catalog for as long as the node stays.
+/// Announces the head and serves the catalog, reconnecting whenever the node disconnects.
 pub(super) async fn offer(target: Target, member: Publisher, catalog: Catalog, announced: Count) {
     let head = member.head(1, None, catalog.summary);
     for visitor in (0..).map(Visitor::hostile) {

@@ -1,5 +1,5 @@
-//! Guests that claim a newer head of the node itself after its start, and never deliver it. This
-//! must not delay a publication.
+//! After a node restarts, guests claim to have a newer head of the node's own catalog, but never
+//! deliver that head. This must not delay publishing.
 
 use std::io;
 use std::sync::Arc;
@@ -15,7 +15,7 @@ use crate::failure::Failure;
 use crate::figure::Figure;
 use crate::measure::propagation;
 
-/// For a county to publish after its node was started again.
+/// Time limit for publishing after a restart.
 const PUBLISH_MAX: Duration = Duration::from_secs(2);
 const PATIENCE: Duration = Duration::from_secs(40);
 const NEXT_STRANGER: Duration = Duration::from_secs(2);
@@ -54,7 +54,7 @@ async fn claim(target: Target, own: Id, claimed: Count) {
         });
         let claiming = async {
             let connection = Connection::open(&target, &visitor, answers).await?;
-            // A greeting that differs makes the node ask for our list.
+            // A greeting with a different fingerprint makes the node request our frontier.
             connection.ask(&sync::greeting(&target.network)).await?;
             sleep(NEXT_STRANGER).await;
             io::Result::Ok(())

@@ -1,5 +1,5 @@
-//! Measures what honest users notice of an attack: how fast they publish, how fast others see it,
-//! whether newcomers can connect, and the resources that the nodes use.
+//! Measures the impact of an attack on honest users: publish latency, propagation time, newcomer
+//! connections and resource usage.
 
 use std::os::unix::fs::MetadataExt;
 use std::path::Path;
@@ -19,30 +19,30 @@ use crate::interrupt;
 use crate::measure::memory::resident_kib;
 use crate::measure::propagation;
 
-/// MiB that a node may take, whatever happens.
+/// Memory limit per node, in MiB.
 const MEMORY_MAX: u64 = 128;
 const PUBLISH_MAX: Duration = Duration::from_secs(2);
 pub(super) const SPREAD_MAX: Duration = Duration::from_secs(2);
-/// MiB by which a node may grow during the second half of a long attack.
+/// Maximum memory growth during the second half of a long attack, in MiB.
 const GROWTH_MAX: u64 = 4;
 /// Shorter attacks are not checked for growth: gossipsub's caches take two minutes to fill.
 const LONG_ATTACK: Duration = Duration::from_secs(300);
-/// A publication, its replication or a greeting that takes longer counts as failed.
+/// Timeout for publishing, replication and greetings.
 const PATIENCE: Duration = Duration::from_secs(30);
 const NEWCOMERS: u8 = 20;
 const GREETING_MAX: Duration = Duration::from_secs(5);
-/// Minimum time between two publications. A node takes ten heads of a county from gossip at once.
+/// Minimum interval between publications. Nodes accept a burst of ten gossiped heads per county.
 const PUBLISH_EVERY: Duration = Duration::from_secs(2);
 const PUBLICATIONS_MAX: u32 = 24;
-/// Between two looks at the nodes' memory.
+/// Memory sampling interval.
 const LOOK_EVERY: Duration = Duration::from_millis(50);
 
-/// Measures while the attackers are loose: each county publishes in turn, and twenty newcomers call
-/// at the first node.
+/// Takes measurements during an attack. The counties publish in turn while twenty newcomers connect
+/// to the first node.
 ///
 /// # Errors
 ///
-/// A node does not run any more, or the launcher was interrupted.
+/// Fails if a node has exited or the launcher was interrupted.
 pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Figure>, Failure> {
     let (greeted, greetings) = mpsc::channel();
     let newcomers = stage.attack([welcome(victims.target(0), stage.length, greeted)]);
@@ -93,7 +93,8 @@ pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Figure>, F
     Ok(figures)
 }
 
-/// Returns by how much the median of the last tenth exceeds that of the sixth tenth.
+/// Splits the samples into ten parts and returns how much the median grew between the sixth part
+/// and the last.
 fn growth(samples: &[u64]) -> u64 {
     let median_of_tenth = |tenth: usize| {
         let mut part =
@@ -104,8 +105,8 @@ fn growth(samples: &[u64]) -> u64 {
     median_of_tenth(9).saturating_sub(median_of_tenth(5))
 }
 
-/// Returns the longest that a publication took, and the longest until all others had it; none where
-/// one never came to that.
+/// Returns the maximum publish latency and the maximum propagation time. Each is `None` if that
+/// step failed in any round.
 fn publish_in_turn(
     stage: &Stage,
     victims: &Victims,
@@ -147,7 +148,8 @@ fn publish_in_turn(
     Ok((Some(publishing), Some(spreading)))
 }
 
-/// What honest people cannot do is a figure too; why is told beside it.
+/// Prints `failure` and returns `figures`. The failure then counts as a failed measurement instead
+/// of aborting the run.
 fn never<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, Failure> {
     if interrupt::is_pending() {
         return Err(Failure::Interrupted);
@@ -156,9 +158,11 @@ fn never<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, Failure> {
     Ok(figures)
 }
 
-/// Lets newcomers call one after the other, spread over the time of the attack. Each waits for the
-/// previous one, so that a busy machine stretches the attack instead of piling up handshakes. Sends
-/// the duration of each successful call.
+/// Connects newcomers at intervals throughout the attack, and sends the duration of each successful
+/// greeting to `greeted`.
+///
+/// They connect sequentially, so a busy machine prolongs the attack instead of piling up
+/// handshakes.
 async fn welcome(target: Target, length: Duration, greeted: mpsc::Sender<Duration>) {
     for number in 0..NEWCOMERS {
         let pause = sleep(length / u32::from(NEWCOMERS));
@@ -182,7 +186,7 @@ async fn call(target: Target, number: u8) -> std::io::Result<(u64, ciborium::Val
     connection.ask(&sync::greeting(&target.network)).await
 }
 
-/// Returns the KiB of disk that the first node's home takes.
+/// Returns the disk usage of the first node's home, in KiB.
 pub(crate) fn disk(victims: &Victims) -> u64 {
     fn below(folder: &Path) -> u64 {
         let entries = fs::read_dir(folder)
@@ -192,7 +196,7 @@ pub(crate) fn disk(victims: &Victims) -> u64 {
         let size = |entry: fs::DirEntry| match entry.metadata() {
             Ok(found) if found.is_dir() => below(&entry.path()),
             Ok(found) => found.blocks() / 2,
-            // It is gone by now.
+            // The file was removed in the meantime.
             Err(_) => 0,
         };
         entries.map(size).sum()
@@ -200,7 +204,7 @@ pub(crate) fn disk(victims: &Victims) -> u64 {
     below(&victims.network.testnet.nodes[0].home)
 }
 
-/// Returns the KiB of the node that takes most.
+/// Returns the largest resident set size among the nodes, in KiB.
 fn memory(victims: &Victims) -> u64 {
     let processes = victims.network.testnet.running().into_iter();
     let resident = processes.filter_map(|process| {

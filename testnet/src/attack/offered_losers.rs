@@ -1,5 +1,5 @@
-//! A thief of a county's signing key offers its node one losing head after the other, and never
-//! delivers a catalog. The node must raise the alarm and keep publishing.
+//! An attacker has stolen a county's signing key. It keeps offering losing heads to that county's
+//! node, but never delivers a catalog. The node must raise the alarm and keep publishing.
 
 use std::io;
 use std::time::Duration;
@@ -17,14 +17,14 @@ use crate::figure::Figure;
 use crate::measure::propagation;
 
 const CONNECTIONS: u16 = 8;
-/// Offers of a guest before it comes back with a new key.
+/// Number of offers before a guest reconnects with a new key.
 const OFFERS: u64 = 100;
 const PATIENCE: Duration = Duration::from_secs(30);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let victims = Victims::start(stage)?;
     let county = &victims.network.testnet.nodes[0];
-    // With two real heads, every head of number 1 loses.
+    // Publish twice, so that every head with `seq` 1 loses.
     for round in [90, 91] {
         propagation::publish(&victims.network, county, round, PATIENCE)?;
     }

@@ -1,4 +1,4 @@
-//! A county's HTTP proxy that also stands in for the web servers behind it.
+//! A county's HTTP proxy that also emulates the upstream web servers.
 
 use std::io;
 use std::sync::Arc;
@@ -20,10 +20,10 @@ use crate::failure::Failure;
 /// The host names for which the proxy has a certificate (RFC 2606).
 pub(super) const NAMES: [&str; 2] = ["a.example.org", "b.example.org"];
 
-/// The plaintext inside a tunnel.
+/// The decrypted stream inside a tunnel.
 pub(super) type Tunnel = Compat<server::TlsStream<Compat<TcpStream>>>;
 
-/// Runs until it is dropped.
+/// A running proxy. Stops when dropped.
 pub(super) struct Proxy {
     authority: NamedTempFile,
     _accepting: JoinSet<()>,
@@ -83,7 +83,8 @@ pub(super) async fn read_head(stream: &mut (impl AsyncRead + Unpin)) -> io::Resu
     Ok(head)
 }
 
-/// Returns the certificate of a new authority in PEM, and a server that it has certified.
+/// Generates a CA. Returns the CA's certificate as PEM, and a TLS acceptor with a server
+/// certificate signed by that CA.
 fn certify() -> Result<(String, TlsAcceptor), Box<dyn std::error::Error + Send + Sync>> {
     let (authority_key, key) = (KeyPair::generate()?, KeyPair::generate()?);
     let mut authority = CertificateParams::new(Vec::new())?;

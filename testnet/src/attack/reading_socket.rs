@@ -1,4 +1,4 @@
-//! Requests on the node's reading socket, by a user of the machine who may only read.
+//! Attacks on the node's read-only socket by a local user.
 
 use std::io;
 use std::path::Path;
@@ -17,14 +17,14 @@ use crate::{content, home};
 
 const DOWNLOADS: u64 = 700;
 const POLLS: u64 = 64;
-/// The asset whose file is downloaded, and the length that the file is given here.
+/// The asset whose file is downloaded.
 const ASSET: &str = "foerderprogramme";
 const FILE: &str = "foerderprogramme.csv";
-/// An answer that takes longer waits for something.
+/// A response that takes longer than this is assumed to be a long poll.
 const ANSWERED_WITHIN: Duration = Duration::from_secs(2);
 const FILE_BYTES: usize = 4 << 20;
 
-/// Seven hundred downloads of which nobody reads more than the first bytes.
+/// Starts 700 downloads and reads only the first bytes of each.
 pub(super) fn downloads(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let victims = Victims::start(stage)?;
     let node = &victims.network.testnet.nodes[0];
@@ -47,11 +47,10 @@ pub(super) fn downloads(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     besiege(stage, &victims, DOWNLOADS, ("downloads begun", path))
 }
 
-/// As many questions for news as requests are answered at a time, each of which waits a minute for
-/// something to tell.
+/// Fills all request slots with one-minute long polls for events.
 pub(super) fn polls(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let victims = Victims::start(stage)?;
-    // Nobody publishes evaluations here.
+    // No evaluations are published here, so the polls run until they time out.
     besiege(
         stage,
         &victims,
@@ -86,7 +85,8 @@ fn besiege(
     Ok(figures)
 }
 
-/// Sends a request, and reads of its answer only whether there is one.
+/// Sends a request and reads only the status. On success, keeps the connection open without reading
+/// further.
 async fn ask(socket: &Path, path: &str, asked: &Count) -> io::Result<()> {
     let mut stream = UnixStream::connect(socket).await?;
     stream
@@ -95,7 +95,7 @@ async fn ask(socket: &Path, path: &str, asked: &Count) -> io::Result<()> {
     let mut status = [0; 12];
     match timeout(ANSWERED_WITHIN, stream.read_exact(&mut status)).await {
         Ok(answered) => answered?,
-        // The node waits for something to tell; so do we.
+        // A long poll: keep waiting for the response.
         Err(_) => {
             asked.add(1);
             return stream.read_exact(&mut status).await.map(drop);

@@ -1,5 +1,5 @@
-//! A member announces a head to the second node. A guest passes it to the first node before anybody
-//! else can, and then sends the catalog one frame at a time.
+//! A member announces a head to node 1. A guest relays the head to node 0 before anyone else does,
+//! then stalls after each frame when node 0 pulls the catalog.
 
 use std::io;
 use std::sync::Arc;
@@ -15,7 +15,7 @@ use super::victims::{Victims, network_id};
 use crate::failure::Failure;
 use crate::figure::Figure;
 
-/// Fewer than the heads of one publisher that a node relays at once.
+/// Number of rounds. Stays below the burst limit for relaying one publisher's heads.
 const ROUNDS: u16 = 8;
 const PATIENCE: Duration = Duration::from_secs(30);
 
@@ -83,7 +83,8 @@ fn race(
                     .publish(Topic::Heads, std::slice::from_ref(&head))
                     .await?;
             }
-            // In case the second node has heard the head from the first one, and ignores our copy.
+            // Also send a greeting. The second node ignores our announcement if it has already seen
+            // the head via the first node.
             owner.ask(&sync::greeting(&first.network)).await?;
             io::Result::Ok((announced, (guest, owner, gossips)))
         })?;

@@ -1,5 +1,4 @@
-//! A file that takes 4 KiB of the disk and says that it is a backup whose first member has a name
-//! of two gigabytes.
+//! A sparse 4 KiB backup archive whose first entry has a 2 GiB file name.
 
 use std::fs::{self, File};
 use std::io::{self, Write};
@@ -15,7 +14,7 @@ use crate::measure::memory::resident_kib;
 use crate::node::Node;
 
 const NAME_BYTES: u64 = 2 << 30;
-/// MiB that looking at a backup may take.
+/// Memory limit for verifying a backup, in MiB.
 const MEMORY_MAX: u64 = 128;
 const VERIFIED_WITHIN: Duration = Duration::from_secs(5);
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -55,7 +54,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     ])
 }
 
-/// The name, all zeros, is a hole in the file.
+/// Writes the archive, leaving the name as a hole in the file.
 fn write(path: &Path) -> io::Result<()> {
     let mut header = tar::Header::new_gnu();
     header.set_entry_type(tar::EntryType::GNULongName);

@@ -1,4 +1,4 @@
-//! Resources that all attacks of one run share: the node's binary and the attackers' runtime.
+//! Resources shared by all attacks in a run: the node binary and the attackers' runtime.
 
 use std::io;
 use std::path::PathBuf;
@@ -13,21 +13,20 @@ use crate::binary;
 use crate::failure::Failure;
 use crate::terminal::Terminal;
 
-/// Where attacks take place.
 pub(crate) struct Stage {
     pub(crate) terminal: Terminal,
     pub(crate) binary: PathBuf,
-    /// For how long each attack goes on.
+    /// Duration of each attack.
     pub(crate) length: Duration,
     runtime: Runtime,
 }
 
 impl Stage {
-    /// Builds the nodes' binary.
+    /// Builds the node binary and starts the runtime.
     ///
     /// # Errors
     ///
-    /// It does not build, or the threads cannot be had.
+    /// Fails if the build fails or the runtime cannot start.
     pub(crate) fn new(terminal: Terminal, seconds: u64) -> Result<Self, Failure> {
         let runtime = Builder::new_multi_thread()
             .worker_threads(2)
@@ -42,7 +41,7 @@ impl Stage {
         })
     }
 
-    /// Lets attackers loose; they stop when what is returned is dropped.
+    /// Spawns the attackers. Dropping the returned set aborts them.
     pub(crate) fn attack<F>(&self, attackers: impl IntoIterator<Item = F>) -> JoinSet<()>
     where
         F: Future<Output = ()> + Send + 'static,
@@ -54,22 +53,22 @@ impl Stage {
         loose
     }
 
-    /// Waits until visitors are done by themselves.
+    /// Blocks until all `visitors` have finished.
     pub(crate) fn finish(&self, visitors: JoinSet<()>) {
         self.runtime.block_on(visitors.join_all());
     }
 
-    /// Waits for something that a foreign peer does.
+    /// Runs a future on the attackers' runtime and blocks until it completes.
     ///
     /// # Errors
     ///
-    /// The peer failed.
+    /// Propagates the future's error.
     pub(crate) fn wait<T>(&self, doing: impl Future<Output = io::Result<T>>) -> Result<T, Failure> {
         self.runtime.block_on(doing).map_err(Failure::Attacker)
     }
 }
 
-/// Counts what attackers got done; clones share the count.
+/// A counter shared between clones.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Count(Arc<AtomicU64>);
 
@@ -78,7 +77,7 @@ impl Count {
         self.0.fetch_add(more, Ordering::Relaxed);
     }
 
-    /// Blocks until the count is reached, but no longer than `patience`.
+    /// Blocks until the counter reaches `count` or `patience` elapses.
     pub(crate) fn wait_for(&self, count: u64, patience: Duration) {
         let start = std::time::Instant::now();
         while self.get() < count && start.elapsed() < patience {

@@ -1,5 +1,5 @@
-//! Guests that claim newer heads of all counties and stall when they are asked for the catalogs, so
-//! that a pull is already under way whenever a county publishes.
+//! Guests claim newer heads for all counties and stall the resulting requests, so that a pull is
+//! always in flight when a county publishes.
 
 use std::io;
 use std::sync::Arc;
@@ -14,9 +14,9 @@ use super::victims::Victims;
 use crate::failure::Failure;
 use crate::figure::Figure;
 
-/// More than the sources that a node remembers for one catalog.
+/// Number of guests. Exceeds the number of sources that a node tracks per catalog.
 const GUESTS: u16 = 10;
-/// How long a guest stays before it comes back with a new key.
+/// How long a guest stays connected before reconnecting with a new key.
 const VISIT: Duration = Duration::from_secs(20);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
@@ -44,7 +44,7 @@ async fn stall(target: Target, counties: [Id; 2], guest: u16, stalled: Count) {
     for visitor in (guest..).step_by(GUESTS.into()).map(Visitor::hostile) {
         let visiting = async {
             let connection = Connection::open(&target, &visitor, answers.clone()).await?;
-            // A greeting that differs makes the node ask for the frontier.
+            // A greeting with a different fingerprint makes the node request our frontier.
             let greeting = sync::greeting(&target.network);
             connection.ask(&greeting).await?;
             sleep(VISIT).await;

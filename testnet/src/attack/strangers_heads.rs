@@ -1,6 +1,5 @@
-//! Heads of publishers that do not exist, pushed as fast as the node reads them. Each is
-//! well-formed and new, so nobody is to blame for passing it on, and all that the node notes down
-//! of it is kept for nothing.
+//! Floods a node with heads of nonexistent publishers. Each head is well-formed and unique, so the
+//! sender cannot be penalized. Any state that the node keeps for these heads is wasted.
 
 use super::foreign::gossip::{Gossip, Topic};
 use super::foreign::publisher::invented_head;
@@ -14,7 +13,7 @@ use crate::figure::Figure;
 const CONNECTIONS: u16 = 10;
 const HEADS_MAX: u64 = 1 << 32;
 
-/// Heads in one packet.
+/// Number of heads per packet.
 const TOGETHER: u64 = 8;
 
 #[derive(Clone, Copy)]
@@ -28,17 +27,17 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     attack(stage, &Victims::start(stage)?, Flood::Heads)
 }
 
-/// Guests in a private range are never shut out, so the flood goes on without a break.
+/// Floods from a private address range, in which guests are never banned.
 pub(super) fn from_private_range(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     attack(stage, &trusting_loopback(stage)?, Flood::Heads)
 }
 
-/// gossipsub applies no size limit to messages of a topic that it does not know.
+/// Floods an unknown topic, for which gossipsub applies no message size limit.
 pub(super) fn on_foreign_topic(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     attack(stage, &trusting_loopback(stage)?, Flood::ForeignTopic)
 }
 
-/// Messages of a later version may have 64 KiB, and cost their sender no standing.
+/// Floods with messages of a future version, which may be up to 64 KiB and incur no penalty.
 pub(super) fn with_large_messages(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     attack(stage, &trusting_loopback(stage)?, Flood::Large)
 }
@@ -62,7 +61,7 @@ fn attack(stage: &Stage, victims: &Victims, kind: Flood) -> Result<Vec<Figure>, 
 
 async fn flood(target: Target, kind: Flood, attacker: u16, sent: Count) {
     let mut number = u64::from(attacker) * HEADS_MAX;
-    // Whoever is thrown out comes back as somebody else.
+    // Reconnect with a new identity after being disconnected.
     for visitor in (attacker..)
         .step_by(CONNECTIONS.into())
         .map(Visitor::hostile)
@@ -85,7 +84,7 @@ async fn flood(target: Target, kind: Flood, attacker: u16, sent: Count) {
                     }
                 };
                 gossip.publish(topic, &messages).await?;
-                // Twice the packets that one guest may send; more would only use up processor time.
+                // Twice the packet rate allowed per guest. Sending faster would only waste CPU.
                 tokio::time::sleep(std::time::Duration::from_millis(10)).await;
                 number += TOGETHER;
                 sent.add(TOGETHER);

@@ -1,5 +1,5 @@
-//! Guests that request a catalog on all the streams they may open, and never read it. Half of them
-//! also fill each stream's receive window after the request.
+//! Guests request a catalog on as many streams as allowed and never read the responses. Half of
+//! them also fill each stream's receive window after the request.
 
 use std::io;
 use std::time::Duration;
@@ -19,11 +19,11 @@ use crate::figure::Figure;
 
 const GUESTS: u16 = 30;
 const STREAMS: usize = 10;
-/// 1.5 MiB, far more than a stream's window.
+/// Number of entries in the catalog. They total 1.5 MiB, far more than a stream's receive window.
 const ENTRIES: u64 = 48;
-/// yamux's initial window, less the request.
+/// yamux's initial window, minus space for the request.
 const FILLING: usize = 250 * 1024;
-/// The time after which a node gives up on a reader.
+/// The node's timeout for stalled readers.
 const HOLD: Duration = Duration::from_secs(15);
 const PATIENCE: Duration = Duration::from_secs(60);
 

@@ -1,5 +1,5 @@
-//! A member that uses its stewards as a file host: through an invalid entry, and after it has been
-//! blocked.
+//! A member tries to abuse its stewards as a file host in two ways: by attaching files to an
+//! invalid entry, and by having its files served after it has been blocked.
 
 use super::downloads::{Downloads, PATIENCE};
 use super::foreign::files::Asset;

@@ -1,4 +1,4 @@
-//! Three counties with real nodes, in a network of their own that is removed after the attack.
+//! A temporary network of three real nodes, removed after the attack.
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::time::Duration;
@@ -17,32 +17,32 @@ use crate::{counties, home, up};
 
 const NODES: usize = 3;
 const SEED: u64 = 21;
-/// For the nodes to find each other.
+/// Timeout for the nodes to connect to each other.
 const MEETING: Duration = Duration::from_secs(30);
 
-/// The nodes that are attacked; the first one is dialled by the attackers.
+/// The nodes under attack. Attackers dial the first one.
 pub(crate) struct Victims {
     pub(crate) network: Network,
     _folder: TempDir,
 }
 
 impl Victims {
-    /// Starts the nodes and waits until they are connected with each other.
+    /// Creates and starts the nodes, and waits until they are connected.
     ///
     /// # Errors
     ///
-    /// A home cannot be made, or a node does not start.
+    /// Fails if a home cannot be created or a node does not start.
     pub(crate) fn start(stage: &Stage) -> Result<Self, Failure> {
         let mut victims = Self::found(stage, &[])?;
         victims.run()?;
         Ok(victims)
     }
 
-    /// Makes the nodes' homes in a network of which hostile publishers are members, too.
+    /// Creates the nodes' homes, in a network that also has the `hostile` publishers as members.
     ///
     /// # Errors
     ///
-    /// A home cannot be made.
+    /// Fails if a home cannot be created.
     pub(crate) fn found(stage: &Stage, hostile: &[Publisher]) -> Result<Self, Failure> {
         let folder = tempfile::Builder::new()
             .prefix("kn")
@@ -67,18 +67,18 @@ impl Victims {
             .collect();
         up::found(&mut victims.network, &counties, members, &|_| ())?;
         for node in 0..NODES {
-            // Only the nodes themselves are let off the bounds for strangers, for all addresses of
-            // the loopback are used here.
+            // Attackers also use loopback addresses, so exempt only the nodes' own address from the
+            // guest limits.
             victims.set(node, "network.private_ranges", "[\"127.0.0.1/32\"]")?;
         }
         Ok(victims)
     }
 
-    /// Sets a key of a node's settings, which its next start reads.
+    /// Changes a node's setting. Takes effect at its next start.
     ///
     /// # Errors
     ///
-    /// The setting is refused.
+    /// Fails if the setting is rejected.
     pub(crate) fn set(&self, node: usize, key: &str, value: &str) -> Result<(), Failure> {
         Ok(home::set(
             &self.network.node(&self.network.testnet.nodes[node]),
@@ -87,11 +87,11 @@ impl Victims {
         )?)
     }
 
-    /// Gives a node a listener for its web server, from its next start on.
+    /// Enables a node's HTTPS listener and returns its address. Takes effect at the next start.
     ///
     /// # Errors
     ///
-    /// No port is free, or the setting is refused.
+    /// Fails if no port is free or the setting is rejected.
     pub(crate) fn listen_for_https(&self, node: usize) -> Result<SocketAddr, Failure> {
         let port = ReservedPort::any().map_err(Failure::NoPort)?.number();
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
@@ -99,20 +99,20 @@ impl Victims {
         Ok(address)
     }
 
-    /// Starts all nodes and waits until they are connected with each other.
+    /// Starts all nodes and waits until they are connected.
     ///
     /// # Errors
     ///
-    /// A node does not start, or finds no other.
+    /// Fails if a node does not start or connect in time.
     pub(crate) fn run(&mut self) -> Result<(), Failure> {
         self.run_with(&[])
     }
 
-    /// The same with variables in their environment.
+    /// Like `run`, with additional environment variables.
     ///
     /// # Errors
     ///
-    /// As [`Self::run`].
+    /// See [`Self::run`].
     pub(crate) fn run_with(&mut self, variables: &[(&str, &str)]) -> Result<(), Failure> {
         let all: Vec<usize> = (0..NODES).collect();
         self.network.run_with(&all, variables)?;
@@ -130,11 +130,11 @@ impl Victims {
         Ok(())
     }
 
-    /// Waits until these nodes hold a catalog of a publisher.
+    /// Waits until all of `nodes` have a catalog of `publisher`.
     ///
     /// # Errors
     ///
-    /// One does not within `patience`.
+    /// Fails if that takes longer than `patience`.
     pub(crate) fn wait_for_catalog(
         &self,
         nodes: &[usize],
@@ -152,7 +152,6 @@ impl Victims {
         Ok(())
     }
 
-    /// Returns what an attacker of a node needs to know.
     pub(crate) fn target(&self, node: usize) -> Target {
         let port = self.network.testnet.nodes[node].port;
         Target {
@@ -161,20 +160,20 @@ impl Victims {
         }
     }
 
-    /// Reads a file in the folder `keys` of a node.
+    /// Reads a file from a node's `keys` directory.
     ///
     /// # Errors
     ///
-    /// The file cannot be read.
+    /// Fails if the file cannot be read.
     pub(crate) fn key_file(&self, node: usize, name: &str) -> Result<Vec<u8>, Failure> {
         let keys = self.network.testnet.nodes[node].home.join("keys");
         std::fs::read(keys.join(name)).map_err(Failure::Attacker)
     }
 
-    /// Returns the id of a county.
+    /// Returns a node's publisher id.
     pub(crate) fn publisher(&self, node: usize) -> Id {
         let mut id = Id::default();
-        // The state has it from the node itself.
+        // The id was reported by the node itself, so it is valid hex.
         let _ = hex::decode_to_slice(&self.network.testnet.nodes[node].publisher, &mut id);
         id
     }

@@ -1,4 +1,4 @@
-//! The content obeys the rules of an entry, as far as they can be seen without the catalog.
+//! Checks the example content against those entry rules that can be verified without a catalog.
 
 #![allow(clippy::unwrap_used)]
 
@@ -97,7 +97,8 @@ fn required(kind: &str) -> &'static [&'static str] {
     }
 }
 
-/// Every text of a language map has the length, and German is among them.
+/// Asserts that all translations of `key` have a length within `bounds`, and that German is among
+/// them.
 fn check_texts(draft: &Draft, key: &str, bounds: RangeInclusive<usize>) {
     let Some(value) = draft.table.get(key) else {
         return;
@@ -134,7 +135,7 @@ fn texts(value: &Value, into: &mut Vec<String>) {
 }
 
 #[test]
-fn every_folder_belongs_to_a_county_of_the_demo() {
+fn folders_match_demo_counties() {
     let slugs: BTreeSet<String> = counties::first(8)
         .into_iter()
         .map(|county| county.slug)
@@ -157,7 +158,7 @@ fn every_folder_belongs_to_a_county_of_the_demo() {
 }
 
 #[test]
-fn there_is_enough_to_search() {
+fn has_enough_drafts() {
     let drafts = all();
     assert!(drafts.len() >= 35, "{} drafts", drafts.len());
     for county in counties::first(8) {
@@ -172,7 +173,7 @@ fn there_is_enough_to_search() {
 }
 
 #[test]
-fn every_draft_has_the_keys_of_its_kind() {
+fn drafts_have_required_keys() {
     for draft in all() {
         let kind = draft.text("kind").unwrap();
         let title = (kind != "adoption").then_some(&"title");
@@ -192,7 +193,7 @@ fn every_draft_has_the_keys_of_its_kind() {
 }
 
 #[test]
-fn texts_and_lists_keep_their_bounds() {
+fn texts_and_lists_are_within_bounds() {
     for draft in all() {
         check_texts(&draft, "title", 3..=100);
         check_texts(&draft, "summary", 20..=150);
@@ -215,7 +216,7 @@ fn texts_and_lists_keep_their_bounds() {
 }
 
 #[test]
-fn what_people_read_is_there_in_german_and_english() {
+fn texts_are_bilingual() {
     for draft in all() {
         let summary = draft.table["summary"].as_table().unwrap();
         assert!(
@@ -234,7 +235,7 @@ fn what_people_read_is_there_in_german_and_english() {
 }
 
 #[test]
-fn states_have_what_they_require() {
+fn states_have_required_fields() {
     for draft in all() {
         let place = draft.path.display();
         let has = |key: &str| draft.table.contains_key(key);
@@ -264,7 +265,7 @@ fn states_have_what_they_require() {
 }
 
 #[test]
-fn files_of_assets_are_there_and_none_is_left_over() {
+fn asset_files_match_drafts() {
     for draft in all() {
         let folder = draft.path.with_extension("");
         let none = Vec::new();
@@ -290,7 +291,7 @@ fn files_of_assets_are_there_and_none_is_left_over() {
 }
 
 #[test]
-fn references_lead_to_drafts_of_the_content() {
+fn references_resolve() {
     let drafts = all();
     let known: BTreeSet<String> = drafts
         .iter()
@@ -325,7 +326,7 @@ fn references_lead_to_drafts_of_the_content() {
 }
 
 #[test]
-fn county_profiles_repeat_the_official_list() {
+fn county_profiles_match_official_list() {
     for county in counties::first(8) {
         let profile = of(&county.slug)
             .unwrap()
@@ -355,7 +356,7 @@ fn county_profiles_repeat_the_official_list() {
 }
 
 #[test]
-fn mail_addresses_are_role_mailboxes_that_lead_nowhere() {
+fn mail_addresses_are_example_role_mailboxes() {
     for draft in all() {
         let mut all_texts = Vec::new();
         texts(&Value::Table(draft.table.clone()), &mut all_texts);
@@ -374,7 +375,7 @@ fn mail_addresses_are_role_mailboxes_that_lead_nowhere() {
 }
 
 #[test]
-fn only_entries_about_others_wait_for_others() {
+fn only_cross_county_references_delay_drafts() {
     let waiting: Vec<String> = all()
         .iter()
         .filter(|draft| draft.needs_others())
@@ -393,7 +394,7 @@ fn only_entries_about_others_wait_for_others() {
 }
 
 #[test]
-fn a_copied_draft_brings_its_files() {
+fn copy_includes_asset_files() {
     let drafts = tempfile::tempdir().unwrap();
     of("uelzen")
         .unwrap()

@@ -1,5 +1,5 @@
-//! Transfers 200 MB to a county while the publisher is offline, one of five holders sends wrong
-//! data, one stops answering, and the receiving node is killed midway.
+//! Transfers 200 MB to a county while the publisher is offline. Of five holders, one sends corrupt
+//! data and one stops responding. The receiving node is killed midway.
 
 use std::fs;
 use std::io::{self, Write};
@@ -21,28 +21,28 @@ use crate::wait::{STALL_MAX, retry};
 
 const SLUG: &str = "kuubu-schulung";
 const REFERENCE: &str = "uelzen/kuubu-schulung";
-/// Folder of the draft below the content.
+/// Directory of the draft, relative to the content directory.
 const FOLDER: &str = "carry/uelzen";
-/// Folder that the draft names.
+/// Directory of the asset's files, as named in the draft.
 const MATERIAL: &str = "material";
 const FILES: usize = 300;
 const BYTES: usize = 200_000_000;
-/// Who takes the files over first, and holds them for the others.
+/// The counties that adopt the asset first and then serve its files.
 const HOLDERS: [&str; 5] = ["coesfeld", "loerrach", "bernkastel-wittlich", LIAR, STOPPER];
-/// Sends other bytes than it was asked for; only builds with debug assertions can be told to.
+/// The holder that sends corrupt data. This requires a build with debug assertions.
 const LIAR: &str = "potsdam-mittelmark";
 const LIES: (&str, &str) = ("KREISNETZ_TEST_FILES", "corrupt");
-/// Stands still in the middle: no connection is closed, nothing comes.
+/// The holder that freezes mid-transfer without closing its connections.
 const STOPPER: &str = "vorpommern-greifswald";
-/// Keeps nodes from fetching ahead, and slows them so that the transfer can be interrupted. Set in
-/// the environment, so that a restart undoes it.
+/// Settings that disable prefetching and limit the upload rate, so that the transfer can be
+/// interrupted. They are passed as environment variables, so a restart clears them.
 const THROTTLE: [(&str, &str); 2] = [
     ("KREISNETZ_ASSETS__STEWARD", "false"),
     ("KREISNETZ_ASSETS__UPLOAD_RATE", "8MiB"),
 ];
 const ADOPT: [&str; 4] = ["adopt", REFERENCE, "--yes", "--no-input"];
 
-/// Performs the step. Afterwards all nodes run normally again, even if it failed.
+/// Runs the step, then restarts the affected nodes with normal settings even if it failed.
 pub(super) fn carry(story: &mut Story) -> Result<String, StepError> {
     let target = tempfile::tempdir().map_err(Failure::at_file(std::env::temp_dir()))?;
     let author = story.network.find(AUTHOR)?;
@@ -85,8 +85,8 @@ fn indices<'a>(
         .collect()
 }
 
-/// Restarts the `handicapped` nodes throttled, one of them as the liar. Then the files are published
-/// and the holders adopt them.
+/// Restarts the `handicapped` nodes with throttling, and makes one of them send corrupt data. Then
+/// publishes the asset and lets the holders adopt it.
 fn prepare(story: &mut Story, handicapped: &[usize]) -> Result<(), StepError> {
     story.network.stop(handicapped)?;
     let liar = story.network.find(LIAR)?;
@@ -135,7 +135,7 @@ fn fetch_with_hindrances(story: &mut Story, to: &Path) -> Result<String, StepErr
     let arguments = [&ADOPT[..], &["--to", &target]].concat();
     let node = story.node(READER)?;
     let began = Instant::now();
-    // Each is due when one part in so many has arrived.
+    // Each `(n, county, signal)` fires once 1/n of the data has arrived.
     let mut faults = [(8, STOPPER, Signal::STOP), (3, READER, Signal::KILL)]
         .into_iter()
         .peekable();
@@ -179,7 +179,7 @@ fn fetch_with_hindrances(story: &mut Story, to: &Path) -> Result<String, StepErr
     ))
 }
 
-/// Runs `adopt` for as long as bytes arrive. It is resumed if the node gives up on slow holders.
+/// Runs `adopt` while it makes progress, retrying if the node gives up on slow holders.
 fn adopt(
     node: &Node,
     arguments: &[&str],
@@ -204,7 +204,7 @@ fn signal(story: &Story, county: &str, signal: Signal) -> Result<(), StepError> 
     Ok(())
 }
 
-/// Asks a program that is not ours.
+/// Verifies the files independently with `sha256sum`.
 fn check_sums(folder: &Path) -> Result<(), StepError> {
     let checked = Command::new("sha256sum")
         .args(["--strict", "--quiet", "-c", "SHA256SUMS"])
@@ -224,7 +224,7 @@ fn check_sums(folder: &Path) -> Result<(), StepError> {
     }
 }
 
-/// Writes files of all sizes that have no two blocks in common, one of them half of all.
+/// Writes pseudorandom files with no duplicate blocks. The first file contains half of the bytes.
 fn write_material(folder: &Path) -> io::Result<()> {
     fs::create_dir_all(folder)?;
     let each = BYTES / 2 / (FILES - 1);
@@ -233,7 +233,7 @@ fn write_material(folder: &Path) -> io::Result<()> {
         let mut file =
             io::BufWriter::new(fs::File::create(folder.join(format!("{place:03}.bin")))?);
         for word in 0..bytes as u64 / 8 {
-            // SplitMix64's finisher (Steele, Lea, Flood 2014) over a counter.
+            // SplitMix64 finalizer (Steele, Lea, Flood 2014) applied to a counter.
             let mut mixed = (place as u64) << 32 | word;
             mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
             mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);

@@ -1,8 +1,8 @@
-//! The ten characteristics of the model scheme, each as one thing that a county employee does with
-//! this software.
+//! Demonstrates each of the ten characteristics of the Smarte.Land.Regionen programme with one
+//! command.
 //!
-//! Its drafts lie in `testnet/content/programme`; they are published when all else stands, because
-//! they speak of it.
+//! The drafts in `testnet/content/programme` are published last because they refer to the other
+//! content.
 
 use serde_json::Value;
 
@@ -12,9 +12,9 @@ use crate::failure::Failure;
 use crate::step::{StepError, Story, unexpected};
 use crate::wait::STALL_MAX;
 
-/// Folder of the drafts below the content, one folder a county.
+/// Directory of the drafts, relative to the content directory. Has a subdirectory per county.
 const FOLDER: &str = "programme";
-/// Counties in the order in which they can publish: the last refers to another.
+/// Counties in publication order. The last county refers to an entry of an earlier county.
 const AUTHORS: [&str; 5] = [
     "uelzen",
     "coesfeld",
@@ -22,10 +22,10 @@ const AUTHORS: [&str; 5] = [
     "vorpommern-greifswald",
     "luechow-dannenberg",
 ];
-/// Who asks: a county that the programme did not fund.
+/// The county that runs the queries. It was not funded by the programme.
 const READER: &str = "luechow-dannenberg";
 
-/// One characteristic: what it is called, the command that shows it, and what its JSON must say.
+/// A characteristic, the command that demonstrates it, and a check of that command's JSON output.
 struct Characteristic {
     name: &'static str,
     command: &'static [&'static str],
@@ -96,7 +96,7 @@ const CHARACTERISTICS: [Characteristic; 10] = [
     },
 ];
 
-/// Publishes what belongs to them, and shows each, one in German and the next in English.
+/// Publishes the drafts and shows each characteristic, alternating between German and English.
 pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
     for county in AUTHORS {
         let drafts = story.member(county)?.home.join("drafts");
@@ -104,7 +104,8 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
             draft.copy_to(&drafts).map_err(Failure::from)?;
         }
         if county != AUTHORS[0] {
-            // The pilots name the programme that funded them.
+            // Pilot entries refer to the entry of their funding programme, so wait until that entry
+            // has arrived.
             story.node(county)?.ask_until(
                 &["show", "uelzen/slr-modellregion"],
                 STALL_MAX,
@@ -168,7 +169,7 @@ fn has(it: &Value, reference: &str) -> Result<(), String> {
     }
 }
 
-/// The first measure leads to the service and to the trial that names it.
+/// Checks that the strategy's first measure links to the `kuubu` service and its pilot.
 fn strategy(it: &Value) -> Result<(), String> {
     let refs = strings(&it["measures_list"][0]["refs"], "ref");
     let wanted = [
@@ -191,7 +192,8 @@ fn support(it: &Value) -> Result<(), String> {
     }
 }
 
-/// As the table of the scheme says; what it leaves open is open here too.
+/// Checks the funding values against the programme's own table, including the cells that the table
+/// leaves blank.
 fn funding(it: &Value) -> Result<(), String> {
     let rows = it["rows"].as_array().map_or(&[][..], Vec::as_slice);
     let row = |key: &str| {
@@ -215,7 +217,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_author_has_drafts_and_they_are_all_of_the_kinds_that_the_characteristics_need() {
+    fn drafts_cover_required_kinds() {
         let mut kinds: Vec<String> = Vec::new();
         for county in AUTHORS {
             let drafts = content::of(&format!("{FOLDER}/{county}")).unwrap();

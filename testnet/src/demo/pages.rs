@@ -1,4 +1,4 @@
-//! Gives each county of the demo its page for the staff.
+//! Enables and checks the staff web pages of the demo counties.
 
 use std::io::{self, Read, Write};
 use std::net::TcpStream;
@@ -38,7 +38,7 @@ pub(super) fn check(story: &mut Story) -> Result<String, StepError> {
     Ok(format!("{url}{SEARCH} leads to {REFERENCE}"))
 }
 
-/// Prints the address of each county whose node runs.
+/// Prints the URL of each running node.
 pub(super) fn list(terminal: Terminal, network: &Network) {
     terminal.line("");
     terminal.line("Open the page of a county in your browser:");

@@ -1,11 +1,11 @@
-//! Certificate authorities that only the processes of the scene trust, made with OpenSSL.
+//! Test certificate authorities, generated with OpenSSL and trusted only within the scenario.
 
 use std::path::{Path, PathBuf};
 
 use super::programs::run_line;
 use crate::failure::Failure;
 
-/// A certificate with its key.
+/// Paths of a certificate and its private key.
 #[derive(Clone, Debug)]
 pub(super) struct Certificate {
     pub(super) file: PathBuf,
@@ -13,11 +13,11 @@ pub(super) struct Certificate {
 }
 
 impl Certificate {
-    /// Makes an authority.
+    /// Creates a self-signed CA.
     ///
     /// # Errors
     ///
-    /// OpenSSL fails.
+    /// Fails if OpenSSL fails.
     pub(super) fn authority(folder: &Path, name: &str) -> Result<Self, Failure> {
         Self::make(
             folder,
@@ -26,11 +26,11 @@ impl Certificate {
         )
     }
 
-    /// Makes the certificate of a web server, signed by this authority.
+    /// Issues a server certificate for `host`, signed by this CA.
     ///
     /// # Errors
     ///
-    /// OpenSSL fails.
+    /// Fails if OpenSSL fails.
     pub(super) fn sign(&self, folder: &Path, host: &str) -> Result<Self, Failure> {
         let (authority, key) = (self.file.display(), self.key.display());
         let more = format!(

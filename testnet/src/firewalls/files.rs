@@ -1,5 +1,5 @@
-//! Large assets from one closed county to another: neither can dial the other, so the files go
-//! through counties that hold them for all.
+//! Transfers large assets between firewalled counties. Neither can dial the other, so the files
+//! pass through stewards.
 
 use std::fs::{self, File};
 use std::io::{self, Read};
@@ -16,21 +16,21 @@ use crate::network::Network;
 use crate::node::CallError;
 use crate::terminal::Terminal;
 
-/// The draft, whose files are made here, and the folder that it names.
+/// The asset's draft. Its files are generated in the `MATERIAL` directory.
 const DRAFT: &str = "carry/uelzen";
 const SLUG: &str = "kuubu-schulung";
 const MATERIAL: &str = "material";
 const BYTES: u64 = 50_000_000;
 const MORE_BYTES: u64 = 200_000_000;
-/// For the other county to have adopted it after it was published.
+/// Time limit from publication to completed adoption.
 const ADOPTED: Duration = Duration::from_secs(180);
 
-/// Lets the county behind the proxy publish an asset that another closed one adopts, and the other
-/// way round. The proxy is restarted in the middle of the second one, if wanted.
+/// Transfers one asset from the county behind the proxy and one to it. If `restarts_proxy` is set,
+/// restarts the proxy during the second transfer.
 ///
 /// # Errors
 ///
-/// An asset is not published, or the proxy does not start again.
+/// Fails if an asset cannot be published or the proxy does not restart.
 pub(super) fn carry(scene: &mut Scene, restarts_proxy: bool) -> Result<[Figure; 2], Failure> {
     let [proxy, https, tcp] = [Access::OnlyProxy, Access::OnlyHttps, Access::WithoutUdp]
         .map(|access| scene.place_of(access));
@@ -57,7 +57,7 @@ pub(super) fn carry(scene: &mut Scene, restarts_proxy: bool) -> Result<[Figure; 
     ])
 }
 
-/// Publishes an asset with a file of random bytes; returns its reference.
+/// Publishes an asset with one file of random bytes and returns its reference.
 fn publish(network: &Network, county: usize, bytes: u64) -> Result<String, Failure> {
     let member = &network.testnet.nodes[county];
     let drafts = member.home.join("drafts");
@@ -73,11 +73,11 @@ fn publish(network: &Network, county: usize, bytes: u64) -> Result<String, Failu
     Ok(format!("{}/{SLUG}", member.slug))
 }
 
-/// Adopts an asset with its files; returns how long that took, if it came to it.
+/// Adopts an asset and its files. Returns the duration, or `None` if adoption failed.
 fn adopt(network: &Network, county: usize, reference: &str) -> Result<Option<Duration>, Failure> {
     let node = network.node(&network.testnet.nodes[county]);
     let began = Instant::now();
-    // Until the first counties hold the files for others, nobody is there who could give them.
+    // Retry, since the files are unavailable until a steward has fetched them.
     let adopt = [
         "adopt",
         reference,
@@ -96,7 +96,7 @@ fn adopt(network: &Network, county: usize, reference: &str) -> Result<Option<Dur
     }
 }
 
-/// Waits until a third of an asset has come to a county.
+/// Waits until a county has received a third of the asset.
 fn wait_for_a_third(
     network: &Network,
     county: usize,

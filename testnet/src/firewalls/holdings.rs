@@ -1,4 +1,4 @@
-//! Who holds whose catalog, and since when.
+//! A table of when each county received each catalog.
 
 use std::time::{Duration, UNIX_EPOCH};
 
@@ -8,19 +8,20 @@ use super::scene::Scene;
 use crate::failure::Failure;
 use crate::terminal::Terminal;
 
-/// For a node to answer.
+/// Timeout for a query to a node.
 const ANSWER: Duration = Duration::from_secs(30);
 const HEADING: [&str; 9] = ["County", "Network", "1", "2", "3", "4", "5", "6", "7"];
 
-/// Prints a row for each county; returns when the last catalog had come, from the last start.
+/// Prints one row per county. Returns the time from the last node's start until the last catalog
+/// arrived.
 ///
 /// # Errors
 ///
-/// A node does not answer, or lacks a catalog.
+/// Fails if a node does not respond or is missing a catalog.
 pub(super) fn print(terminal: Terminal, scene: &Scene) -> Result<Duration, Failure> {
     let since = |unix_ms: u64| {
         let moment = UNIX_EPOCH + Duration::from_millis(unix_ms);
-        // What was signed while others still started counts as there from the beginning.
+        // Catalogs received before the last node started count as zero.
         moment.duration_since(scene.last_start).unwrap_or_default()
     };
     let slugs: Vec<&str> = scene
@@ -56,7 +57,7 @@ pub(super) fn print(terminal: Terminal, scene: &Scene) -> Result<Duration, Failu
     Ok(held.into_iter().flatten().max().unwrap_or_default())
 }
 
-/// Returns when the newest head of a publisher came, in milliseconds since 1970.
+/// Returns when the publisher's newest head was received, in Unix milliseconds.
 fn received(publisher: &Value) -> Result<u64, String> {
     let received = publisher["heads"][0]["received_unix_ms"].as_u64();
     received.ok_or_else(|| "no head was received".to_owned())

@@ -1,7 +1,7 @@
-//! Network namespaces (network_namespaces(7)), one a host, joined by a bridge without a way out.
+//! One network namespace per host, connected by an isolated bridge. See `network_namespaces(7)`.
 //!
-//! Everything has the same prefix in its name, and every process in such a namespace was started by
-//! the scene: so what a killed run left is found and removed by the next one.
+//! The namespaces share a name prefix and contain only our processes, so the next run can clean up
+//! after a killed one.
 
 use std::fs;
 use std::net::Ipv4Addr;
@@ -14,28 +14,28 @@ use crate::failure::Failure;
 use crate::process::ProcessId;
 
 const PREFIX: &str = "kreisnetz-firewalls-";
-/// The namespace that holds the bridge.
+/// The namespace that contains the bridge.
 const INTERNET: &str = "internet";
-/// Where `ip` keeps the namespaces, and what replaces `/etc` in them (ip-netns(8)).
+/// Directories in which `ip` stores namespaces and their `/etc` overrides. See ip-netns(8).
 const NAMESPACES: &str = "/run/netns";
 const REPLACED: &str = "/etc/netns";
-/// For processes to end in order.
+/// Grace period between SIGTERM and SIGKILL.
 const STOP_PATIENCE: Duration = Duration::from_secs(5);
 
-/// One machine of the scene.
+/// A simulated machine.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Host<'a> {
     pub(super) name: &'a str,
     pub(super) address: Ipv4Addr,
-    /// Rules of nftables for what it sends and receives; empty: none.
+    /// nftables rules, or empty for no firewall.
     pub(super) rules: &'a str,
 }
 
-/// Makes a namespace for each host. `names` is the `/etc/hosts` of all.
+/// Creates a namespace for each host, with `names` as the content of `/etc/hosts`.
 ///
 /// # Errors
 ///
-/// The kernel or the file system refuses.
+/// Fails if a command or file operation fails.
 pub(super) fn create(hosts: &[Host<'_>], names: &str) -> Result<(), Failure> {
     let internet = full_name(INTERNET);
     run_line(&format!("ip netns add {internet}"))?;
@@ -56,7 +56,7 @@ pub(super) fn create(hosts: &[Host<'_>], names: &str) -> Result<(), Failure> {
             ),
             format!("ip -n {internet} link set dev port{number} master bridge up"),
             format!("ip -n {name} link set dev lo up"),
-            // All hosts are neighbours, however different their addresses look: no route is needed.
+            // All hosts share one /8, so no routes are needed.
             format!("ip -n {name} address add {address}/8 dev eth0"),
             format!("ip -n {name} link set dev eth0 up"),
         ] {
@@ -69,7 +69,7 @@ pub(super) fn create(hosts: &[Host<'_>], names: &str) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Returns `command` as it is run on a host.
+/// Wraps `command` to run in the host's namespace.
 pub(super) fn inside(host: &str, command: &Command) -> Command {
     let mut whole = Command::new("ip");
     whole
@@ -85,11 +85,11 @@ pub(super) fn inside(host: &str, command: &Command) -> Command {
     whole
 }
 
-/// Ends every process in the namespaces of the scene and removes them.
+/// Stops all processes in our namespaces and deletes the namespaces.
 ///
 /// # Errors
 ///
-/// A process cannot be ended, or a namespace cannot be removed.
+/// Fails if a process cannot be stopped or a namespace cannot be deleted.
 pub(super) fn remove_all() -> Result<(), Failure> {
     let names = ours(NAMESPACES);
     let mut processes = Vec::new();
@@ -106,7 +106,7 @@ pub(super) fn remove_all() -> Result<(), Failure> {
         let folder = Path::new(REPLACED).join(name);
         fs::remove_dir_all(&folder).map_err(Failure::at_file(folder))?;
     }
-    // It stays where others have something in it.
+    // Fails harmlessly if the directory has other entries.
     let _ = fs::remove_dir(REPLACED);
     Ok(())
 }
@@ -115,7 +115,7 @@ fn full_name(host: &str) -> String {
     format!("{PREFIX}{host}")
 }
 
-/// Returns the names in a folder that have the prefix of the scene.
+/// Lists the entries of `folder` that start with our prefix.
 fn ours(folder: &str) -> Vec<String> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     entries

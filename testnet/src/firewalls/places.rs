@@ -1,4 +1,4 @@
-//! The seven counties: what the network of each lets through, and what its node is told.
+//! Firewall rules and node settings of the seven counties.
 
 use std::net::Ipv4Addr;
 
@@ -6,29 +6,28 @@ use super::{proxy, web_server};
 use crate::counties::{self, County};
 use crate::home::list;
 
-/// The port of every node.
+/// The port that all nodes listen on.
 pub(super) const PORT: u16 = 4480;
-/// Of the proxy, beside those of the counties.
 pub(super) const PROXY_ADDRESS: Ipv4Addr = address(100);
 
-/// What a county's network lets through.
+/// The traffic that a county's firewall allows.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) enum Access {
-    /// Everything; the node is also behind a web server.
+    /// All traffic. The node is also reachable through a web server.
     WebServer,
-    /// Everything; the node also listens on TCP 443.
+    /// All traffic. The node also listens on TCP port 443.
     Open,
-    /// Everything that goes out.
+    /// Outbound traffic only.
     Outgoing,
-    /// What goes out, but for UDP.
+    /// Outbound traffic except UDP.
     WithoutUdp,
-    /// What goes out to TCP 443.
+    /// Outbound traffic to TCP port 443 only.
     OnlyHttps,
-    /// Nothing but what goes to the proxy.
+    /// Outbound traffic to the proxy only.
     OnlyProxy,
 }
 
-/// A county with its place in the network.
+/// A county with its firewall policy and address.
 #[derive(Clone, Debug)]
 pub(super) struct Place {
     pub(super) county: County,
@@ -58,14 +57,14 @@ pub(super) fn all() -> Vec<Place> {
         .collect()
 }
 
-/// Returns an address that nodes take for public, in a block of its own. The scene has no way out, so
-/// nobody is reached who has it elsewhere.
+/// Returns a public-looking address in its own /16. The scenario is isolated, so no traffic reaches
+/// the address's real owner.
 const fn address(number: u8) -> Ipv4Addr {
     Ipv4Addr::new(46, number, 0, 1)
 }
 
 impl Access {
-    /// Says it in a table.
+    /// Returns a label for the results table.
     pub(super) fn words(self) -> &'static str {
         match self {
             Self::WebServer => "open, behind nginx",
@@ -77,8 +76,10 @@ impl Access {
         }
     }
 
-    /// Returns the rules of its firewall (nft(8)). What is not let through is lost without a word, as
-    /// it is where the firewall is another machine: the chain `output` would tell the node.
+    /// Returns the nft(8) ruleset.
+    ///
+    /// Blocked packets are dropped silently, as by an external firewall. Filtering in the `output`
+    /// chain would return an error to the node instead.
     pub(super) fn rules(self) -> String {
         let out = match self {
             Self::WebServer | Self::Open => return String::new(),
@@ -107,7 +108,7 @@ impl Access {
 }
 
 impl Place {
-    /// Returns where others reach its node: nowhere, but for an open county.
+    /// Returns the node's external addresses. Empty unless the county accepts inbound connections.
     pub(super) fn reached_at(&self) -> Vec<String> {
         let ip = self.address;
         let more = match self.access {
@@ -122,7 +123,7 @@ impl Place {
         ]
     }
 
-    /// Returns the settings that differ from the default, as TOML.
+    /// Returns the non-default settings as keys and TOML values.
     pub(super) fn settings(&self) -> Vec<(&'static str, String)> {
         let external = ("network.external", list(&self.reached_at()));
         match self.access {

@@ -1,12 +1,12 @@
-//! The programs of the distribution that the scene needs, and how they are run.
+//! Checks for and runs the system programs that the scenario needs.
 
 use crate::failure::Failure;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-/// The module of nginx that is a web application firewall.
+/// The nginx module for the ModSecurity web application firewall.
 pub(super) const MODSECURITY_MODULE: &str = "/usr/lib/nginx/modules/ngx_http_modsecurity_module.so";
-/// Files that must be there, with the packages of Debian that have them.
+/// Required files and the Debian packages that provide them.
 const NEEDED: [(&str, &str); 5] = [
     ("/usr/sbin/ip", "iproute2"),
     ("/usr/sbin/nft", "nftables"),
@@ -14,17 +14,17 @@ const NEEDED: [(&str, &str); 5] = [
     ("/usr/lib/squid/security_file_certgen", "squid-openssl"),
     ("/usr/sbin/nginx", "nginx"),
 ];
-/// What the web application firewall needs besides.
+/// Additional requirements of the web application firewall.
 const WEB_FIREWALL: [(&str, &str); 2] = [
     (MODSECURITY_MODULE, "libnginx-mod-http-modsecurity"),
     ("/usr/share/modsecurity-crs/rules", "modsecurity-crs"),
 ];
 
-/// Looks for root's rights and for all programs.
+/// Checks the scenario's prerequisites.
 ///
 /// # Errors
 ///
-/// Something is missing.
+/// Fails if not run as root or a required file is missing.
 pub(super) fn check(with_web_firewall: bool) -> Result<(), Failure> {
     if !rustix::process::geteuid().is_root() {
         return Err(Failure::NotRoot);
@@ -47,11 +47,11 @@ pub(super) fn check(with_web_firewall: bool) -> Result<(), Failure> {
     }
 }
 
-/// Runs a command to its end and returns what it printed.
+/// Runs a command to completion and returns its stdout.
 ///
 /// # Errors
 ///
-/// It cannot be run, or fails.
+/// Fails if the command cannot be spawned or exits unsuccessfully.
 pub(super) fn run(command: &mut Command) -> Result<String, Failure> {
     let output = command.stdin(Stdio::null()).output();
     let failed = |message: String| {
@@ -77,11 +77,11 @@ pub(super) fn run(command: &mut Command) -> Result<String, Failure> {
     }
 }
 
-/// Runs a line without quotes or blanks in its words.
+/// Splits `line` on whitespace and runs it. Quoting is not supported.
 ///
 /// # Errors
 ///
-/// As [`run`].
+/// See [`run`].
 pub(super) fn run_line(line: &str) -> Result<String, Failure> {
     let mut words = line.split_whitespace();
     run(Command::new(words.next().unwrap_or_default()).args(words))

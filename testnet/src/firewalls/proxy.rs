@@ -1,4 +1,4 @@
-//! The proxy of a closed county: Squid, which opens the TLS of everything that passes through it.
+//! A Squid proxy that intercepts all TLS connections of a firewalled county.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -16,20 +16,20 @@ use crate::failure::Failure;
 use crate::interrupt;
 use crate::process::ProcessId;
 
-/// Its name for the county that is behind it.
+/// Host name of the proxy.
 pub(super) const NAME: &str = "proxy.intern";
 pub(super) const PORT: u16 = 3128;
-/// What it asks for where it asks, as it stands in `proxy.password_file`.
+/// Proxy credentials, in the format of `proxy.password_file`.
 pub(super) const PASSWORD: &str = "kreisnetz:geheim";
-/// What Squid itself makes certificates with.
+/// Squid's certificate generator.
 const CERTIFICATE_MAKER: &str = "/usr/lib/squid/security_file_certgen";
-/// Belongs to the user that Squid runs as.
+/// A directory owned by the Squid user, used to find its uid and gid.
 const SPOOL: &str = "/var/spool/squid";
-/// What Squid writes when it listens.
+/// Log message indicating that Squid is ready.
 const LISTENS: &str = "Accepting SSL bumped HTTP Socket connections";
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// A proxy that runs.
+/// A running Squid process.
 #[derive(Debug)]
 pub(super) struct Proxy {
     host: &'static str,
@@ -38,11 +38,12 @@ pub(super) struct Proxy {
 }
 
 impl Proxy {
-    /// Starts it on `host`. It makes certificates with `own` and trusts `trusted`.
+    /// Starts Squid on `host`. Squid signs the certificates that it generates with the CA `own`,
+    /// and verifies upstream servers against the CA `trusted`.
     ///
     /// # Errors
     ///
-    /// A file cannot be written, or Squid does not listen in time.
+    /// Fails if a file cannot be written or Squid does not start in time.
     pub(super) fn start(
         host: &'static str,
         folder: PathBuf,
@@ -85,22 +86,22 @@ impl Proxy {
         })
     }
 
-    /// Ends it, which breaks all connections, and starts it again.
+    /// Restarts Squid, breaking all connections.
     ///
     /// # Errors
     ///
-    /// As [`Self::start`].
+    /// See [`Self::start`].
     pub(super) fn restart(&mut self) -> Result<(), Failure> {
         ProcessId::stop_all(&[self.process], PATIENCE)?;
         self.process = launch(self.host, &self.folder)?;
         Ok(())
     }
 
-    /// Reads its log: how many requests have passed, over how many sessions of nodes.
+    /// Parses the access log.
     ///
     /// # Errors
     ///
-    /// The log cannot be read.
+    /// Fails if the log cannot be read.
     pub(super) fn requests(&self) -> Result<Requests, Failure> {
         let log = self.folder.join("access.log");
         let text = fs::read_to_string(&log).map_err(Failure::at_file(log))?;
@@ -108,13 +109,13 @@ impl Proxy {
     }
 }
 
-/// Requests that passed the proxy.
+/// The session id of each request that passed through the proxy.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub(super) struct Requests(Vec<String>);
 
 impl Requests {
-    /// Reads the session of each request from lines such as
-    /// `1798004984.893 2 46.7.0.1 TCP_MISS/200 427 POST https://…/kreisnetz/1/SESSION/up - …`.
+    /// Extracts session ids from log lines such as `1798004984.893 2 46.7.0.1 TCP_MISS/200 427 POST
+    /// https://…/kreisnetz/1/SESSION/up - …`.
     fn of(log: &str) -> Self {
         let session = |line: &str| {
             let (_, path) = line.split_once(" POST https://")?;
@@ -123,12 +124,11 @@ impl Requests {
         Self(log.lines().filter_map(session).collect())
     }
 
-    /// Returns how many there were.
     pub(super) fn count(&self) -> u64 {
         self.0.len() as u64
     }
 
-    /// Returns how many came since an earlier reading, for each connection that was in use.
+    /// Returns the average number of requests per active session since `before`, rounded up.
     pub(super) fn since(&self, before: &Self) -> u64 {
         let new = self.0.get(before.0.len()..).unwrap_or_default();
         let sessions: BTreeSet<&String> = new.iter().collect();
@@ -136,8 +136,8 @@ impl Requests {
     }
 }
 
-/// Breaks connections from `host` to the web at random places: one packet in 100 that acknowledges
-/// data is answered as if the other side had gone.
+/// nftables rules that reject 1% of outbound packets on established HTTPS connections with a TCP
+/// reset.
 pub(super) const CUT: &str = "
 table inet cut {
     chain out {
@@ -201,7 +201,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn requests_are_counted_for_each_connection_and_since_a_reading() {
+    fn counts_new_requests_per_session() {
         let line = |session: &str| {
             format!(
                 "1.2 2 46.7.0.1 TCP_MISS/200 42 POST https://kreisnetz.landkreis-x.de/kreisnetz/1/{session}/up - HIER_DIRECT/46.1.0.1 -\n"

@@ -1,4 +1,4 @@
-//! The seven counties with their firewalls, the web server and the proxy, all running.
+//! Sets up and tears down the seven counties, their firewalls, the web server and the proxy.
 
 use std::fs::{self, File};
 use std::path::Path;
@@ -17,13 +17,13 @@ use crate::state::{Folder, Member, Testnet};
 use crate::terminal::Terminal;
 use crate::{binary, parallel, up};
 
-/// Holds everything that is written. A folder that only root can make: nobody else puts a link there.
+/// Working directory. Only root can create it, which prevents symlink attacks.
 const FOLDER: &str = "/var/lib/kreisnetz-firewalls";
 const SEED: u64 = 24;
 /// The namespace of the proxy.
 const PROXY_HOST: &str = "proxy";
 
-/// A scene that runs; dropped, nothing of it is left.
+/// A running scenario. Dropping it removes everything.
 #[derive(Debug)]
 pub(super) struct Scene {
     pub(super) network: Network,
@@ -34,10 +34,11 @@ pub(super) struct Scene {
     cleaner: Cleaner,
 }
 
-/// Removes the scene, however far it came.
+/// Cleans up on drop, even after a partial setup.
 #[derive(Debug)]
 struct Cleaner {
-    /// Locked: two scenes would have the same names.
+    /// The working directory, locked to prevent concurrent runs from using the same namespace
+    /// names.
     _folder: File,
     keeps_logs: bool,
 }
@@ -45,7 +46,8 @@ struct Cleaner {
 impl Cleaner {
     fn new() -> Result<Self, Failure> {
         lock()?;
-        // What a killed run left, the folder with its lock too.
+        // Remove leftovers of a killed run. This deletes the locked directory too, so lock it
+        // again.
         clean()?;
         Ok(Self {
             _folder: lock()?,
@@ -78,11 +80,11 @@ fn clean() -> Result<(), Failure> {
 }
 
 impl Scene {
-    /// Sets everything up and starts the nodes.
+    /// Sets up the scenario and starts the nodes.
     ///
     /// # Errors
     ///
-    /// A part does not start; what was made is then removed again.
+    /// Fails if a component does not start, after cleaning up.
     pub(super) fn start(terminal: Terminal, hindrances: Hindrances) -> Result<Self, Failure> {
         let binary = binary::provide(terminal)?;
         let cleaner = Cleaner::new()?;
@@ -118,12 +120,12 @@ impl Scene {
         })
     }
 
-    /// Ends a scene that succeeded, without saving its logs.
+    /// Tears down a successful scenario without saving its logs.
     pub(super) fn finish(mut self) {
         self.cleaner.keeps_logs = false;
     }
 
-    /// Returns the place of the first county with such a network.
+    /// Returns the index of the first county with the given `access`.
     pub(super) fn place_of(&self, access: Access) -> usize {
         let mut places = self.places.iter();
         places
@@ -132,7 +134,7 @@ impl Scene {
     }
 }
 
-/// Makes the namespaces of the counties and of the proxy.
+/// Creates the namespaces of the counties and the proxy.
 fn connect(places: &[Place], hindrances: Hindrances) -> Result<(), Failure> {
     let names = format!(
         "127.0.0.1 localhost\n{} {}\n{PROXY_ADDRESS} {}\n",
@@ -162,7 +164,7 @@ fn connect(places: &[Place], hindrances: Hindrances) -> Result<(), Failure> {
     namespaces::create(&hosts, &names)
 }
 
-/// Makes the homes of all nodes. The charter has the addresses of the open ones.
+/// Creates all homes, with a charter that lists the addresses of the open counties.
 fn found(network: &mut Network, places: &[Place], hindrances: Hindrances) -> Result<(), Failure> {
     let counties: Vec<_> = places.iter().map(|place| place.county.clone()).collect();
     let slugs = counties.iter().map(|county| county.slug.as_str());
@@ -201,7 +203,8 @@ fn found(network: &mut Network, places: &[Place], hindrances: Hindrances) -> Res
     Ok(())
 }
 
-/// Starts each node in its namespace and waits until all answer. Returns when the last was started.
+/// Starts each node in its namespace and waits until all are ready. Returns the last node's start
+/// time.
 fn run(
     network: &mut Network,
     places: &[Place],

@@ -1,5 +1,5 @@
-//! The web server of an open county: nginx, which ends TLS and passes one path on to the node, with
-//! a web application firewall if wanted.
+//! An nginx reverse proxy that terminates TLS for an open county's node, optionally with a web
+//! application firewall.
 
 use std::fs;
 use std::path::Path;
@@ -10,16 +10,16 @@ use super::namespaces::inside;
 use super::programs::{MODSECURITY_MODULE, run};
 use crate::failure::Failure;
 
-/// Its name for everybody.
+/// Public host name of the web server.
 pub(super) const NAME: &str = "kreisnetz.landkreis-x.de";
-/// Where the node of the county takes what the web server passes on.
+/// The node's listener that nginx forwards to.
 pub(super) const PASSED_ON_TO: &str = "127.0.0.1:4481";
 
-/// Starts it on `host`; it listens when this returns.
+/// Starts nginx on `host` and returns once it is listening.
 ///
 /// # Errors
 ///
-/// A file cannot be written, or nginx refuses its settings.
+/// Fails if a file cannot be written or nginx rejects its configuration.
 pub(super) fn start(
     host: &str,
     folder: &Path,
@@ -67,7 +67,7 @@ http {{
     Ok(())
 }
 
-/// Debian's settings and rules as they are, but that they refuse instead of only writing down.
+/// Returns Debian's default ModSecurity configuration, switched from logging to blocking.
 fn firewall(folder: &Path) -> String {
     format!(
         "Include /etc/nginx/modsecurity.conf

@@ -1,4 +1,4 @@
-//! The figures of a measured network, as text and as JSON.
+//! Formats measurement results as text and JSON.
 
 use serde_json::{Value, json};
 
@@ -7,16 +7,15 @@ use super::propagation::Propagation;
 use super::traffic::Traffic;
 use crate::state::Testnet;
 
-/// What an idle network sent.
+/// Traffic of an idle network.
 #[derive(Clone, Debug)]
 pub(crate) struct Idle {
-    /// For how long it was watched.
+    /// Duration of the measurement.
     pub(crate) seconds: u64,
-    /// What it sent in that time.
     pub(crate) traffic: Traffic,
 }
 
-/// Everything that was measured.
+/// Results of the `measure` command.
 #[derive(Clone, Debug)]
 pub(crate) struct Figures {
     nodes: usize,
@@ -45,7 +44,7 @@ impl Figures {
         }
     }
 
-    /// Returns the document of `--json`.
+    /// Returns the `--json` output.
     pub(crate) fn document(&self) -> Value {
         json!({"schema": "kreisnetz.measure/1", "data": {
             "nodes": self.nodes,
@@ -72,7 +71,7 @@ impl Figures {
         }})
     }
 
-    /// Returns the lines for people.
+    /// Returns the human-readable output.
     pub(crate) fn lines(&self) -> Vec<String> {
         let seconds = |millis: Option<u64>| {
             millis.map_or_else(

@@ -1,5 +1,4 @@
-//! Resident memory of the nodes' processes: what is theirs alone, without the files that the page
-//! cache shares.
+//! Resident memory of the node processes, excluding file-backed pages.
 
 use std::fs;
 
@@ -12,11 +11,11 @@ use crate::network::Network;
 pub(crate) struct Memory(pub(crate) Spread);
 
 impl Memory {
-    /// Reads it of every node that runs.
+    /// Reads the memory usage of every node.
     ///
     /// # Errors
     ///
-    /// A node does not run.
+    /// Fails if a node is not running.
     pub(crate) fn of(network: &Network) -> Result<Self, Failure> {
         let of = |member: &crate::state::Member| {
             let process = member
@@ -36,7 +35,7 @@ impl Memory {
     }
 }
 
-/// Reads it out of the text of a `/proc/<pid>/status`.
+/// Parses `RssAnon` + `RssShmem` from the contents of `/proc/<pid>/status`.
 pub(crate) fn resident_kib(status: &str) -> Option<u64> {
     let field = |name: &str| -> Option<u64> {
         let line = status.lines().find_map(|line| line.strip_prefix(name))?;
@@ -54,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pages_of_files_do_not_count() {
+    fn ignores_file_backed_pages() {
         let status = "Name:\tkreisnetz\nVmRSS:\t   41000 kB\nRssAnon:\t   15000 kB\nRssFile:\t   26000 kB\nRssShmem:\t      12 kB\n";
         assert_eq!(resident_kib(status), Some(15_012));
         assert_eq!(resident_kib("Name:\tgone\n"), None);

@@ -1,5 +1,5 @@
-//! How long a change takes from its signature to every node: by the nodes' own clocks, which on one
-//! machine are one.
+//! Measures the time from signing a change until every node has it. The nodes' timestamps are
+//! comparable because they share one machine's clock.
 
 use std::time::{Duration, Instant, SystemTime};
 use std::{fs, thread};
@@ -15,45 +15,45 @@ use crate::progress::Progress;
 use crate::state::Member;
 use crate::terminal::Terminal;
 
-/// For a change to be everywhere before the nodes are asked, so that asking does not slow it down.
+/// Time to let a change propagate, so that our queries do not slow it down.
 const TRAVEL: Duration = Duration::from_secs(5);
-/// For a node to hold a change at all.
+/// Timeout for a change to reach a node.
 const PATIENCE: Duration = Duration::from_secs(60);
-/// The entry that is published for measuring, in each county's catalog that takes part.
+/// Slug of the entry published for the measurement.
 const SLUG: &str = "messung";
 
-/// Why it is there, for whoever reads it; a description has at least 150 characters.
+/// Text that explains the test entry to readers. It also pads the description to the minimum of 150
+/// characters.
 const WHY: &str = "Dieser Eintrag steht in einem Testnetz, das auf einem einzigen Rechner läuft. Er wird bei jeder Messung neu veröffentlicht, \
                    damit sich ablesen lässt, wann welcher Knoten die Änderung hatte.";
 
-/// What some changes took.
+/// Latency and traffic of a series of changes.
 #[derive(Clone, Debug)]
 pub(crate) struct Propagation {
-    /// Changes published.
+    /// Number of changes published.
     pub(crate) rounds: usize,
-    /// Milliseconds until a node had heard of the head, of every node and round.
+    /// Milliseconds until a node received the head, per node and round.
     pub(crate) head: Spread,
-    /// Milliseconds until a node had stored the entry.
+    /// Milliseconds until a node stored the entry, per node and round.
     pub(crate) entry: Spread,
-    /// Milliseconds until the last node had, of every round.
+    /// Milliseconds until the last node stored the entry, per round.
     pub(crate) everywhere: Spread,
-    /// What the changes cost all nodes together.
+    /// Total traffic of all nodes during the changes.
     pub(crate) traffic: Traffic,
 }
 
-/// One change: whose, and the number of its head.
+/// A published change, identified by county and sequence number.
 pub(crate) struct Change {
     county: String,
     seq: u64,
 }
 
 impl Propagation {
-    /// Publishes a change on some nodes, one after the other, and reads off all nodes when they had
-    /// it.
+    /// Publishes `rounds` changes in sequence, then queries when each node received them.
     ///
     /// # Errors
     ///
-    /// A change is refused, or a node does not have it in time.
+    /// Fails if a change is rejected or does not reach a node in time.
     pub(crate) fn measure(
         network: &Network,
         terminal: Terminal,
@@ -64,7 +64,8 @@ impl Propagation {
         let mut progress = Progress::start(terminal, "Changes", rounds as u64);
         let mut changes = Vec::new();
         for round in 0..rounds {
-            // Spread over the counties, so that not one node's place in the network is measured.
+            // Vary the publisher so that results do not depend on one node's position in the
+            // network.
             let member = &network.testnet.nodes[round * count / rounds];
             changes.push(publish(network, member, round, PUBLISH_PATIENCE)?);
             pause(TRAVEL)?;
@@ -99,18 +100,19 @@ impl Propagation {
     }
 }
 
-/// Publishes a change as one county.
+/// Publishes a change on one node. `patience` must be more than ten seconds.
 ///
 /// # Errors
 ///
-/// It is refused, or takes longer than `patience`, which is more than ten seconds.
+/// Fails if the change is rejected or takes longer than `patience`.
 pub(crate) fn publish(
     network: &Network,
     member: &Member,
     round: usize,
     patience: Duration,
 ) -> Result<Change, Failure> {
-    // A text that an earlier measurement published would change nothing, and yield its times again.
+    // Make the text unique per run. Republishing the same text would be a no-op and yield the old
+    // timings.
     let run = std::process::id();
     let text =
         format!("Eine kleine Änderung, um zu messen, wie sie sich verbreitet: {run:x}/{round}.");
@@ -144,12 +146,12 @@ pub(crate) fn publish(
     })
 }
 
-/// As [`publish`], and also returns the time until the change was durable. The command itself takes
-/// longer, because it waits for a first holder.
+/// Like [`publish`], but also returns the time until the change was durable. The command itself
+/// takes longer because it waits for the first replica.
 ///
 /// # Errors
 ///
-/// As [`publish`].
+/// See [`publish`].
 pub(crate) fn publish_timed(
     network: &Network,
     member: &Member,
@@ -164,12 +166,12 @@ pub(crate) fn publish_timed(
     Ok((change, stored.duration_since(began).unwrap_or_default()))
 }
 
-/// Returns for every other node how many milliseconds passed until it had heard of the head, and
-/// until it had stored the entry.
+/// Returns, for every node except the publisher, the milliseconds until it received the head and
+/// until it stored the entry.
 ///
 /// # Errors
 ///
-/// A node does not hold it within `patience`.
+/// Fails if the change does not reach a node within `patience`.
 pub(crate) fn times(
     network: &Network,
     change: &Change,
@@ -194,11 +196,11 @@ pub(crate) fn times(
         .collect())
 }
 
-/// Returns when a node heard of a head, and when it had stored it, in milliseconds since 1970. What
-/// came by no gossip was heard of when it was stored.
+/// Returns when a node first saw a head and when it stored that head, in Unix milliseconds. The two
+/// times are equal if the head did not arrive by gossip.
 fn moments(answer: &Value, seq: u64) -> Result<(u64, u64), String> {
     let heads = answer["heads"].as_array().map_or(&[][..], Vec::as_slice);
-    // A node may skip the head for a later one, which contains the change too.
+    // A node may skip to a later head, which also contains the change.
     let head = heads
         .iter()
         .filter(|head| head["seq"].as_u64() >= Some(seq))
@@ -213,11 +215,11 @@ fn moments(answer: &Value, seq: u64) -> Result<(u64, u64), String> {
     ))
 }
 
-/// Waits, with a bar.
+/// Sleeps while showing a progress bar.
 ///
 /// # Errors
 ///
-/// The launcher was interrupted.
+/// Fails if the launcher is interrupted.
 pub(crate) fn rest(
     terminal: Terminal,
     phase: &'static str,
@@ -250,7 +252,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn a_head_that_was_not_gossiped_was_heard_of_when_it_was_stored() {
+    fn heard_time_defaults_to_stored_time() {
         let answer = json!({"heads": [{"seq": 3, "received_unix_ms": 900, "heard_unix_ms": null}, {"seq": 2, "received_unix_ms": 1}]});
         assert_eq!(moments(&answer, 3).unwrap(), (900, 900));
         let answer = json!({"heads": [{"seq": 3, "received_unix_ms": 900, "heard_unix_ms": 850}]});

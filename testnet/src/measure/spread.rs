@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-/// Values in their order.
+/// A sorted list of samples.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Spread(Vec<u64>);
 
@@ -15,19 +15,17 @@ impl FromIterator<u64> for Spread {
 }
 
 impl Spread {
-    /// Returns the value that a share of the others, in percent, does not exceed (nearest rank); 0
-    /// of none.
+    /// Returns the nearest-rank percentile, or 0 if there are no samples.
     pub(crate) fn percentile(&self, percent: usize) -> u64 {
         let rank = (self.0.len() * percent).div_ceil(100).max(1);
         self.0.get(rank - 1).copied().unwrap_or_default()
     }
 
-    /// Returns the largest value.
     pub(crate) fn largest(&self) -> u64 {
         self.percentile(100)
     }
 
-    /// Returns the spread as it stands in JSON, with `unit` at the end of each name.
+    /// Returns p50, p99 and the maximum as JSON, with `unit` appended to each key.
     pub(crate) fn document(&self, unit: &str) -> Value {
         json!({
             format!("p50_{unit}"): self.percentile(50),
@@ -42,7 +40,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn percentiles_are_values_that_were_measured() {
+    fn percentiles_use_nearest_rank() {
         let spread: Spread = (1..=200).rev().collect();
         assert_eq!(
             [

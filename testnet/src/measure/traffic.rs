@@ -1,5 +1,5 @@
-//! What the network sends: the nodes' own count of their payload, and the kernel's count of
-//! loopback with everything around it.
+//! Traffic counters: payload as reported by the nodes, and total loopback traffic as reported by
+//! the kernel.
 
 use std::fs;
 use std::time::Duration;
@@ -9,17 +9,18 @@ use serde_json::Value;
 use crate::failure::Failure;
 use crate::network::Network;
 
-/// For one node to say what it sent.
+/// Timeout for querying a node's counters.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// Sums over all nodes since their start, and of loopback since the machine's.
+/// Cumulative counters, summed over all nodes. Loopback counters start at boot, the others at node
+/// startup.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub(crate) struct Traffic {
-    /// Nodes that were asked.
+    /// Number of nodes queried.
     pub(crate) nodes: u64,
-    /// Bytes of requests, answers and gossiped messages that came to nodes.
+    /// Bytes received in requests, responses and gossip messages.
     pub(crate) payload: u64,
-    /// Requests that nodes sent.
+    /// Number of requests sent.
     pub(crate) requests: u64,
     /// Bytes on loopback, with all headers, acknowledgements and keep-alives.
     pub(crate) loopback: u64,
@@ -28,11 +29,11 @@ pub(crate) struct Traffic {
 }
 
 impl Traffic {
-    /// Reads it now.
+    /// Reads the current counters.
     ///
     /// # Errors
     ///
-    /// A node does not answer.
+    /// Fails if a node does not respond.
     pub(crate) fn of(network: &Network) -> Result<Self, Failure> {
         let all: Vec<usize> = (0..network.testnet.nodes.len()).collect();
         let counts = network.each(&all, |_, node| payload(&node.json(&["status"], PATIENCE)?))?;
@@ -49,7 +50,7 @@ impl Traffic {
         })
     }
 
-    /// Returns what came since an earlier reading.
+    /// Returns the difference from an earlier reading.
     pub(crate) fn since(&self, before: &Self) -> Self {
         Self {
             nodes: self.nodes,
@@ -74,8 +75,8 @@ fn payload(status: &Value) -> Result<(u64, u64), Failure> {
     ))
 }
 
-/// Returns bytes and packets received on `lo`, as `/proc/net/dev` lists them; what loopback
-/// receives it has sent.
+/// Parses the bytes and packets received on `lo` from `/proc/net/dev`. On loopback, these equal the
+/// amounts sent.
 fn loopback(text: &str) -> Option<(u64, u64)> {
     let line = text
         .lines()
@@ -91,13 +92,13 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn the_kernels_line_of_loopback_is_read() {
+    fn parses_loopback_counters() {
         let text = "Inter-|   Receive\n face |bytes    packets errs\n    lo: 123456     789    0    0\n  eth0: 1 2 3\n";
         assert_eq!(loopback(text), Some((123_456, 789)));
     }
 
     #[test]
-    fn a_node_that_does_not_count_is_told_and_not_taken_for_silent() {
+    fn missing_counters_are_an_error() {
         assert!(payload(&json!({"traffic": null})).is_err());
         let counted = json!({"traffic": {"stream_received_bytes": 5, "gossip_received_bytes": 7, "requests": 2}});
         assert_eq!(payload(&counted).unwrap(), (12, 2));

@@ -7,7 +7,8 @@ use kreisnetz_catalog::Leaf;
 use super::cast::NodeId;
 use super::invariants::Invariant;
 
-/// Acknowledged changes of all counties, oldest first, and the losses that were reported to them.
+/// The acknowledged changes of all counties, oldest first. Also records which changes lost a merge
+/// and were reported to their county.
 #[derive(Debug, Default)]
 pub(crate) struct Acknowledged {
     changes: Vec<Change>,
@@ -18,7 +19,7 @@ pub(crate) struct Acknowledged {
 struct Change {
     county: NodeId,
     leaf: Leaf,
-    /// Whether its author knowingly replaced a recall.
+    /// Whether the author of this change knowingly replaced a recall.
     ends_recall: bool,
     /// False if the node crashed right after the commit. Such a change can still replace another.
     is_acknowledged: bool,
@@ -42,8 +43,8 @@ impl Acknowledged {
         }));
     }
 
-    /// Records leaves that lost a merge and were reported to the county: live entries as drafts,
-    /// withdrawals by their slug.
+    /// Records leaves that lost a merge and were reported to the county. Live entries are reported
+    /// as drafts, and withdrawals by their slug.
     pub(crate) fn reported(&mut self, county: NodeId, lost: &[Leaf]) {
         self.reported
             .extend(lost.iter().map(|leaf| (county, leaf.clone())));
@@ -54,8 +55,9 @@ impl Acknowledged {
         self.reported.len()
     }
 
-    /// Returns the first change that is not in the county's final catalog, was not reported as lost,
-    /// and was not replaced by a later one. A recall may only be ended by someone who knew of it.
+    /// Returns the first acknowledged change that was silently lost: it is not in the county's
+    /// final catalog, was not reported, and was not superseded. Only an author who has seen a
+    /// recall can supersede it.
     pub(crate) fn first_lost(&self, county: NodeId, last: &[Leaf]) -> Option<(Invariant, &Leaf)> {
         let changes: Vec<&Change> = self
             .changes
@@ -118,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn only_an_informed_author_ends_a_recall() {
+    fn lifting_recall_requires_seeing_it() {
         let slug = "kuubu".parse().unwrap();
         let recall = [Leaf::withdrawn(slug, "asset".into(), 2, "recall".into())];
         let mut acknowledged = Acknowledged::default();

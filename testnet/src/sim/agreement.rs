@@ -1,4 +1,4 @@
-//! Counts for each publisher how many nodes hold its newest catalog.
+//! Tracks convergence by counting the nodes that have each publisher's newest catalog.
 
 use kreisnetz_catalog::Rank;
 
@@ -6,7 +6,7 @@ use super::cast::NodeId;
 use super::clock::Micros;
 use super::invariants::order;
 
-/// Counts over honest nodes.
+/// Convergence state of the honest nodes.
 #[derive(Debug)]
 pub(crate) struct Agreement {
     newest: Vec<Option<Rank>>,
@@ -14,15 +14,15 @@ pub(crate) struct Agreement {
     nodes: usize,
     behind: usize,
     since: Option<Micros>,
-    /// When something last happened that nodes have to catch up with.
+    /// Time of the last event that nodes have to catch up with.
     disturbed: Micros,
-    /// Whose catalog was stored by whom when all agreed.
+    /// The last catalog to reach all nodes, given as its publisher and the last node to receive it.
     last: Option<(NodeId, NodeId)>,
 }
 
 impl Agreement {
-    /// Begins with nothing held, or with everything held by all; the first `counted` publishers are
-    /// to be held by everybody.
+    /// Creates a tracker in which all nodes start with `initial_state`, which may be empty. The
+    /// catalogs of the first `counted` publishers must reach every node.
     pub(crate) fn new(
         publishers: usize,
         counted: usize,
@@ -48,7 +48,8 @@ impl Agreement {
         }
     }
 
-    /// Records a head that nobody holds yet. After a fork it may be lower than the newest one.
+    /// Records a newly signed head. After a fork, it may rank lower than the publisher's best head
+    /// so far.
     pub(crate) fn signed(&mut self, publisher: NodeId, rank: Rank) {
         let index = publisher.index();
         if self.newest[index].map(order) >= Some(order(rank)) {
@@ -60,7 +61,7 @@ impl Agreement {
         (self.newest[index], self.holders[index], self.since) = (Some(rank), 0, None);
     }
 
-    /// An honest node holds a catalog that it did not hold before.
+    /// Records that an honest node stored a new catalog.
     pub(crate) fn stored(&mut self, node: NodeId, publisher: NodeId, rank: Rank, now: Micros) {
         let index = publisher.index();
         if self.newest[index] != Some(rank) {
@@ -74,7 +75,7 @@ impl Agreement {
         }
     }
 
-    /// An honest node has replaced a catalog, or lost it in a restore.
+    /// Records that an honest node replaced a catalog or lost it in a restore.
     pub(crate) fn lost(&mut self, publisher: NodeId, rank: Rank) {
         let index = publisher.index();
         if self.newest[index] != Some(rank) {
@@ -87,30 +88,31 @@ impl Agreement {
         self.holders[index] -= 1;
     }
 
-    /// Somebody published, or a link or a node came back.
+    /// Records a disturbance: a publication, or a link or node coming back up.
     pub(crate) fn disturbed(&mut self, now: Micros) {
         self.disturbed = self.disturbed.max(now);
     }
 
-    /// Returns the catalogs that are not everywhere.
+    /// Returns the number of catalogs that have not reached all nodes.
     pub(crate) const fn behind(&self) -> usize {
         self.behind
     }
 
-    /// Returns a publisher whose newest catalog is not everywhere, and its place.
+    /// Returns a publisher whose newest catalog has not reached all nodes, and that catalog's rank.
     pub(crate) fn first_behind(&self) -> Option<(NodeId, Rank)> {
         let behind = (0..self.newest.len())
             .find(|index| self.newest[*index].is_some() && self.holders[*index] != self.nodes)?;
         Some((NodeId::of(behind), self.newest[behind]?))
     }
 
-    /// Returns whose catalog came last, and to whom.
+    /// Returns the publisher of the last catalog to reach all nodes, and the last node to receive
+    /// that catalog.
     pub(crate) const fn last(&self) -> Option<(NodeId, NodeId)> {
         self.last
     }
 
-    /// Returns how long it took after the last disturbance until all agreed; nothing where they do
-    /// not.
+    /// Returns the time from the last disturbance to convergence, or `None` if the nodes have not
+    /// converged.
     pub(crate) fn took(&self) -> Option<Micros> {
         self.since.map(|since| since.saturating_sub(self.disturbed))
     }
@@ -123,7 +125,7 @@ mod tests {
     const UELZEN: NodeId = NodeId(0);
 
     #[test]
-    fn all_agree_when_the_last_node_holds_the_newest() {
+    fn converges_when_last_node_stores() {
         let rank = |seq| Rank::from((1, seq, kreisnetz_identity::Digest::default()));
         let mut agreement = Agreement::new(1, 1, 2, &[rank(1)]);
         assert_eq!(agreement.took(), Some(0));

@@ -1,4 +1,4 @@
-//! Grammar of `cargo testnet sim`.
+//! Command-line arguments of `cargo testnet sim`.
 
 use std::ops::Range;
 
@@ -6,7 +6,7 @@ use clap::Args;
 
 use super::scenario::PUBLISHERS_MAX;
 
-/// `sim`.
+/// Arguments of `sim`.
 #[derive(Args, Debug)]
 #[command(after_help = "\
 Scenarios: join, partition, churn, crash, restored-backup, clone, thief, old-keys, replay, equivocation,
@@ -22,21 +22,21 @@ the revision, the step and the command that replays it.
   cargo testnet sim all --seeds 0..500               five hundred seeds of every scenario
   cargo run --release -p kreisnetz-testnet -- sim churn --seeds 0..100000      the long form, on all cores")]
 pub(crate) struct Sim {
-    /// A scenario of testnet/scenarios, a file like those, or `all`.
+    /// Name of a scenario in testnet/scenarios, path to a scenario file, or `all`.
     pub(crate) scenario: String,
-    /// Publishers, each with a node, in place of the scenario's number.
+    /// Override the number of publishers. Each runs one node.
     #[arg(long, value_parser = publishers)]
     pub(crate) publishers: Option<usize>,
-    /// Entries of all catalogs together, in place of the scenario's number.
+    /// Override the total number of entries across all catalogs.
     #[arg(long)]
     pub(crate) entries: Option<usize>,
-    /// The seed of one run.
+    /// Seed for a single run.
     #[arg(long, default_value_t = 42, conflicts_with = "seeds")]
     pub(crate) seed: u64,
-    /// Several seeds, the last one not included: `0..500`.
+    /// Range of seeds, excluding the end: `0..500`.
     #[arg(long, value_parser = seeds)]
     pub(crate) seeds: Option<Range<u64>>,
-    /// Print one JSON document (kreisnetz.sim/1) a scenario.
+    /// Print one JSON document (kreisnetz.sim/1) per scenario.
     #[arg(long)]
     pub(crate) json: bool,
 }

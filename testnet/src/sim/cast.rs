@@ -1,8 +1,7 @@
-//! The publishers of a run, with their names, keys and identities, and the network that they
-//! founded.
+//! The simulated publishers: their names, keys, identities and network.
 //!
-//! They are the same for every seed, so that hundreds of runs in one process make them once. One
-//! root key each: eleven thousand identities must be created in seconds.
+//! The cast does not depend on the seed, so it is built once and shared by all runs. Each publisher
+//! has a single root key, so that 11,000 identities can be created in seconds.
 
 mod sybils;
 
@@ -18,14 +17,15 @@ use kreisnetz_protocol::NodeOwners;
 use super::scenario::Scenario;
 use crate::counties;
 
-/// Bits of a [`NodeId`] that number the node.
+/// Number of low bits of a [`NodeId`] that contain the node index.
 const NODE_BITS: u32 = 20;
-/// Derives the root key in place of an epoch; no epoch is 0.
+/// Pseudo-epoch used to derive the root key. Real epochs are never 0.
 const ROOT: u64 = 0;
 
-/// A node, and the publisher whose catalog it signs: their number in the cast.
+/// Index of a node, and of its publisher, in the cast.
 ///
-/// Engines use it as the peer id. The high bits then count the node's earlier transport keys.
+/// The same type serves as the peer ID. In a peer ID, the high bits count how often the node has
+/// rotated its transport key.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) struct NodeId(pub(crate) u32);
 
@@ -39,7 +39,7 @@ impl NodeId {
         Self(self.0 + (1 << NODE_BITS))
     }
 
-    /// Returns the node that a peer id was made for.
+    /// Returns the node that this peer ID belongs to.
     pub(crate) const fn node(self) -> Self {
         Self(self.0 & ((1 << NODE_BITS) - 1))
     }
@@ -49,7 +49,7 @@ impl NodeId {
     }
 }
 
-/// One publisher.
+/// A publisher in the cast.
 #[derive(Debug)]
 pub(crate) struct Part {
     pub(crate) name: String,
@@ -61,7 +61,7 @@ pub(crate) struct Part {
     number: usize,
 }
 
-/// What an identity claims.
+/// The attributes claimed by an identity.
 #[derive(Clone, Debug)]
 pub(crate) struct Claims {
     pub(crate) class: Class,
@@ -75,23 +75,24 @@ pub(crate) struct Cast {
     pub(crate) network: NetworkId,
     /// The first charter, if the nodes run admission.
     pub(crate) charter: Option<Arc<Chain>>,
-    /// The founders; all real publishers if the nodes do not run admission.
+    /// The founders, or all real publishers if the nodes do not run admission.
     pub(crate) admission: Arc<Admission>,
-    /// Whose node each is, as all know; copies have the names of their originals.
+    /// Maps nodes to their publishers. Every node knows this mapping. A cloned node shares the peer
+    /// ID of its original.
     pub(crate) owners: NodeOwners<NodeId>,
     /// Number of real publishers. False identities and guests come after them.
     real: usize,
-    /// Number of publishers that take part from the start. The others start when a script says so.
+    /// Number of publishers active from the start. The others are started by a script.
     initial: usize,
-    /// Number of guests, which are the last parts. Their identities are not used.
+    /// Number of guests, at the end of `parts`. Their identities are unused.
     guests: usize,
     parts: Vec<Part>,
-    /// Of whom each further process is a copy.
+    /// The original of each cloned node.
     copies: Vec<NodeId>,
     numbers: BTreeMap<PublisherId, NodeId>,
 }
 
-/// Why there is no cast: identities that do not hold together would be a bug of the simulator.
+/// Error creating an identity or the charter. Indicates a bug in the simulator.
 #[derive(Debug, thiserror::Error)]
 #[error("the simulated {name} has no identity: {problem}")]
 pub(crate) struct CastError {
@@ -100,12 +101,14 @@ pub(crate) struct CastError {
 }
 
 impl Cast {
-    /// Makes the cast of a scenario: the counties of the demo, the other counties by AGS, then
-    /// municipalities; last its false identities. In `decade`, each county has a second identity.
+    /// Builds the cast of a scenario.
+    ///
+    /// The order is: demo counties, remaining counties by AGS, municipalities, false identities,
+    /// guests. In `decade`, each county has a second identity.
     ///
     /// # Errors
     ///
-    /// An identity or the charter is refused by its own rules.
+    /// If an identity or the charter is invalid.
     pub(crate) fn of(scenario: &Scenario) -> Result<Arc<Self>, CastError> {
         let founders = scenario
             .vouching
@@ -144,21 +147,21 @@ impl Cast {
         Ok(Arc::new(cast))
     }
 
-    /// Makes the first `size` publishers, all of them founders.
+    /// Builds a cast of `size` publishers, all of them founders.
     ///
     /// # Errors
     ///
-    /// As [`Self::of`].
+    /// See [`Self::of`].
     #[cfg(test)]
     pub(crate) fn new(size: usize) -> Result<Arc<Self>, CastError> {
         Self::founding("simulated", size)
     }
 
-    /// Makes the cast of a network of another name, with other ids.
+    /// Builds the cast of a differently named network, which gives it different IDs.
     ///
     /// # Errors
     ///
-    /// As [`Self::of`].
+    /// See [`Self::of`].
     pub(crate) fn founding(name: &str, size: usize) -> Result<Arc<Self>, CastError> {
         Self::make(name, claims(size)?, size, Vec::new(), 0).map(Arc::new)
     }
@@ -223,17 +226,17 @@ impl Cast {
         self.ags(node).map(|ags| ags.land().to_owned())
     }
 
-    /// Says whether an identity is nobody's: somebody made it to be taken for another.
+    /// Returns whether `node` is a false identity or a guest, rather than a real publisher.
     pub(crate) const fn is_false(&self, node: NodeId) -> bool {
         node.index() >= self.real
     }
 
-    /// Whether a node is a peer that publishes nothing and that no publisher names.
+    /// Returns whether a node is a guest: it publishes nothing and no publisher lists it.
     pub(crate) fn is_guest(&self, node: NodeId) -> bool {
         (self.parts.len() - self.guests..self.parts.len()).contains(&node.index())
     }
 
-    /// Returns the owners of all nodes but guests, given the peer id of each.
+    /// Maps each node's peer ID to the node's publisher. Guests are left out.
     pub(crate) fn owners_with(&self, peer_id: impl Fn(NodeId) -> NodeId) -> NodeOwners<NodeId> {
         self.all()
             .filter(|node| !self.is_guest(*node))
@@ -241,7 +244,7 @@ impl Cast {
             .collect()
     }
 
-    /// Returns how many identities are real.
+    /// Returns the number of real identities.
     pub(crate) const fn real(&self) -> usize {
         self.real
     }
@@ -258,7 +261,7 @@ impl Cast {
         &self.parts[self.original(node).index()]
     }
 
-    /// Returns the node whose home a process runs on: itself, unless it is a copy.
+    /// Returns the node that `node` was cloned from, or `node` itself if it is not a copy.
     pub(crate) fn original(&self, node: NodeId) -> NodeId {
         node.index()
             .checked_sub(self.parts.len())
@@ -267,7 +270,7 @@ impl Cast {
             .unwrap_or(node)
     }
 
-    /// Returns the copies with the node that each is one of.
+    /// Returns `(copy, original)` pairs.
     pub(crate) fn copies(&self) -> impl Iterator<Item = (NodeId, NodeId)> + '_ {
         (self.parts.len()..)
             .map(NodeId::of)
@@ -324,21 +327,21 @@ impl Part {
         })
     }
 
-    /// Delegates to a new signing key, as `recover` does with the sheet.
+    /// Delegates to a new signing key, as `recover` does.
     ///
     /// # Errors
     ///
-    /// The epoch is 0.
+    /// If `epoch` is 0.
     pub(crate) fn delegate(&self, epoch: u64) -> Result<Arc<Signer>, CastError> {
         delegate(self.number, &self.identity, epoch)
     }
 
-    /// Returns the key on its recovery sheet.
+    /// Returns the root key, as printed on the recovery sheet.
     pub(crate) fn root_key(&self) -> SecretKey {
         key(self.number, ROOT)
     }
 
-    /// Simulated nodes need no address to find each other.
+    /// Returns the publisher as a trustee. Simulated nodes need no addresses.
     pub(crate) fn trustee(&self) -> Trustee {
         Trustee {
             identity: Arc::clone(&self.identity),
@@ -347,7 +350,7 @@ impl Part {
     }
 }
 
-/// Returns what the first `size` publishers claim to be.
+/// Returns the claims of the first `size` publishers.
 fn claims(size: usize) -> Result<Vec<Claims>, CastError> {
     let counties = counties::first(size);
     let claim = |number: usize| {
@@ -391,7 +394,7 @@ fn key(number: usize, epoch: u64) -> SecretKey {
     SecretKey::from_seed(&seed)
 }
 
-/// Returns an eight-digit key of the form that municipalities have; it names no real one.
+/// Returns a made-up eight-digit municipal AGS.
 fn municipal_key(number: usize) -> String {
     format!("{:02}{number:06}", 1 + number % 16)
 }
@@ -402,7 +405,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_cast_is_real_counties_first_and_municipalities_after_the_400th() {
+    fn counties_precede_municipalities() {
         let cast = Cast::new(402).unwrap();
         assert_eq!(cast.name(NodeId(0)), "uelzen");
         assert_eq!(cast.name(NodeId(401)), "gemeinde-00401");
@@ -411,13 +414,13 @@ mod tests {
     }
 
     #[test]
-    fn a_continent_has_a_cast() {
+    fn scales_to_11000_publishers() {
         let cast = Cast::new(11_000).unwrap();
         assert_eq!(cast.admission.members().count(), 11_000);
     }
 
     #[test]
-    fn another_network_gives_the_same_counties_other_ids() {
+    fn ids_depend_on_network() {
         let (ours, theirs) = (Cast::new(1).unwrap(), Cast::founding("foreign", 1).unwrap());
         assert_eq!(ours.name(NodeId(0)), theirs.name(NodeId(0)));
         assert_ne!(ours.publisher(NodeId(0)), theirs.publisher(NodeId(0)));

@@ -1,6 +1,6 @@
-//! Checks the signature of a head once for all nodes of a run.
+//! Verifies each head's signature only once per run.
 //!
-//! Valid heads are cached by digest. Invalid ones are checked again each time.
+//! Valid heads are cached by digest and shared by all nodes. Invalid ones are not cached.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -9,7 +9,7 @@ use kreisnetz_catalog::{Head, HeadRefused, verify_head};
 use kreisnetz_identity::{Digest, Identity, Signed, Verified};
 use kreisnetz_protocol::HeadCheck;
 
-/// Heads that were verified in this run.
+/// Cache of the heads verified in this run.
 #[derive(Debug, Default)]
 pub(crate) struct Once(Mutex<BTreeMap<Digest, Verified<Head>>>);
 

@@ -1,4 +1,4 @@
-//! Virtual time: microseconds since the run began, and what a node's own clock makes of them.
+//! Virtual time, in microseconds since the start of the run, and per-node clock skew.
 
 use jiff::ToSpan as _;
 use jiff::civil::Date;
@@ -13,10 +13,10 @@ pub(crate) const SECOND: Micros = 1_000_000;
 pub(crate) const HOUR: Micros = 3_600 * SECOND;
 pub(crate) const DAY: Micros = 24 * HOUR;
 
-/// The wall clock at which every run begins.
+/// Wall-clock time at the start of every run.
 pub(crate) const START: Timestamp = Timestamp::from_seconds(1_795_000_000);
 
-/// Returns the moment as a node sees it whose wall clock is wrong by so many seconds.
+/// Returns the time as seen by a node whose wall clock is off by `skew_seconds`.
 pub(crate) fn moment(now: Micros, skew_seconds: i64) -> Moment {
     let right = START.plus(now / SECOND).as_seconds();
     Moment {
@@ -25,13 +25,13 @@ pub(crate) fn moment(now: Micros, skew_seconds: i64) -> Moment {
     }
 }
 
-/// Returns the day (UTC) on a right clock.
+/// Returns the UTC date, without skew.
 pub(crate) fn day(now: Micros) -> Date {
     let days = START.plus(now / SECOND).as_seconds() / 86_400;
     Date::constant(1970, 1, 1).saturating_add(i64::try_from(days).unwrap_or(i64::MAX).days())
 }
 
-/// Returns a time as people read it: `2:05.250`, minutes, seconds, milliseconds.
+/// Formats a time as minutes, seconds and milliseconds, e.g. `2:05.250`.
 pub(crate) fn shown(at: Micros) -> String {
     let (minutes, rest) = (at / (60 * SECOND), at % (60 * SECOND));
     format!(
@@ -46,14 +46,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_clock_that_is_wrong_waits_as_long_as_any_other() {
+    fn skew_affects_only_wall_clock() {
         let (right, late) = (moment(90 * SECOND, 0), moment(90 * SECOND, -3_600));
         assert_eq!(right.millis, late.millis);
         assert_eq!(right.wall.since(late.wall), 3_600);
     }
 
     #[test]
-    fn a_day_begins_at_midnight_and_not_with_the_run() {
+    fn day_changes_at_midnight() {
         let midnight = (86_400 - START.as_seconds() % 86_400) * SECOND;
         assert_eq!(
             [day(0), day(midnight - 1), day(midnight)].map(|day| day.to_string()),

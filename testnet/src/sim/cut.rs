@@ -1,9 +1,9 @@
-//! A cut through the network, like that of a firewall: nothing arrives, and nobody is told.
+//! Network partitions that drop traffic silently, like a firewall.
 
 use super::cast::NodeId;
 use super::scenario::{Direction, Partition};
 
-/// One partition; the nodes below its border are cut off.
+/// A partition that isolates the nodes with an index below `border`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Cut {
     border: NodeId,
@@ -25,7 +25,7 @@ impl Cut {
         self.active = active;
     }
 
-    /// Says whether nothing gets from one node to another.
+    /// Returns whether traffic from `from` to `to` is dropped.
     pub(crate) fn stops(&self, from: NodeId, to: NodeId) -> bool {
         let (out, inn) = (from < self.border, to < self.border);
         self.active
@@ -46,7 +46,7 @@ mod tests {
     const COESFELD: NodeId = NodeId(2);
 
     #[test]
-    fn a_cut_inward_lets_out_what_is_said() {
+    fn inward_cut_allows_outbound_traffic() {
         let partition = Partition {
             from_s: 0,
             until_s: 1,

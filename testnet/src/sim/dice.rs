@@ -1,27 +1,26 @@
-//! Random numbers from the seed, with one source for each purpose, so that a change in one part of
-//! a run does not affect the others.
+//! Seeded random numbers. Each purpose has its own stream, so that a change to one part of the
+//! simulation does not affect the others.
 
 use kreisnetz_identity::Digest;
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};
 
-/// A source of chance.
+/// A deterministic random number generator.
 #[derive(Clone, Debug)]
 pub(crate) struct Dice(ChaCha8Rng);
 
 impl Dice {
-    /// Returns the source of a purpose within the run of a seed.
+    /// Creates the generator for a seed and purpose.
     pub(crate) fn of(seed: u64, purpose: &str) -> Self {
         let digest = Digest::of_parts(&[&seed.to_be_bytes(), purpose.as_bytes()]);
         Self(ChaCha8Rng::from_seed(*digest.as_bytes()))
     }
 
-    /// Returns any number.
     pub(crate) fn number(&mut self) -> u64 {
         self.0.next_u64()
     }
 
-    /// Returns a number below `bound`; 0 where there is none.
+    /// Returns a number below `bound`, or 0 if `bound` is 0.
     pub(crate) fn below(&mut self, bound: u64) -> u64 {
         if bound == 0 {
             0
@@ -30,22 +29,22 @@ impl Dice {
         }
     }
 
-    /// Returns a number from `least` to `most`.
+    /// Returns a number in `least..=most`.
     pub(crate) fn between(&mut self, (least, most): (u64, u64)) -> u64 {
         least + self.below(most.saturating_sub(least).saturating_add(1))
     }
 
-    /// Says yes in so many of a thousand cases.
+    /// Returns `true` with probability `share / 1000`.
     pub(crate) fn is_one_of_thousand(&mut self, share: u32) -> bool {
         share > 0 && self.below(1_000) < u64::from(share)
     }
 
-    /// Returns one of the items.
+    /// Returns a random item, or `None` if the slice is empty.
     pub(crate) fn pick<'a, T>(&mut self, items: &'a [T]) -> Option<&'a T> {
         items.get(index(self.below(items.len() as u64)))
     }
 
-    /// Returns so many different items, in the order in which they were drawn.
+    /// Samples up to `count` items without replacement, in random order.
     pub(crate) fn draw<T: Clone>(&mut self, items: &[T], count: usize) -> Vec<T> {
         let mut rest = items.to_vec();
         (0..count.min(items.len()))
@@ -63,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_seed_and_a_purpose_give_the_same_chance_and_another_purpose_another() {
+    fn stream_depends_on_seed_and_purpose() {
         let (mut links, mut again, mut gossip) = (
             Dice::of(7, "links"),
             Dice::of(7, "links"),
@@ -75,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_drawn_is_drawn_once() {
+    fn draws_without_replacement() {
         let mut drawn = Dice::of(1, "").draw(&[1, 2, 3, 4, 5], 5);
         drawn.sort_unstable();
         assert_eq!(drawn, [1, 2, 3, 4, 5]);

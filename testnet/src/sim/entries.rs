@@ -1,7 +1,7 @@
 //! Entries of the simulated counties.
 //!
-//! They are well-formed and small. The length that accounting and bandwidth use is the nominal one
-//! of the scenario; the bytes are sized, not materialised.
+//! Entries are valid but small. Traffic and bandwidth accounting use the scenario's nominal entry
+//! size instead of the actual one.
 
 use kreisnetz_catalog::{Change, Leaf};
 use kreisnetz_entries::{ENTRY_BYTES_MAX, Slug};
@@ -12,7 +12,7 @@ use serde::Serialize;
 use super::dice::Dice;
 
 pub(crate) const KIND: &str = "asset";
-/// One change of eight withdraws, where there is something to withdraw.
+/// One in eight changes to a live entry is a withdrawal.
 const WITHDRAWN_OF_EIGHT: u64 = 1;
 
 #[derive(Serialize)]
@@ -23,7 +23,7 @@ struct Small<'a> {
     title: &'a str,
 }
 
-/// A live entry with one file, which its title identifies.
+/// A live entry with one file, whose digest is derived from the title.
 #[derive(Clone, Debug)]
 pub(crate) struct Asset {
     pub(crate) slug: Slug,
@@ -43,12 +43,11 @@ impl Asset {
     }
 }
 
-/// Returns the file of the entries with this title.
+/// Returns the file digest for an entry title.
 pub(crate) fn file(title: &str) -> Digest {
     Digest::of(title.as_bytes())
 }
 
-/// Returns the change that puts an entry.
 pub(crate) fn put(slug: Slug, title: &str) -> Change {
     let entry = encode(&slug, title);
     Change::Put {
@@ -58,7 +57,6 @@ pub(crate) fn put(slug: Slug, title: &str) -> Change {
     }
 }
 
-/// Returns the bytes of an entry.
 pub(crate) fn encode(slug: &Slug, title: &str) -> Vec<u8> {
     kreisnetz_canonical::encode(&Small {
         v: 1,
@@ -68,8 +66,8 @@ pub(crate) fn encode(slug: &Slug, title: &str) -> Vec<u8> {
     })
 }
 
-/// Returns a title with which a changed entry is nearly as long as the scenario says, as far as gossip
-/// carries it. Random hexadecimal digits compress to 60 % there, as the entries of the demo do.
+/// Returns a title that pads an entry to about `entry_bytes`, capped at the gossip message limit.
+/// The padding is random hex, which compresses to 60%, like the demo's entries.
 pub(crate) fn title(version: u64, entry_bytes: u64) -> String {
     const OTHER_BYTES: usize = 50;
     let width = (entry_bytes as usize)
@@ -82,14 +80,14 @@ pub(crate) fn title(version: u64, entry_bytes: u64) -> String {
     title
 }
 
-/// Returns the changes that make a first catalog of so many entries.
+/// Returns the changes that create an initial catalog of `count` entries.
 pub(crate) fn first(count: usize) -> Vec<Change> {
     (0..count)
         .filter_map(|number| Some(put(slug(number as u64)?, "erste Fassung")))
         .collect()
 }
 
-/// Why an entry is withdrawn that must not be used any more.
+/// Withdrawal reason for an entry that must no longer be used.
 pub(crate) const RECALL: &str = "recall";
 
 /// Returns the change that recalls the first live entry.
@@ -101,8 +99,8 @@ pub(crate) fn recall(held: &[Leaf]) -> Option<Change> {
     })
 }
 
-/// Returns one change to a catalog: an entry is new, newer or withdrawn. Of a thousand changes
-/// to live entries, `recalls` are recalls.
+/// Returns a random change that adds, updates or withdraws an entry. `recalls` is the share of
+/// changes to live entries that are recalls, per thousand.
 pub(crate) fn change(held: &[Leaf], dice: &mut Dice, title: &str, recalls: u32) -> Option<Change> {
     let number = dice.below(held.len() as u64 + 2);
     let withdraws = dice.below(8) < WITHDRAWN_OF_EIGHT;
@@ -132,7 +130,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_same_dice_make_the_same_change() {
+    fn changes_are_deterministic() {
         let held = [Leaf::live(
             "dienst-0".parse().unwrap(),
             "asset".into(),

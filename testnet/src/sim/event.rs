@@ -10,18 +10,18 @@ use super::cast::NodeId;
 use super::ledger::Kind;
 use super::messages::MessageId;
 
-/// Something that happens at a planned moment.
+/// A scheduled event.
 #[derive(Debug)]
 pub(crate) enum Event {
     /// A node starts for the first time.
     Join { node: NodeId },
-    /// A node tries to reach a peer of its choice.
+    /// A node dials a peer.
     Dial {
         node: NodeId,
         peer: NodeId,
         run: u32,
     },
-    /// A node looks for further peers.
+    /// A node looks for more peers.
     Seek { node: NodeId, run: u32 },
     /// A gossip message arrives.
     Gossip {
@@ -36,40 +36,40 @@ pub(crate) enum Event {
         asker: Asker,
         bytes: Arc<[u8]>,
     },
-    /// A part of an answer arrives, or news that none will.
+    /// A response frame or a stream error arrives.
     Frame {
         to: NodeId,
         asker: Asker,
         part: Part,
     },
-    /// A node's engine asked to be woken.
+    /// An engine's timer fires.
     Deadline { node: NodeId },
-    /// A store has made a pulled catalog durable, or finds that it is none.
+    /// A store finishes verifying and committing a pulled catalog, or rejects it.
     Commit {
         node: NodeId,
         run: u32,
         delta: Box<Delta>,
     },
-    /// A store has merged a losing catalog of its own publisher.
+    /// A store finishes merging a losing catalog of its own publisher.
     Merge {
         node: NodeId,
         run: u32,
         delta: Box<Delta>,
     },
-    /// A store has compared a head with those that it keeps.
+    /// A store finishes comparing a head with its history.
     Examined {
         node: NodeId,
         run: u32,
         peer: NodeId,
         head: Box<Verified<Head>>,
     },
-    /// Somebody publishes a change.
+    /// A user publishes a change.
     Publish {
         node: NodeId,
         number: u64,
         measured: bool,
     },
-    /// A store has signed a publication and made it durable.
+    /// A store finishes signing and committing a publication.
     Sealed {
         node: NodeId,
         run: u32,
@@ -78,33 +78,34 @@ pub(crate) enum Event {
     },
     /// A partition begins or ends.
     Cut { number: usize, active: bool },
-    /// Connections over a cut are given up.
+    /// Connections across a partition time out.
     CutNoticed { number: usize },
-    /// A node ends.
+    /// A node stops or crashes.
     Stop {
         node: NodeId,
         away: u64,
         crash: bool,
     },
-    /// A node ends, and will start again from an older state.
+    /// A node stops, and will restart from an older snapshot.
     SetBack { node: NodeId, away: u64 },
-    /// A node publishes to a single peer, and is then set back while that peer is offline.
+    /// A node publishes to a single peer, then is restored from a snapshot while that peer is
+    /// offline.
     Strand { node: NodeId, away: u64 },
     /// A county runs `recover`.
     Recover { node: NodeId },
-    /// A newcomer has had the time to catch up with the first honest peer that it met.
+    /// A newcomer's grace period for catching up with its first honest peer ends.
     Informed { node: NodeId },
     /// A county recalls one of its entries.
     Recall { node: NodeId },
-    /// A node starts again.
+    /// A node restarts.
     Back { node: NodeId },
-    /// A hostile node does something of its own accord.
+    /// A hostile node takes its periodic turn.
     Act { node: NodeId },
-    /// A machine is copied while its node runs, and the copy is started.
+    /// A running node is cloned and the copy starts.
     Copy { copy: NodeId },
-    /// A copy is shut down for good.
+    /// A copy is shut down permanently.
     Retire { copy: NodeId },
-    /// A node runs the rule of admission on what it holds.
+    /// A node recomputes membership from its stored data.
     Admit { node: NodeId },
     /// A store extends its charter with the versions that the engine received.
     Charter {
@@ -112,33 +113,33 @@ pub(crate) enum Event {
         run: u32,
         chain: Arc<Chain>,
     },
-    /// Members vouch for who turned up.
+    /// Members vouch for newly arrived counties.
     VouchingDay,
 }
 
-/// Who waits for an answer: an engine, or a hostile peer, which does not care.
+/// Recipient of a response: an engine, or a hostile peer that discards it.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Asker {
     Engine { request: RequestId, run: u32 },
     Nobody,
 }
 
-/// A part of an answer.
+/// A part of a response stream.
 #[derive(Clone, Debug)]
 pub(crate) enum Part {
-    /// A frame, its bytes on the wire, and whether it is the last.
+    /// A frame. `wire` is its accounted size in bytes.
     Frame {
         bytes: Arc<[u8]>,
         wire: u64,
         is_last: bool,
         kind: Kind,
     },
-    /// The stream broke.
+    /// The stream failed.
     Broken,
 }
 
 impl Event {
-    /// Returns what the trace keeps of it.
+    /// Returns the node, label and detail to record in the trace.
     pub(crate) fn trace(&self) -> (NodeId, &'static str, u64) {
         match self {
             Self::Join { node } => (*node, "join", 0),

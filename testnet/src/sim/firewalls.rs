@@ -1,7 +1,7 @@
-//! Counties whose firewalls let nothing in, and the few that all others can dial.
+//! Networks in which most counties are behind firewalls and only a few accept inbound connections.
 //!
-//! Who dials whom, and who gives way where all places are taken, is decided by the code of the real
-//! node (`kreisnetz_net::dialler` and `places`), which is told virtual time.
+//! Dialling and connection eviction use the real node's code (`kreisnetz_net::dialler` and
+//! `places`), driven by virtual time.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -18,18 +18,18 @@ use super::cast::NodeId;
 use super::clock::Micros;
 use super::scenario::Firewalls;
 
-/// What a node knows of its connections.
+/// A node's dialler and inbound connection slots.
 #[derive(Debug)]
 pub(crate) struct Doors {
     dialler: Dialler,
     places: Places,
-    /// Who connected to it, and when.
+    /// Inbound peers and when they connected.
     inbound: BTreeMap<NodeId, Micros>,
     places_max: usize,
 }
 
 impl Doors {
-    /// Returns what a node knows that starts, `before` being what it knew when it ended.
+    /// Creates the state of a starting node. `before` is its state from before a restart.
     pub(crate) fn open(
         node: NodeId,
         firewalls: Firewalls,
@@ -38,7 +38,7 @@ impl Doors {
         entropy: impl FnMut() -> u64,
     ) -> Self {
         let mut dialler = Dialler::new(peer_id(node), DialRules::default(), at(now));
-        // Of the others no address is known.
+        // Only the open nodes have known addresses.
         let open = (0..firewalls.open).map(NodeId::of);
         let contacts = open.map(|open| Contact::new(peer_id(open), vec![address(open)]));
         dialler.learn(AddressSource::Entry, contacts, entropy);
@@ -51,30 +51,31 @@ impl Doors {
         }
     }
 
-    /// Returns whom to dial now.
+    /// Returns the next peer to dial.
     pub(crate) fn next(&mut self, now: Micros) -> Option<NodeId> {
         self.dialler
             .next(at(now), |_| false)
             .map(|dial| node_of(&dial.peer))
     }
 
-    /// Nobody answered.
+    /// Records a dial timeout.
     pub(crate) fn failed(&mut self, now: Micros, peer: NodeId, entropy: u64) {
         let end = DialEnd::Failed(vec![(address(peer), DialFailure::TimedOut)]);
         self.dialler.failed(at(now), peer_id(peer), end, || entropy);
     }
 
-    /// A peer that was dialled answered.
+    /// Records a successful dial.
     pub(crate) fn reached(&mut self, now: Micros, peer: NodeId) {
         self.dialler
             .connected(at(now), peer_id(peer), Some(&address(peer)));
     }
 
-    /// Judges a peer that dialled this node. Returns who has to go for it, if anybody.
+    /// Decides whether to accept an inbound connection. Returns the peer that must be evicted to
+    /// free a slot, if any.
     ///
     /// # Errors
     ///
-    /// There is no place for it.
+    /// Fails if no slot is available.
     pub(crate) fn judge(&mut self, now: Micros, peer: NodeId) -> Result<Option<NodeId>, ()> {
         if self.inbound.len() < self.places_max {
             return Ok(None);
@@ -90,32 +91,32 @@ impl Doors {
             .ok_or(())
     }
 
-    /// A peer that dialled this node is connected.
+    /// Records an accepted inbound connection.
     pub(crate) fn entered(&mut self, now: Micros, peer: NodeId) {
         self.dialler.connected(at(now), peer_id(peer), None);
         self.inbound.insert(peer, now);
     }
 
-    /// The connection with a peer is gone.
+    /// Records a closed connection.
     pub(crate) fn lost(&mut self, now: Micros, peer: NodeId, entropy: u64) {
         self.dialler.disconnected(at(now), peer_id(peer), entropy);
         self.inbound.remove(&peer);
     }
 }
 
-/// How many connections counties had.
+/// Connectivity statistics.
 #[derive(Debug, Default)]
 pub(crate) struct Company {
     short: BTreeMap<NodeId, Micros>,
-    /// The longest time for which a county had fewer than it needs, and which one.
+    /// The longest period during which a county had too few connections, and that county.
     pub(crate) longest: Option<(Micros, NodeId)>,
-    /// How often a member gave way to another, and when the last time.
+    /// Number of evicted connections. `gave_way_at` is the time of the last eviction.
     pub(crate) gave_way: u64,
     pub(crate) gave_way_at: Micros,
 }
 
 impl Company {
-    /// Takes the number of connections of a node; none for one that is switched off.
+    /// Records a node's connection count, or `None` if the node is down.
     pub(crate) fn counted(&mut self, now: Micros, node: NodeId, connections: Option<usize>) {
         if connections.is_some_and(|connections| connections < OUTBOUND_NEEDED) {
             self.short.entry(node).or_insert(now);
@@ -124,12 +125,12 @@ impl Company {
         }
     }
 
-    /// A member gives way to another.
+    /// Records an eviction.
     pub(crate) fn gives_way(&mut self, now: Micros) {
         (self.gave_way, self.gave_way_at) = (self.gave_way + 1, now);
     }
 
-    /// The run is over.
+    /// Ends all ongoing periods of too few connections. Called at the end of the run.
     pub(crate) fn end(&mut self, now: Micros) {
         for node in self.short.keys().copied().collect::<Vec<_>>() {
             self.counted(now, node, None);
@@ -141,14 +142,14 @@ fn at(now: Micros) -> Duration {
     Duration::from_micros(now)
 }
 
-/// Each in a block of its own, as real ones mostly are.
+/// Returns an address in a separate subnet per node, as is typical of real nodes.
 fn address(node: NodeId) -> Multiaddr {
     let [_, _, high, low] = node.0.to_be_bytes();
     Multiaddr::from(std::net::Ipv4Addr::new(80 + high, low, 0, 1))
         .with(libp2p::multiaddr::Protocol::Tcp(4480))
 }
 
-/// Returns a peer id that has the node's number where others have a key.
+/// Returns a peer ID that embeds the node index instead of a public key.
 fn peer_id(node: NodeId) -> PeerId {
     let mut bytes = [0_u8; 38];
     bytes[..6].copy_from_slice(&[0, 36, 8, 1, 18, 32]);

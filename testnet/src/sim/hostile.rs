@@ -1,5 +1,5 @@
-//! Hostile peers. Each way of misbehaving has its own module; everything else is left to the honest
-//! engine.
+//! Hostile peers. Each attack has its own module. Anything an attack does not override is handled
+//! by the honest engine.
 
 mod endless;
 mod equivocate;
@@ -27,7 +27,7 @@ use super::store::Store;
 
 pub(crate) use self::forger::Forger;
 
-/// What a hostile node sees when it acts.
+/// Context available to a hostile node.
 #[derive(Debug)]
 pub(crate) struct Stage<'a> {
     pub(crate) now: Micros,
@@ -40,28 +40,28 @@ pub(crate) struct Stage<'a> {
     pub(crate) dice: &'a mut Dice,
 }
 
-/// Something that a hostile node sends unasked.
+/// An unsolicited message from a hostile node.
 #[derive(Debug)]
 pub(crate) enum Act {
     Gossip { to: NodeId, bytes: Vec<u8> },
     Request { to: NodeId, bytes: Vec<u8> },
 }
 
-/// What a hostile node answers, and how long it waits between two frames.
+/// A hostile node's response frames and the delay between them.
 #[derive(Debug)]
 pub(crate) struct Reply {
     pub(crate) frames: Vec<Vec<u8>>,
     pub(crate) pace: Micros,
 }
 
-/// One way of misbehaving. It speaks in bytes, as a stranger would.
+/// An attack. Like a real attacker, it sends raw bytes.
 pub(crate) trait Misdeed: Debug + Send {
-    /// Does something of its own accord, four times a second.
+    /// Returns unsolicited messages to send. Called four times per second.
     fn act(&mut self, _stage: &mut Stage<'_>) -> Vec<Act> {
         Vec::new()
     }
 
-    /// Answers in place of the honest engine, or leaves it to it.
+    /// Overrides the response to a request. `None` defers to the honest engine.
     fn answer(
         &mut self,
         _stage: &mut Stage<'_>,
@@ -71,17 +71,17 @@ pub(crate) trait Misdeed: Debug + Send {
         None
     }
 
-    /// Sees a message that gossip brought.
+    /// Observes an incoming gossip message.
     fn hears(&mut self, _bytes: &[u8]) {}
 
-    /// Says whether it keeps a message from a peer.
+    /// Returns whether to withhold a message from a peer.
     fn withholds(&self, _peer: NodeId, _bytes: &[u8]) -> bool {
         false
     }
 }
 
 impl Mode {
-    /// Returns the misbehaviour of this mode in a network of so many nodes.
+    /// Creates this mode's attack for a network with `nodes` nodes.
     pub(crate) fn misdeed(self, nodes: usize) -> Box<dyn Misdeed> {
         match self {
             Self::Replay => Box::new(replay::Replay::default()),

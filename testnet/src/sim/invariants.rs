@@ -1,8 +1,7 @@
-//! The invariants of a network, as far as they exist in the simulated world; a violation names the
-//! invariant, the node and the moment.
+//! Checks the network invariants that apply to the simulation.
 //!
-//! The world has no sockets, so the invariants about those have no counterpart here. That a seed
-//! replays is checked by the digests of state and trace.
+//! Invariants about sockets are not covered. Determinism is checked separately, through the state
+//! and trace digests.
 
 use std::collections::BTreeMap;
 
@@ -16,41 +15,43 @@ use super::clock::{Micros, shown};
 use super::node::Node;
 use super::signed_catalog::{self, SignedCatalog};
 
-/// What must never be otherwise.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Invariant {
-    /// I1: an acknowledged publication is there after any crash and, after healing, on every node.
-    /// After a fork it may be in a draft instead.
+    /// I1: an acknowledged publication survives any crash and reaches every node once the network
+    /// heals. After a fork it may end up as a draft instead.
     Acknowledged,
     /// A recall survives every merge.
     RecallKept,
-    /// No node that has met an honest peer shows a catalog of a former key, and no county merges one.
+    /// Once a node has met an honest peer, it never shows a catalog signed with a former key. No
+    /// county ever merges such a catalog.
     FormerKey,
     /// I3: no node moves to a lower head of a publisher.
     NeverBack,
-    /// I4: every stored record verifies again from its bytes; every stored catalog gives its root.
+    /// I4: every stored record passes verification, and every stored catalog matches its root.
     Verifies,
-    /// I6: two conflicting heads leave the same conflict on every honest node.
+    /// I6: if two heads conflict, every honest node ends up storing the same conflict.
     ConflictShown,
-    /// I8: what a node keeps for others stays within its bound at every step.
+    /// I8: the state a node keeps for other nodes stays within its limits at every step.
     Bounded,
-    /// I9: without hostile peers nobody is cut off, and with them only they are.
+    /// I9: only hostile peers are banned.
     NobodyBlamed,
-    /// False counties and partners are members only while three keys of two Länder vouch for them.
+    /// False counties and partners are members only while three keys from two Länder vouch for
+    /// them.
     FalseMembers,
-    /// An honest county lapses only by a theft, and is a member again when that has been dealt with.
+    /// An honest county's membership lapses only through key theft, and is restored once the theft
+    /// is resolved.
     StaysMember,
-    /// All running nodes come to hold the same charter, members and catalogs.
+    /// All running nodes converge on the same charter, members and catalogs.
     Agreement,
-    /// A running member holds the file of each live entry.
+    /// The file of every live entry is stored by a running member.
     Files,
-    /// The people of a script can do what it asks of them.
+    /// Every step of a script can be carried out.
     Script,
-    /// I12: a refusal is loud, and a shorter or failed answer deletes nothing.
+    /// I12: every rejection is reported, and a truncated or failed response deletes nothing.
     Loud,
 }
 
-/// An invariant that did not hold.
+/// A violated invariant, with the node and time.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 #[error("{invariant} at {node} after {}: {what}", shown(*at))]
 pub(crate) struct Violation {
@@ -81,19 +82,19 @@ impl std::fmt::Display for Invariant {
     }
 }
 
-/// The ordering rule, stated again so that the checks do not depend on the code that they check.
+/// Reimplements the head ordering, so that the checks do not depend on the code under test.
 pub(crate) const fn order(rank: Rank) -> (u64, u64, Digest) {
     (rank.epoch, rank.seq, rank.digest)
 }
 
-/// What the checker remembers of a run; the first violation ends it.
+/// Invariant checker. The first violation ends the run.
 #[derive(Debug, Default)]
 pub(crate) struct Checker {
     acknowledged: BTreeMap<NodeId, Rank>,
     violation: Option<Violation>,
 }
 
-/// Where and when something is checked.
+/// The node and time of a check.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Checkpoint<'a> {
     pub(crate) cast: &'a Cast,
@@ -106,12 +107,12 @@ impl Checker {
         self.violation.as_ref()
     }
 
-    /// Notes for I1 that a publication was acknowledged.
+    /// Records an acknowledged publication, for I1.
     pub(crate) fn acknowledge(&mut self, node: NodeId, rank: Rank) {
         self.acknowledged.insert(node, rank);
     }
 
-    /// I1, when a node starts again: what it acknowledged is in its store.
+    /// Checks I1 on restart: the node's store contains its acknowledged head.
     pub(crate) fn keeps_acknowledged(&mut self, place: Checkpoint<'_>, node: &Node) {
         let held = node.store.rank(place.node);
         let promised = self.acknowledged.get(&place.node).copied();
@@ -124,7 +125,7 @@ impl Checker {
         }
     }
 
-    /// I1, at the end: what was acknowledged anywhere is on this node.
+    /// Checks I1 at the end of the run: the node has every publisher's acknowledged head.
     pub(crate) fn holds_acknowledged(&mut self, place: Checkpoint<'_>, node: &Node) {
         let missing = self
             .acknowledged
@@ -140,7 +141,7 @@ impl Checker {
         }
     }
 
-    /// I3, at every commit.
+    /// Checks I3 on every commit.
     pub(crate) fn moves_on(
         &mut self,
         place: Checkpoint<'_>,
@@ -158,8 +159,8 @@ impl Checker {
         }
     }
 
-    /// I3, at a start and at the end: the engine holds what the store holds, of all that changed in
-    /// this run.
+    /// Checks I3 when a node starts and at the end of the run. For every catalog that changed in
+    /// this run, the engine must not be behind the store.
     pub(crate) fn engine_follows_store(&mut self, place: Checkpoint<'_>, node: &Node) {
         let Some(engine) = &node.engine else { return };
         let is_member = |publisher: &_| {
@@ -183,7 +184,7 @@ impl Checker {
         }
     }
 
-    /// I4, at the end, once for each catalog that was ever stored.
+    /// Checks I4 at the end of the run, once for each catalog ever stored.
     pub(crate) fn verifies_again(
         &mut self,
         place: Checkpoint<'_>,
@@ -220,7 +221,7 @@ impl Checker {
         }
     }
 
-    /// I8, after every input.
+    /// Checks I8 after every input.
     pub(crate) fn stays_bounded(&mut self, place: Checkpoint<'_>, node: &Node) {
         let Some(engine) = &node.engine else { return };
         if engine.lag() > WANTS_MAX || engine.frontier().len() > PUBLISHERS_MAX {
@@ -236,7 +237,7 @@ impl Checker {
         }
     }
 
-    /// I8, when a request goes out.
+    /// Checks I8 when a request is sent.
     pub(crate) fn asks_within_bounds(
         &mut self,
         place: Checkpoint<'_>,
@@ -251,7 +252,7 @@ impl Checker {
         }
     }
 
-    /// I9, when a node cuts off a peer.
+    /// Checks I9 when a node bans a peer.
     pub(crate) fn blames(
         &mut self,
         place: Checkpoint<'_>,
@@ -269,7 +270,7 @@ impl Checker {
         }
     }
 
-    /// I12, after every input.
+    /// Checks I12 after every input.
     pub(crate) fn refuses_loudly(&mut self, place: Checkpoint<'_>, rejected: usize, told: usize) {
         if rejected > told {
             self.violated(
@@ -280,7 +281,7 @@ impl Checker {
         }
     }
 
-    /// Keeps the first violation.
+    /// Records a violation, unless one is already recorded.
     pub(crate) fn violated(&mut self, invariant: Invariant, place: Checkpoint<'_>, what: String) {
         let node = place.cast.name(place.node).to_owned();
         self.violation.get_or_insert(Violation {

@@ -1,29 +1,29 @@
-//! Counts what a node sends and receives, by kind, in messages and in bytes.
+//! Per-node traffic accounting, in messages and bytes by kind.
 //!
-//! QUIC, TLS and keep-alives are not counted: they depend on the transport and on what else is
-//! under way. Entries count with their nominal length.
+//! QUIC and TLS overhead and keep-alives are not counted, since they depend on the transport and on
+//! concurrent traffic. Entries are counted at their nominal size.
 
 use serde::Serialize;
 
-/// Bytes of gossipsub around one message without author and signature (gossipsub's `rpc.proto`):
-/// the length of the RPC (2), its field `publish` with length (3), the field `data` with length
-/// (3), the field `topic` with length (2).
+/// Gossipsub framing overhead in bytes for a message without author or signature (see gossipsub's
+/// `rpc.proto`): RPC length prefix (2), plus tag and length of `publish` (3), `data` (3) and
+/// `topic` (2).
 const GOSSIP_FIELDS: u64 = 2 + 3 + 3 + 2;
-/// Bytes of the name of the topic, `kreisnetz/1/<16 digits>/heads`.
+/// Length of the topic name, `kreisnetz/1/<16 digits>/heads`.
 const TOPIC: u64 = 34;
-/// Bytes of the length before each request and frame on a stream.
+/// Size of the length prefix of each request and frame.
 const FRAME_LENGTH: u64 = 4;
 
 /// Kinds of traffic.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Kind {
-    /// Announcements, those that arrive a second time too.
+    /// Announcements, including duplicates.
     Gossip,
-    /// Greetings, lists and fingerprints of heads, inquiries about a publisher, and their answers.
+    /// Greetings, frontiers, fingerprints and publisher queries, including their responses.
     Reconcile,
     /// Requests for catalogs and identities.
     Pull,
-    /// Frames of the answers to pulls.
+    /// Response frames of pulls.
     Frames,
 }
 
@@ -74,7 +74,7 @@ impl Sums {
         }
     }
 
-    /// Returns the share of one node.
+    /// Returns the average per node.
     pub(crate) fn per(&self, nodes: u64) -> Self {
         let of = |sum: Sum| Sum {
             messages: sum.messages / nodes,
@@ -108,7 +108,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_head_of_415_bytes_is_459_bytes_of_gossip() {
+    fn gossip_overhead_is_44_bytes() {
         assert_eq!("kreisnetz/1/0123456789abcdef/heads".len() as u64, TOPIC);
         assert_eq!(gossip_bytes(415), 459);
     }

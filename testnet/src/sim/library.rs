@@ -1,9 +1,8 @@
-//! Verifies every catalog of a run once, so that all nodes that pull the same change share one
-//! result.
+//! Shared cache of verified catalogs, so that each delta is verified only once per run.
 //!
-//! The first time a change is applied, [`Delta::verify`] judges it as a real store does. The same
-//! change on the same ground is then recognised by comparing it whole, never by its head alone: a
-//! hostile peer may send a good head with bad leaves.
+//! The first application of a delta calls [`Delta::verify`], like a real store. A cache hit
+//! requires the same base and an identical delta. Matching the head is not enough, because a
+//! hostile peer may send a valid head with invalid leaves.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -15,18 +14,19 @@ use kreisnetz_protocol::DeltaFrames;
 
 use super::signed_catalog::SignedCatalog;
 
-/// Answers kept for the next peer that asks the same.
+/// Maximum number of cached responses.
 const ANSWERS_MAX: usize = 4_096;
 
-/// The frames of an answer, shared by everyone who is sent them.
+/// Response frames, shared between all recipients.
 pub(crate) type Frames = Arc<[Arc<[u8]>]>;
 
-/// All catalogs that were verified, and the changes that led to them.
+/// All verified catalogs and the deltas that produced them.
 #[derive(Debug, Default)]
 pub(crate) struct Library {
     by_head: BTreeMap<Digest, Arc<SignedCatalog>>,
     applied: BTreeMap<(Digest, Option<Digest>), Applied>,
-    /// By head, base, and number of entries held: some nodes lack blocked ones.
+    /// Cached responses, keyed by head, base and number of stored entries. The number is part of
+    /// the key because some nodes lack blocked entries.
     answers: BTreeMap<(Digest, u64, usize), Answer>,
 }
 
@@ -38,16 +38,16 @@ struct Applied {
     result: Arc<SignedCatalog>,
 }
 
-/// The frames of a delta and what they stand for.
+/// An encoded delta response.
 #[derive(Clone, Debug)]
 pub(crate) struct Answer {
     pub(crate) frames: Frames,
-    /// Live entries in it, whose nominal length is added by accounting.
+    /// Number of live entries, for accounting at their nominal size.
     pub(crate) entries: u64,
 }
 
 impl Library {
-    /// Takes a catalog that its publisher has just signed.
+    /// Adds a catalog and returns the shared instance.
     pub(crate) fn add(&mut self, held: SignedCatalog) -> Arc<SignedCatalog> {
         self.by_head
             .entry(held.head.digest())
@@ -55,11 +55,11 @@ impl Library {
             .clone()
     }
 
-    /// Applies a pulled change on what a node holds. Catalogs with `blocked` entries are not shared.
+    /// Applies a pulled delta to a node's catalog. Results with `blocked` entries are not cached.
     ///
     /// # Errors
     ///
-    /// [`BadCatalog`], as the real store would say.
+    /// [`BadCatalog`] if the delta is invalid.
     pub(crate) fn apply(
         &mut self,
         delta: Delta,
@@ -99,7 +99,7 @@ impl Library {
         Ok(result)
     }
 
-    /// Returns the frames of a delta, as the owner of a store reads them.
+    /// Returns the response frames for a delta request.
     pub(crate) fn serve(&mut self, held: &SignedCatalog, since: Since) -> Answer {
         if self.answers.len() > ANSWERS_MAX {
             self.answers.clear();
@@ -140,7 +140,7 @@ fn answer(held: &SignedCatalog, since: Since) -> Answer {
     }
 }
 
-/// Returns frames so that they can be sent to many.
+/// Converts frames to their shareable form.
 pub(crate) fn shared(frames: Vec<Vec<u8>>) -> Frames {
     frames.into_iter().map(Arc::from).collect()
 }

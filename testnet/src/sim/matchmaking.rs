@@ -5,16 +5,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::cast::{Cast, NodeId};
 use super::dice::Dice;
 
-/// Vouchers that a county needs, and Länder that they come from (docs/protocol.md, "Members");
-/// said here again, so that a weaker rule is found.
+/// Number of vouchers that a county needs. They must come from `LAENDER` different Länder (see
+/// "Members" in `docs/protocol.md`). The values are duplicated here so that the simulator detects a
+/// weakened rule.
 pub(crate) const VOUCHERS: usize = 3;
 pub(crate) const LAENDER: usize = 2;
 /// Maximum number of vouchers of a county in a [`grown`] network.
 const GROWN_VOUCHERS_MAX: u64 = 5;
-/// Maximum number of vouches of an author in a [`grown`] network.
+/// Maximum number of vouches per author in a [`grown`] network.
 const GROWN_GIVEN_MAX: usize = 16;
 
-/// Who turns up when, and who was vouched for by whom.
+/// Arrival days of newcomers and the vouchers each has so far.
 #[derive(Debug)]
 pub(crate) struct Matchmaking {
     arrivals: Vec<(u64, NodeId)>,
@@ -25,12 +26,12 @@ pub(crate) struct Matchmaking {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Author {
     pub(crate) node: NodeId,
-    /// Vouches left before its limit.
+    /// Number of vouches it can still give.
     pub(crate) left: usize,
 }
 
 impl Matchmaking {
-    /// Lets these turn up in their order, evenly over so many days.
+    /// Spreads the arrivals of `newcomers` evenly over `over_days`, in order.
     pub(crate) fn new(newcomers: &[NodeId], over_days: u64) -> Self {
         let of = newcomers.len().max(1) as u64;
         let arrivals = (0..)
@@ -43,7 +44,8 @@ impl Matchmaking {
         }
     }
 
-    /// Returns who vouches for whom on a day. The first authors are asked until they reach their limit.
+    /// Returns the `(author, newcomer)` vouches for a day. Authors are used in order until they
+    /// reach their limit.
     pub(crate) fn of_day(
         &mut self,
         cast: &Cast,
@@ -68,7 +70,7 @@ impl Matchmaking {
     }
 }
 
-/// Says whether one more voucher brings a newcomer nearer to what it needs.
+/// Returns whether a vouch from `author` brings a newcomer closer to admission.
 fn is_of_use(cast: &Cast, given: &BTreeSet<NodeId>, author: NodeId) -> bool {
     let laender: BTreeSet<_> = given.iter().map(|node| cast.land(*node)).collect();
     let is_last = given.len() + 1 == VOUCHERS;
@@ -77,8 +79,8 @@ fn is_of_use(cast: &Cast, given: &BTreeSet<NodeId>, author: NodeId) -> bool {
     given.len() < VOUCHERS && !given.contains(&author) && !is_of_one_land_too_many
 }
 
-/// Returns the subjects of each author's vouches in a network that the counties joined in random
-/// order, each with three to five vouches from earlier members.
+/// Generates a vouch graph in which counties join in random order, each with three to five vouches
+/// from earlier members. Returns the counties each author vouches for.
 pub(crate) fn grown(cast: &Cast, founders: usize, dice: &mut Dice) -> Vec<Vec<NodeId>> {
     let all: Vec<NodeId> = cast.initial().collect();
     let (founders, others) = all.split_at(founders.min(all.len()));

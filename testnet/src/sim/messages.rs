@@ -1,4 +1,4 @@
-//! The gossip messages of a run, each stored once.
+//! Interned gossip messages.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -6,31 +6,29 @@ use std::sync::Arc;
 use kreisnetz_identity::Digest;
 use kreisnetz_protocol::{Announcement, SmallDelta};
 
-/// Number of a message.
+/// Index of an interned message.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) struct MessageId(u32);
 
-/// All messages.
 #[derive(Debug, Default)]
 pub(crate) struct Messages {
     all: Vec<Message>,
     numbers: BTreeMap<Digest, MessageId>,
 }
 
-/// One message.
 #[derive(Clone, Debug)]
 pub(crate) struct Message {
     pub(crate) bytes: Arc<[u8]>,
-    /// The change that it carries, if it is more than a head.
+    /// The inline change, or `None` for a bare head.
     pub(crate) change: Option<Arc<SmallDelta>>,
 }
 
-/// Messages that a node has seen: gossipsub's cache of duplicates, which a restart empties.
+/// Bit set of seen messages. Models gossipsub's duplicate cache, which is cleared on restart.
 #[derive(Debug, Default)]
 pub(crate) struct Seen(Vec<u64>);
 
 impl Messages {
-    /// Returns the number of a message; its id is its content, as in the node.
+    /// Interns a message. As in the real node, messages are identified by their content.
     pub(crate) fn number(&mut self, bytes: &[u8]) -> MessageId {
         let next = MessageId(u32::try_from(self.all.len()).unwrap_or(u32::MAX));
         let number = *self.numbers.entry(Digest::of(bytes)).or_insert(next);
@@ -52,7 +50,7 @@ impl Messages {
 }
 
 impl Message {
-    /// Returns its head.
+    /// Returns the encoded head.
     pub(crate) fn signed(&self) -> &[u8] {
         self.change.as_deref().map_or(&self.bytes, SmallDelta::head)
     }
@@ -65,7 +63,7 @@ impl MessageId {
 }
 
 impl Seen {
-    /// Notes a message; says whether it was new.
+    /// Marks a message as seen and returns whether it was new.
     pub(crate) fn insert(&mut self, message: MessageId) -> bool {
         let (word, bit) = place(message);
         if self.0.len() <= word {
@@ -91,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_same_bytes_are_the_same_message() {
+    fn interns_by_content() {
         let mut messages = Messages::default();
         let (first, again) = (messages.number(b"a"), messages.number(b"a"));
         assert_eq!(first, again);
@@ -99,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_is_new_once() {
+    fn detects_duplicates() {
         let mut seen = Seen::default();
         assert!(seen.insert(MessageId(70)) && !seen.insert(MessageId(70)));
         assert!(!seen.contains(MessageId(6)));

@@ -17,63 +17,63 @@ use super::reputation::Reputation;
 use super::store::Store;
 use super::trust::Trust;
 
-/// One node.
 #[derive(Debug)]
 pub(crate) struct Node {
-    /// Runs only while the node is up.
+    /// `None` while the node is down.
     pub(crate) engine: Option<Engine<NodeId>>,
     pub(crate) store: Store,
-    /// Stands for its transport key. A copy shares it with its original.
+    /// Represents the transport key. A cloned node has the same peer ID as its original.
     pub(crate) peer_id: NodeId,
     /// `None` for guests and thieves, whose engines have no catalog of their own.
     pub(crate) signer: Option<Arc<Signer>>,
-    /// By peer id.
+    /// Keyed by peer ID.
     pub(crate) reputation: Reputation,
     pub(crate) ledger: Ledger,
-    /// Seconds by which its wall clock is wrong.
+    /// Wall-clock offset in seconds.
     pub(crate) skew: i64,
-    /// Counts its starts; what was on its way to an earlier one is lost.
+    /// Incarnation number. Events addressed to an earlier incarnation are dropped.
     pub(crate) run: u32,
-    /// Peers that it chose, and how often in a row they could not be reached.
+    /// Chosen outbound peers, each with its number of consecutive dial failures.
     pub(crate) anchors: BTreeMap<NodeId, u32>,
     pub(crate) connections: BTreeSet<NodeId>,
-    /// The real dialler, where there are firewalls.
+    /// The real dialler, in scenarios with firewalls.
     pub(crate) doors: Option<Doors>,
     pub(crate) mesh: BTreeSet<NodeId>,
     pub(crate) seen: Seen,
-    /// The last changes of which it told its mesh that it wants no further copy, and when.
+    /// Recent changes for which this node sent IDONTWANT to its mesh peers, each with the time of
+    /// sending.
     pub(crate) declined: VecDeque<(MessageId, Micros)>,
-    /// Our requests under way.
+    /// Outbound requests in flight.
     pub(crate) open: BTreeMap<RequestId, Open>,
-    /// When its next deadline is planned.
+    /// Time of the next scheduled deadline event.
     pub(crate) deadline: Micros,
     pub(crate) disk_free: Micros,
     pub(crate) uplink_free: Micros,
     pub(crate) kbit: u64,
-    /// Snapshots of its machine.
+    /// Snapshots of the store.
     pub(crate) images: Vec<Store>,
-    /// Whether its next start is from one of them.
+    /// Whether the next start restores a snapshot.
     pub(crate) is_set_back: bool,
-    /// False for a newcomer until it has had the time to catch up with an honest peer.
+    /// False while a newcomer is still in its grace period for catching up with an honest peer.
     pub(crate) is_informed: bool,
-    /// Steps until it crashes.
+    /// Number of steps until the node crashes.
     pub(crate) fuse: Option<u32>,
     pub(crate) misdeed: Option<Box<dyn Misdeed>>,
-    /// Its view of who is a member, if the nodes run admission.
+    /// The node's view of membership, if the nodes run admission.
     pub(crate) trust: Option<Trust>,
     /// The changes of a publication that is about to be signed.
     pub(crate) drafts: Option<Vec<Change>>,
-    /// Whether it is off for so long that its peers choose other anchors.
+    /// Whether the node is down long enough for its peers to choose other anchors.
     pub(crate) is_absent: bool,
-    /// Whether it is hostile in this scenario, in the honest twin too.
+    /// Whether the scenario lists the node as hostile. Also set in the honest control run.
     pub(crate) is_suspect: bool,
 }
 
-/// A request under way.
+/// A request in flight.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Open {
     pub(crate) peer: NodeId,
-    /// Whether a catalog was asked for.
+    /// Whether it requests a catalog.
     pub(crate) is_pull: bool,
 }
 
@@ -121,7 +121,7 @@ impl Node {
         self.engine.is_some()
     }
 
-    /// Returns how many requests a peer is answering, and how many of them are for catalogs.
+    /// Returns the number of requests in flight to a peer, and how many of them are pulls.
     pub(crate) fn asked_of(&self, peer: NodeId) -> (usize, usize) {
         let open = self.open.values().filter(|open| open.peer == peer);
         open.fold((0, 0), |(all, pulls), open| {
@@ -129,7 +129,7 @@ impl Node {
         })
     }
 
-    /// Loses all that was in memory.
+    /// Stops the node and discards its volatile state.
     pub(crate) fn stop(&mut self) {
         self.engine = None;
         self.run += 1;
@@ -142,7 +142,7 @@ impl Node {
         self.deadline = Micros::MAX;
     }
 
-    /// Takes the line for so many bytes; returns when the last of them is on it.
+    /// Queues `bytes` on the uplink and returns when their transmission completes.
     pub(crate) fn send(&mut self, now: Micros, bytes: u64) -> Micros {
         self.uplink_free = self.uplink_free.max(now) + bytes * 8_000 / self.kbit;
         self.uplink_free

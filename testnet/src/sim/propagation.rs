@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::cast::NodeId;
 use super::clock::{MILLISECOND, Micros};
 
-/// Times of the measured publications, and how long each node waited.
+/// Publication times and per-node latency samples.
 #[derive(Debug, Default)]
 pub(crate) struct Propagation {
     published: BTreeMap<(NodeId, u64), Micros>,
@@ -13,7 +13,7 @@ pub(crate) struct Propagation {
     entries: Vec<u32>,
 }
 
-/// Two percentiles, in milliseconds.
+/// Latency percentiles in milliseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, serde::Serialize)]
 pub(crate) struct Percentiles {
     pub(crate) samples: usize,
@@ -22,19 +22,20 @@ pub(crate) struct Percentiles {
 }
 
 impl Propagation {
-    /// Notes a publication that is measured.
+    /// Starts measuring a publication.
     pub(crate) fn published(&mut self, publisher: NodeId, seq: u64, now: Micros) {
         self.published.insert((publisher, seq), now);
     }
 
-    /// A node has heard of a head.
+    /// Records that a node received a head.
     pub(crate) fn heard(&mut self, publisher: NodeId, seq: u64, now: Micros) {
         if let Some(at) = self.published.get(&(publisher, seq)) {
             self.heads.push(waited(now - at));
         }
     }
 
-    /// A node has stored a catalog after the one it held; what lay between came with it.
+    /// Records that a node advanced from `before` to `seq`, which also delivers all publications in
+    /// between.
     pub(crate) fn stored(&mut self, publisher: NodeId, before: u64, seq: u64, now: Micros) {
         if seq <= before {
             return;
@@ -73,7 +74,7 @@ impl Percentiles {
     }
 }
 
-/// Longer than seventy minutes is told as seventy minutes.
+/// Saturates at `u32::MAX` microseconds, about 71 minutes.
 fn waited(micros: Micros) -> u32 {
     u32::try_from(micros).unwrap_or(u32::MAX)
 }
@@ -85,7 +86,7 @@ mod tests {
     const UELZEN: NodeId = NodeId(0);
 
     #[test]
-    fn a_catalog_that_jumps_over_a_publication_brings_both() {
+    fn counts_skipped_publications() {
         let mut propagation = Propagation::default();
         propagation.published(UELZEN, 2, 0);
         propagation.published(UELZEN, 3, 1_000_000);

@@ -1,12 +1,10 @@
-//! The queue of events in the order of virtual time. Events of one moment happen in the order in
-//! which they were planned.
+//! Event queue ordered by virtual time. Simultaneous events are delivered in FIFO order.
 
 use std::cmp::{Ordering, Reverse};
 use std::collections::BinaryHeap;
 
 use super::clock::Micros;
 
-/// Planned events.
 #[derive(Debug)]
 pub(crate) struct Queue<E> {
     planned: BinaryHeap<Reverse<Planned<E>>>,
@@ -28,7 +26,7 @@ impl<E> Queue<E> {
         }
     }
 
-    /// Plans an event.
+    /// Schedules an event.
     pub(crate) fn plan(&mut self, at: Micros, event: E) {
         self.next += 1;
         self.planned.push(Reverse(Planned {
@@ -38,7 +36,7 @@ impl<E> Queue<E> {
         }));
     }
 
-    /// Takes the next event that is due until then, with its time.
+    /// Pops the next event and its time, if it is due at or before `until`.
     pub(crate) fn take(&mut self, until: Micros) -> Option<(Micros, E)> {
         if self.planned.peek().is_none_or(|next| next.0.at > until) {
             return None;
@@ -74,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn events_come_by_time_and_then_in_the_order_of_planning() {
+    fn orders_by_time_then_fifo() {
         let mut queue = Queue::new();
         for (at, event) in [(20, "c"), (10, "a"), (10, "b"), (99, "too late")] {
             queue.plan(at, event);

@@ -1,26 +1,26 @@
-//! Measures how long a recall takes to reach those who use the recalled entry.
+//! Measures how long a recall takes to reach the entry's adopters.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::cast::NodeId;
 use super::clock::Micros;
 
-/// The recall of a run.
+/// Progress of the scenario's recall.
 #[derive(Clone, Debug)]
 pub(crate) struct Recall {
     pub(crate) publisher: NodeId,
     pub(crate) adopters: BTreeSet<NodeId>,
-    /// When it was signed, and under which number.
+    /// Signing time and sequence number.
     pub(crate) signed: Option<(Micros, u64)>,
     asked: BTreeMap<NodeId, Micros>,
     had: BTreeMap<NodeId, Micros>,
 }
 
-/// How late an adopter had it.
+/// An adopter that missed the deadline.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Late {
     pub(crate) adopter: NodeId,
-    /// Nothing where it never did.
+    /// The delay, or `None` if the recall never arrived.
     pub(crate) after: Option<Micros>,
 }
 
@@ -35,12 +35,12 @@ impl Recall {
         }
     }
 
-    /// An adopter asked somebody honest who holds it.
+    /// Records that an adopter queried an honest node that has the recall.
     pub(crate) fn asked(&mut self, adopter: NodeId, now: Micros) {
         self.asked.entry(adopter).or_insert(now);
     }
 
-    /// An adopter has stored a catalog of the publisher.
+    /// Records that a node stored a catalog of the recalling publisher.
     pub(crate) fn stored(&mut self, node: NodeId, seq: u64, now: Micros) {
         if self.adopters.contains(&node) && self.signed.is_some_and(|(_, recalled)| seq >= recalled)
         {
@@ -48,19 +48,22 @@ impl Recall {
         }
     }
 
-    /// Says whether a node has it.
+    /// Returns whether an adopter has received the recall.
     #[cfg(test)]
     pub(crate) fn has(&self, node: NodeId) -> bool {
         self.had.contains_key(&node)
     }
 
-    /// Returns how many adopters have it.
+    /// Returns the number of adopters that have received the recall.
     pub(crate) fn reached(&self) -> usize {
         self.had.len()
     }
 
-    /// Returns the first adopter that did not have it within a time: after it was signed, or after
-    /// the adopter first asked an honest holder, in which case those count that did ask.
+    /// Returns the first adopter that did not receive the recall within `at_most` after it was
+    /// signed.
+    ///
+    /// If `since_asked` is set, the time is instead measured from when the adopter first queried an
+    /// honest node that had the recall. Adopters that made no such query are ignored.
     pub(crate) fn late(&self, at_most: Micros, since_asked: bool) -> Option<Late> {
         let (signed, _) = self.signed?;
         let begun = |adopter: &NodeId| {

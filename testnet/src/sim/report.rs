@@ -1,4 +1,4 @@
-//! The figures of one run.
+//! Statistics of a run.
 
 use std::collections::BTreeMap;
 
@@ -12,40 +12,39 @@ use super::ledger::Sums;
 use super::propagation::Percentiles;
 use super::world::World;
 
-/// Bytes around a shared allocation: its two counters.
+/// Size of an `Arc`'s two reference counts.
 const SHARED: usize = 16;
 
-/// The figures of one run.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct Report {
     pub(crate) scenario: String,
     pub(crate) seed: u64,
     pub(crate) publishers: usize,
     pub(crate) entries_total: usize,
-    /// Nominal bytes of an entry; the bytes themselves are not materialised.
+    /// Nominal entry size used for accounting.
     pub(crate) entry_bytes: u64,
     pub(crate) virtual_s: u64,
-    /// Seconds from the last disturbance until all agreed.
+    /// Seconds from the last disturbance to convergence.
     pub(crate) converged_s: Option<f64>,
     pub(crate) heads: Percentiles,
     pub(crate) entries: Percentiles,
-    /// Sent and received by a node on average.
+    /// Average traffic per node.
     pub(crate) sent_per_node: Sums,
     pub(crate) received_per_node: Sums,
     pub(crate) messages: u64,
-    /// Gossip sent and received by a node on average.
+    /// Average gossip rate per node in kbit/s, sent plus received.
     pub(crate) gossip_kbit: f64,
-    /// What the frontier of one node takes in a process of its own, unshared.
+    /// Estimated memory use of a real node's frontier.
     pub(crate) frontier_mib: f64,
     pub(crate) offences: BTreeMap<&'static str, u64>,
     pub(crate) cut_off: Vec<String>,
-    /// Seconds in a row for which a county behind a firewall had too few connections, at most.
+    /// Longest period, in seconds, during which a firewalled county had too few connections.
     pub(crate) lonely_s: f64,
-    /// Connections that ended for those of others.
+    /// Number of connections evicted for other peers.
     pub(crate) gave_way: u64,
-    /// What happened to members, charters and files, if the nodes run admission.
+    /// Membership, charter and file statistics, if the nodes run admission.
     pub(crate) figures: BTreeMap<&'static str, u64>,
-    /// How often a machine started from an older state.
+    /// Number of restarts from a snapshot.
     pub(crate) restored: u64,
     /// Heads that counties signed to merge a fork.
     pub(crate) merges: u64,
@@ -53,9 +52,9 @@ pub(crate) struct Report {
     pub(crate) losers_pulled: u64,
     /// Changes that lost a merge and were reported to their county.
     pub(crate) drafts: usize,
-    /// Catalogs of stolen or former keys that honest nodes stored.
+    /// Catalogs signed with stolen or former keys that honest nodes stored.
     pub(crate) forgeries_stored: u64,
-    /// How often a publisher used up its daily intake at an honest node.
+    /// Number of times a publisher exhausted its daily intake at an honest node.
     pub(crate) intakes_used_up: u64,
     pub(crate) unpublished: u64,
     pub(crate) steps: u64,
@@ -64,7 +63,7 @@ pub(crate) struct Report {
 }
 
 impl Report {
-    /// Sums up a world that has ended.
+    /// Summarizes a finished run.
     pub(crate) fn of(world: &World) -> Self {
         let (sent, received) = sums(world);
         let nodes = world.nodes.len() as u64;
@@ -119,8 +118,8 @@ fn sums(world: &World) -> (Sums, Sums) {
     (sent, received)
 }
 
-/// A verified head with its bytes, its publisher as key, and the id of a conflict; a B-tree is
-/// two thirds full.
+/// Estimates the frontier size. Each item is a verified head with its bytes, a publisher key and a
+/// conflict ID, in a B-tree assumed to be two-thirds full.
 fn frontier_mib(world: &World) -> f64 {
     let bytes = kreisnetz_catalog::HEAD_BYTES_MAX + SHARED + size_of::<Verified<Head>>() + 32;
     let key = size_of::<PublisherId>();

@@ -1,25 +1,26 @@
-//! A node's record of how its peers behaved (docs/protocol.md, "Standing"): offences cost points,
-//! which recover over time, and peers with too few points are refused.
+//! Peer scoring ("Standing" in `docs/protocol.md`). Offences lower a peer's score, which decays
+//! back to zero. Peers with a low score are banned.
 //!
-//! It is the rule, not the node's code: in a node it is spread over a libp2p behaviour and a file.
+//! This is a reimplementation, because the real node's version is spread over a libp2p behaviour
+//! and a file.
 
 use std::collections::BTreeMap;
 
 use super::cast::NodeId;
 use super::clock::{Micros, SECOND};
 
-/// Where a peer is cut off.
+/// Score at which a peer is banned.
 const CUT_OFF: f64 = -50.0;
-/// No peer falls deeper.
+/// Minimum score.
 const LOWEST: f64 = -100.0;
-/// Time in which half of it is forgotten.
+/// Half-life of the score.
 const HALF_LIFE: f64 = 600.0 * SECOND as f64;
-/// For how long a peer is refused at first.
+/// Duration of the first ban. Doubles with each further ban.
 const REFUSED: Micros = 12 * 3_600 * SECOND;
-/// For how long a peer is refused at most.
+/// Maximum ban duration.
 const REFUSED_MAX: Micros = 7 * 86_400 * SECOND;
 
-/// What a node thinks of its peers; it outlasts restarts.
+/// A node's peer scores. Survives restarts.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Reputation {
     peers: BTreeMap<NodeId, Peer>,
@@ -34,7 +35,7 @@ struct Peer {
 }
 
 impl Reputation {
-    /// Takes points from a peer; says whether it is to be cut off now.
+    /// Penalizes a peer and returns whether this starts a ban.
     pub(crate) fn offended(&mut self, peer: NodeId, points: u32, now: Micros) -> bool {
         let peer = self.peers.entry(peer).or_default();
         let age = (now - peer.at) as f64;
@@ -50,14 +51,14 @@ impl Reputation {
         true
     }
 
-    /// Says whether a peer is refused.
+    /// Returns whether a peer is currently banned.
     pub(crate) fn refuses(&self, peer: NodeId, now: Micros) -> bool {
         self.peers
             .get(&peer)
             .is_some_and(|peer| peer.refused_until > now)
     }
 
-    /// Returns who was ever cut off.
+    /// Returns all peers that have ever been banned.
     pub(crate) fn cut_off(&self) -> impl Iterator<Item = NodeId> {
         self.peers
             .iter()
@@ -73,20 +74,20 @@ mod tests {
     const COESFELD: NodeId = NodeId(2);
 
     #[test]
-    fn one_forgery_cuts_off_for_twelve_hours() {
+    fn forgery_bans_for_twelve_hours() {
         let mut standing = Reputation::default();
         assert!(standing.offended(COESFELD, 50, 0));
         assert!(standing.refuses(COESFELD, REFUSED - 1) && !standing.refuses(COESFELD, REFUSED));
     }
 
     #[test]
-    fn a_timeout_now_and_then_is_forgotten() {
+    fn tolerates_occasional_timeouts() {
         let mut standing = Reputation::default();
         assert!((0..200).all(|number| !standing.offended(COESFELD, 2, number * 120 * SECOND)));
     }
 
     #[test]
-    fn the_second_time_lasts_twice_as_long() {
+    fn second_ban_lasts_twice_as_long() {
         let mut standing = Reputation::default();
         standing.offended(COESFELD, 50, 0);
         standing.offended(COESFELD, 50, REFUSED);

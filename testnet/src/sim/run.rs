@@ -1,5 +1,5 @@
-//! Runs a scenario with one seed and, where the scenario demands it, the same run without hostile
-//! peers.
+//! Runs a scenario with one seed, plus a control run without hostile behaviour if the scenario
+//! requires one.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use super::twin;
 use super::verdict::{self, Unmet};
 use super::world::{PARTS, Side, World, initial_state};
 
-/// What all seeds of a scenario share.
+/// State shared by all seeds of a scenario.
 #[derive(Clone, Debug)]
 pub(crate) struct Setup {
     pub(crate) scenario: Arc<Scenario>,
@@ -24,7 +24,7 @@ pub(crate) struct Setup {
     initial_state: Arc<InitialState>,
 }
 
-/// Why a scenario cannot begin: a bug of the simulator, or a node that is none of the cast.
+/// Error setting up a scenario: an unknown node name or a simulator bug.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum SetupError {
     #[error(transparent)]
@@ -35,20 +35,20 @@ pub(crate) enum SetupError {
     NoSuchNode(String),
 }
 
-/// A run in which something did not hold.
+/// A failed run.
 #[derive(Clone, Debug)]
 pub(crate) struct Failed {
     pub(crate) seed: u64,
     pub(crate) step: u64,
     pub(crate) at: Micros,
     pub(crate) what: Broken,
-    /// The last steps before it.
+    /// The last steps before the failure.
     pub(crate) steps: Vec<String>,
-    /// The figures, where the run came to its end.
+    /// The report, if the run completed.
     pub(crate) report: Option<Report>,
 }
 
-/// What did not hold.
+/// Cause of a failure.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub(crate) enum Broken {
     #[error("{0}")]
@@ -58,7 +58,7 @@ pub(crate) enum Broken {
 }
 
 impl Setup {
-    /// Makes the cast and what everybody holds at the beginning.
+    /// Builds the cast and the initial catalogs.
     ///
     /// # Errors
     ///
@@ -127,16 +127,16 @@ impl Setup {
         })
     }
 
-    /// Returns of how many parts of a run [`run`](Self::run) tells.
+    /// Returns the number of progress callbacks per call to [`run`](Self::run).
     pub(crate) fn parts(&self) -> u64 {
         PARTS * (1 + u64::from(self.scenario.hold.as_without_hostile))
     }
 
-    /// Runs one seed; `told` hears of each part of it.
+    /// Runs one seed, calling `told` to report progress.
     ///
     /// # Errors
     ///
-    /// An invariant or a demand of the scenario did not hold.
+    /// If an invariant is violated or a requirement of the scenario is not met.
     pub(crate) fn run(&self, seed: u64, mut told: impl FnMut()) -> Result<Report, Box<Failed>> {
         let mut world = self.world(seed, Side::Hostile);
         let ended = world.run(&mut told);
@@ -159,7 +159,7 @@ impl Setup {
         }
     }
 
-    /// Returns the world of a seed before anything happened.
+    /// Creates the initial world for a seed.
     pub(crate) fn world(&self, seed: u64, side: Side) -> World {
         let initial_state = if self.scenario.vouching.is_some() {
             initial_state(&self.cast, &self.scenario, seed)

@@ -1,7 +1,6 @@
-//! Scenarios: TOML files that describe who takes part, over which links, what happens when, and
-//! what must hold at the end.
+//! Scenario files, which describe the nodes, links, events and expected outcome of a run in TOML.
 //!
-//! The built-in ones stand in `testnet/scenarios/`; an unknown key is an error with its line.
+//! The built-in scenarios are in `testnet/scenarios/`. Unknown keys are rejected.
 
 mod membership;
 
@@ -51,53 +50,53 @@ const BUILT_IN: [(&str, &str); 22] = [
     ("continent", include_str!("../../scenarios/continent.toml")),
 ];
 
-/// Publishers of a run at most: as many as a frontier takes (`protocol/src/limits.rs`).
+/// Maximum number of publishers, equal to the capacity of a frontier (`protocol/src/limits.rs`).
 pub(crate) const PUBLISHERS_MAX: usize = kreisnetz_protocol::limits::PUBLISHERS_MAX;
 
 /// Number of nodes that can be restored from snapshots. The others never lose data.
 pub(crate) const RESTORED: usize = 2;
 
-/// One scenario.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Scenario {
-    /// Filled in from the file's name.
+    /// Taken from the file name.
     #[serde(skip)]
     pub(crate) name: String,
-    /// What it is about, in a sentence.
+    /// One-sentence description.
     pub(crate) about: String,
-    /// Nodes; each signs a catalog of its own.
+    /// Number of publishers, each with its own node and catalog.
     pub(crate) publishers: usize,
-    /// Entries of each catalog at the beginning.
+    /// Initial number of entries per catalog.
     pub(crate) entries: usize,
-    /// Nominal bytes of an entry, for accounting and bandwidth.
+    /// Nominal entry size for traffic and bandwidth accounting.
     #[serde(default = "entry_bytes")]
     pub(crate) entry_bytes: u64,
-    /// Whether everybody holds everything when the run begins.
+    /// Whether all nodes start with all catalogs.
     #[serde(default)]
     pub(crate) synced: bool,
-    /// The first so many nodes start without the catalogs of others, although the rest is `synced`.
+    /// Number of nodes that start without other publishers' catalogs even if `synced` is set. They
+    /// are the first nodes of the cast.
     #[serde(default)]
     pub(crate) newcomers: usize,
-    /// Earlier epochs of each publisher.
+    /// Number of earlier epochs per publisher.
     #[serde(default)]
     pub(crate) former_keys: u64,
-    /// Peers that are no members. They hold all former and stolen signing keys, and change their
-    /// peer ids.
+    /// Number of non-member peers. They have all former and stolen signing keys, and rotate their
+    /// peer IDs.
     #[serde(default)]
     pub(crate) guests: usize,
-    /// Of a thousand changes to live entries, so many are recalls.
+    /// Share of changes to live entries that are recalls, per thousand.
     #[serde(default)]
     pub(crate) recalls: u32,
-    /// Replaces the daily intake of a publisher, so that small entries can use it up.
+    /// Overrides the daily intake limit per publisher, so that small entries can exhaust it.
     pub(crate) intake_bytes_per_day: Option<u64>,
-    /// Seconds over which the nodes start.
+    /// Period over which the nodes start, in seconds.
     #[serde(default)]
     pub(crate) join_over_s: u64,
-    /// Seconds after which the run ends. A scripted run ends with its script.
+    /// Duration of the run in seconds. A scripted run ends with its script instead.
     #[serde(default)]
     pub(crate) until_s: u64,
-    /// Seconds between two rounds of reconciliation.
+    /// Reconciliation interval in seconds.
     #[serde(default = "reconcile_every_s")]
     pub(crate) reconcile_every_s: u64,
     #[serde(default)]
@@ -126,7 +125,7 @@ pub(crate) struct Scenario {
     pub(crate) hold: Hold,
 }
 
-/// Ways of misbehaving.
+/// Kinds of hostile behaviour.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Mode {
@@ -134,28 +133,27 @@ pub(crate) enum Mode {
     Replay,
     /// Sends heads and greetings of another network.
     Foreign,
-    /// Signs two heads for one number and tells each half of its peers another one.
+    /// Signs two heads with the same sequence number and sends each to half of its peers.
     Equivocate,
-    /// Tells two parts of the network two stories of several heads each.
+    /// Shows each half of the network a different branch of several heads.
     SplitView,
-    /// Keeps one victim from all that is new.
+    /// Withholds all updates from one victim.
     Freeze,
-    /// Keeps everything new from everybody.
+    /// Withholds all updates from all peers.
     Suppress,
-    /// Sends new heads with entries that are not theirs.
+    /// Serves valid heads with mismatched content.
     Mixed,
-    /// Claims to hold heads that there are not.
+    /// Advertises heads that do not exist.
     LyingFrontier,
-    /// Asks without end.
+    /// Floods peers with requests.
     Flood,
-    /// Sends bytes that mean nothing.
+    /// Sends random bytes.
     Junk,
-    /// Answers without end, or very slowly.
+    /// Sends slow responses that never end.
     Endless,
 }
 
 impl Mode {
-    /// Every way.
     pub(crate) const ALL: [Self; 11] = [
         Self::Replay,
         Self::Foreign,
@@ -170,40 +168,40 @@ impl Mode {
         Self::Endless,
     ];
 
-    /// Whether it signs two heads with one number.
+    /// Returns whether this mode signs two heads with the same sequence number.
     pub(crate) const fn contradicts_itself(self) -> bool {
         matches!(self, Self::Equivocate | Self::SplitView)
     }
 }
 
-/// A recall, and who uses what is recalled.
+/// A recall and the adopters of the recalled entry.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct RecallPlan {
-    /// Whose entry it is.
+    /// The entry's publisher.
     pub(crate) node: String,
     pub(crate) at_s: u64,
-    /// They ask its publisher in every round.
+    /// Adopters, which query the publisher in every round.
     pub(crate) adopters: Vec<String>,
-    /// Those of them whose nodes are off while it happens, and start when the publisher's node is
-    /// gone.
+    /// Adopters that are down during the recall and start only after the publisher's node has gone
+    /// offline.
     #[serde(default)]
     pub(crate) late: Vec<String>,
-    /// Seconds after which the publisher's node is away for good.
+    /// Seconds after which the publisher's node goes offline permanently.
     pub(crate) away_after_s: Option<u64>,
 }
 
-/// A machine that is copied while its node runs, so that two processes sign under one name.
+/// A running node is cloned, so that two processes sign with the same key.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Copied {
     pub(crate) node: String,
     pub(crate) at_s: u64,
-    /// When the copy is shut down; without it, both run to the end.
+    /// When the copy is shut down. If `None`, both run until the end.
     pub(crate) until_s: Option<u64>,
-    /// Changes that the two publish together, each on a machine drawn at random.
+    /// Total number of publications, each made on one of the two machines at random.
     pub(crate) publications: u64,
-    /// Seconds over which these are spread.
+    /// Period over which the publications are spread, in seconds.
     pub(crate) over_s: u64,
 }
 
@@ -217,7 +215,7 @@ pub(crate) struct Theft {
     pub(crate) recover_s: (u64, u64),
 }
 
-/// All nodes but a few keep everything new from everybody.
+/// All nodes except those in `honest` withhold all updates.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Suppress {
@@ -225,175 +223,175 @@ pub(crate) struct Suppress {
     pub(crate) honest: Vec<String>,
 }
 
-/// Links and stores.
+/// Link and storage characteristics.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct Links {
-    /// Milliseconds of one way, drawn for each pair of nodes.
+    /// Range of one-way latency, sampled per pair of nodes.
     pub(crate) latency_ms: (u64, u64),
-    /// Milliseconds that each message takes longer at most; this reorders gossip.
+    /// Maximum extra delay per message. This reorders gossip.
     pub(crate) jitter_ms: u64,
-    /// Of a thousand gossip messages so many vanish.
+    /// Gossip loss rate, per thousand messages.
     pub(crate) lost: u32,
-    /// Of a thousand gossip messages so many arrive twice.
+    /// Gossip duplication rate, per thousand messages.
     pub(crate) doubled: u32,
-    /// Of a thousand streams so many break or fall silent.
+    /// Share of streams that fail or stall, per thousand.
     pub(crate) broken: u32,
-    /// Kilobits a second that a node sends at most.
+    /// Uplink bandwidth in kbit/s.
     pub(crate) kbit: u64,
-    /// Of a thousand nodes so many are slow.
+    /// Share of slow nodes, per thousand.
     pub(crate) slow: u32,
-    /// Kilobits a second that a slow node sends at most.
+    /// Uplink bandwidth of slow nodes in kbit/s.
     pub(crate) slow_kbit: u64,
-    /// Milliseconds until a store has made a catalog durable.
+    /// Range of commit latency.
     pub(crate) store_ms: (u64, u64),
-    /// Connections that a node keeps to peers of its choice; as many choose it.
+    /// Number of outbound connections per node. On average, a node has as many inbound ones.
     pub(crate) anchors: usize,
 }
 
-/// Clocks that are wrong.
+/// Clock skew.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct Clocks {
-    /// Of a thousand nodes so many have a wrong clock.
+    /// Share of nodes with a skewed clock, per thousand.
     pub(crate) wrong: u32,
-    /// Seconds by which it is wrong at most, either way.
+    /// Maximum skew in either direction.
     pub(crate) seconds: u32,
 }
 
-/// Changes that counties publish.
+/// A series of publications.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Publications {
     pub(crate) from_s: u64,
-    /// Seconds over which they are spread.
+    /// Period over which the publications are spread, in seconds.
     pub(crate) over_s: u64,
-    /// How many there are.
     pub(crate) count: usize,
-    /// Whether their way through the network counts for the percentiles.
+    /// Whether they count towards the latency percentiles.
     #[serde(default)]
     pub(crate) measured: bool,
 }
 
-/// A part of the network that is cut off: the first nodes of it, by their number.
+/// A partition that isolates the lowest-numbered nodes.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Partition {
     pub(crate) from_s: u64,
     pub(crate) until_s: u64,
-    /// Share of the nodes that is cut off, of a thousand.
+    /// Share of isolated nodes, per thousand.
     pub(crate) share: u32,
     #[serde(default)]
     pub(crate) direction: Direction,
-    /// Seconds until a connection is given up over which nothing is heard (idle timeout of QUIC).
+    /// Seconds until a silent connection is closed, modelling QUIC's idle timeout.
     #[serde(default = "noticed_s")]
     pub(crate) noticed_s: u64,
 }
 
-/// Which way is cut.
+/// Direction of the dropped traffic.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Direction {
     #[default]
     Both,
-    /// Those cut off are heard and hear nothing.
+    /// Isolated nodes can send but not receive.
     Inward,
-    /// Those cut off hear and are not heard.
+    /// Isolated nodes can receive but not send.
     Outward,
 }
 
-/// Nodes that go away and come back.
+/// A series of temporary node outages.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Outages {
     pub(crate) from_s: u64,
     pub(crate) over_s: u64,
     pub(crate) count: usize,
-    /// Seconds until a node is back.
+    /// Range of downtime in seconds.
     pub(crate) away_s: (u64, u64),
-    /// Whether only nodes go away that others can dial, in a network with firewalls.
+    /// Whether only dialable nodes are affected, in a network with firewalls.
     #[serde(default)]
     pub(crate) open: bool,
-    /// Whether it ends between any two outputs of its engine, rather than between two events.
+    /// Whether the node stops between two outputs of its engine, rather than between two events.
     #[serde(default)]
     pub(crate) crash: bool,
-    /// Whether it starts again from a snapshot. Only the first [`RESTORED`] nodes do.
+    /// Whether the node restarts from a snapshot. Only applies to the first [`RESTORED`] nodes.
     #[serde(default)]
     pub(crate) restored: bool,
-    /// Whether its last heads before the restore reach a single peer, which then goes offline.
+    /// Whether the node's last heads before the restore reach only one peer, which then goes
+    /// offline.
     #[serde(default)]
     pub(crate) stranded: bool,
 }
 
-/// A node that does not keep the rules from some moment on.
+/// A node that turns hostile at `from_s`.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Hostile {
     pub(crate) node: String,
     pub(crate) mode: Mode,
     pub(crate) from_s: u64,
-    /// Whether every honest node it reached must have cut it off.
+    /// Whether this node must end up banned by every honest node that it reached.
     #[serde(default)]
     pub(crate) cut_off: bool,
 }
 
-/// Nodes that do not keep the rules, in every way that there is: the last ones of the cast.
+/// Hostile nodes of every mode, taken from the end of the cast.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Crowd {
-    /// Among so many nodes there is one of each way.
+    /// Number of nodes per hostile node of each mode.
     pub(crate) one_each_among: usize,
     pub(crate) from_s: u64,
 }
 
-/// Firewalls that let nothing in, at all counties but the first ones of the cast. The real dialler
-/// then decides who dials whom.
+/// Firewalls that block inbound connections to all but the first `open` counties. Enables the real
+/// dialler.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Firewalls {
-    /// Counties that others can dial.
+    /// Number of dialable counties.
     pub(crate) open: usize,
-    /// Connections that each of these takes.
+    /// Inbound connection slots per dialable county.
     pub(crate) places: usize,
 }
 
-/// What must hold at the end, besides the invariants.
+/// Requirements checked at the end of a run, in addition to the invariants.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct Hold {
-    /// Seconds after the last thing that happened within which all honest nodes hold the same.
+    /// Maximum time from the last disturbance until all honest nodes have converged.
     pub(crate) converged_s: Option<u64>,
-    /// Milliseconds within which 99 of 100 new heads are known, over all nodes.
+    /// Maximum p99 latency until a node learns of a new head.
     pub(crate) heads_p99_ms: Option<u64>,
-    /// Milliseconds within which 99 of 100 new entries are stored, over all nodes.
+    /// Maximum p99 latency until a node stores a new entry.
     pub(crate) entries_p99_ms: Option<u64>,
-    /// Kilobits a second of gossip that a node sends and takes at most, on average over the run.
+    /// Maximum average gossip rate per node in kbit/s, sent plus received.
     pub(crate) gossip_kbit: Option<f64>,
-    /// Mebibytes of a node's frontier at most.
+    /// Maximum size of a node's frontier.
     pub(crate) frontier_mib: Option<u64>,
-    /// Seconds within which every adopter has the recall: after it was signed, or where its
-    /// publisher's node is away, after the adopter first asked an honest node that holds it.
+    /// Maximum time from signing the recall until each adopter has it. If the publisher's node is
+    /// offline, the time is instead measured from when the adopter first queries an honest node
+    /// that has the recall.
     pub(crate) recalled_s: Option<u64>,
-    /// Adopters that must have the recall at the end, at least.
+    /// Minimum number of adopters that must receive the recall.
     pub(crate) recalled: usize,
-    /// Whether a run without the misbehaviour must end in the same state of the honest nodes.
+    /// Whether the honest nodes must end in the same state as in a control run without hostile
+    /// behaviour.
     pub(crate) as_without_hostile: bool,
-    /// Seconds in a row for which a county behind a firewall has fewer than three connections, at
-    /// most.
+    /// Maximum period during which a firewalled county may have fewer than three connections.
     pub(crate) lonely_s: Option<u64>,
-    /// Seconds after the last thing that happened after which no connection ends for another.
+    /// Maximum time from the last disturbance to the last connection eviction.
     pub(crate) calm_s: Option<u64>,
-    /// Whether all honest nodes must show the same conflict of each publisher that signs two heads
-    /// with one number.
+    /// Whether all honest nodes must show the same conflict for each equivocating publisher.
     pub(crate) conflict_shown: bool,
-    /// Seconds at the end of the run in which no honest node signs or pulls a catalog.
+    /// Length of the final quiet period, during which no honest node may sign or pull a catalog.
     pub(crate) at_rest_s: Option<u64>,
-    /// Seconds after its first connection to an honest peer from which a newcomer shows nothing that
-    /// a former key signed.
+    /// Grace period after a newcomer's first connection to an honest peer. After this period, the
+    /// newcomer must not show anything signed with a former key.
     pub(crate) informed_s: u64,
 }
 
-/// Why there is no such scenario.
+/// Error loading a scenario.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum ScenarioError {
     #[error("no scenario {wanted:?}; there are {}, and any file", BUILT_IN.map(|(name, _)| name).join(", "))]
@@ -414,7 +412,7 @@ pub(crate) enum ScenarioError {
 }
 
 impl Scenario {
-    /// Returns the built-in scenario of a name, else the one in a file.
+    /// Loads a built-in scenario by name, or else a scenario file by path.
     ///
     /// # Errors
     ///
@@ -525,7 +523,8 @@ impl Scenario {
         }
     }
 
-    /// Whether people react to what their nodes report, instead of following a timetable.
+    /// Returns whether a script drives the run by reacting to node state, instead of a fixed
+    /// schedule.
     pub(crate) const fn is_scripted(&self) -> bool {
         self.sybil.is_some() || self.decade.is_some()
     }
@@ -535,7 +534,7 @@ impl Scenario {
         self.outages.iter().any(|outage| outage.restored) || !self.copies.is_empty()
     }
 
-    /// Returns the second after which nothing is planned any more.
+    /// Returns the time of the last scheduled event, in seconds.
     pub(crate) fn last_thing(&self) -> u64 {
         let publications = self
             .publications
@@ -588,7 +587,7 @@ impl Default for Links {
 }
 
 impl Links {
-    /// Returns the microseconds of a store's transaction.
+    /// Returns the range of commit latency in microseconds.
     pub(crate) fn store(&self) -> (Micros, Micros) {
         (self.store_ms.0 * MILLISECOND, self.store_ms.1 * MILLISECOND)
     }
@@ -612,7 +611,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_built_in_scenario_is_well_formed() {
+    fn built_in_scenarios_are_valid() {
         for name in Scenario::names() {
             let scenario = Scenario::load(name).unwrap();
             assert!(scenario.about.ends_with('.'), "{name}");
@@ -620,7 +619,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_key_is_told_with_its_file_and_line() {
+    fn unknown_key_reports_file_and_line() {
         let text = "about = \"x.\"\npublishers = 3\nentries = 1\nuntil_s = 9\nlatencyms = 7\n";
         let error = Scenario::parse("storm", "storm.toml", text)
             .unwrap_err()
@@ -632,14 +631,14 @@ mod tests {
     }
 
     #[test]
-    fn what_happens_after_the_end_is_refused() {
+    fn rejects_events_after_end() {
         let text = "about = \"x.\"\npublishers = 3\nentries = 1\nuntil_s = 9\njoin_over_s = 10\n";
         let error = Scenario::parse("storm", "storm.toml", text).unwrap_err();
         assert!(matches!(error, ScenarioError::Rule { .. }), "{error}");
     }
 
     #[test]
-    fn an_unknown_scenario_is_answered_with_the_known_ones() {
+    fn unknown_scenario_lists_known_ones() {
         let error = Scenario::load("storm").unwrap_err().to_string();
         assert!(error.contains("split-view"), "{error}");
     }

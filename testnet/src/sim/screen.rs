@@ -23,7 +23,7 @@ struct Document<'a> {
     runs: u64,
     took_s: f64,
     worst: Worst,
-    /// The run of the lowest seed.
+    /// Report for the lowest seed.
     first: Option<&'a Report>,
     failed: Option<Failure<'a>>,
 }
@@ -39,7 +39,7 @@ struct Failure<'a> {
     steps: &'a [String],
 }
 
-/// Prints what came of a scenario.
+/// Prints the results of a scenario.
 pub(crate) fn print(
     terminal: Terminal,
     sim: &Sim,
@@ -258,7 +258,7 @@ fn replay(sim: &Sim, name: &str, seed: u64) -> String {
     format!("cargo testnet sim {name}{publishers}{entries} --seed {seed}")
 }
 
-/// Asks git; a source tree without it has no revision.
+/// Returns the current git revision, or "unknown".
 fn revision() -> String {
     let asked = std::process::Command::new("git")
         .args(["rev-parse", "--short=12", "HEAD"])

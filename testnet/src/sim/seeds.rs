@@ -9,24 +9,24 @@ use std::thread;
 use super::report::Report;
 use super::run::{Failed, Setup};
 
-/// With more publishers than this a run has the memory of the machine for itself.
+/// Scenarios with more publishers than this run one seed at a time, to limit memory use.
 const PUBLISHERS_SIDE_BY_SIDE: usize = 2_000;
 
-/// What came of all seeds.
+/// Combined result of all seeds.
 #[derive(Debug, Default)]
 pub(crate) struct Outcome {
-    /// Runs that held, in no order.
+    /// Number of successful runs.
     pub(crate) runs: u64,
-    /// The run of the lowest seed.
+    /// Report for the lowest seed.
     pub(crate) first: Option<Report>,
     pub(crate) worst: Worst,
     /// The maximum of each of [`Report::figures`].
     pub(crate) highest: BTreeMap<&'static str, u64>,
-    /// The lowest failing seed among those that were run; a failure ends the others early.
+    /// The lowest seed that failed. After a failure, no further seeds are started.
     pub(crate) failed: Option<Box<Failed>>,
 }
 
-/// The worst figure of any run.
+/// Worst value of each metric across all runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, serde::Serialize)]
 pub(crate) struct Worst {
     pub(crate) converged_s: f64,
@@ -36,15 +36,15 @@ pub(crate) struct Worst {
     pub(crate) lonely_s: f64,
 }
 
-/// What a worker says.
+/// Message from a worker thread.
 enum Said {
-    /// A part of a run is done.
+    /// Progress of the run with this seed.
     Part(u64),
     Ended(Box<Result<Report, Box<Failed>>>),
 }
 
-/// Runs all seeds; `told` hears of each part of a run with its seed, and ends the rest by saying
-/// no.
+/// Runs all seeds, calling `told` with the seed on each progress step. If `told` returns `false`,
+/// no further seeds are started.
 pub(crate) fn run_all(
     setup: &Setup,
     seeds: Range<u64>,
@@ -60,7 +60,7 @@ pub(crate) fn run_all(
             scope.spawn(|| {
                 let sender = sender;
                 while let Some(seed) = take(&next, &seeds, &stop) {
-                    // Where nobody listens any more, the command ends.
+                    // Ignore send errors: if the receiver is gone, the command is exiting.
                     let result = setup.run(seed, || drop(sender.send(Said::Part(seed))));
                     stop.fetch_or(result.is_err(), Ordering::SeqCst);
                     if sender.send(Said::Ended(Box::new(result))).is_err() {

@@ -22,11 +22,11 @@ pub(crate) struct SignedCatalog {
     pub(crate) entries: BTreeMap<Digest, Arc<[u8]>>,
     /// Whether a thief or a guest signed it.
     pub(crate) is_forged: bool,
-    /// What its vouches say, once somebody asked.
+    /// Lazily parsed vouches.
     vouches: OnceLock<Vec<Vouch>>,
 }
 
-/// What a publisher is about to sign.
+/// The contents of a head to be signed.
 #[derive(Clone, Debug)]
 pub(crate) struct Draft {
     pub(crate) changes: Vec<Change>,
@@ -88,7 +88,8 @@ impl SignedCatalog {
         }
     }
 
-    /// Signs any leaves under any number above 1. `entries` contains at least their bytes.
+    /// Signs arbitrary leaves with any sequence number above 1. `entries` must contain the bytes of
+    /// every live leaf.
     pub(crate) fn forge(
         signer: &Signer,
         (seq, prev): (u64, Digest),
@@ -112,7 +113,7 @@ impl SignedCatalog {
         })
     }
 
-    /// Returns the catalog that a verified update gives on top of the one before.
+    /// Builds the catalog that results from applying a verified update to `before`.
     pub(crate) fn of(update: &VerifiedUpdate, before: Option<&Self>) -> Self {
         let kept = |digest: &Digest| {
             before
@@ -152,7 +153,7 @@ impl SignedCatalog {
             .filter_map(|(slug, bytes)| Asset::read(slug, bytes))
     }
 
-    /// Returns the live entries of a kind whose bytes are held.
+    /// Returns the stored live entries of a kind.
     pub(crate) fn live(&self, kind: &'static str) -> impl Iterator<Item = (&Slug, &[u8])> {
         let leaves = self.leaves.iter().filter(move |leaf| leaf.kind() == kind);
         leaves.filter_map(|leaf| Some((leaf.slug(), &**self.entries.get(&leaf.entry()?.0)?)))
@@ -166,7 +167,7 @@ impl SignedCatalog {
         self.entries.get(digest).map(|bytes| bytes.to_vec())
     }
 
-    /// Returns the leaves that are newer than a number.
+    /// Returns the leaves whose `rev` is higher than `since`.
     pub(crate) fn leaves_since(&self, since: Since) -> Vec<Leaf> {
         self.leaves
             .iter()
@@ -175,8 +176,8 @@ impl SignedCatalog {
             .collect()
     }
 
-    /// Returns what a reader sees of the catalog: position and leaves, without what depends on the
-    /// way to it (`seen_root`, `issued`).
+    /// Returns a digest of the position and leaves. Excludes the timing-dependent fields
+    /// `seen_root` and `issued`.
     pub(crate) fn seen(&self) -> Digest {
         let position = [self.head.epoch.to_be_bytes(), self.head.seq.to_be_bytes()].concat();
         let leaves = self.leaves.iter().flat_map(Leaf::encode);

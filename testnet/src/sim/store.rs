@@ -1,8 +1,9 @@
-//! The durable state of a simulated node, which survives a crash. It follows the rules of
-//! `kreisnetz-store`; a test in `store/repair.rs` compares the two.
+//! The durable state of a simulated node. It models `kreisnetz-store`, and a test in
+//! `store/repair.rs` compares the model with the real store.
 //!
-//! Catalogs that everybody held when the run began lie in one [`InitialState`]; a node keeps only what it
-//! stored since. Eleven thousand nodes with eleven thousand catalogs each fit into memory only so.
+//! The initial catalogs are shared through one [`InitialState`], and each node keeps only what it
+//! has stored during the run. Otherwise 11,000 nodes with 11,000 catalogs each would not fit into
+//! memory.
 
 mod repair;
 
@@ -20,11 +21,11 @@ use super::signed_catalog::SignedCatalog;
 
 pub(crate) use self::repair::Repair;
 
-/// What every node held at the beginning.
+/// The catalogs that every node starts with.
 #[derive(Debug)]
 pub(crate) struct InitialState {
     catalogs: Vec<Arc<SignedCatalog>>,
-    /// The same as an engine knows it; nothing where nodes begin empty.
+    /// The corresponding engine state, or `None` if nodes start empty.
     knowledge: Option<Knowledge>,
     digest: Digest,
 }
@@ -33,34 +34,36 @@ pub(crate) struct InitialState {
 #[derive(Clone, Debug)]
 pub(crate) struct Store {
     initial_state: Arc<InitialState>,
-    /// The catalogs kept of each publisher since, the newest last.
+    /// Catalogs stored during the run, per publisher, oldest first.
     catalogs: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
     identities: BTreeSet<NodeId>,
     conflicts: BTreeMap<NodeId, Conflict>,
-    /// Catalogs that lost a fork, oldest first. No run lasts until they expire.
+    /// Catalogs that lost a fork, oldest first. Expiry is not modelled, because no run lasts long
+    /// enough.
     losers: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
-    /// Digests of the own heads that this machine has signed or merged.
+    /// Digests of the node's own heads that were signed or merged on this machine.
     merged: BTreeSet<Digest>,
     /// Publishers whose initial catalog was deleted.
     deleted: BTreeSet<NodeId>,
     /// `None` if the nodes do not run admission.
     pub(crate) charter: Option<Arc<Chain>>,
-    /// Former members whose catalogs are held, with the time at which that was first noticed.
+    /// Former members whose catalog is still stored, each with the time at which the node noticed
+    /// that the membership had lapsed.
     pub(crate) former: BTreeMap<NodeId, Timestamp>,
     pub(crate) files: BTreeMap<Digest, Holding>,
 }
 
-/// Why a node holds a file.
+/// Reason for storing a file.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Holding {
     Own,
     Stewarded,
-    /// The copy of a former steward, which is deleted if space is short.
+    /// A copy left over from a former stewardship. Deleted if space is short.
     Spare,
 }
 
 impl InitialState {
-    /// Takes one catalog of every publisher, in the order of the cast; or none.
+    /// `catalogs` must either be empty or contain one catalog per publisher, in cast order.
     pub(crate) fn new(cast: &Cast, catalogs: Vec<Arc<SignedCatalog>>) -> Arc<Self> {
         let digests: Vec<u8> = catalogs
             .iter()
@@ -118,7 +121,7 @@ impl Store {
         );
     }
 
-    /// Deletes the catalog of a publisher, but not its identity. Returns whether one was held.
+    /// Deletes a publisher's catalog but keeps its identity. Returns whether a catalog was stored.
     pub(crate) fn delete(&mut self, publisher: NodeId) -> bool {
         let was_held = self.catalog(publisher).is_some();
         self.deleted.insert(publisher);
@@ -129,7 +132,7 @@ impl Store {
         was_held
     }
 
-    /// Returns the slugs of a publisher that the charter blocks.
+    /// Returns the slugs of a publisher's entries that are blocked by the charter.
     pub(crate) fn blocked_slugs(&self, publisher: &PublisherId) -> BTreeSet<Slug> {
         let blocked = self.charter.iter().flat_map(|chain| &chain.blocked_entries);
         blocked
@@ -191,7 +194,7 @@ impl Store {
         self.conflicts.get(&publisher)
     }
 
-    /// Returns the conflict between a head and the one at its position in the history.
+    /// Returns a conflict if the history contains a different head at the same position.
     pub(crate) fn find_conflict(
         &self,
         publisher: NodeId,
@@ -207,7 +210,8 @@ impl Store {
         Conflict::of(head, &other.head)
     }
 
-    /// Returns what an engine starts with. It shares memory with all others if nothing was stored.
+    /// Returns the initial state for an engine. Shares memory with other nodes if the store is
+    /// unmodified.
     pub(crate) fn knowledge(&self, cast: &Cast) -> Knowledge {
         let is_untouched = self.catalogs.is_empty()
             && self.conflicts.is_empty()
@@ -254,14 +258,14 @@ impl Store {
             || publisher.index() < self.initial_state.catalogs.len()
     }
 
-    /// Returns what this node stored since the beginning, the newest of each publisher.
+    /// Returns the newest catalog of each publisher that was stored during the run.
     pub(crate) fn since_ground(&self) -> impl Iterator<Item = (NodeId, &Arc<SignedCatalog>)> {
         self.catalogs
             .iter()
             .filter_map(|(publisher, kept)| Some((*publisher, kept.back()?)))
     }
 
-    /// Returns the digest of all that is durable.
+    /// Returns a digest of the durable state.
     pub(crate) fn state(&self) -> Digest {
         let mut bytes = self.initial_state.digest.as_bytes().to_vec();
         for (publisher, held) in self.since_ground() {
@@ -287,7 +291,7 @@ impl Store {
         Digest::of(&bytes)
     }
 
-    /// Loses the newest catalog of a publisher as no store may: for the tests of the checker alone.
+    /// Drops a publisher's newest catalog to simulate data loss. Only used to test the checker.
     #[cfg(test)]
     pub(crate) fn lose_newest(&mut self, publisher: NodeId) {
         if let Some(kept) = self.catalogs.get_mut(&publisher) {

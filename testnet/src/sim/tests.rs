@@ -1,5 +1,5 @@
-//! Whole runs, told as stories: every scenario from a few seeds, the same seed twice, and faults
-//! that the checker must find.
+//! End-to-end simulator tests: each scenario with a few seeds, determinism, and injected faults
+//! that the checker must detect.
 #![allow(clippy::unwrap_used)]
 
 use super::clock::SECOND;
@@ -28,26 +28,26 @@ fn holds(name: &str, publishers: Option<usize>, seeds: std::ops::Range<u64>) {
 }
 
 #[test]
-fn thirty_counties_that_start_one_after_the_other_converge() {
+fn staggered_joins_converge() {
     holds("join", None, 0..3);
 }
 
 #[test]
-fn halves_that_were_cut_apart_are_equal_within_a_minute() {
+fn partition_heals_within_a_minute() {
     holds("partition", None, 0..3);
 }
 
 #[test]
-fn restarts_bad_links_and_wrong_clocks_end_in_the_same_catalogs() {
+fn converges_under_churn() {
     holds("churn", None, 0..3);
 }
 
 #[test]
-fn a_crash_between_any_two_steps_loses_nothing_that_was_acknowledged() {
+fn crashes_lose_no_acknowledged_change() {
     holds("crash", None, 0..3);
 }
 
-/// Runs a few seeds, and checks that each of these figures is above zero in at least one.
+/// Runs 12 seeds and asserts that each predicate is true for at least one report.
 fn holds_with(name: &str, figures: &[fn(&Report) -> bool]) {
     let setup = setup(name, None);
     let run = |seed| match setup.run(seed, || ()) {
@@ -75,7 +75,7 @@ fn restored_snapshots_lose_no_change() {
 }
 
 #[test]
-fn clones_come_to_rest_and_lose_no_change() {
+fn clones_converge_without_loss() {
     holds_with("clone", &FORKS);
 }
 
@@ -90,9 +90,10 @@ fn recovery_overrides_a_thief_within_a_minute() {
     );
 }
 
-/// In these seeds the thief kept the owner's catalog from some node (docs/decisions.md).
+/// Regression test with seeds in which the thief prevented a node from getting the owner's catalog
+/// (see `docs/decisions.md`).
 #[test]
-fn thief_cannot_starve_the_pull_of_a_recovery() {
+fn thief_cannot_starve_recovery_pull() {
     for seed in [276, 739, 1_597, 51_752] {
         holds("thief", None, seed..seed + 1);
     }
@@ -119,17 +120,17 @@ fn split_views_converge_after_a_partition() {
 }
 
 #[test]
-fn a_victim_of_one_peer_learns_from_the_others() {
+fn frozen_out_victim_learns_from_other_peers() {
     holds("freeze", None, 0..2);
 }
 
 #[test]
-fn a_recall_reaches_everybody_who_asks_its_publisher_though_nine_of_ten_suppress_it() {
+fn recall_arrives_despite_suppression() {
     holds("recall", None, 0..4);
 }
 
 #[test]
-fn a_recall_whose_publisher_is_gone_is_there_as_soon_as_an_honest_holder_was_asked() {
+fn orphaned_recall_spreads_from_honest_holders() {
     holds("recall-orphaned", None, 0..2);
     let setup = setup("recall-orphaned", None);
     let late = setup.scenario.recall.clone().unwrap().late;
@@ -150,7 +151,7 @@ fn a_recall_whose_publisher_is_gone_is_there_as_soon_as_an_honest_holder_was_ask
 }
 
 #[test]
-fn without_asking_the_publisher_the_recall_would_be_kept_away() {
+fn suppression_succeeds_unless_publisher_is_queried() {
     let mut scenario = Scenario::load("recall").unwrap();
     scenario.recall.as_mut().unwrap().adopters.truncate(0);
     scenario.hold.recalled = 0;
@@ -174,17 +175,17 @@ fn without_asking_the_publisher_the_recall_would_be_kept_away() {
 }
 
 #[test]
-fn floods_junk_and_endless_answers_are_cut_off() {
+fn flooding_peers_are_banned() {
     holds("flood", None, 0..2);
 }
 
 #[test]
-fn counties_become_members_over_two_years_by_vouches_and_all_nodes_agree() {
+fn vouches_admit_all_counties() {
     holds("admission", Some(30), 0..2);
 }
 
 #[test]
-fn while_a_network_is_founded_no_peer_is_asked_for_more_at_a_time_than_a_connection_carries() {
+fn founding_respects_request_limits() {
     let setup = setup("admission", None);
     for seed in 0..10 {
         setup
@@ -203,7 +204,7 @@ fn small_sybil() -> Scenario {
 }
 
 #[test]
-fn sybils_need_two_laender_and_end_with_a_block() {
+fn sybils_need_vouches_from_two_laender() {
     let report = Setup::new(small_sybil()).unwrap().run(0, || ()).unwrap();
     assert_eq!(
         report.figures["one Land: false municipalities admitted"],
@@ -252,14 +253,15 @@ fn decade_finds_broken_rules() {
 }
 
 #[test]
-fn a_new_entry_is_everywhere_within_a_second() {
+fn entries_propagate_within_a_second() {
     holds("country", Some(120), 0..1);
 }
 
-/// The bounds are the figures of this run when every change was pulled, plus 300 bytes for the
-/// delegation in each of the 290 heads that a node sends.
+/// The limits come from running this scenario and seed without inline changes, so that every change
+/// was pulled. A node sends 290 heads, and the byte limit allows an extra 300 bytes per head for
+/// the delegation.
 #[test]
-fn a_change_in_gossip_arrives_sooner_and_costs_fewer_bytes_than_a_pull() {
+fn inline_change_beats_pull() {
     let Ok(report) = setup("country", None).run(42, || ()) else {
         panic!("replay: cargo testnet sim country --seed 42")
     };
@@ -274,7 +276,7 @@ fn a_change_in_gossip_arrives_sooner_and_costs_fewer_bytes_than_a_pull() {
     );
 }
 
-/// A hundred counties, ten of which others can dial. Who wants ten connections finds six or seven.
+/// 100 counties, of which 10 are dialable. A node that wants ten connections gets six or seven.
 fn firewalls_in_small() -> Setup {
     let mut scenario = Scenario::load("firewalls").unwrap();
     scenario.publishers = 100;
@@ -289,7 +291,7 @@ fn firewalls_in_small() -> Setup {
 }
 
 #[test]
-fn every_county_behind_a_firewall_keeps_three_connections_whoever_restarts_or_is_gone() {
+fn firewalled_counties_keep_three_connections() {
     let setup = firewalls_in_small();
     for seed in 0..2 {
         let report = setup.run(seed, || ()).unwrap();
@@ -301,17 +303,17 @@ fn every_county_behind_a_firewall_keeps_three_connections_whoever_restarts_or_is
 }
 
 #[test]
-fn a_besieged_network_in_small_converges() {
+fn small_besieged_network_converges() {
     holds("besieged", Some(80), 0..1);
 }
 
 #[test]
-fn the_continent_in_small_converges() {
+fn small_continent_converges() {
     holds("continent", Some(150), 0..1);
 }
 
 #[test]
-fn the_same_seed_takes_the_same_way_and_another_seed_another() {
+fn seed_determines_trace() {
     for name in ["churn", "crash", "split-view", "flood", "clone", "thief"] {
         let setup = setup(name, None);
         let run = |seed| {
@@ -326,7 +328,7 @@ fn the_same_seed_takes_the_same_way_and_another_seed_another() {
 }
 
 #[test]
-fn a_run_does_not_depend_on_what_ran_before_it() {
+fn runs_are_independent() {
     let fresh = setup("crash", None).run(7, || ()).unwrap().trace;
     let setup = setup("crash", None);
     setup.run(8, || ()).unwrap();
@@ -334,7 +336,7 @@ fn a_run_does_not_depend_on_what_ran_before_it() {
 }
 
 #[test]
-fn a_county_that_was_away_for_all_of_it_catches_up_by_one_reconciliation() {
+fn catches_up_in_one_reconciliation() {
     let text = "about = \"One county is away.\"\npublishers = 8\nentries = 3\nsynced = true\nuntil_s = 300\n\
                 [[outage]]\nfrom_s = 5\nover_s = 1\ncount = 1\naway_s = [200, 200]\n\
                 [[publish]]\nfrom_s = 20\nover_s = 100\ncount = 30\n[hold]\nconverged_s = 15\n";
@@ -345,14 +347,14 @@ fn a_county_that_was_away_for_all_of_it_catches_up_by_one_reconciliation() {
 }
 
 #[test]
-fn a_demand_that_is_not_met_fails_the_run() {
+fn unmet_requirement_fails_run() {
     let mut scenario = Scenario::load("partition").unwrap();
     scenario.hold.converged_s = Some(0);
     let failed = Setup::new(scenario).unwrap().run(1, || ()).unwrap_err();
     assert!(matches!(failed.what, Broken::Demand(_)), "{}", failed.what);
 }
 
-/// Returns the invariant that a run with a fault breaks.
+/// Returns the invariant that is violated when `fault` is injected.
 fn broken_by(fault: Fault, scenario: &str) -> Invariant {
     let mut world = setup(scenario, None).world(3, Side::Hostile);
     world.fault = Some(fault);
@@ -360,7 +362,7 @@ fn broken_by(fault: Fault, scenario: &str) -> Invariant {
 }
 
 #[test]
-fn a_store_that_forgets_what_it_acknowledged_is_found() {
+fn checker_finds_lost_acknowledgement() {
     assert_eq!(
         broken_by(Fault::ForgetsAcknowledged, "crash"),
         Invariant::Acknowledged
@@ -382,7 +384,7 @@ fn checker_finds_a_discarded_loser() {
 }
 
 #[test]
-fn a_node_that_blames_the_honest_is_found() {
+fn checker_finds_ban_of_honest_peer() {
     assert_eq!(
         broken_by(Fault::BlamesEverybody, "partition"),
         Invariant::NobodyBlamed
@@ -390,7 +392,7 @@ fn a_node_that_blames_the_honest_is_found() {
 }
 
 #[test]
-fn a_node_that_takes_somebody_who_is_nobody_is_found() {
+fn checker_finds_false_member() {
     let mut world = Setup::new(small_sybil()).unwrap().world(3, Side::Hostile);
     world.fault = Some(Fault::TakesAFalseIdentity);
     let violation = world.run(|| ()).unwrap_err();
@@ -398,7 +400,7 @@ fn a_node_that_takes_somebody_who_is_nobody_is_found() {
 }
 
 #[test]
-fn counties_that_give_no_place_up_are_found() {
+fn disabled_eviction_starves_counties() {
     let mut world = firewalls_in_small().world(1, Side::Hostile);
     world.fault = Some(Fault::KeepsPlaces);
     world.run(|| ()).unwrap();
@@ -407,7 +409,7 @@ fn counties_that_give_no_place_up_are_found() {
 }
 
 #[test]
-fn the_help_names_every_scenario() {
+fn help_lists_every_scenario() {
     let command = <super::args::Sim as clap::Args>::augment_args(clap::Command::new("sim"));
     let help = command.get_after_help().unwrap().to_string();
     let named: Vec<&str> = help.split([' ', ',', ';', '\n']).collect();

@@ -1,4 +1,4 @@
-//! A running digest of all events, by which two runs can be compared step by step.
+//! A running digest of all events, for checking that two runs are identical.
 
 use std::collections::VecDeque;
 
@@ -7,20 +7,19 @@ use kreisnetz_identity::Digest;
 use super::cast::NodeId;
 use super::clock::Micros;
 
-/// Steps told where a run fails.
+/// Number of recent steps reported on failure.
 const LAST: usize = 12;
 
-/// One thing that happened.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TracedEvent {
     pub(crate) at: Micros,
     pub(crate) node: NodeId,
     pub(crate) what: &'static str,
-    /// What tells it from another of its kind: a peer, a length, the start of a digest.
+    /// Event-specific detail, such as a peer, a length or a digest prefix.
     pub(crate) detail: u64,
 }
 
-/// The running digest, the number of steps, and the last of them.
+/// The running digest, the step count and the most recent steps.
 #[derive(Debug, Default)]
 pub(crate) struct Trace {
     digest: Digest,

@@ -1,4 +1,4 @@
-//! The members as one simulated node sees them, computed by the real admission code.
+//! A simulated node's view of membership, computed by the real admission code.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use kreisnetz_identity::{Digest, Identity, PublisherId};
 /// Maximum number of cached outcomes.
 const OUTCOMES_MAX: usize = 256;
 
-/// One node's view of who belongs to the network.
+/// One node's view of membership.
 #[derive(Debug)]
 pub(crate) struct Trust {
     register: Register,
@@ -19,7 +19,7 @@ pub(crate) struct Trust {
     /// XOR of the digests of all identities and vouch lists in the register.
     inputs: [u8; 32],
     outcome: Outcome,
-    /// Whether a run of admission is planned.
+    /// Whether an admission run is scheduled.
     pub(crate) is_planned: bool,
 }
 
@@ -30,12 +30,13 @@ pub(crate) struct Outcome {
     pub(crate) spoken_for: Arc<[PublisherId]>,
 }
 
-/// Outcomes by their input, so that hundreds of nodes with the same statements compute one.
+/// Cache of outcomes by input, shared so that nodes with the same data compute the result only
+/// once.
 #[derive(Debug, Default)]
 pub(crate) struct Outcomes(BTreeMap<(Digest, [u8; 32]), Outcome>);
 
 impl Trust {
-    /// It has no members before the first [`Self::run`].
+    /// Creates a view that has no members until the first [`Self::run`].
     pub(crate) fn new(charter: &Charter) -> Self {
         Self {
             register: Register::new(charter),

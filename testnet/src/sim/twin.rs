@@ -1,21 +1,21 @@
-//! Compares a run with its honest twin: without the hostile peers, the honest nodes must end with
-//! the same catalogs.
+//! Compares a run with its honest twin, a control run without hostile behaviour. The honest nodes
+//! must end with the same catalogs in both.
 //!
-//! Compared are positions and leaves. Heads also carry `seen_root`, which depends on what had
-//! arrived when they were signed; it differs between two honest runs with other delays too.
+//! Only positions and leaves are compared. A head's `seen_root` depends on message timing, so it
+//! can differ even between honest runs.
 
 use super::cast::NodeId;
 use super::signed_catalog::SignedCatalog;
 use super::world::World;
 
-/// Where two runs differ.
+/// A node and a publisher whose catalog differs between the runs.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) struct Difference {
     pub(crate) node: NodeId,
     pub(crate) publisher: NodeId,
 }
 
-/// Returns the first difference between what honest nodes hold in two runs.
+/// Returns the first catalog that differs on an honest node.
 pub(crate) fn difference(hostile: &World, honest: &World) -> Option<Difference> {
     let pairs = hostile
         .honest()
@@ -38,8 +38,8 @@ pub(crate) fn difference(hostile: &World, honest: &World) -> Option<Difference> 
         .map(|(node, publisher)| Difference { node, publisher })
 }
 
-/// Says whether a publisher signs contradictions in the hostile run: then only what came before
-/// them is compared.
+/// Returns whether a publisher equivocates in the hostile run. For such a publisher, only the
+/// leaves from before the equivocation are compared.
 fn contradicts(world: &World, publisher: NodeId) -> bool {
     let name = world.cast.name(publisher);
     world
@@ -49,8 +49,7 @@ fn contradicts(world: &World, publisher: NodeId) -> bool {
         .any(|hostile| hostile.node == name && hostile.mode.contradicts_itself())
 }
 
-/// Whether the leaves that the publisher has not changed since it was honest are those of the
-/// honest run.
+/// Returns whether all leaves from before the equivocation match the honest run.
 fn is_undisputed_the_same(ours: &SignedCatalog, honest: &SignedCatalog) -> bool {
     ours.leaves
         .iter()

@@ -1,4 +1,4 @@
-//! Checks whether a run met the demands of its scenario, in addition to the invariants.
+//! Checks a finished run against the requirements of its scenario.
 
 use super::cast::NodeId;
 use super::clock::SECOND;
@@ -6,7 +6,7 @@ use super::report::Report;
 use super::twin::Difference;
 use super::world::World;
 
-/// A demand of the scenario that was not met.
+/// An unmet requirement.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub(crate) enum Unmet {
     #[error("{behind} catalogs are not everywhere at the end; {first}")]
@@ -66,7 +66,7 @@ pub(crate) enum Unmet {
     Differs { node: String, publisher: String },
 }
 
-/// Returns the first demand that was not met.
+/// Returns the first unmet requirement.
 pub(crate) fn unmet(
     world: &World,
     report: &Report,
@@ -121,7 +121,7 @@ fn convergence(world: &World) -> Option<Unmet> {
     })
 }
 
-/// Names one of the catalogs that are not everywhere, and who lacks it.
+/// Builds an error naming one unconverged catalog and some nodes that lack it.
 fn not_converged(world: &World) -> Unmet {
     let behind = world.agreement.behind();
     let Some((publisher, newest)) = world.agreement.first_behind() else {
@@ -192,8 +192,9 @@ fn sizes(world: &World, report: &Report) -> Option<Unmet> {
     })
 }
 
-/// A recall counts from when it was signed; where its publisher's node went away, from when an
-/// adopter asked an honest holder.
+/// Checks that the recall reached its adopters in time. The time is measured from signing. If the
+/// publisher went offline, it is instead measured from when the adopter first queried an honest
+/// node that had the recall.
 fn recalled(world: &World) -> Option<Unmet> {
     let (hold, recall) = (&world.scenario.hold, world.recall.as_ref()?);
     if recall.reached() < hold.recalled {
@@ -217,7 +218,7 @@ fn recalled(world: &World) -> Option<Unmet> {
     })
 }
 
-/// Every county behind a firewall keeps enough connections, and nobody is pushed about for ever.
+/// Checks that firewalled counties keep enough connections and that evictions eventually stop.
 fn company(world: &World) -> Option<Unmet> {
     let (hold, company) = (&world.scenario.hold, &world.company);
     let lonely = hold.lonely_s.and_then(|at_most_s| {

@@ -1,4 +1,4 @@
-//! Writes vouches as entries, with only the fields that admission reads.
+//! Encodes vouches as entries, with only the fields that admission reads.
 
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::{Slug, Vouch};
@@ -9,7 +9,7 @@ use super::cast::{Cast, NodeId};
 
 pub(crate) const KIND: &str = "vouch";
 
-/// Fields in the order of deterministic CBOR.
+/// Fields are declared in deterministic CBOR order.
 #[derive(Serialize)]
 struct Written<'a> {
     v: u64,

@@ -1,5 +1,4 @@
-//! The simulated world of nodes, links and time. It passes each event to the submodule that handles
-//! it.
+//! The simulation's state and event loop. Events are dispatched to the submodules.
 
 mod admitting;
 mod answers;
@@ -51,10 +50,10 @@ use super::scenario::Scenario;
 use super::trace::{Trace, TracedEvent};
 use super::trust::Outcomes;
 
-/// Parts of a run's time that are told.
+/// Number of progress steps per run.
 pub(crate) const PARTS: u64 = 20;
 
-/// Everything there is in one run.
+/// The complete state of a run.
 #[derive(Debug)]
 pub(crate) struct World {
     pub(crate) scenario: Arc<Scenario>,
@@ -67,31 +66,31 @@ pub(crate) struct World {
     pub(crate) checker: Checker,
     pub(crate) propagation: Propagation,
     pub(crate) trace: Trace,
-    /// Offences told by honest nodes, by reason.
+    /// Number of offences reported by honest nodes, by reason.
     pub(crate) offences: BTreeMap<&'static str, u64>,
-    /// The recall of the scenario, where it has one.
+    /// The scenario's recall, if any.
     pub(crate) recall: Option<Recall>,
-    /// Who vouches for whom next, where the network grows.
+    /// Vouching schedule, if the network grows.
     matchmaking: Option<Matchmaking>,
     outcomes: Outcomes,
-    /// The highest number of false counties and partners that an honest node had as members.
+    /// Peak number of false counties and partners admitted by any honest node.
     false_members: usize,
     /// See [`Report::figures`](super::report::Report::figures).
     pub(crate) figures: BTreeMap<&'static str, u64>,
-    /// How many connections counties behind firewalls had.
+    /// Connectivity of firewalled counties.
     pub(crate) company: Company,
     pub(crate) counts: Counts,
-    /// Kept only if the scenario forks.
+    /// Only tracked if the scenario forks.
     pub(crate) acknowledged: Acknowledged,
     /// The last time that an honest node signed or pulled a catalog.
     pub(crate) last_activity: Option<(Micros, NodeId, &'static str)>,
-    /// Two nodes that reach only each other.
+    /// Two isolated nodes that can reach only each other.
     island: Option<[NodeId; 2]>,
-    /// Publications that failed, or whose node was away.
+    /// Number of publications that failed or whose node was down.
     pub(crate) unpublished: u64,
     queue: Queue<Event>,
     messages: Messages,
-    /// Which publication a message announces.
+    /// Publisher and sequence number announced by each message.
     announces: BTreeMap<MessageId, (NodeId, u64)>,
     judging: BTreeMap<u64, (NodeId, MessageId)>,
     streams: BTreeMap<u64, Stream>,
@@ -100,12 +99,12 @@ pub(crate) struct World {
     check: Arc<Once>,
     chance: Chance,
     side: Side,
-    /// What a test breaks on purpose, to see the checker find it.
+    /// Fault injected by a test of the checker.
     #[cfg(test)]
     pub(crate) fault: Option<Fault>,
 }
 
-/// Figures of a run; see [`Report`](super::report::Report).
+/// Counters for the [`Report`](super::report::Report).
 #[derive(Debug, Default)]
 pub(crate) struct Counts {
     pub(crate) restored: u64,
@@ -115,17 +114,17 @@ pub(crate) struct Counts {
     pub(crate) intakes_used_up: u64,
 }
 
-/// A fault that no node of ours has.
+/// A deliberate bug, injected to test the checker.
 #[cfg(test)]
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Fault {
-    /// A store forgets its newest own catalog when the node starts again.
+    /// A store loses its own newest catalog on restart.
     ForgetsAcknowledged,
     /// A store keeps no losing catalog.
     KeepsNoLosers,
-    /// A node takes points from everybody who sends it anything.
+    /// A node penalizes every peer that sends it gossip.
     BlamesEverybody,
-    /// A node takes an identity that is nobody's.
+    /// A node admits a false identity.
     TakesAFalseIdentity,
     /// The vouches of silent counties do not count.
     IgnoresSilentVouchers,
@@ -133,11 +132,11 @@ pub(crate) enum Fault {
     ReplacesNoSteward,
     /// Nodes do not store the charters that peers send.
     TakesNoCharter,
-    /// Nobody gives way where all places are taken.
+    /// Connections are never evicted when all slots are taken.
     KeepsPlaces,
 }
 
-/// A stream on which somebody waits for an answer.
+/// A stream with a pending response.
 #[derive(Debug)]
 struct Stream {
     peer: NodeId,
@@ -145,7 +144,7 @@ struct Stream {
     kind: super::ledger::Kind,
 }
 
-/// Sources of chance.
+/// Random number generators, one per purpose.
 #[derive(Debug)]
 struct Chance {
     links: Dice,
@@ -158,12 +157,11 @@ struct Chance {
 }
 
 impl World {
-    /// Runs until the end of the scenario, or until an invariant does not hold; `told` hears of
-    /// each of [`PARTS`] parts of the time.
+    /// Runs the scenario to its end, calling `told` [`PARTS`] times to report progress.
     ///
     /// # Errors
     ///
-    /// The violation.
+    /// The first invariant violation, which ends the run.
     pub(crate) fn run(&mut self, mut told: impl FnMut()) -> Result<(), Violation> {
         if let Some(plan) = self.scenario.decade {
             decade::run(self, plan, &mut told)?;
@@ -184,11 +182,11 @@ impl World {
         self.violation()
     }
 
-    /// Runs until a moment.
+    /// Processes events up to and including time `until`.
     ///
     /// # Errors
     ///
-    /// The violation.
+    /// The first invariant violation.
     pub(crate) fn run_until(&mut self, until: Micros) -> Result<(), Violation> {
         while let Some((at, event)) = self.queue.take(until) {
             self.now = at;
@@ -212,7 +210,7 @@ impl World {
             .map_or(Ok(()), |violation| Err(violation.clone()))
     }
 
-    /// Returns a violation at a node, with the date on that node's clock.
+    /// Creates a violation at a node, annotated with the date on that node's clock.
     fn failure(&self, invariant: Invariant, node: NodeId, what: &str) -> Violation {
         let skew = self.node(node).skew.saturating_mul(SECOND.cast_signed());
         Violation {
@@ -223,7 +221,7 @@ impl World {
         }
     }
 
-    /// Adds to a figure of the report.
+    /// Increments a named counter in the report.
     fn count(&mut self, figure: &'static str, amount: usize) {
         *self.figures.entry(figure).or_default() += amount as u64;
     }
@@ -283,7 +281,7 @@ impl World {
         }
     }
 
-    /// Tells an engine what happened, and does what it wants done; a crash may end that between any
+    /// Feeds an input to a node's engine and executes its outputs. The node may crash between any
     /// two outputs.
     fn tell(&mut self, node: NodeId, input: Input<NodeId>) {
         let at = moment(self.now, self.node(node).skew);

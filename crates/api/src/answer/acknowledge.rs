@@ -1,16 +1,15 @@
-//! `kreisnetz.acknowledge/1`: the foreign heads that a person has acknowledged.
+//! `kreisnetz.acknowledge/1`: foreign heads acknowledged by the operator.
 
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::ForeignHeads;
 
-/// The answer of `acknowledge`.
+/// Response to `acknowledge`.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct AcknowledgeData {
-    /// Whether the alarm was left as it is.
     pub dry_run: bool,
-    /// The heads that were acknowledged, or would be.
+    /// The acknowledged heads.
     pub foreign_heads: ForeignHeads,
 }
 

@@ -1,50 +1,50 @@
-//! Answers about membership: `kreisnetz.vouch/1`, `kreisnetz.pending/1` and `kreisnetz.trust/1`.
+//! Membership responses: `kreisnetz.vouch/1`, `kreisnetz.pending/1` and `kreisnetz.trust/1`.
 
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{Day, Operation, Publisher};
 
-/// The county's own vouches, and the one that was just given.
+/// This county's vouches, including the one just issued.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct VouchData {
-    /// Whether nothing was signed.
     pub dry_run: bool,
-    /// The publisher that vouches: this node's own.
+    /// The local publisher.
     pub own: Publisher,
-    /// The digits by which others know this publisher.
+    /// Check digits of the local publisher.
     pub own_check_digits: String,
-    /// The vouch that is given; `null` where they are only listed.
+    /// The new vouch; `null` when only listing.
     pub given: Option<VouchGiven>,
-    /// The live own vouches as they are afterwards, by the slugs of their entries.
+    /// All live vouches after the operation, sorted by slug.
     pub items: Vec<VouchNote>,
 }
 
-/// A vouch that was just given, or the plan of it.
+/// A vouch that was just issued or, in a dry run, would be.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct VouchGiven {
-    /// The publisher that the vouch is for.
+    /// The publisher being vouched for.
     pub publisher: Publisher,
-    /// The digits that were, or are to be, compared.
+    /// The check digits to compare.
     pub check_digits: String,
-    /// `add`, or `change` where it takes the place of an earlier one.
+    /// `add`, or `change` if it replaces an earlier vouch.
     pub op: Operation,
     /// The entry that contains the vouch, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
     /// How the digits were compared: `meeting`, `phone`, `letter`.
     pub methods: Vec<String>,
-    /// Id of another identity of the same AGS, whose vouch this one ends.
+    /// Id of another identity with the same AGS, if the new vouch revokes the vouch for that
+    /// identity.
     pub replaces: Option<String>,
-    /// Members that lapse as a result.
+    /// Members that lose their membership as a result.
     pub lapsing: Vec<Publisher>,
-    /// Epoch of the head that says it.
+    /// Epoch of the head that contains the vouch.
     pub epoch: u64,
-    /// Number of the own head before.
+    /// Sequence number of the local head before the change.
     pub seq_before: u64,
-    /// Number of the own head after.
+    /// Sequence number of the local head after the change.
     pub seq_after: u64,
-    /// The command that takes it back.
+    /// Command that undoes the change.
     pub undo: Option<String>,
 }
 
@@ -54,38 +54,35 @@ pub struct VouchNote {
     /// The entry that contains the vouch, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Id of the publisher that the vouch is for, 64 hex digits.
+    /// Id of the publisher being vouched for, 64 hex digits.
     pub id: String,
-    /// The same, where the identity is known here.
+    /// That publisher, if its identity is known.
     pub publisher: Option<Publisher>,
-    /// The digits of the id.
     pub check_digits: String,
-    /// Whether it counts, or why not.
     pub counts: VouchCounts,
 }
 
-/// Whether a vouch counts.
+/// Whether a vouch counts towards admission, and if not, why.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum VouchCounts {
-    /// It does, wherever its author is a member.
+    /// Counts, provided that its author is a member.
     Yes,
-    /// An earlier slug has a vouch for this AGS or partner.
+    /// Another vouch, whose slug sorts earlier, covers the same AGS or partner.
     Duplicate,
-    /// Earlier slugs have reached the limit.
+    /// Vouches whose slugs sort earlier have already used up the author's vouch limit.
     OverLimit,
-    /// The identity is not known here.
+    /// The identity is unknown to this node.
     Unknown,
-    /// The identity is not what the vouch says it is.
+    /// The identity does not match the vouch.
     Mismatch,
-    /// The author is no county, or the vouch is for itself or for another county's municipality.
+    /// The author is not a county, or vouches for itself or for another county's municipality.
     NotEligible,
 }
 
-/// Publishers that are not members, and what each lacks.
+/// Non-members and their unmet admission conditions.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct PendingData {
-    /// One item a publisher.
     pub items: Vec<PendingNote>,
     /// Number of postponed or ignored requests, which are not listed.
     #[serde(default)]
@@ -97,27 +94,26 @@ pub struct PendingData {
 pub struct PendingNote {
     /// Id of the publisher, 64 hex digits.
     pub id: String,
-    /// Who it claims to be; `null` until its identity is known here.
+    /// The claimed identity; `null` until it has been received.
     pub publisher: Option<Publisher>,
-    /// The digits that two people compare by telephone.
+    /// Check digits to compare by telephone.
     pub check_digits: String,
-    /// The reason why it is not a member.
     pub standing: PendingStanding,
-    /// Id of a member that has the AGS that it claims.
+    /// Id of the member that already has the AGS claimed by this publisher.
     pub held_by: Option<String>,
     /// Members that vouch for it.
     pub vouchers: Vec<Publisher>,
     /// The conditions of membership that are not met.
     pub lacks: Vec<LackNote>,
-    /// The command that comes next here; `null` where others have to act.
+    /// Suggested next command; `null` if other counties have to act.
     pub next: Option<String>,
 }
 
-/// The reason why a publisher is not a member.
+/// Why a publisher is not a member.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PendingStanding {
-    /// Known, or vouched for by too few.
+    /// Known, but without enough vouches.
     Pending,
     /// A former member, whose catalog is still stored.
     Lapsed,
@@ -125,32 +121,30 @@ pub enum PendingStanding {
     Replaced,
     /// The charter blocks it.
     BlockedByCharter,
-    /// The local policy never takes it.
+    /// The local policy blocks it.
     Blocked,
-    /// Somebody vouches for it; its identity is not known here.
+    /// Has a vouch, but its identity is unknown to this node.
     Unknown,
 }
 
 /// A condition of membership that is not met.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct LackNote {
-    /// The condition that is not met.
     pub what: LackWhat,
-    /// How many there are.
+    /// Current count.
     pub have: u64,
-    /// How many it takes.
+    /// Required count.
     pub need: u64,
 }
 
-/// The kinds of unmet conditions.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LackWhat {
-    /// Vouches from more counties.
+    /// Too few counties vouch for it.
     Counties,
-    /// Länder of these counties.
+    /// The vouching counties are in too few Länder.
     Laender,
-    /// The municipality's own county.
+    /// A municipality lacks the vouch of its own county.
     OwnCounty,
     /// The network has its maximum number of members.
     Capacity,
@@ -159,46 +153,43 @@ pub enum LackWhat {
 /// The local policy for a publisher, and the check digits to compare.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct TrustData {
-    /// Whether nothing was written.
     pub dry_run: bool,
-    /// The publisher.
     pub publisher: Publisher,
-    /// The digits that its people read out.
+    /// Check digits of `publisher`.
     pub check_digits: String,
-    /// The digits that they are told in return.
+    /// Check digits of the local publisher.
     pub own_check_digits: String,
-    /// What the local policy says of it.
     pub local: LocalRule,
-    /// Whether somebody here said that the digits were compared.
+    /// Whether an operator confirmed comparing the check digits.
     #[serde(default)]
     pub compared: bool,
-    /// Whether its request is not shown any more.
+    /// Whether its membership request is hidden.
     #[serde(default)]
     pub ignored: bool,
-    /// The day until which its request is put off.
+    /// Day until which its membership request is postponed.
     #[serde(default)]
     pub put_off_until: Option<Day>,
-    /// What was, or would be, decided: `allow`, `block`, `confirm`, `ignore`, `later` or `forget`.
+    /// The decision: `allow`, `block`, `confirm`, `ignore`, `later` or `forget`.
     #[serde(default)]
     pub decided: Option<String>,
-    /// Other publishers that the decision removes from the members on this node.
+    /// Other publishers that lose their membership on this node as a result.
     #[serde(default)]
     pub lapsing: Vec<Publisher>,
-    /// The file of the local policy.
+    /// Path of the local policy file.
     pub file: String,
-    /// The command that reverses what was written.
+    /// Command that undoes the change.
     pub undo: Option<String>,
 }
 
-/// The rule of the local policy for a publisher.
+/// Local policy for a publisher.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LocalRule {
-    /// Nothing: the rule of the network is in force.
+    /// No override; the network's admission rule applies.
     None,
-    /// Taken without vouches, by this node alone.
+    /// Accepted by this node without vouches.
     Allowed,
-    /// Never taken by this node.
+    /// Never accepted by this node.
     Blocked,
 }
 

@@ -1,24 +1,23 @@
-//! `kreisnetz.adopt/1`: an adoption that was declared.
+//! `kreisnetz.adopt/1`: a declared adoption.
 
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{FetchData, File, Foreign, Publisher};
 
-/// An adoption that was signed, or the plan of it.
+/// An adoption that was signed or, in a dry run, would be.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct AdoptData {
-    /// `county/slug` of what is adopted.
+    /// `county/slug` of the adopted entry.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Version of the entry, as its publisher calls it.
+    /// The publisher's version string for the entry.
     pub version: Option<Foreign>,
-    /// The version that its publisher offers, where another one is in use here.
+    /// The publisher's current version, if it differs from the one in use.
     pub offered: Option<Foreign>,
-    /// SHA-256 of its bytes.
+    /// SHA-256 of the adopted entry.
     pub digest: String,
-    /// SHA-256 of the adoption itself: what [`AdoptRequest::shown`](crate::AdoptRequest)
-    /// names.
+    /// SHA-256 of the adoption entry, for use in [`AdoptRequest::shown`](crate::AdoptRequest).
     pub entry: String,
     /// Stage of the adoption, such as `operation`.
     pub stage: String,
@@ -26,32 +25,31 @@ pub struct AdoptData {
     pub adoption_ref: String,
     /// Epoch of the head that signs it.
     pub epoch: u64,
-    /// Number of that head; with a dry run, the one it would get.
+    /// Sequence number of that head (predicted in a dry run).
     pub seq: u64,
-    /// Digest of that head; `null` with a dry run.
+    /// Digest of that head; `null` in a dry run.
     pub head: Option<String>,
     /// Files that were fetched and verified.
     pub files: Vec<File>,
-    /// Size of all files in bytes.
     pub total_bytes: u64,
-    /// What was fetched now.
+    /// Bytes downloaded by this request.
     pub fetched_bytes: u64,
-    /// What lay here before.
+    /// Bytes that were already stored locally.
     pub resumed_bytes: u64,
-    /// Whose nodes it came from.
+    /// Publishers whose nodes served the files.
     pub holders: Vec<Publisher>,
     /// The folder the files were written to.
     pub to: Option<String>,
-    /// SPDX expression of its licence; `null` where there is none.
+    /// SPDX licence expression, if any.
     pub licence: Option<Foreign>,
-    /// What a county must bring, as the publisher states it.
+    /// Prerequisites stated by the publisher.
     pub needs: Option<Foreign>,
-    /// The command that takes it back.
+    /// Command that undoes the adoption.
     pub undo: Option<String>,
 }
 
 impl AdoptData {
-    /// Puts what was fetched before the signature into the answer.
+    /// Merges in the result of the fetch that preceded signing.
     pub fn brought(&mut self, fetched: FetchData) {
         (self.total_bytes, self.fetched_bytes, self.resumed_bytes) = (
             fetched.total_bytes,

@@ -16,14 +16,14 @@ pub struct AdoptersData {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// One item a county.
+    /// One item per county.
     pub items: Vec<AdopterItem>,
-    /// Distinct counties by class; all classes, also those not listed.
+    /// Number of distinct counties per class, including classes omitted from `items`.
     pub counts: AdopterCounts,
-    /// What it takes, as those say who use it; `null` where nobody says.
+    /// Cost and effort reported by adopters, if any.
     #[serde(default)]
     pub stated: Option<Stated>,
-    /// What it would cost this county.
+    /// Estimated cost for this county.
     #[serde(default)]
     pub costs: CostSummary,
 }
@@ -31,20 +31,18 @@ pub struct AdoptersData {
 /// One county that uses an entry.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct AdopterItem {
-    /// The publisher.
     pub publisher: Publisher,
     /// Stage of the adoption, such as `operation`.
     pub stage: String,
-    /// Since when at this stage.
+    /// Day on which this stage began.
     pub since: Option<Day>,
-    /// Version in use, as its publisher calls it.
+    /// The publisher's version string for the version in use.
     pub version: Option<Foreign>,
-    /// When the operation was last confirmed.
+    /// Day on which the county last confirmed that it operates the solution.
     pub confirmed: Option<Day>,
-    /// What it costs this county, as stated; `null` where it says nothing.
+    /// Cost reported by the adopter, if any.
     #[serde(default)]
     pub cost: Option<AdoptionCost>,
-    /// What it reports.
     #[serde(flatten)]
     pub experience: Experience,
 }

@@ -8,14 +8,13 @@ use crate::{Day, Foreign, InboxItem, Moment, Publisher};
 /// The entries that this county has adopted.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct AdoptionsData {
-    /// One item an adoption.
     pub items: Vec<AdoptionItem>,
 }
 
 /// One adopted entry.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct AdoptionItem {
-    /// `county/slug` of what is adopted.
+    /// `county/slug` of the adopted entry.
     #[serde(rename = "ref")]
     pub reference: String,
     /// `county/slug` of the adoption.
@@ -24,38 +23,36 @@ pub struct AdoptionItem {
     pub publisher: Publisher,
     /// Stage of the adoption, such as `operation`.
     pub stage: String,
-    /// Since when at this stage.
+    /// Day on which this stage began.
     pub since: Option<Day>,
-    /// The adopted version, as its publisher calls it.
+    /// The publisher's version string for the adopted version.
     pub version: Option<Foreign>,
-    /// The version its publisher offers now.
+    /// The publisher's current version.
     pub latest_version: Option<Foreign>,
-    /// Whether the entry has changed since. Always false for a discontinued one.
+    /// Whether the entry has changed since it was adopted. Always false for a discontinued entry.
     pub newer: bool,
-    /// When the operation has to be confirmed again.
+    /// Deadline for confirming that the solution is still in operation.
     pub confirm_by: Option<Day>,
-    /// The note in the adoption.
     pub note: Option<Foreign>,
-    /// What it costs, as stated.
     pub cost: AdoptionCost,
-    /// What of its files lies here.
+    /// Bytes of the entry's files that are stored locally.
     pub held_bytes: u64,
-    /// The size of its files.
+    /// Total size of the entry's files.
     pub total_bytes: u64,
-    /// Whether its publisher has recovered, and has not named the adopted files since.
+    /// Whether the publisher has not reconfirmed the adopted files since its key recovery.
     pub files_unconfirmed: bool,
-    /// State of the entry at its publisher; `withdrawn` if it was taken back, `not_admitted` if the
-    /// publisher is no longer a member, `blocked` if the charter or the local policy blocks it.
+    /// State of the adopted entry. Also `withdrawn`, `not_admitted` if the publisher is no longer a
+    /// member, or `blocked` if the charter or the local policy blocks it.
     pub provider_state: Option<String>,
     /// Date of the publisher's last head if that is older than 30 days, otherwise `null`.
     #[serde(default)]
     pub silent_since: Option<Moment>,
-    /// The messages about its support and its succession, read or not.
+    /// Notices about support and succession, read or unread.
     #[serde(default)]
     pub notices: Vec<InboxItem>,
 }
 
-/// What an adoption costs, as stated in it.
+/// Cost stated in an adoption.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct AdoptionCost {
     /// One-time cost in cents.
@@ -64,7 +61,7 @@ pub struct AdoptionCost {
     pub year_cents: Option<u64>,
     /// Currency of the amounts, always `EUR`.
     pub currency: String,
-    /// Effort of the introduction in person days.
+    /// Rollout effort in person-days.
     pub effort_days: Option<u64>,
 }
 

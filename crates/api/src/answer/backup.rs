@@ -5,46 +5,42 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::Moment;
 
-/// A backup that was written, verified or restored, or the plan of it.
+/// Result of writing, verifying or restoring a backup.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct BackupData {
-    /// Whether nothing was written.
     pub dry_run: bool,
-    /// Path of the file.
     pub file: String,
-    /// Size of the file in bytes.
     pub bytes: u64,
-    /// Whose it is, 64 hex digits.
+    /// Id of the backup's publisher, 64 hex digits.
     pub publisher: String,
-    /// The digits by which a person compares that, on paper or by telephone.
+    /// Check digits of that id.
     pub check_digits: String,
-    /// Slug of the county whose backup it is.
+    /// Slug of that publisher.
     pub slug: String,
-    /// Whether the key that its root keys delegated signed all of it; else settings, policy and
-    /// drafts may be another's.
+    /// Whether the entire backup is signed with the publisher's delegated key. If not, settings,
+    /// policy and drafts may be forged.
     pub signed: bool,
-    /// Whether it was restored into a temporary folder, and opened there as a node would.
+    /// Whether a trial restore into a temporary directory was performed and opened.
     #[serde(default)]
     pub rehearsed: bool,
-    /// When it was written.
     pub created: Option<Moment>,
-    /// Epoch of the catalog in it.
+    /// Epoch of the backed-up head.
     pub epoch: u64,
-    /// Number of the head in it.
+    /// Sequence number of the backed-up head.
     pub seq: u64,
-    /// Live entries in it.
+    /// Number of live entries.
     pub entries: u64,
     /// Number of files in the backup.
     pub members: u64,
-    /// Paths of settings that lead out of the home, and so are not in it.
+    /// Configured paths outside the home directory, which are not backed up.
     pub outside: Vec<String>,
-    /// Older backups that were removed, by `backup.keep`.
+    /// Older backups deleted according to `backup.keep`.
     pub removed: Vec<String>,
-    /// The home that it was restored into.
+    /// Home directory into which the backup was restored.
     pub home: Option<String>,
-    /// Where the former content of the home is now.
+    /// Path to which the previous contents of the home directory were moved.
     pub replaced: Option<String>,
-    /// The commands that lead on.
+    /// Suggested next commands.
     pub next: Vec<String>,
 }
 
@@ -52,10 +48,10 @@ impl Document for BackupData {
     const SCHEMA: &'static str = "kreisnetz.backup/1";
 }
 
-/// The backups of a folder.
+/// The backups in a directory.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct BackupListData {
-    /// The backups, the newest first.
+    /// Newest first.
     pub items: Vec<BackupNote>,
 }
 
@@ -63,11 +59,9 @@ impl Document for BackupListData {
     const SCHEMA: &'static str = "kreisnetz.backup_list/1";
 }
 
-/// A file with the name of a backup.
+/// A file whose name marks it as a backup.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct BackupNote {
-    /// Path of the backup.
     pub file: String,
-    /// Size of the file in bytes.
     pub bytes: u64,
 }

@@ -6,37 +6,32 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::Publisher;
 
-/// A bundle that was written, or the plan of it.
+/// Result of exporting a bundle.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ExportData {
-    /// Whether nothing was written.
     pub dry_run: bool,
-    /// Path of the file.
     pub file: String,
-    /// Size of the file in bytes.
     pub bytes: u64,
     /// Number of catalogs in the bundle.
     pub catalogs: u64,
-    /// Live entries in it.
+    /// Number of live entries in the bundle.
     pub entries: u64,
     /// SHA-256 of the file, as `sha256sum` prints it.
     pub sha256: String,
-    /// Publishers that are known and not in it.
+    /// Known publishers that were omitted.
     pub skipped: Vec<Skipped>,
 }
 
-/// A file for other programs that was derived from catalogs.
+/// Result of exporting catalogs to a third-party format.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct DerivedData {
-    /// Whether nothing was written.
     pub dry_run: bool,
-    /// The file; `null` where it went to stdout.
+    /// Output path; `null` for stdout.
     pub file: Option<String>,
-    /// Size of the file in bytes.
     pub bytes: u64,
     /// `ttl`, `jsonld`, `rdfxml` or `csv`.
     pub format: String,
-    /// The text itself, where no file was named.
+    /// The exported text, if no file was given.
     pub content: Option<String>,
 }
 
@@ -44,7 +39,7 @@ impl Document for DerivedData {
     const SCHEMA: &'static str = "kreisnetz.derived/1";
 }
 
-/// A publisher that is not in a bundle.
+/// A publisher omitted from a bundle.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Skipped {
     /// Slug of the publisher.
@@ -53,72 +48,66 @@ pub struct Skipped {
     pub reason: String,
 }
 
-/// The result of importing a bundle, or of a trial run.
+/// Result of importing or checking a bundle.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct ImportData {
-    /// Whether it was only looked at.
+    /// Whether the bundle was only checked, not imported.
     pub check: bool,
-    /// How many catalogs went which way.
     pub catalogs: ImportCounts,
-    /// Live entries of the catalogs stored.
+    /// Number of live entries in the stored catalogs.
     pub entries: u64,
-    /// Bytes read of the bundle.
+    /// Bytes read from the bundle.
     pub bytes: u64,
-    /// Catalogs that were not taken.
     pub refused: Vec<ImportRefused>,
     /// Catalogs that are new or newer.
     pub stored: Vec<ImportStored>,
-    /// Catalogs of which a newer state is held; nothing changed. They count as held.
+    /// Catalogs skipped because a newer version is stored. Counted as `held`.
     pub old: Vec<ImportOld>,
-    /// How the file ends.
     pub end: ImportEnd,
 }
 
-/// The numbers of catalogs by outcome.
+/// Number of catalogs per outcome.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ImportCounts {
-    /// Catalogs that were new or newer and are stored.
+    /// New or newer, and now stored.
     pub stored: u64,
-    /// Held already, in this state or a newer one.
+    /// Already stored in the same or a newer version.
     pub held: u64,
-    /// Catalogs that were refused.
     pub refused: u64,
 }
 
 /// A catalog that was refused.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ImportRefused {
-    /// Whose it is, where its identity verifies.
+    /// The publisher, if its identity is valid.
     pub publisher: Option<Publisher>,
-    /// The id that it claims, where it can be read.
+    /// The claimed publisher id, if it can be parsed.
     pub id: Option<String>,
-    /// Code of the reason; its sentence is the Fluent message `refused-<reason>`.
+    /// Identifies the Fluent message `refused-<reason>`.
     pub reason: String,
-    /// The sentence in English.
+    /// The English message.
     pub message: String,
 }
 
 /// A catalog that is new or newer.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ImportStored {
-    /// Publisher of the catalog.
     pub publisher: Publisher,
-    /// Number of its head.
+    /// Sequence number of its head.
     pub seq: u64,
 }
 
 /// A catalog that is older than the stored one.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ImportOld {
-    /// Publisher of the catalog.
     pub publisher: Publisher,
     /// Epoch of the head in the bundle.
     pub epoch: u64,
-    /// Number of the head in the bundle.
+    /// Sequence number of the head in the bundle.
     pub seq: u64,
-    /// Epoch of the head held.
+    /// Epoch of the stored head.
     pub held_epoch: u64,
-    /// Number of the head held.
+    /// Sequence number of the stored head.
     pub held_seq: u64,
 }
 
@@ -126,25 +115,25 @@ pub struct ImportOld {
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ImportEnd {
-    /// As it was written.
+    /// Complete and unaltered.
     #[default]
     Whole,
-    /// The file ends too early.
+    /// Truncated.
     CutOff,
-    /// With other bytes than were written.
+    /// Modified after it was written.
     Altered,
 }
 
 impl ImportData {
-    /// Says whether nothing of the file could be used although there was something, or it is
-    /// damaged.
+    /// Whether the import yielded no usable catalog, and the bundle was damaged or a catalog was
+    /// refused.
     #[must_use]
     pub const fn is_worthless(&self) -> bool {
         let useful = self.catalogs.stored + self.catalogs.held;
         useful == 0 && (self.catalogs.refused > 0 || !matches!(self.end, ImportEnd::Whole))
     }
 
-    /// Says whether something of it was not taken or is missing.
+    /// Whether a catalog was refused or the bundle was damaged.
     #[must_use]
     pub const fn is_partial(&self) -> bool {
         self.catalogs.refused > 0 || !matches!(self.end, ImportEnd::Whole)

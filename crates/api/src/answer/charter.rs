@@ -1,15 +1,15 @@
-//! `kreisnetz.charter/1`: a version of the charter, and the requests that work on one.
+//! `kreisnetz.charter/1`: charter requests and responses.
 
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::Publisher;
 
-/// `GET /v1/charter`: the charter in force.
+/// `GET /v1/charter`: the current charter.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CharterRequest {
-    /// Whether the answer includes [`CharterData::contents`].
+    /// Whether to include [`CharterData::contents`].
     pub contents: bool,
 }
 
@@ -17,15 +17,15 @@ pub struct CharterRequest {
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum CharterOperation {
-    /// Describes a charter file, and what taking it would change.
+    /// Describes a charter file and the effect of applying it.
     Examine(String),
-    /// Returns an unsigned successor of the charter in force. Nothing is stored.
+    /// Returns an unsigned successor of the current charter. Nothing is stored.
     Propose(CharterProposal),
-    /// Puts a charter file in force.
+    /// Applies a charter file.
     Take(CharterTaking),
 }
 
-/// The changes that a proposal makes. Publishers are named by slug, AGS, name or id.
+/// Proposed changes to the charter. Publishers are identified by slug, AGS, name or id.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CharterProposal {
@@ -33,48 +33,45 @@ pub struct CharterProposal {
     pub name: Option<String>,
     /// Members that become trustees.
     pub trustee: Vec<String>,
-    /// Identity files of further trustees.
+    /// Identity files of additional trustees.
     pub identities: Vec<String>,
-    /// Trustees that become former ones.
+    /// Trustees to demote to former trustees.
     pub remove_trustee: Vec<String>,
-    /// Publishers that are no longer starting points.
+    /// Publishers to remove as starting points for admission.
     pub drop: Vec<String>,
-    /// `TRUSTEE=MULTIADDR`. These replace all addresses of the trustee; `TRUSTEE=` leaves none.
+    /// `TRUSTEE=MULTIADDR`. Replaces all addresses of the trustee; `TRUSTEE=` clears them.
     pub address: Vec<String>,
-    /// Publishers, or entries as `PUBLISHER/SLUG`.
+    /// Publishers, or entries as `PUBLISHER/SLUG`, to block.
     pub block: Vec<String>,
-    /// Blocked publishers.
+    /// Publishers to unblock.
     pub unblock: Vec<String>,
     /// The charter file of a network to merge with.
     pub merge: Option<String>,
 }
 
-/// A charter file to put in force.
+/// Request to apply a charter file.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CharterTaking {
-    /// The file.
+    /// The file, in hexadecimal.
     pub contents: String,
-    /// Consent to take it by hand: [`CharterEffect::held`] as the person saw it.
+    /// Confirms a manual override. Must equal the [`CharterEffect::held`] shown to the operator.
     pub replaces: Option<String>,
-    /// Whether it may lack signatures.
+    /// Whether to accept the file without a majority of signatures.
     pub without_majority: bool,
-    /// Whether nothing is stored.
     pub dry_run: bool,
 }
 
 /// A version of the charter.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct CharterData {
-    /// Whether the command was told to write nothing.
     pub dry_run: bool,
     /// The file that the command wrote, or would write.
     pub file: Option<String>,
     /// Id of the network, 64 hex digits.
     pub network: String,
-    /// Name of the network.
     pub name: String,
-    /// Number of the version, from 1.
+    /// Version number, starting at 1.
     pub version: u64,
     /// 8 groups of 4 digits, to compare by telephone. Signatures do not change them.
     pub check_digits: String,
@@ -82,22 +79,20 @@ pub struct CharterData {
     pub trustees: Vec<CharterTrustee>,
     /// Former trustees that need no vouches.
     pub former_trustees: Vec<CharterParty>,
-    /// Blocked publishers.
     pub blocked: Vec<CharterParty>,
-    /// Blocked entries.
     pub blocked_entries: Vec<CharterEntry>,
-    /// The versions that this one succeeds. There are several after a merge or a rival.
+    /// Direct predecessors. There are several after a merge or after resolving a rival version.
     pub predecessors: Vec<CharterPredecessor>,
     /// A competing version that a majority of earlier trustees has signed too.
     pub rival: Option<CharterVersion>,
-    /// What a file means for this node. `null` for the charter in force, and without a node.
+    /// Effect of the file on this node. `null` for the current charter, or if there is no node.
     pub effect: Option<CharterEffect>,
     /// The charter file in hexadecimal, for a proposal or on request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contents: Option<String>,
 }
 
-/// A publisher that a charter names.
+/// A publisher listed in a charter.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct CharterParty {
     /// 64 hex digits.
@@ -108,10 +103,8 @@ pub struct CharterParty {
     pub publisher: Option<Publisher>,
 }
 
-/// A trustee.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct CharterTrustee {
-    /// Its identity.
     #[serde(flatten)]
     pub party: CharterParty,
     /// Multiaddresses of its node.
@@ -121,45 +114,41 @@ pub struct CharterTrustee {
 /// A blocked entry.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct CharterEntry {
-    /// Its publisher.
     #[serde(flatten)]
     pub party: CharterParty,
-    /// Its slug.
     pub slug: String,
 }
 
-/// A version in brief.
+/// Summary of a charter version.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct CharterVersion {
-    /// Its number.
     pub version: u64,
-    /// Its check digits.
     pub check_digits: String,
-    /// Number of its trustees.
+    /// Number of trustees.
     pub trustees: u64,
 }
 
 /// A predecessor, with the signatures of its trustees.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct CharterPredecessor {
-    /// The predecessor.
     #[serde(flatten)]
     pub charter: CharterVersion,
-    /// All differences from it.
+    /// Changes relative to the predecessor.
     pub changes: Vec<CharterChange>,
-    /// Its trustees that have signed.
+    /// Trustees of the predecessor that have signed.
     pub signed: Vec<CharterParty>,
-    /// Its other trustees.
+    /// Trustees of the predecessor that have not signed.
     pub unsigned: Vec<CharterParty>,
-    /// Number of signatures that makes a majority.
+    /// Number of signatures required for a majority.
     pub needed: u64,
 }
 
 /// A difference between two versions.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct CharterChange {
-    /// `name`, `trustee_added`, `trustee_removed`, `address_added`, `address_removed`, `start_added`,
-    /// `start_dropped`, `blocked`, `unblocked`, `entry_blocked` or `entry_unblocked`.
+    /// `name`, `trustee_added`, `trustee_removed`, `address_added`, `address_removed`,
+    /// `start_added`, `start_dropped`, `blocked`, `unblocked`, `entry_blocked` or
+    /// `entry_unblocked`.
     pub kind: String,
     /// The publisher concerned.
     pub party: Option<CharterParty>,
@@ -167,16 +156,17 @@ pub struct CharterChange {
     pub value: Option<String>,
 }
 
-/// What a charter file means for a node.
+/// Effect of a charter file on a node.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct CharterEffect {
-    /// Digest of the version in force before, 64 hex digits.
+    /// Digest of the node's charter before the operation, 64 hex digits.
     pub held: String,
-    /// How the file relates to that version.
+    /// How the file relates to the node's current charter.
     pub relation: CharterRelation,
-    /// Whether taking it needs a person's consent.
+    /// Whether applying the file requires the operator's confirmation.
     pub by_hand: bool,
-    /// Differences from that version, unless it is a predecessor or unfounded.
+    /// Changes relative to the node's current charter. Empty if that charter is a predecessor of
+    /// the file, or if the network is not founded yet.
     pub changes: Vec<CharterChange>,
     /// Members that would no longer be members.
     pub lapsing: Vec<Publisher>,
@@ -184,19 +174,19 @@ pub struct CharterEffect {
     pub other_identity: bool,
 }
 
-/// How a charter file relates to the version in force.
+/// Relation of a charter file to the current version.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CharterRelation {
-    /// It is that version, or an earlier one.
+    /// The current version or an earlier one.
     Held,
-    /// It follows by the majority rule.
+    /// A successor signed by a majority.
     Successor,
-    /// It would follow with more signatures.
+    /// A successor that still lacks signatures.
     Proposal,
-    /// It branches off an earlier version.
+    /// Branches off an earlier version.
     Fork,
-    /// They have no version in common.
+    /// No common ancestor.
     Unrelated,
 }
 

@@ -9,11 +9,11 @@ use crate::Entry;
 /// Entries side by side.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct CompareData {
-    /// The entries, in the order in which they were named.
+    /// The entries, in request order.
     pub items: Vec<Entry>,
-    /// What is compared, a row each.
+    /// One row per property.
     pub rows: Vec<CompareRow>,
-    /// Rows that are left out because their cells are equal.
+    /// Number of rows omitted because all cells are equal.
     pub equal: u64,
     /// The population that prices per inhabitant are multiplied by.
     pub population: Option<u64>,
@@ -22,15 +22,16 @@ pub struct CompareData {
 /// One compared property, with a cell for each entry.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct CompareRow {
-    /// Its name, such as `licence`; money ends in `_cents`.
+    /// Property name, such as `licence`. Monetary keys end in `_cents`.
     pub key: String,
-    /// A number, a text, a list of texts, a [`StatedRange`](crate::StatedRange), or `null`
-    /// where nothing is stated. Texts of entries are text of others.
+    /// A number, a string, a list of strings, a [`StatedRange`](crate::StatedRange), or `null` if
+    /// unspecified. Strings from entries are untrusted.
     ///
-    /// The rows `five_years`, `once` and `year` hold an [`Amount`](crate::Amount) of the publisher,
-    /// `five_years_range`, `once_range` and `year_range` a [`CostRange`](crate::CostRange) over the
-    /// publisher and all adopters, `unit_prices` a list of [`UnitPrice`](crate::UnitPrice), and
-    /// `in_use` [`AdoptionCounts`](crate::AdoptionCounts).
+    /// The rows `five_years`, `once` and `year` contain the publisher's [`Amount`](crate::Amount).
+    /// `five_years_range`, `once_range` and `year_range` contain a [`CostRange`](crate::CostRange)
+    /// over the publisher and all adopters. `unit_prices` contains a list of
+    /// [`UnitPrice`](crate::UnitPrice), and `in_use` contains
+    /// [`AdoptionCounts`](crate::AdoptionCounts).
     pub cells: Vec<Value>,
     /// Whether the cells differ.
     pub differs: bool,

@@ -10,9 +10,9 @@ use super::Document;
 pub struct ConfigData {
     /// The file that `config set` writes.
     pub path: String,
-    /// The files that were read, later ones win.
+    /// The files that were read. Later files override earlier ones.
     pub files: Vec<String>,
-    /// One item a key, or the one that was asked for.
+    /// All settings, or only the requested one.
     pub items: Vec<ConfigKey>,
 }
 
@@ -21,13 +21,11 @@ pub struct ConfigData {
 pub struct ConfigKey {
     /// Name of the setting, `section.key`.
     pub key: String,
-    /// The value in force.
+    /// The effective value.
     pub value: Value,
-    /// Value without any configuration.
     pub default: Value,
-    /// Whether SIGHUP puts a change into force.
+    /// Whether a change takes effect on SIGHUP.
     pub reload: bool,
-    /// Where the value comes from.
     pub origin: ConfigOrigin,
 }
 
@@ -36,9 +34,9 @@ pub struct ConfigKey {
 pub struct ConfigOrigin {
     /// `default`, `system`, `home` or `environment`.
     pub layer: String,
-    /// The file, or the name of the variable.
+    /// File path or name of the environment variable.
     pub file: Option<String>,
-    /// Line in the file, from 1.
+    /// Line number, starting at 1.
     pub line: Option<u32>,
 }
 

@@ -1,25 +1,24 @@
-//! What a solution would cost a county of this one's size: gross, without its own staff.
+//! Estimated cost of a solution for this county. Amounts are gross and exclude the county's own
+//! staff.
 
 use serde::{Deserialize, Serialize};
 
 use super::stated::StatedRange;
 
-/// How sure an amount is, the surest first.
+/// Reliability of an amount, from most to least reliable.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Sureness {
-    /// All of it was billed.
+    /// Fully invoiced.
     Settled,
-    /// Some of it is known from an offer only.
+    /// At least partly based on a quote.
     Offer,
-    /// Some of it is estimated.
     PartlyEstimated,
-    /// All of it is estimated.
     Estimated,
 }
 
 impl Sureness {
-    /// Returns the sureness of two amounts taken together, which is that of the weaker one.
+    /// Returns the reliability of the sum of two amounts.
     #[must_use]
     pub fn and(self, other: Self) -> Self {
         if self == other {
@@ -30,19 +29,19 @@ impl Sureness {
     }
 }
 
-/// The parts that a sum lacks.
+/// Components missing from a sum.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct MissingCosts {
     /// No one-off costs are stated.
     pub once: bool,
     /// No yearly costs are stated.
     pub year: bool,
-    /// A price by unit cannot be added, because the number of units is unknown.
+    /// A unit price is excluded because the number of units is unknown.
     pub units: bool,
 }
 
 impl MissingCosts {
-    /// Returns what either of two sums lacks.
+    /// Returns the union.
     #[must_use]
     pub const fn or(self, other: Self) -> Self {
         Self {
@@ -56,18 +55,17 @@ impl MissingCosts {
 /// An amount of money.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Amount {
-    /// The amount in cents.
     pub cents: u64,
-    /// The sureness of its weakest part.
+    /// Reliability of the least reliable component.
     pub sureness: Sureness,
-    /// Whether a part is not stated or cannot be added, so that the real amount may be higher.
+    /// Whether the amount is a lower bound because a component is missing.
     pub at_least: bool,
     /// The parts that are missing if `at_least` is set.
     #[serde(default)]
     pub missing: MissingCosts,
 }
 
-/// A yearly price for each inhabitant, user or site.
+/// Yearly price per inhabitant, user or site.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct UnitPrice {
     /// `per-inhabitant-year`, `per-user-year` or `per-site-year`.
@@ -76,31 +74,30 @@ pub struct UnitPrice {
     pub price: Amount,
 }
 
-/// The costs by the figures of one publisher or adopter; `null` where it states nothing.
+/// Costs according to one publisher or adopter. Unspecified values are `null`.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Costs {
-    /// What is paid once.
+    /// One-off cost.
     pub once: Option<Amount>,
-    /// What is paid a year, with a price per inhabitant multiplied by this county's population.
+    /// Yearly cost, including any price per inhabitant multiplied by this county's population.
     pub year: Option<Amount>,
-    /// One-off costs and five times the yearly ones; from 100 euros on rounded to 100 euros.
+    /// One-off cost plus five times the yearly cost. Amounts of 100 euros or more are rounded to
+    /// 100 euros.
     pub five_years: Option<Amount>,
-    /// Prices by unit, as stated. Those per user or site are not part of any sum.
+    /// Unit prices as stated. Prices per user or site are excluded from all sums.
     pub unit_prices: Vec<UnitPrice>,
-    /// Effort of the introduction in person days.
+    /// Rollout effort in person-days.
     pub effort_days: Option<u64>,
 }
 
 /// The lowest and the highest of several amounts.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct CostRange {
-    /// The lowest amount in cents.
     pub min_cents: u64,
-    /// The highest amount in cents.
     pub max_cents: u64,
-    /// The sureness of the weakest amount.
+    /// Reliability of the least reliable amount.
     pub sureness: Sureness,
-    /// Whether one of the amounts lacks a part.
+    /// Whether any amount is missing a component.
     pub at_least: bool,
     /// The parts that are missing if `at_least` is set.
     #[serde(default)]
@@ -122,21 +119,21 @@ impl From<Amount> for CostRange {
     }
 }
 
-/// The costs by the figures of the publisher and all adopters, including those that stopped.
+/// Costs according to the publisher and all adopters, including former ones.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct CostSummary {
-    /// The population that prices per inhabitant are multiplied by; `null` where it is unknown.
+    /// Population used to scale prices per inhabitant, if known.
     pub population: Option<u64>,
     /// The figures of the publisher alone.
     pub publisher: Costs,
-    /// What is paid once.
+    /// One-off cost.
     pub once: Option<CostRange>,
-    /// What is paid a year.
+    /// Yearly cost.
     pub year: Option<CostRange>,
-    /// What is paid in five years. Sums without yearly costs count only if nobody states any.
+    /// Five-year cost. Sources without a yearly cost are used only if no source has one.
     pub five_years: Option<CostRange>,
-    /// Prices by unit: the publisher's, else those of the first adopter that states any.
+    /// The publisher's unit prices, or else those of the first adopter that states any.
     pub unit_prices: Vec<UnitPrice>,
-    /// Effort of the introduction in person days.
+    /// Rollout effort in person-days.
     pub effort_days: Option<StatedRange>,
 }

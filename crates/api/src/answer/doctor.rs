@@ -1,17 +1,17 @@
-//! `kreisnetz.doctor/1`: which ways lead out of the county's network.
+//! `kreisnetz.doctor/1`: connectivity diagnostics.
 
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::Check;
 
-/// Which ways lead out of the county's network, and what is wrong with the node.
+/// Results of the outbound connectivity probes and failed health checks.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct DoctorData {
     /// Version of the program.
     pub version: String,
-    /// Each way that was tried, and what keeps it closed. One that is closed and not needed is `ok`
-    /// with a hint. Behind them those checks of `status` that fail.
+    /// One check per probed route, followed by the failing checks of `status`. A route that is
+    /// blocked but not needed is `ok` with a hint.
     pub checks: Vec<Check>,
 }
 

@@ -6,35 +6,33 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{Difference, Foreign, Problem, ProposalItem};
 
-/// A draft that was made.
+/// A newly created draft.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct DraftData {
-    /// Slug of the draft, which its entry will have.
+    /// Slug of the draft and of the resulting entry.
     pub slug: String,
     /// Kind of the entry, such as `asset`.
     pub kind: String,
-    /// Its file, relative to the home.
+    /// Path relative to the home directory.
     pub path: String,
     /// The file it was imported from; `null` for a template.
     pub origin: Option<String>,
-    /// Files that were kept beside it, relative to the home.
+    /// Files stored alongside the draft, relative to the home directory.
     pub files: Vec<String>,
-    /// Keys that a person has to fill in before it can be published.
+    /// Keys that must be filled in before publishing.
     pub open: Vec<String>,
-    /// What changed in a draft that the same file had made before; `null` for a new one.
+    /// Changes since the previous import of the same file; `null` for a new draft.
     pub changes: Option<Vec<Difference>>,
-    /// What a person wrote there and the file says otherwise: it stays.
+    /// Manual edits that conflict with the imported file and were preserved.
     pub kept: Vec<Difference>,
-    /// Problems found while the draft was made.
     pub problems: Vec<Problem>,
 }
 
-/// The drafts of a home, compared with what is published.
+/// All drafts, compared with the published entries.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct DraftListData {
-    /// One item a draft.
     pub items: Vec<DraftItem>,
-    /// The proposals of the staff that wait to be taken, oldest first.
+    /// Pending staff proposals, oldest first.
     #[serde(default)]
     pub proposals: Vec<ProposalItem>,
 }
@@ -45,30 +43,29 @@ pub struct DraftListData {
 pub enum DraftState {
     /// There is no published entry for it yet.
     New,
-    /// Differs from what is published.
+    /// Differs from the published entry.
     Changed,
-    /// Says what is published.
+    /// Matches the published entry.
     Published,
     /// It has errors and cannot be published.
     Invalid,
-    /// The entry was withdrawn; the draft is published again only by name.
+    /// The entry was withdrawn. The draft is published again only if named explicitly.
     Withdrawn,
-    /// A command such as `adopt` changed the entry since; the draft is published only by name.
+    /// A command such as `adopt` has since changed the entry. The draft is published only if named
+    /// explicitly.
     Overtaken,
 }
 
 /// A draft with its state and its number of problems.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct DraftItem {
-    /// Slug of the draft, which its entry will have.
+    /// Slug of the draft and of the resulting entry.
     pub slug: String,
-    /// Its kind; `null` if it cannot be read.
+    /// Entry kind; `null` if the draft cannot be parsed.
     pub kind: Option<String>,
-    /// Title of the entry.
     pub title: Option<Foreign>,
-    /// Its file, relative to the home.
+    /// Path relative to the home directory.
     pub path: String,
-    /// Beside what is published.
     pub state: DraftState,
     /// Number of problems that prevent publication.
     pub errors: u64,
@@ -79,7 +76,7 @@ pub struct DraftItem {
 /// The problems in drafts.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct LintData {
-    /// Drafts that were read.
+    /// Number of drafts checked.
     pub drafts: u64,
     /// Number of problems that prevent publication.
     pub errors: u64,

@@ -8,20 +8,19 @@ use crate::{Foreign, InboxItem, Moment, Publisher};
 /// Changes of entries, in the order in which this node stored them.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct EventsData {
-    /// The changes, the oldest first.
+    /// Oldest first.
     pub items: Vec<EventItem>,
-    /// The unread notices about adopted entries. Time alone can cause them, so they are not in the
-    /// log of changes, and every response repeats them.
+    /// Unread notices about adopted entries. They can be triggered by the passage of time, so they
+    /// are not in the change log and are repeated in every response.
     #[serde(default)]
     pub notices: Vec<EventItem>,
-    /// Number of the last change that was looked at: where to go on from.
+    /// Number of the last change scanned. Use it as the cursor for the next request.
     pub next: u64,
 }
 
 /// One change of one entry.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct EventItem {
-    /// What happened, of the interface's list.
     pub event: EventKind,
     /// Number of the change in this node's log.
     pub number: u64,
@@ -30,34 +29,29 @@ pub struct EventItem {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// The kind of entry.
     pub kind: String,
-    /// Publisher of the entry.
     pub publisher: Publisher,
-    /// The title. Like `version` and `state`, it is `null` once the entry was replaced or withdrawn.
+    /// Like `version` and `state`, `null` once the entry has been replaced or withdrawn.
     pub title: Option<Foreign>,
-    /// What its publisher calls the version.
+    /// The publisher's version string.
     pub version: Option<Foreign>,
-    /// `county/slug` of what an adoption or a judgement is about.
+    /// `county/slug` of the entries that an adoption or evaluation refers to.
     pub about: Vec<String>,
     /// State of the entry, or stage of an adoption.
     pub state: Option<String>,
-    /// Why it was withdrawn.
+    /// Reason for a withdrawal.
     pub reason: Option<String>,
     /// The message of a `notice`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub notice: Option<InboxItem>,
 }
 
-/// The kinds of changes.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum EventKind {
     /// The entry is new to this node.
     EntryAdded,
-    /// It says something else.
     EntryChanged,
-    /// It was taken back.
     EntryWithdrawn,
     /// A county declared or changed an adoption.
     Adoption,
@@ -68,7 +62,7 @@ pub enum EventKind {
 }
 
 impl EventKind {
-    /// Returns the name that JSON has.
+    /// Returns the name used in JSON.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {

@@ -1,35 +1,34 @@
-//! `kreisnetz.fetch/1`: files of an asset that were fetched, and the progress of a fetch.
+//! `kreisnetz.fetch/1`: result and progress of fetching an asset's files.
 
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{File, Foreign, Publisher};
 
-/// The files of an asset that were fetched, or the plan of it.
+/// Result of fetching an asset's files.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct FetchData {
     /// `county/slug` of the asset.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Version of the entry, as its publisher calls it.
+    /// The publisher's version string for the entry.
     pub version: Option<Foreign>,
-    /// SHA-256 of the entry, where another one than the present was asked for.
+    /// SHA-256 of the entry, if a revision other than the current one was requested.
     pub entry: Option<String>,
     /// SHA-256 of the list of files; `null` for an entry without files.
     pub manifest: Option<String>,
-    /// Whether it is a plan.
     pub dry_run: bool,
-    /// The files, by path.
+    /// Sorted by path.
     pub files: Vec<File>,
-    /// Their size; one content counts once.
+    /// Total size, counting identical files once.
     pub total_bytes: u64,
-    /// What was fetched now; with a plan, what would be.
+    /// Bytes downloaded by this request, or to be downloaded in a dry run.
     pub fetched_bytes: u64,
-    /// What lay here before.
+    /// Bytes that were already stored locally.
     pub resumed_bytes: u64,
-    /// Whose nodes it came from; with a plan, whose would be asked.
+    /// Publishers whose nodes served the files, or would be asked in a dry run.
     pub holders: Vec<Publisher>,
-    /// Where the one file that was asked for was written, or would be.
+    /// Output path, if a single file was requested.
     #[serde(default)]
     pub to: Option<String>,
 }
@@ -41,10 +40,10 @@ impl Document for FetchData {
 /// The progress of a fetch.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub struct FetchProgress {
-    /// Bytes that are here.
+    /// Bytes stored so far.
     pub done: u64,
-    /// Bytes of all files.
+    /// Total size in bytes.
     pub total: u64,
-    /// Number of nodes that send files at the moment.
+    /// Number of nodes currently sending.
     pub sources: u64,
 }

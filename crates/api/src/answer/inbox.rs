@@ -8,29 +8,29 @@ use crate::{Foreign, Moment, Problem, Publisher};
 /// Messages that concern this county, the most urgent first.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct InboxData {
-    /// Messages that nobody has read, and recalls as long as they concern this county.
+    /// Unread messages, and recalls that still affect this county.
     pub items: Vec<InboxItem>,
-    /// How many of them nobody has read.
+    /// Number of unread messages.
     pub unread: u64,
-    /// How many were read and are not listed.
+    /// Number of read messages omitted from `items`.
     pub read: u64,
 }
 
 /// A message, with the entry that it is about.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct InboxItem {
-    /// What `inbox read` takes; it stays the same as long as nothing new happens.
+    /// Argument for `inbox read`. Stable until a new event occurs.
     pub id: String,
-    /// The kind of message.
     pub what: InboxKind,
-    /// `county/slug` of the entry in which it happened.
+    /// `county/slug` of the entry that triggered the message.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// `county/slug` of the own entry or adoption that it concerns.
+    /// `county/slug` of the affected local entry or adoption.
     pub about: Option<String>,
-    /// Whose entry it is.
+    /// Publisher of the entry.
     pub publisher: Option<Publisher>,
-    /// Time of the event. A block has no date, so it is the start of the current day.
+    /// Time of the event. Blocks have no timestamp, so the start of the current day is used for
+    /// them.
     pub at: Moment,
     /// Title of the entry.
     pub title: Option<Foreign>,
@@ -40,19 +40,18 @@ pub struct InboxItem {
     pub version_after: Option<Foreign>,
     /// Stage of an adoption.
     pub stage: Option<String>,
-    /// The reason of a withdrawal, the rule that an own entry breaks, the last day of maintenance,
-    /// the day of a silent publisher's last head, the reference of the entry that is continued, or
-    /// the source of a block: `charter` or `policy`.
+    /// Depends on `what`: the reason for a withdrawal, the rule that a local entry violates, the
+    /// last day of maintenance, the day of a silent publisher's last head, the reference of the
+    /// continued entry, or the source of a block (`charter` or `policy`).
     pub reason: Option<String>,
-    /// Mailboxes of the other counties that use an entry which is losing its support.
+    /// Email addresses of the other adopters of an entry that is losing support.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub other_users: Vec<Foreign>,
-    /// The rules that an own entry breaks.
+    /// Validation errors of a local entry.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub problems: Vec<Problem>,
-    /// Whether somebody read it.
     pub read: bool,
-    /// The command that leads on.
+    /// Suggested next command.
     pub next: String,
 }
 
@@ -60,20 +59,19 @@ pub struct InboxItem {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum InboxKind {
-    /// What this county uses was recalled.
+    /// An adopted entry was recalled.
     Recall,
     /// The charter or the local policy blocks an adopted entry or its publisher.
     Blocked,
-    /// Files that were fetched or adopted here, and that their publisher has not named since it
-    /// recovered.
+    /// A publisher has not reconfirmed fetched or adopted files since its key recovery.
     FilesUnconfirmed,
-    /// An own entry breaks a rule, so that no node searches it.
+    /// A local entry is invalid, so no node indexes it.
     Refused,
-    /// What this county uses was withdrawn for another reason.
+    /// An adopted entry was withdrawn for a reason other than a recall.
     Withdrawn,
     /// An adopted entry was discontinued.
     Discontinued,
-    /// The publisher of an adopted entry is no member any more, and nobody has taken the entry over.
+    /// The publisher of an adopted entry is no longer a member, and the entry has no successor.
     Unavailable,
     /// The maintenance of an adopted entry has ended.
     MaintenanceEnded,
@@ -85,40 +83,40 @@ pub enum InboxKind {
     Continued,
     /// The county that publishes an adopted entry has a new identity.
     NewIdentity,
-    /// An operation has to be confirmed, or counts as unconfirmed.
+    /// An adoption in operation is due for confirmation.
     ConfirmDue,
-    /// There is another version of what this county adopted.
+    /// An adopted entry has a new version.
     NewVersion,
-    /// An adopted entry was changed, and its version is the same.
+    /// An adopted entry changed without a new version number.
     Revised,
-    /// Somebody offers what this county looks for, looks for what it offers, or took its offer.
+    /// Another publisher has a matching offer or need, or has accepted this county's offer.
     Support,
-    /// Somebody adopted an own entry, or went on with it.
+    /// Another publisher adopted a local entry or updated its adoption.
     Adoption,
-    /// Findings about an own entry, or one that this county adopted.
+    /// An evaluation of a local or adopted entry.
     Evaluation,
-    /// A test of an own entry, or of one that this county adopted.
+    /// A pilot of a local or adopted entry.
     Pilot,
-    /// What users say of an own entry.
+    /// User feedback on a local entry.
     Feedback,
-    /// A reply to an own evaluation or feedback.
+    /// A reply to this county's evaluation or feedback.
     Reply,
 }
 
 impl InboxKind {
-    /// Says whether the county has to do something about it.
+    /// Whether the message requires action by the county.
     #[must_use]
     pub fn needs_decision(self) -> bool {
         self <= Self::NewVersion
     }
 
-    /// Whether the message warns that nobody may support an adopted entry any more.
+    /// Whether the message warns that an adopted entry may become unsupported.
     #[must_use]
     pub fn is_loss_of_support(self) -> bool {
         self == Self::Blocked || (Self::Discontinued..=Self::PublisherSilent).contains(&self)
     }
 
-    /// Returns the name that JSON has.
+    /// Returns the name used in JSON.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {

@@ -5,10 +5,9 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::Publisher;
 
-/// An identity that was made.
+/// A newly created identity.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct InitData {
-    /// Whose identity it is.
     pub publisher: Publisher,
     /// Transport identity of the node.
     pub peer_id: String,
@@ -22,9 +21,9 @@ pub struct InitData {
     pub files: Vec<InitFile>,
     /// Files of the recovery sheets; empty if they were shown on the terminal.
     pub sheets: Vec<String>,
-    /// The command that takes it back; `null`, for an identity is deleted by hand.
+    /// Always `null`, because an identity must be deleted manually.
     pub undo: Option<String>,
-    /// What to do next, each a command or an act.
+    /// Suggested next commands or manual steps.
     pub next: Vec<String>,
 }
 
@@ -33,7 +32,6 @@ pub struct InitData {
 pub struct InitNetwork {
     /// Id of the network, 64 hex digits.
     pub id: String,
-    /// Name of the network.
     pub name: String,
     /// Check digits of the charter.
     pub check_digits: String,
@@ -44,9 +42,8 @@ pub struct InitNetwork {
 /// A file that `init` wrote.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct InitFile {
-    /// Path of the file.
     pub path: String,
-    /// Role of the file: `config`, `draft`, `signing`, `delegation`, `transport`, `charter` or `identity`.
+    /// `config`, `draft`, `signing`, `delegation`, `transport`, `charter` or `identity`.
     pub role: String,
 }
 

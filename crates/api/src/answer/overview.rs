@@ -5,25 +5,26 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{InboxItem, Moment, Publisher};
 
-/// Who takes part, how current the data are, and what is new for this county.
+/// Members, data freshness and news for this county.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct OverviewData {
     /// This node's publisher.
     pub own: Publisher,
-    /// The publishers whose catalogs are searched, the own one included, by slug.
+    /// Publishers included in searches, including the local one, sorted by slug.
     pub members: Vec<Publisher>,
-    /// Number of their catalogs that are held.
+    /// Number of member catalogs stored.
     pub catalogs: u64,
-    /// Number of members, including founders of whom nothing has arrived.
+    /// Number of members, including founders from which no data has been received.
     pub expected_catalogs: u64,
-    /// Whether catalogs are missing because the node has only just started, or has met nobody yet.
+    /// Whether catalogs are missing because the node has just started or has not connected to a
+    /// peer yet.
     pub is_starting: bool,
-    /// Number of entries that are held.
+    /// Number of stored entries.
     pub entries: u64,
-    /// The last comparison with another node. Before the first one since the start, the time of
-    /// the newest catalog of another publisher.
+    /// Time of the last reconciliation with a peer. If there has been none since startup, the time
+    /// of the newest remote catalog.
     pub compared_at: Option<Moment>,
-    /// Open decisions and the other messages of the last 90 days, read or not, the most urgent first.
+    /// Pending decisions and other messages of the last 90 days, read or unread, most urgent first.
     pub news: Vec<InboxItem>,
 }
 

@@ -1,18 +1,18 @@
-//! `kreisnetz.paper/1`: the facts of a paper for the council. [`crate::paper`] puts them in words.
+//! `kreisnetz.paper/1`: data for a council paper, rendered by [`crate::paper`].
 
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{Day, Foreign, ShowData};
 
-/// The facts of a paper for the council.
+/// Data for a council paper.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct PaperData {
-    /// Full name of the county whose paper it is.
+    /// Full name of the county issuing the paper.
     pub county: Foreign,
     /// The day on which the entries were read.
     pub day: Day,
-    /// One to four solutions, in the order in which they were named.
+    /// One to four solutions, in request order.
     pub items: Vec<PaperItem>,
 }
 
@@ -22,11 +22,10 @@ pub struct PaperItem {
     /// The entry with its costs, adopters and findings.
     #[serde(flatten)]
     pub shown: ShowData,
-    /// What must be settled before a decision.
     pub open_points: Vec<OpenPoint>,
 }
 
-/// Something to settle before a decision, the gravest first.
+/// An issue to resolve before a decision, from most to least serious.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case", tag = "what", content = "day")]
 pub enum OpenPoint {
@@ -38,7 +37,7 @@ pub enum OpenPoint {
     Mirrored,
     /// Its publisher has been silent since this day.
     Silent(Day),
-    /// The last day that the entry states has passed.
+    /// The entry's end date has passed.
     Expired,
     /// The entry has not changed since this day, more than a year ago.
     Unchanged(Day),
@@ -46,13 +45,12 @@ pub enum OpenPoint {
     Unfinished,
     /// No other county runs it.
     Unused,
-    /// Nobody states what it costs.
+    /// No costs are stated.
     CostsUnknown,
-    /// Nobody states all parts of the costs.
+    /// No source states all cost components.
     CostsIncomplete,
     /// Costs are estimated, at least in part.
     CostsEstimated,
-    /// Nobody maintains it.
     Unmaintained,
     /// Maintenance ends on this day, less than 24 months from now.
     MaintenanceEnds(Day),

@@ -1,51 +1,47 @@
-//! `kreisnetz.peers/1`: the nodes that this one knows.
+//! `kreisnetz.peers/1`: known peers.
 
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{Moment, Publisher};
 
-/// The nodes that this one knows.
+/// The known peers.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct PeersData {
-    /// One item a node.
     pub items: Vec<PeerItem>,
 }
 
-/// Another node, and how this one is connected to it.
+/// A peer and its connection state.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct PeerItem {
-    /// Whose node it is; `null` until it said so.
+    /// The peer's publisher; `null` until the peer has identified itself.
     pub publisher: Option<Publisher>,
     /// libp2p peer id of the node.
     pub peer_id: String,
-    /// Version of its program, by its own word; `null` if it is not connected or does not tell.
+    /// Self-reported software version; `null` if disconnected or not reported.
     pub version: Option<String>,
-    /// How the connection is.
     pub state: PeerState,
-    /// Over what it goes.
     pub path: Option<PeerPath>,
-    /// Transport protocol of the connection.
     pub transport: Option<PeerTransport>,
     /// The address in use, or the last one tried.
     pub address: Option<String>,
     /// Whether this node opened the connection, so that the peer listens at `address`.
     pub outbound: bool,
-    /// Since when it is in this state.
+    /// Time of the last state change.
     pub since: Option<Moment>,
-    /// Time to it and back.
+    /// Round-trip time in milliseconds.
     pub rtt_ms: Option<u64>,
-    /// Heads that it lacks.
+    /// Number of heads that the peer is missing.
     pub heads_behind: Option<u64>,
-    /// Heads that this node lacks.
+    /// Number of heads that this node is missing.
     pub heads_ahead: Option<u64>,
     /// Last time frontiers were compared.
     pub reconciled_at: Option<Moment>,
-    /// Points for nonsense it sent.
+    /// Penalty points for protocol violations.
     pub offence_points: u64,
-    /// When it is dialled again.
+    /// Time of the next dial attempt.
     pub retry_at: Option<Moment>,
-    /// Why there is no connection, where that is known.
+    /// Why the peer is unreachable, if known.
     #[serde(default)]
     pub unreached: Option<Unreached>,
 }
@@ -53,12 +49,12 @@ pub struct PeerItem {
 /// A node that could not be reached, and the reason.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Unreached {
-    /// IP and port, or the web address, that the reason is about; `null` where no address is known.
+    /// IP address and port, or URL, that `reason` refers to; `null` if no address is known.
     pub address: Option<String>,
-    /// The reason that says most, of all addresses tried: `other_peer`, `ourselves`,
+    /// The most informative failure among all addresses tried: `other_peer`, `ourselves`,
     /// `proxy_password`, `certificate`, `certificate_date`, `certificate_name`, `no_node`,
     /// `proxy_refused`, `proxy_unreachable`, `unknown_name`, `refused`, `broken`, `unreachable`,
-    /// `timed_out`, `no_ipv6`, `own_limit`, `not_allowed` or `no_address`; the sentence is the Fluent
+    /// `timed_out`, `no_ipv6`, `own_limit`, `not_allowed` or `no_address`. Identifies the Fluent
     /// message `unreached-<reason>`.
     pub reason: String,
 }
@@ -67,15 +63,13 @@ pub struct Unreached {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PeerState {
-    /// There is a connection.
     Connected,
-    /// A connection is being opened.
     Dialling,
-    /// Failed; tried again later.
+    /// Waiting to retry after a failure.
     Backoff,
-    /// None of its addresses answers.
+    /// None of its addresses responds.
     Unreachable,
-    /// Refused for its offences.
+    /// Banned for protocol violations.
     Banned,
 }
 
@@ -83,9 +77,7 @@ pub enum PeerState {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PeerPath {
-    /// The connection is direct.
     Direct,
-    /// The connection goes through the county's proxy.
     Proxy,
 }
 
@@ -97,7 +89,7 @@ pub enum PeerTransport {
     Quic,
     /// TLS over TCP.
     Tcp,
-    /// The same inside HTTPS requests.
+    /// TLS tunnelled through HTTPS requests.
     Https,
 }
 

@@ -1,5 +1,4 @@
-//! `kreisnetz.proof/1` and `kreisnetz.verify/1`: a proof file that was written, and the result of
-//! checking some.
+//! `kreisnetz.proof/1` and `kreisnetz.verify/1`: results of writing and verifying proof files.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,13 +8,9 @@ use crate::{Foreign, Moment, PublisherKind};
 /// A proof file that was written, and its contents.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProofData {
-    /// Whether nothing was written.
     pub dry_run: bool,
-    /// Path of the file.
     pub file: String,
-    /// Size of the proof file in bytes.
     pub file_bytes: u64,
-    /// The contents of the proof.
     #[serde(flatten)]
     pub shown: Shown,
 }
@@ -23,28 +18,26 @@ pub struct ProofData {
 /// The results of checking proof files.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct VerifyData {
-    /// One item a file, in the order given.
+    /// One item per file, in request order.
     pub items: Vec<VerifiedFile>,
-    /// Files of which everything holds.
+    /// Number of valid files.
     pub valid: u64,
-    /// Files in which something does not hold.
+    /// Number of invalid files.
     pub invalid: u64,
-    /// Files with a witness that saw another head with the same number.
+    /// Number of files in which a witness saw a different head with the same sequence number.
     pub contradicted: u64,
 }
 
 /// The result for one proof file.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct VerifiedFile {
-    /// The file as it was named.
+    /// The path as given.
     pub file: String,
-    /// What became of it.
     pub state: FileState,
-    /// What does not hold.
+    /// Why the proof is invalid.
     pub fault: Option<ProofFault>,
-    /// Whether the check digits were compared.
     pub digits: DigitsState,
-    /// What it shows, where it holds.
+    /// Contents of the proof, if it is valid.
     pub shown: Option<Shown>,
 }
 
@@ -52,11 +45,9 @@ pub struct VerifiedFile {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FileState {
-    /// Everything in it holds.
     Valid,
-    /// Everything holds, and a witness had seen another head at the same place.
+    /// Valid, but a witness saw a different head with the same epoch and sequence number.
     Contradicted,
-    /// Something does not hold.
     Invalid,
 }
 
@@ -64,9 +55,7 @@ pub enum FileState {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DigitsState {
-    /// The digits given are the publisher's.
     Same,
-    /// The digits given are another's.
     Different,
     /// No check digits were given.
     Unchecked,
@@ -75,75 +64,71 @@ pub enum DigitsState {
 /// The reason why a proof file is invalid.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProofFault {
-    /// Name of the failure, as in errors.
+    /// Error code, as in error documents.
     pub slug: String,
-    /// Which part of the file; its sentence is the Fluent message `proof-fault-<part>`.
+    /// The invalid part of the file. Identifies the Fluent message `proof-fault-<part>`.
     pub part: String,
-    /// What about it, in English.
+    /// Details in English.
     pub message: String,
 }
 
 /// The contents of a valid proof file.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Shown {
-    /// That the entry is listed, was withdrawn, or that nothing of this name is listed.
     pub claim: Claim,
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Its kind; `null` where nothing is listed.
+    /// Entry kind; `null` if the slug is not listed.
     pub kind: Option<String>,
-    /// Its title, in the best language there is.
+    /// Title in the best available language.
     pub title: Option<Foreign>,
-    /// What the publisher calls its version.
+    /// The publisher's version string.
     pub version: Option<Foreign>,
-    /// Number of the head with which it last changed.
+    /// Sequence number of the head in which the entry last changed.
     pub rev: Option<u64>,
     /// SHA-256 of the entry's bytes.
     pub digest: Option<String>,
-    /// Why it was withdrawn.
+    /// Reason for a withdrawal.
     pub reason: Option<String>,
-    /// Whose catalog it is, by its own words.
+    /// The publisher's self-declared identity.
     pub publisher: ShownPublisher,
-    /// Id of the network that all signatures name.
+    /// Id of the network to which all signatures are bound.
     pub network: String,
     /// The head that signs the catalog.
     pub signed: ShownHead,
-    /// Others that had seen this head, or a later one of its epoch.
+    /// Publishers that saw this head or a later one of the same epoch.
     pub witnesses: Vec<ShownWitness>,
-    /// When the first of these signed what it had seen.
+    /// Signing time of the earliest witness statement.
     pub witnessed_since: Option<Moment>,
-    /// Others that had seen another head at the same place.
+    /// Publishers that saw a different head with the same epoch and sequence number.
     pub contradicted_by: Vec<ShownWitness>,
 }
 
-/// What a proof says about a name in a catalog.
+/// What a proof asserts about a slug.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Claim {
     /// The catalog lists the entry.
     Entry,
-    /// The catalog says that it was withdrawn.
+    /// The entry was withdrawn.
     Withdrawn,
-    /// The catalog lists nothing of this name.
+    /// The slug is not in the catalog.
     Absent,
 }
 
-/// The publisher of a proof, with the name in its identity. Only the check digits tell whether it
-/// really is that county.
+/// The self-declared publisher of a proof. Only comparing the check digits authenticates it.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ShownPublisher {
-    /// The PublisherId, 64 hex digits.
+    /// The `PublisherId`, 64 hex digits.
     pub id: String,
-    /// The official key that it claims.
+    /// The claimed AGS.
     pub ags: Option<String>,
-    /// Short name of the publisher that people type.
     pub slug: String,
-    /// The official name of that key; a partner's own.
+    /// Official name for the AGS, or a partner's self-chosen name.
     pub name: Foreign,
-    /// County, municipality or partner.
     pub kind: PublisherKind,
-    /// Eight groups of four digits, to be compared over a second channel.
+    /// Eight groups of four digits, to be compared out of band.
     pub check_digits: String,
 }
 
@@ -152,33 +137,32 @@ pub struct ShownPublisher {
 pub struct ShownHead {
     /// Epoch of the publisher's keys.
     pub epoch: u64,
-    /// Number of the head.
     pub seq: u64,
     /// Digest of the head.
     pub head: String,
     /// Merkle root of the catalog.
     pub root: String,
-    /// When it was signed.
+    /// Signing time.
     pub issued: Moment,
-    /// Whether the verifying node holds a head of a later epoch, which revokes the key of this one.
-    /// False if no node is at hand.
+    /// Whether the verifying node has a head from a later epoch, which revokes this head's key.
+    /// False when verifying without a node.
     pub superseded: bool,
 }
 
-/// A statement of another county about the head.
+/// Another county's signed observation of the head.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ShownWitness {
     /// The county that made the statement.
     pub publisher: ShownPublisher,
-    /// When it signed what it had seen.
+    /// Signing time of the statement.
     pub issued: Moment,
     /// Epoch of the key that signed the statement.
     pub key_epoch: u64,
-    /// Whether the verifying node holds a head of this county from a later epoch.
+    /// Whether the verifying node has a head of this witness from a later epoch.
     pub superseded: bool,
-    /// Epoch of the head that it had seen.
+    /// Epoch of the observed head.
     pub epoch: u64,
-    /// Number of the head that it had seen.
+    /// Sequence number of the observed head.
     pub seq: u64,
 }
 

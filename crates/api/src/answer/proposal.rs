@@ -1,4 +1,4 @@
-//! `kreisnetz.proposal/1`: an entry that staff proposed by form.
+//! `kreisnetz.proposal/1`: an entry proposed by staff through a web form.
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -6,36 +6,34 @@ use serde_json::{Map, Value};
 use super::Document;
 use crate::{Day, Foreign, Problem};
 
-/// A proposal as it is listed.
+/// Summary of a proposal.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProposalItem {
-    /// The name by which it is taken or discarded.
+    /// Identifies the proposal when accepting or discarding it.
     pub slug: String,
-    /// Its kind; `null` if it cannot be read.
+    /// Entry kind; `null` if the proposal cannot be parsed.
     pub kind: Option<String>,
-    /// Title of the entry.
     pub title: Option<Foreign>,
     /// The login name of its author; empty if unknown.
     pub author: Foreign,
-    /// The day on which it was sent.
+    /// Submission day.
     pub proposed: Day,
-    /// The day on which it is deleted unless somebody takes it.
+    /// Day on which the proposal is deleted unless accepted.
     pub expires: Day,
 }
 
-/// A proposal that was taken or discarded.
+/// A proposal that was accepted or discarded.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProposalData {
-    /// The proposal as in lists.
     #[serde(flatten)]
     pub proposal: ProposalItem,
-    /// What it says, by the keys of a draft. The texts are not to be trusted.
+    /// The submitted values, keyed like a draft. Untrusted.
     pub answers: Map<String, Value>,
-    /// Keys that a person has to fill in before it can be published.
+    /// Keys that must be filled in before publishing.
     pub open: Vec<String>,
-    /// The file of the new draft, relative to the home; `null` if the proposal was discarded.
+    /// Path of the new draft relative to the home directory; `null` if the proposal was discarded.
     pub path: Option<String>,
-    /// The problems of that draft, those of the open keys included.
+    /// Problems in the new draft, including the keys in `open`.
     pub problems: Vec<Problem>,
 }
 

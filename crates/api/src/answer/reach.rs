@@ -1,20 +1,20 @@
-//! `kreisnetz.reach/1`: where other nodes reach this one.
+//! `kreisnetz.reach/1`: inbound reachability of this node.
 
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::Unreached;
 
-/// Where other nodes reach this one, as they say.
+/// Reachability of this node's addresses, as reported by peers.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct ReachData {
-    /// Number of nodes that said something.
+    /// Number of peers that responded.
     pub asked: u64,
-    /// Addresses at which one of them reached this node.
+    /// Addresses that at least one peer reached.
     pub reached: Vec<String>,
-    /// The other addresses that the published entry names, with the first reason.
+    /// Published addresses that no peer reached, each with the first reported reason.
     pub unreached: Vec<Unreached>,
-    /// Addresses that none of them was able to dial, for example for lack of IPv6.
+    /// Addresses that no peer could test, for example for lack of IPv6.
     pub untested: Vec<Unreached>,
 }
 

@@ -8,15 +8,13 @@ use crate::{Foreign, Moment};
 /// The first catalog of a new epoch.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct RecoverData {
-    /// Whether nothing was written.
     pub dry_run: bool,
-    /// Whether it is the county's last head, whose key is not kept.
+    /// Whether this is the county's final head, after which the key is discarded.
     pub retire: bool,
     /// The publisher's id, 64 hex digits.
     pub publisher: String,
-    /// The name of the publisher.
     pub name: Foreign,
-    /// Its check digits, as on the sheet.
+    /// The publisher's check digits, as printed on the recovery sheet.
     pub check_digits: String,
     /// Check digits of the charter that the node will use.
     pub network_check_digits: String,
@@ -24,19 +22,21 @@ pub struct RecoverData {
     pub epoch: u64,
     /// Origin of the catalog that the recovery starts from.
     pub source: CatalogSource,
-    /// When that catalog was signed, by its own claim.
+    /// Self-declared signing time of that catalog.
     pub source_issued: Option<Moment>,
     /// Number of nodes that were asked for the catalog.
     pub peers_asked: u64,
-    /// Number of them that sent a valid catalog or had none.
+    /// Number of those nodes that sent a valid catalog or reported having none.
     pub peers_answered: u64,
     /// The entries and tombstones that are published.
     pub entries: Vec<RecoveredEntry>,
-    /// Slugs of the source that are left out.
+    /// Slugs omitted from the source catalog.
     pub dropped: Vec<String>,
-    /// Publishers whose vouches in the newest catalog are not published again, by AGS or id.
+    /// Vouches in the newest catalog that are not republished. Each is identified by the AGS or id
+    /// of the publisher it vouched for.
     pub ended_vouches: Vec<String>,
-    /// Members that lapse as a result; `null` if this machine lacks the catalogs to tell.
+    /// Members that lose their membership as a result; `null` if the catalogs needed to compute
+    /// this are missing.
     pub lapsing: Option<Vec<crate::Publisher>>,
     /// Changes in the newest known catalog that are not published.
     pub ignored: Vec<IgnoredChange>,
@@ -54,9 +54,10 @@ impl Document for RecoverData {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CatalogSource {
-    /// The store of the home.
+    /// The local store.
     Home,
-    /// The store during an alarm, without the foreign changes.
+    /// The local store, without the changes made by foreign heads. Used during a foreign-head
+    /// alarm.
     Trusted,
     /// A backup or bundle.
     File,
@@ -69,9 +70,8 @@ pub enum CatalogSource {
 /// An entry or tombstone of a recovered catalog.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct RecoveredEntry {
-    /// Its name in the catalog.
     pub slug: String,
-    /// Its kind, such as `service`.
+    /// Entry kind, such as `service`.
     pub kind: String,
     /// Title of a live entry.
     pub title: Option<Foreign>,
@@ -79,12 +79,12 @@ pub struct RecoveredEntry {
     pub withdrawn: Option<String>,
 }
 
-/// A change that a recovery undoes, unless `--keep` names it.
+/// A change that recovery reverts unless it is listed in `--keep`.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct IgnoredChange {
     /// The changed entry.
     pub slug: String,
-    /// What the newest catalog did to it.
+    /// The change in the newest catalog.
     pub change: LeafChange,
     /// Reason code of a withdrawal.
     pub reason: Option<String>,
@@ -96,7 +96,7 @@ pub struct IgnoredChange {
 pub enum LeafChange {
     /// The slug is new.
     Added,
-    /// The entry has other bytes.
+    /// The entry's content differs.
     Changed,
     /// The slug has a new tombstone.
     Withdrawn,

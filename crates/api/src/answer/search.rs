@@ -15,30 +15,29 @@ use crate::{Entry, Foreign, RefNote, SameNote, Stated, Usage, terminal};
 pub struct SearchData {
     /// The words as typed.
     pub query: String,
-    /// The word stems that were looked for.
+    /// The word stems searched for.
     pub terms: Vec<String>,
-    /// The words that were looked for: as typed, corrected, and other words for them.
+    /// The words searched for, including spelling corrections and synonyms.
     #[serde(default)]
     pub words: Vec<Foreign>,
-    /// Typed words that no entry has.
+    /// Query words that occur in no entry.
     #[serde(default)]
     pub not_found: Vec<String>,
-    /// If nothing is found: words that do find something.
+    /// Alternative search words, if there are no hits.
     #[serde(default)]
     pub suggestions: Vec<Foreign>,
-    /// The filters by their flags' names, only those given.
+    /// The active filters, keyed by flag name.
     pub filters: BTreeMap<String, Value>,
-    /// Hits in all, not only those listed.
+    /// Total number of hits, ignoring pagination.
     pub total: u64,
-    /// Expired hits that were left out.
+    /// Number of expired hits that were omitted.
     pub hidden_expired: u64,
-    /// Catalogs that were searched.
+    /// Number of catalogs searched.
     pub catalogs: u64,
-    /// How long it took.
     pub took_ms: u64,
     /// Number of hits for each value of each facet.
     pub facets: BTreeMap<String, Vec<FacetValue>>,
-    /// The hits asked for, best first.
+    /// The requested page of hits, best first.
     pub items: Vec<SearchHit>,
 }
 
@@ -47,33 +46,29 @@ pub struct SearchData {
 pub struct FacetValue {
     /// Value of the facet, as `--where` accepts it.
     pub value: String,
-    /// The number of hits with it.
     pub count: u64,
 }
 
 /// An entry that a search found.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct SearchHit {
-    /// The entry that was found.
     #[serde(flatten)]
     pub entry: Entry,
-    /// Place in the whole list, from 1.
+    /// Position among all hits, starting at 1.
     pub rank: u64,
-    /// Relevance; comparable within one answer only.
+    /// Relevance. Only comparable within one response.
     pub score: f64,
-    /// A passage with the words.
+    /// Excerpt containing the matched words.
     pub snippet: Option<Foreign>,
-    /// Why it is a hit.
     #[serde(default)]
     pub why: HitReason,
-    /// What it takes, as those say who use it; `null` where nobody says.
+    /// Cost and effort reported by adopters, if any.
     #[serde(default)]
     pub stated: Option<Stated>,
-    /// Its costs for this county, its users and its contact.
     #[serde(flatten)]
     pub usage: Usage,
-    /// Of an asset, entries of others that are the same thing: with the same repository, or where
-    /// both say so.
+    /// For an asset, equivalent entries of other publishers: those with the same repository, and
+    /// those where both sides declare the equivalence.
     #[serde(default)]
     pub same_list: Vec<SameNote>,
 }
@@ -81,31 +76,32 @@ pub struct SearchHit {
 /// How a hit relates to the words of the query.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct HitReason {
-    /// Where the words stand in the snippet, in bytes of UTF-8, ascending.
+    /// UTF-8 byte ranges of the matches in the snippet, in ascending order.
     pub marks: Vec<Range<usize>>,
-    /// Words that it has in the place of typed ones.
+    /// Words that matched instead of query words.
     pub substitutes: Vec<Substitute>,
-    /// Typed words that it does not have.
+    /// Query words that did not match.
     pub missing: Vec<String>,
-    /// The adoption, service, material or report that has the words, if the hit itself does not.
+    /// If the hit itself did not match the query, the related entry that did: an adoption, service,
+    /// material or report.
     pub found_in: Option<RefNote>,
-    /// Number of matching entries that belong to it and are not listed by themselves.
+    /// Number of related matching entries that were collapsed into this hit.
     pub folded: u64,
 }
 
-/// Words that were found in the place of a typed one.
+/// Words that matched instead of a query word.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Substitute {
-    /// The word of the query.
+    /// The query word.
     pub typed: String,
-    /// The words that stand for it.
+    /// The words that matched.
     pub found: Vec<Foreign>,
     /// `synonym`, `correction`, `part` or `related`.
     pub relation: String,
 }
 
 impl HitReason {
-    /// Says why a hit is listed although it does not have the words as typed; empty if it does.
+    /// Explains an inexact match. Returns an empty string for an exact match.
     #[must_use]
     pub fn text(&self, language: Language) -> String {
         let mut phrases = Vec::new();
@@ -136,7 +132,7 @@ impl HitReason {
     }
 }
 
-/// Returns words in the quotation marks of a language, separated by commas.
+/// Formats `words` as a comma-separated list with the language's quotation marks.
 pub fn quoted_words<'a>(language: Language, words: impl Iterator<Item = &'a str>) -> String {
     let quoted =
         words.map(|word| language.text("search-word", &args!["word" => terminal::line(word)]));

@@ -9,15 +9,13 @@ use crate::{Admission, CostSummary, Costs, Day, Entry, File, Foreign, Moment, Pu
 /// One entry in full.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ShowData {
-    /// The entry as in lists.
     #[serde(flatten)]
     pub entry: Entry,
     /// The description, in Markdown.
     pub description: Option<Foreign>,
-    /// The fields of its kind, as its schema names them.
+    /// Kind-specific fields, keyed as in the schema.
     pub body: Map<String, Value>,
-    /// Whom to ask: the office that the entry names, else that of its publisher's profile; `null`
-    /// where neither names one.
+    /// The entry's contact, falling back to the one in the publisher's profile.
     pub contact: Option<ContactNote>,
     /// Links to websites, documentation and source code.
     pub links: Vec<Link>,
@@ -31,50 +29,47 @@ pub struct ShowData {
     /// The counties that stopped using it.
     #[serde(default)]
     pub ended_list: Vec<Adopter>,
-    /// What it would cost this county.
+    /// Estimated cost for this county.
     #[serde(default)]
     pub costs: CostSummary,
-    /// `county/slug` of an entry that is worth comparing it with.
+    /// `county/slug` of another entry that is worth comparing with this one.
     pub alternative: Option<String>,
-    /// What was found about it.
     pub evaluations_list: Vec<EvaluationNote>,
-    /// What evaluations, pilots and feedback say of it; the latest first.
+    /// Evaluations, pilots and feedback about the entry, newest first.
     pub judgements_list: Vec<JudgementNote>,
-    /// For an asset, the same about services that its publisher and its adopters run on it.
+    /// For an asset, judgements of the services built on it by its publisher or its adopters.
     #[serde(default)]
     pub service_judgements_list: Vec<JudgementNote>,
-    /// What speaks for it beside its publisher's word: `own-operation`, `piloted`, `adopted`,
-    /// `evaluated`.
+    /// Supporting evidence: `own-operation`, `piloted`, `adopted`, `evaluated`.
     pub evidence: Vec<String>,
-    /// What it takes, as those say who use it; `null` where nobody says.
+    /// Cost and effort reported by adopters, if any.
     pub stated: Option<Stated>,
-    /// For a county: the counties most like it, and what they adopted.
+    /// For a county, the most similar counties and their adoptions.
     pub similar_list: Vec<SimilarCounty>,
     /// For another county: its size, compared with this node's county.
     pub size: Option<CountySize>,
-    /// Of a strategy, its measures with what carries them out.
+    /// For a strategy, its measures and the entries that implement them.
     pub measures_list: Vec<MeasureNote>,
-    /// Of a support offer the requests that it fits, of a request the offers.
+    /// Matching requests for a support offer, or matching offers for a request.
     pub matches_list: Vec<MatchNote>,
-    /// Of an asset, the entries and addresses that are the same thing, and why; of entries at most
-    /// 20 for each reason, one a publisher.
+    /// For an asset, equivalent entries and URLs. Lists up to 20 entries for each reason of
+    /// equivalence (see `SameNote::why`), and one entry per publisher.
     pub same_list: Vec<SameNote>,
-    /// What changed since the version that this county adopted; `null` unless it was asked for.
+    /// Changes since the version that this county adopted; `null` unless requested.
     pub diff: Option<Vec<Difference>>,
-    /// Its versions, newest first, as far as this node has seen them.
+    /// Versions seen by this node, newest first.
     pub versions: Vec<VersionNote>,
-    /// The head that signs it.
+    /// The head that signs the entry.
     pub signed: Signed,
 }
 
 impl ShowData {
-    /// Returns all adopters, those that stopped last.
+    /// Returns current adopters, followed by former ones.
     pub fn all_adopters(&self) -> impl Iterator<Item = &Adopter> {
         self.adopters_list.iter().chain(&self.ended_list)
     }
 
-    /// Returns the other county that is most like this one among those that run the entry or are
-    /// rolling it out.
+    /// Returns the most similar other county in the `rollout` or `operation` stage.
     #[must_use]
     pub fn closest_adopter(&self) -> Option<&Adopter> {
         let distance = |adopter: &Adopter| adopter.distance.unwrap_or(f64::INFINITY);
@@ -85,8 +80,8 @@ impl ShowData {
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))
     }
 
-    /// Returns all judgements, the weightiest first: failed pilots, independent evaluations, other
-    /// results of evaluations and pilots, then the rest.
+    /// Returns all judgements, most significant first: failed pilots, independent evaluations,
+    /// other results of evaluations and pilots, then the rest.
     #[must_use]
     pub fn findings(&self) -> Vec<&JudgementNote> {
         let mut notes: Vec<_> = self
@@ -110,17 +105,17 @@ impl ShowData {
     }
 }
 
-/// What lists say about the use of an entry.
+/// Usage summary shown in entry lists.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 #[serde(default)]
 pub struct Usage {
-    /// What it would cost this county.
+    /// Estimated cost for this county.
     pub costs: CostSummary,
     /// Names of the counties that have it in operation, sorted.
     pub used_by: Vec<Foreign>,
-    /// Whom to ask at its publisher.
+    /// The publisher's contact.
     pub contact: Option<ContactNote>,
-    /// Whether the last day of maintenance that the entry states has passed.
+    /// Whether the entry's stated end of maintenance has passed.
     #[serde(default)]
     pub maintenance_ended: bool,
 }
@@ -128,17 +123,15 @@ pub struct Usage {
 /// A measure of a strategy.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct MeasureNote {
-    /// Its id, the part behind `#` of a reference.
+    /// The part after `#` in a reference.
     pub id: String,
-    /// Title of the measure.
     pub title: Foreign,
     /// `planned`, `running`, `done` or `dropped`.
     pub state: String,
     /// Ids of the goals that it serves.
     pub goals: Vec<String>,
-    /// Budget of the measure in cents.
     pub budget_cents: Option<u64>,
-    /// What carries it out, pilots that name the measure among them.
+    /// Entries that implement the measure, including pilots that refer to it.
     pub refs: Vec<RefNote>,
 }
 
@@ -148,11 +141,9 @@ pub struct RefNote {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Its kind; `null` where it is not held.
+    /// Entry kind; `null` if the entry is not stored.
     pub kind: Option<String>,
-    /// Title of the entry.
     pub title: Option<Foreign>,
-    /// State of the entry.
     pub state: Option<String>,
 }
 
@@ -162,15 +153,13 @@ pub struct MatchNote {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Title of the entry.
     pub title: Foreign,
-    /// Who offers or asks.
     pub publisher: Publisher,
-    /// Forms of support that both name.
+    /// Forms of support common to both.
     pub forms: Vec<String>,
-    /// Fields of action that both name.
+    /// Topics common to both.
     pub topics: Vec<String>,
-    /// Number of entries that both are about.
+    /// Number of entries that both refer to.
     pub about: u64,
     /// Last day on which the offer or request is valid.
     pub until: Option<Day>,
@@ -179,41 +168,40 @@ pub struct MatchNote {
 /// The office to contact. It is never a person.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ContactNote {
-    /// `county/slug` of the entry that names it.
+    /// `county/slug` of the entry that contains the contact.
     #[serde(rename = "ref")]
     pub reference: String,
     /// Name of the office.
     pub role: Foreign,
-    /// Mailbox of the office.
     pub email: Foreign,
-    /// Its telephone number, international.
+    /// In international format.
     pub phone: Option<Foreign>,
-    /// Its web page; never fetched.
+    /// Never fetched by the node.
     pub url: Option<Foreign>,
 }
 
-/// Another entry or address that describes the same thing as an asset.
+/// An entry or URL that is equivalent to an asset.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct SameNote {
-    /// `county/slug`; `null` for an address.
+    /// `county/slug`; `null` for a URL.
     #[serde(rename = "ref")]
     pub reference: Option<String>,
-    /// The address; never fetched.
+    /// Never fetched by the node.
     pub url: Option<Foreign>,
-    /// Its title, where the entry is held.
+    /// `null` unless the entry is stored.
     pub title: Option<Foreign>,
-    /// Who publishes it, where it is an entry.
+    /// `null` for a URL.
     #[serde(default)]
     pub publisher: Option<Publisher>,
-    /// Who says so; `null` where neither does, and only the source code is the same.
+    /// The side that declares the equivalence; `null` if only the repository matches.
     pub said_by: Option<SaidBy>,
-    /// Whether both name the same repository.
+    /// Whether both have the same repository.
     #[serde(default)]
     pub same_source: bool,
 }
 
 impl SameNote {
-    /// Returns what the strongest reason is called: `both`, `source`, `this` or `other`.
+    /// Returns the strongest reason: `both`, `source`, `this` or `other`.
     #[must_use]
     pub const fn why(&self) -> &'static str {
         match (self.said_by, self.same_source) {
@@ -225,14 +213,13 @@ impl SameNote {
     }
 }
 
-/// The side that says that two entries describe the same thing. Both must say so for it to be
-/// agreed.
+/// The side that declares two entries equivalent. Equivalence is confirmed only if both do.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SaidBy {
     /// Both entries refer to each other.
     Both,
-    /// The entry that is shown.
+    /// Only this entry refers to the other one.
     This,
     /// Only the other entry refers to this one.
     Other,
@@ -241,9 +228,9 @@ pub enum SaidBy {
 /// A link of an entry.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Link {
-    /// What it leads to.
+    /// Link relation type.
     pub rel: String,
-    /// The address; never fetched.
+    /// Never fetched by the node.
     pub url: Foreign,
     /// Text of the link.
     pub label: Option<Foreign>,
@@ -252,17 +239,15 @@ pub struct Link {
 /// A county that uses an entry.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Adopter {
-    /// The publisher.
     pub publisher: Publisher,
     /// Stage of the adoption, such as `operation`.
     pub stage: String,
-    /// Since when at this stage.
+    /// Day on which this stage began.
     pub since: Option<Day>,
-    /// Version in use, as its publisher calls it.
+    /// The publisher's version string for the version in use.
     pub version: Option<Foreign>,
-    /// How much it differs from this node's county, 0 or more; `null` where that is not known.
+    /// How much the adopter differs from this node's county, if known. Never negative.
     pub distance: Option<f64>,
-    /// What it reports.
     #[serde(flatten)]
     pub experience: Experience,
 }
@@ -279,17 +264,16 @@ pub struct Experience {
     pub updated: Option<Moment>,
     /// The stages that it went through, the earliest first.
     pub stages: Vec<StageDate>,
-    /// Who runs it, such as `it-provider`.
+    /// Operating model, such as `it-provider`.
     pub operating_model: Option<String>,
-    /// Its figures, worked out for this node's county.
+    /// The adopter's costs, scaled to this node's county.
     pub costs: Costs,
-    /// Whom to ask there.
     pub contact: Option<ContactNote>,
-    /// What it has learned, in Markdown.
+    /// Lessons learned, in Markdown.
     pub lessons: Option<Foreign>,
-    /// Why it stopped, such as `cost`.
+    /// Why the adoption ended, such as `cost`.
     pub ended_reason: Option<String>,
-    /// `county/slug` of what it uses instead.
+    /// `county/slug` of the replacement.
     pub replaced_by: Option<String>,
 }
 
@@ -298,7 +282,6 @@ pub struct Experience {
 pub struct StageDate {
     /// The stage, such as `rollout`.
     pub stage: String,
-    /// Its first day.
     pub day: Day,
 }
 
@@ -308,7 +291,6 @@ pub struct EvaluationNote {
     /// `county/slug` of the evaluation.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Title of the entry.
     pub title: Foreign,
     /// Time of the last signed change.
     pub at: Moment,
@@ -317,41 +299,40 @@ pub struct EvaluationNote {
 /// A statement about an entry, made in an entry of another publisher.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct JudgementNote {
-    /// `county/slug` of what says it.
+    /// `county/slug` of the judgement.
     #[serde(rename = "ref")]
     pub reference: String,
     /// `evaluation`, `pilot` or `feedback`.
     pub kind: String,
-    /// Title of the entry.
     pub title: Foreign,
-    /// Publisher of the statement.
     pub publisher: Publisher,
-    /// Its state; feedback has none.
+    /// `null` for feedback.
     pub state: Option<String>,
     /// Time of the last signed change.
     pub at: Moment,
-    /// Of an evaluation, whether neither author nor client publishes what it is about.
+    /// For an evaluation, whether it is independent: the evaluated entry was published by neither
+    /// the evaluation's author nor its client.
     pub independent: Option<bool>,
-    /// Of a pilot, what it recommends.
+    /// For a pilot, its recommendation.
     pub recommendation: Option<String>,
-    /// Of feedback, who answered.
+    /// For feedback, the surveyed group.
     pub audience: Option<String>,
-    /// Of feedback, how many answered.
+    /// For feedback, the number of responses.
     pub responses: Option<u64>,
-    /// Scores by criterion, 1 weak to 5 strong.
+    /// Scores per criterion, from 1 (weak) to 5 (strong).
     pub scores: Map<String, Value>,
-    /// Findings, lessons or summary, in short.
+    /// Shortened findings, lessons or summary.
     pub text: Option<Foreign>,
-    /// Of an evaluation, the limits of what it says.
+    /// For an evaluation, its limitations.
     pub limits: Option<Foreign>,
     /// First day of a pilot or an evaluation.
     pub from: Option<Day>,
-    /// Its last day.
+    /// Last day of a pilot or an evaluation.
     pub until: Option<Day>,
     /// SHA-256 of the statement, 64 hex digits.
     #[serde(default)]
     pub digest: String,
-    /// What the publisher of the entry answers.
+    /// Replies by the publisher of the judged entry.
     pub replies: Vec<ReplyNote>,
 }
 
@@ -361,22 +342,19 @@ pub struct ReplyNote {
     /// `county/slug` of the reply.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Publisher of the reply.
     pub publisher: Publisher,
-    /// Text of the reply.
     pub text: Foreign,
 }
 
 /// A county that is similar to another one.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct SimilarCounty {
-    /// The similar county.
     pub publisher: Publisher,
-    /// How far it is from being the same; 0 is the same.
+    /// Dissimilarity; 0 means identical.
     pub distance: f64,
-    /// What the distance consists of.
+    /// Components of `distance`.
     pub parts: SimilarParts,
-    /// `county/slug` of what it adopted and has not ended.
+    /// `county/slug` of the entries that it currently adopts.
     pub adopted: Vec<String>,
     /// Its size, compared with the county that is shown.
     pub size: Option<CountySize>,
@@ -389,9 +367,9 @@ pub struct CountySize {
     pub population: u64,
     /// Inhabitants per km².
     pub density: f64,
-    /// Its population in per cent of the other county's.
+    /// Population as a percentage of the other county's.
     pub population_percent: u64,
-    /// Its density in per cent of the other county's.
+    /// Density as a percentage of the other county's.
     pub density_percent: u64,
 }
 
@@ -404,7 +382,7 @@ pub struct SimilarParts {
     pub density: f64,
     /// Distance for being in another Land.
     pub land: f64,
-    /// Of the rural type; `null` where it cannot be compared.
+    /// Distance in rural type; `null` if the types are not comparable.
     pub rural_type: Option<f64>,
 }
 
@@ -413,18 +391,18 @@ pub struct SimilarParts {
 pub struct Difference {
     /// The field, such as `version` or `costs[0].eur`.
     pub field: String,
-    /// What it said; `null` where it is new.
+    /// `null` if the field was added.
     pub before: Option<Foreign>,
-    /// What it says; `null` where it is gone.
+    /// `null` if the field was removed.
     pub after: Option<Foreign>,
 }
 
 /// A version of an entry.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct VersionNote {
-    /// What the publisher calls it.
+    /// The publisher's version string.
     pub version: Option<Foreign>,
-    /// Number of the head that brought it.
+    /// Sequence number of the head that introduced it.
     pub seq: u64,
     /// When that head was issued.
     pub at: Option<Moment>,
@@ -435,15 +413,14 @@ pub struct VersionNote {
 pub struct Signed {
     /// Epoch of the publisher's keys.
     pub epoch: u64,
-    /// Number of the head.
     pub seq: u64,
     /// Digest of the head before; `null` for the first.
     pub prev: Option<String>,
     /// Merkle root of the catalog, 64 hex digits.
     pub root: String,
-    /// When it was signed.
+    /// Signing time.
     pub issued: Moment,
-    /// Number of other counties whose heads name it; `null` where not counted.
+    /// Number of other counties whose heads witness this one; `null` if not counted.
     pub witnesses: Option<u64>,
 }
 

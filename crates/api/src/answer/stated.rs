@@ -1,16 +1,16 @@
-//! The cost and effort of using an entry, as its users state them.
+//! Cost and effort reported by adopters.
 
 use serde::{Deserialize, Serialize};
 
-/// Cost and effort as the adopters of an entry state them. Not every county states every figure, so
-/// the ranges must not be added up.
+/// Cost and effort reported by an entry's adopters. Not every county reports every figure, so the
+/// ranges must not be summed.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Stated {
-    /// Median of the effort in person days; the lower one of two middle values.
+    /// Lower median of the effort in person-days.
     pub effort_days: Option<u64>,
-    /// Median of the one-time costs in cents, likewise.
+    /// Lower median of the one-off cost in cents.
     pub once_cents: Option<u64>,
-    /// Median of the yearly costs in cents, likewise.
+    /// Lower median of the yearly cost in cents.
     pub year_cents: Option<u64>,
     /// Number of counties that state any of the figures.
     pub adopters: u64,
@@ -25,9 +25,7 @@ pub struct Stated {
 /// The lowest and the highest value that several counties state.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct StatedRange {
-    /// Lowest value that a county states.
     pub min: u64,
-    /// Highest value that a county states.
     pub max: u64,
     /// Number of counties that state a value.
     pub counties: u64,

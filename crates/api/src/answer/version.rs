@@ -10,13 +10,13 @@ use super::Document;
 pub struct VersionData {
     /// Version of the program.
     pub version: String,
-    /// Revision of its source, where known.
+    /// Source revision, if known.
     pub revision: Option<String>,
-    /// System and processor it was built for.
+    /// Target architecture and operating system.
     pub target: String,
     /// Version of the signed formats.
     pub format: u64,
-    /// Of when its list of counties is: a day, or a year.
+    /// Date (day or year) of the built-in county list.
     pub counties: String,
     /// Licence of the program, SPDX.
     pub licence: String,
@@ -30,7 +30,7 @@ impl Document for VersionData {
 const FORMAT: u64 = 1;
 
 impl VersionData {
-    /// Returns what this program is.
+    /// Returns the version information of this build.
     #[must_use]
     pub fn current() -> Self {
         Self {

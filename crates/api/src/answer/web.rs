@@ -1,15 +1,15 @@
-//! `kreisnetz.web/1`: where the pages for the staff are served.
+//! `kreisnetz.web/1`: addresses of the staff web interface.
 
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 
-/// Where the pages for the staff are served.
+/// Addresses of the staff web interface.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct WebData {
-    /// The address for a browser on the node's machine, if the port is switched on.
+    /// URL for a browser on the node's machine, if the port is enabled.
     pub url: Option<String>,
-    /// The path of the socket for the county's web server, if one is set.
+    /// Socket path for the county's web server, if configured.
     pub socket: Option<String>,
 }
 

@@ -1,5 +1,4 @@
-//! The JSON form of a failure, `kreisnetz.error/1`. It replaces the data on stdout and in answers
-//! of the control API.
+//! The JSON form of a failure, `kreisnetz.error/1`, used on stdout and by the control API.
 
 use std::collections::BTreeMap;
 
@@ -54,8 +53,7 @@ impl Serialize for Failure {
 }
 
 impl<'de> Deserialize<'de> for Failure {
-    /// Reads the document of this or a newer node; a slug that this version does not know becomes
-    /// `internal`, with the node's own message.
+    /// Maps an unknown error code from a newer node to `internal`, preserving its message.
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let Document { schema, error } = Document::deserialize(deserializer)?;
         if schema != ERROR_SCHEMA {

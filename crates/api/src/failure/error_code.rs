@@ -1,14 +1,14 @@
-//! The table of all errors that users can meet.
+//! The table of user-facing error codes.
 //!
-//! Each row has a name, the exit code and the HTTP status of the control API. A code never changes
-//! its meaning, but new rows may be added. The sentences are in `locales/`, keyed by the slug.
+//! Each row has a name, a process exit code and an HTTP status. A code never changes its meaning,
+//! but new codes may be added. The messages are in `locales/`, keyed by slug.
 
 use std::fmt;
 use std::str::FromStr;
 
 use thiserror::Error;
 
-/// The status for a slug that only the command line can meet.
+/// Placeholder HTTP status for errors that occur only on the command line.
 const NO_HTTP: u16 = 500;
 
 macro_rules! slugs {
@@ -18,7 +18,7 @@ macro_rules! slugs {
         pub enum ErrorCode { $($(#[$doc])* $name,)+ }
 
         impl ErrorCode {
-            /// Every slug, in the order of the table.
+            /// All codes, in table order.
             pub const ALL: &[Self] = &[$(Self::$name,)+];
 
             /// Returns the name that JSON, help and translations use.
@@ -33,8 +33,7 @@ macro_rules! slugs {
                 match self { $(Self::$name => $exit,)+ }
             }
 
-            /// Returns the status of the control API's answer, 500 where only the command line can
-            /// meet the slug.
+            /// Returns the HTTP status, or 500 for errors that occur only on the command line.
             #[must_use]
             pub const fn http_status(self) -> u16 {
                 match self { $(Self::$name => $http,)+ }
@@ -44,19 +43,18 @@ macro_rules! slugs {
 }
 
 slugs! {
-    /// A fault of the program itself.
+    /// A bug in the program.
     Internal "internal" 1 500;
-    /// The node runs but cannot do its work.
+    /// The node is running but not operational.
     NotReady "not_ready" 1 500;
-    /// The command line was not understood.
+    /// Invalid command line.
     Usage "usage" 2 400;
-    /// No command has this name.
     UnknownCommand "unknown_command" 2 400;
-    /// No field or parameter has this name.
+    /// Unknown field or parameter.
     UnknownField "unknown_field" 2 400;
-    /// A value is missing and nobody may be asked.
+    /// A required value is missing and prompting is not possible.
     MissingInput "missing_input" 2 400;
-    /// A name stands for more than one county or entry.
+    /// A name matches more than one county or entry.
     Ambiguous "ambiguous" 2 400;
     /// Part of the work was done.
     Partial "partial" 3 NO_HTTP;
@@ -64,17 +62,16 @@ slugs! {
     Degraded "degraded" 3 NO_HTTP;
     /// Not every file could be fetched; nothing was signed.
     FilesIncomplete "files_incomplete" 3 409;
-    /// Nothing has this name.
     NotFound "not_found" 4 404;
-    /// The entry was taken back by its publisher.
+    /// The publisher withdrew the entry.
     Withdrawn "withdrawn" 4 410;
-    /// A search found nothing, and that was asked to be a failure.
+    /// A search had no hits, and the caller asked to treat that as an error.
     NoHits "no_hits" 4 404;
-    /// The catalog is not at the number that was expected.
+    /// The catalog is not at the expected sequence number.
     ExpectationFailed "expectation_failed" 5 412;
     /// The home belongs to another identity already.
     AlreadyInitialised "already_initialised" 5 412;
-    /// Another process works on the home.
+    /// Another process is using the home directory.
     HomeInUse "home_in_use" 5 412;
     /// Another program listens on the address.
     AddressInUse "address_in_use" 5 412;
@@ -84,65 +81,65 @@ slugs! {
     VouchLimit "vouch_limit" 5 412;
     /// The publisher recalled the entry.
     Recalled "recalled" 5 412;
-    /// The question was answered with no.
+    /// The user declined a confirmation prompt.
     Declined "declined" 6 NO_HTTP;
-    /// A draft breaks a rule.
+    /// A draft failed validation.
     DraftInvalid "draft_invalid" 7 422;
     /// A file to import cannot be read.
     ImportInvalid "import_invalid" 7 422;
     /// An entry or file is over its limit.
     TooLarge "too_large" 7 422;
-    /// The home holds no identity.
+    /// The home directory contains no identity.
     NotInitialised "not_initialised" 10 NO_HTTP;
     /// No node listens on the socket.
     NodeNotRunning "node_not_running" 11 NO_HTTP;
-    /// The node starts, migrates or stops.
+    /// The node is starting, migrating or stopping.
     NodeStarting "node_starting" 12 503;
     /// The node's queue is full.
     NodeBusy "node_busy" 12 503;
-    /// A setting has a value that is not accepted.
+    /// A setting has an invalid value.
     ConfigInvalid "config_invalid" 13 500;
-    /// No setting has this name.
+    /// Unknown setting.
     ConfigUnknownKey "config_unknown_key" 13 500;
     /// The home belongs to another network.
     NetworkMismatch "network_mismatch" 13 500;
-    /// Rights of a file or socket are missing, or too wide.
+    /// Permissions of a file or socket are insufficient or too broad.
     PermissionDenied "permission_denied" 14 403;
-    /// A signature is not its publisher's.
+    /// A signature does not match the publisher's key.
     SignatureInvalid "signature_invalid" 20 422;
     /// Too few trustees have signed a charter.
     SignaturesMissing "signatures_missing" 20 422;
-    /// Bytes are not those that were signed.
+    /// The data does not match the signed hash.
     HashMismatch "hash_mismatch" 20 422;
-    /// A proof file does not hold.
+    /// A proof file failed verification.
     ProofInvalid "proof_invalid" 20 422;
-    /// Bytes are not in the one permitted encoding.
+    /// The data is not canonically encoded.
     EncodingInvalid "encoding_invalid" 20 422;
     /// The publisher is not admitted.
     NotAdmitted "not_admitted" 21 403;
     /// The charter or the local policy blocks the publisher or the entry.
     Blocked "blocked" 21 403;
-    /// The publisher has recovered, and has not named these files since.
+    /// The publisher has not reconfirmed these files since its key recovery.
     FilesUnconfirmed "files_unconfirmed" 21 403;
-    /// Two heads with one number exist.
+    /// Two heads have the same sequence number.
     Conflict "conflict" 22 409;
-    /// The county has moved to another machine; this one signs nothing.
+    /// The county has moved to another machine, so this one no longer signs.
     Moved "moved" 23 409;
-    /// The own head has the highest possible number; only a new epoch can follow it.
+    /// The local head has the maximum sequence number; publishing requires a new epoch.
     SeqExhausted "seq_exhausted" 23 409;
     /// A key file is missing.
     KeyMissing "key_missing" 24 409;
-    /// No connected node holds the file.
+    /// No connected node has the file.
     NoHolder "no_holder" 30 503;
-    /// The answer did not come in time.
+    /// No response arrived in time.
     Timeout "timeout" 32 504;
-    /// A writing request was sent and no response arrived; it may have been carried out.
+    /// A write request got no response; it may or may not have taken effect.
     OutcomeUnknown "outcome_unknown" 33 NO_HTTP;
     /// The disk is full.
     DiskFull "disk_full" 40 507;
     /// A quota is used up.
     Quota "quota" 40 507;
-    /// The store does not hold what it should.
+    /// The store is corrupt.
     StoreDamaged "store_damaged" 41 500;
     /// The store was written by a newer version.
     StoreNewer "store_newer" 41 500;
@@ -150,11 +147,11 @@ slugs! {
     MigrationNeeded "migration_needed" 41 500;
     /// The user pressed Ctrl-C.
     Interrupted "interrupted" 130 NO_HTTP;
-    /// The system asked the process to end.
+    /// The process received a termination signal.
     Terminated "terminated" 143 NO_HTTP;
 }
 
-/// The text is not a slug that this version knows.
+/// Error parsing an unknown error code.
 #[derive(Clone, Copy, Debug, Eq, Error, PartialEq)]
 #[error("no failure has this slug")]
 pub struct UnknownSlug;

@@ -1,4 +1,4 @@
-//! The sentences of a failure, by slug and context.
+//! Message and hint lookup for failures.
 
 use super::{DETAIL, Failure, HINT, MESSAGE};
 use crate::i18n::{Args, Language, args};
@@ -34,7 +34,8 @@ pub(super) fn hints(failure: &Failure, language: Language) -> Vec<String> {
         .collect()
 }
 
-/// The wordings to try: the chosen one, then the names that the context can fill in.
+/// Returns the variants to try, in order: the explicitly selected one, the detail, then each
+/// context key.
 fn wordings<'a>(failure: &'a Failure, chosen: &str) -> impl Iterator<Item = &'a str> {
     let chosen = failure.context.get(chosen).map(String::as_str);
     let detail = failure.context.get(DETAIL).map(String::as_str);

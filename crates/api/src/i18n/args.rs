@@ -1,15 +1,15 @@
-//! The values that are inserted into a sentence.
+//! Message arguments.
 
 use fluent_bundle::{FluentArgs, FluentValue};
 
 use crate::{Foreign, terminal};
 
-/// A value that is inserted into a sentence.
+/// A message argument.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
-    /// A text, cleaned of control and invisible characters.
+    /// Text with control and invisible characters removed.
     Text(String),
-    /// A count; the language groups its digits and chooses the plural by it.
+    /// A count, which gets locale-specific digit grouping and selects the plural form.
     Count(u64),
 }
 
@@ -49,12 +49,11 @@ impl From<usize> for Value {
     }
 }
 
-/// The named values of a sentence.
+/// Named message arguments.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Args(Vec<(String, Value)>);
 
 impl Args {
-    /// Sets one value.
     pub fn set(&mut self, name: &str, value: impl Into<Value>) {
         self.0.push((name.to_owned(), value.into()));
     }
@@ -70,7 +69,7 @@ impl Args {
     }
 }
 
-/// Makes [`Args`] from `"name" => value` pairs.
+/// Creates [`Args`] from `"name" => value` pairs.
 #[macro_export]
 macro_rules! args {
     ($($name:literal => $value:expr),* $(,)?) => {{

@@ -28,7 +28,7 @@ pub(super) const FILES: &[(&str, &str, &str)] = locale!("admission" "backup" "bu
 static ENGLISH: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::English));
 static GERMAN: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::German));
 
-/// A formatted sentence, and whether all its arguments were given.
+/// A formatted message, and whether all its arguments were supplied.
 pub(super) struct Formatted {
     pub(super) text: String,
     pub(super) complete: bool,
@@ -52,31 +52,32 @@ pub(super) fn format(language: Language, key: &str, args: &Args) -> Option<Forma
 }
 
 fn bundle(language: Language) -> Bundle {
-    // Both tags are well-formed; a default would only lose the plural forms.
+    // Both tags are well-formed. Falling back to the default would only affect plural forms.
     let tag = LanguageIdentifier::from_bytes(language.tag().as_bytes()).unwrap_or_default();
     let mut bundle = Bundle::new_concurrent(vec![tag]);
-    // The marks that isolate a text's direction would be copied along with references.
+    // Bidi isolation marks would end up in references that users copy.
     bundle.set_use_isolating(false);
     bundle.set_formatter(Some(match language {
         Language::English => |value, _| grouped(Language::English, value),
         Language::German => |value, _| grouped(Language::German, value),
     }));
-    // Only a second function of this name would be refused.
+    // Fails only if the name is already registered.
     let _ = bundle.add_function("TERM", move |given, named| terms(language, given, named));
     for (_, english, german) in FILES {
         let text = match language {
             Language::English => english,
             Language::German => german,
         };
-        // A test parses every file; a fault in one would lose that one message only.
+        // A test parses every file. A syntax error would only lose the affected message.
         let resource = FluentResource::try_new((*text).to_owned()).unwrap_or_else(|(rest, _)| rest);
         bundle.add_resource_overriding(resource);
     }
     bundle
 }
 
-/// `TERM($stage, of: "stage")` is the word for a value of a vocabulary, or for a `kind`; several
-/// values are separated by commas. `TERM($values, $vocabulary)` takes the name from a variable.
+/// Implements the Fluent function `TERM`. `TERM($stage, of: "stage")` returns the labels of
+/// comma-separated vocabulary values or entry kinds. `TERM($values, $vocabulary)` takes the
+/// vocabulary name from a variable.
 fn terms<'a>(
     language: Language,
     given: &[FluentValue<'a>],

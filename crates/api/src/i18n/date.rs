@@ -1,4 +1,4 @@
-//! Dates and times as each language writes them: `23 Nov 2026`, or `23.11.2026`.
+//! Localised dates and times, such as `23 Nov 2026` or `23.11.2026`.
 
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -13,19 +13,19 @@ const MINUTE: u64 = 60;
 const HOUR: u64 = 60 * MINUTE;
 const DAY: u64 = 24 * HOUR;
 
-/// Returns a day.
+/// Formats a date.
 #[must_use]
 pub fn day(language: Language, day: Day) -> String {
     written(language, day.date())
 }
 
-/// Returns the day of an instant in UTC.
+/// Formats the UTC date of `moment`.
 #[must_use]
 pub fn day_of(language: Language, moment: Moment) -> String {
     written(language, moment.timestamp().to_zoned(TimeZone::UTC).date())
 }
 
-/// Returns an instant in the machine's time zone: today and yesterday by word, else with its day.
+/// Formats `moment` in the system time zone, using the words for today and yesterday if they apply.
 #[must_use]
 pub fn instant(language: Language, moment: Moment, now: Moment) -> String {
     let zone = TimeZone::system();
@@ -44,7 +44,7 @@ pub fn instant(language: Language, moment: Moment, now: Moment) -> String {
     language.text(key, &args)
 }
 
-/// Returns how long ago an instant was, in its largest unit; what lies ahead is now.
+/// Formats the time since `moment` in the largest fitting unit. Future times count as zero.
 #[must_use]
 pub fn ago(language: Language, moment: Moment, now: Moment) -> String {
     let seconds = u64::try_from(now.unix() - moment.unix()).unwrap_or(0);
@@ -83,14 +83,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_day_is_written_as_the_language_does() {
+    fn formats_localised_date() {
         let date = "2026-12-06".parse().unwrap();
         assert_eq!(day(Language::English, date), "6 Dec 2026");
         assert_eq!(day(Language::German, date), "06.12.2026");
     }
 
     #[test]
-    fn an_age_is_told_in_its_largest_unit() {
+    fn age_uses_largest_unit() {
         let now = Moment::from_unix(1_800_000_000).unwrap();
         let before = |seconds: u64| Moment::from_unix(1_800_000_000 - seconds).unwrap();
         assert_eq!(ago(Language::English, before(42), now), "42 s ago");

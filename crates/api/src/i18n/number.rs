@@ -1,14 +1,14 @@
-//! Numbers as each language writes them: `1,284` and `0.2`, or `1 284` and `0,2`.
+//! Localised numbers: `1,284` and `0.2` in English, `1 284` and `0,2` in German.
 
 use super::Language;
 
-/// Returns a whole number with its digits in groups of three.
+/// Formats an integer with thousands separators.
 #[must_use]
 pub fn whole(language: Language, number: u64) -> String {
     let digits = number.to_string();
     let separator = match language {
         Language::English => ',',
-        // A number is one word: no line breaks inside it.
+        // No-break space, to keep the number on one line.
         Language::German => '\u{a0}',
     };
     let mut grouped = String::with_capacity(digits.len() + digits.len() / 3);
@@ -21,7 +21,7 @@ pub fn whole(language: Language, number: u64) -> String {
     grouped
 }
 
-/// Returns tenths as a number with at most one decimal: 2 is `0.2`, 20 is `2`.
+/// Formats a number of tenths, omitting a zero fraction: 2 becomes `0.2` and 20 becomes `2`.
 #[must_use]
 pub fn decimal(language: Language, tenths: u64) -> String {
     match (tenths / 10, tenths % 10) {
@@ -30,8 +30,7 @@ pub fn decimal(language: Language, tenths: u64) -> String {
     }
 }
 
-/// Returns a decimal number that is given as in JSON, such as `1462.59`; a text that is none stays
-/// as it is.
+/// Localises a JSON decimal such as `1462.59`. Other text is returned unchanged.
 #[must_use]
 pub fn decimal_of(language: Language, text: &str) -> String {
     let (sign, digits) = text
@@ -47,7 +46,7 @@ pub fn decimal_of(language: Language, text: &str) -> String {
     }
 }
 
-/// Returns a number with decimal places, which are given.
+/// Formats a number from its integer part and its fractional digits.
 pub fn pointed(language: Language, before: u64, places: &str) -> String {
     let point = match language {
         Language::English => '.',
@@ -56,7 +55,7 @@ pub fn pointed(language: Language, before: u64, places: &str) -> String {
     format!("{}{point}{places}", whole(language, before))
 }
 
-/// Returns a size in decimal units, `6 kB` or `1.2 GB`, rounded to three digits at most.
+/// Formats a size in SI units, such as `6 kB` or `1.2 GB`, rounding up.
 #[must_use]
 pub fn size(language: Language, bytes: u64) -> String {
     const UNITS: [(&str, u64); 4] = [
@@ -82,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn digits_are_grouped_as_the_language_does() {
+    fn groups_digits() {
         assert_eq!(whole(Language::English, 1284), "1,284");
         assert_eq!(
             whole(Language::German, 1_284_000),
@@ -93,7 +92,7 @@ mod tests {
     }
 
     #[test]
-    fn a_decimal_has_the_point_of_its_language() {
+    fn localises_decimal_separator() {
         assert_eq!(decimal(Language::English, 2), "0.2");
         assert_eq!(decimal(Language::German, 12_842), "1\u{a0}284,2");
         assert_eq!(decimal(Language::German, 30), "3");
@@ -104,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn a_size_has_a_unit_people_know() {
+    fn formats_sizes() {
         assert_eq!(size(Language::English, 999), "999 B");
         assert_eq!(size(Language::English, 5_940), "6 kB");
         assert_eq!(size(Language::German, 1_240_000_000), "1,3 GB");

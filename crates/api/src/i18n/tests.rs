@@ -1,5 +1,5 @@
 #![allow(clippy::unwrap_used)]
-//! Every sentence is there in both languages, complete, and said somewhere.
+//! Checks that every message exists in both languages, is complete, and is used.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -17,7 +17,7 @@ use crate::failure::{ErrorCode, Failure};
 
 type Messages = BTreeMap<String, BTreeSet<String>>;
 
-/// Keys with their variables.
+/// Returns each message key with its variables.
 fn messages(language: Language) -> Messages {
     let mut messages = Messages::new();
     for (name, english, german) in FILES {
@@ -75,7 +75,7 @@ fn of_inline(inline: &InlineExpression<&str>, variables: &mut BTreeSet<String>) 
     }
 }
 
-/// The sources of all packages that tell people something.
+/// Concatenates the sources of all packages that use localised messages.
 fn sources() -> String {
     fn read(folder: &Path, text: &mut String) {
         for entry in fs::read_dir(folder).unwrap() {
@@ -104,14 +104,14 @@ fn sources() -> String {
     text
 }
 
-/// What follows `before` in the text, up to the next quotation mark.
+/// Returns the text between each occurrence of `before` and the next double quote.
 fn quoted<'t>(text: &'t str, before: &'t str) -> impl Iterator<Item = &'t str> {
     text.match_indices(before)
         .map(move |(at, _)| text[at + before.len()..].split('"').next().unwrap())
 }
 
 #[test]
-fn both_languages_have_the_same_sentences_with_the_same_values() {
+fn locales_have_same_keys_and_variables() {
     let (english, german) = (messages(Language::English), messages(Language::German));
     for (key, variables) in &english {
         assert_eq!(Some(variables), german.get(key), "{key}");
@@ -122,7 +122,7 @@ fn both_languages_have_the_same_sentences_with_the_same_values() {
 }
 
 #[test]
-fn no_sentence_is_unused() {
+fn no_unused_messages() {
     let sources = sources();
     let said: BTreeSet<&str> = sources.split('"').collect();
     let families: BTreeSet<&str> = quoted(&sources, "\"")
@@ -139,7 +139,7 @@ fn no_sentence_is_unused() {
 }
 
 #[test]
-fn every_slug_has_a_code_a_text_a_hint_and_a_topic_in_both_languages() {
+fn error_codes_are_fully_localised() {
     for slug in ErrorCode::ALL {
         let failure = Failure::new(*slug);
         assert!(failure.exit() > 0 && failure.http_status() >= 400, "{slug}");
@@ -163,7 +163,7 @@ fn every_slug_has_a_code_a_text_a_hint_and_a_topic_in_both_languages() {
 }
 
 #[test]
-fn the_wordings_of_failures_belong_to_slugs_and_the_general_ones_need_no_value() {
+fn error_messages_match_error_codes() {
     for (key, variables) in messages(Language::English) {
         let Some(rest) = ["error-", "hint-", "help-slug-"]
             .iter()
@@ -181,7 +181,7 @@ fn the_wordings_of_failures_belong_to_slugs_and_the_general_ones_need_no_value()
 }
 
 #[test]
-fn every_wording_that_the_sources_choose_exists() {
+fn referenced_message_variants_exist() {
     let (sources, messages) = (sources(), messages(Language::English));
     for (call, family) in [(".detail(\"", "error-"), (".hint(\"", "hint-")] {
         for wording in quoted(&sources, call) {
@@ -194,7 +194,7 @@ fn every_wording_that_the_sources_choose_exists() {
 }
 
 #[test]
-fn every_problem_of_drafts_and_imports_has_a_sentence() {
+fn problems_have_messages() {
     let (english, said) = (messages(Language::English), |slug: &str| {
         format!("problem-{slug}")
     });
@@ -217,7 +217,7 @@ fn every_problem_of_drafts_and_imports_has_a_sentence() {
 }
 
 #[test]
-fn a_wording_is_chosen_by_what_the_context_can_fill_in() {
+fn context_selects_message_variant() {
     let failure = Failure::new(ErrorCode::NotFound).with("ref", "uelzen/kuubu");
     assert_eq!(
         failure.message(Language::English),
@@ -238,7 +238,7 @@ fn a_wording_is_chosen_by_what_the_context_can_fill_in() {
 }
 
 #[test]
-fn a_failure_of_a_newer_node_keeps_its_message() {
+fn unknown_error_code_keeps_message() {
     let newer = r#"{"schema":"kreisnetz.error/1","error":{"slug":"moon_phase","exit":60,"message":"wait for the full moon","hints":[],"help":"moon_phase","context":{}}}"#;
     let failure: Failure = serde_json::from_str(newer).unwrap();
     assert_eq!(
@@ -257,7 +257,7 @@ fn a_failure_of_a_newer_node_keeps_its_message() {
 }
 
 #[test]
-fn a_value_that_is_spoken_in_other_words_can_be_typed_in_them() {
+fn displayed_labels_can_be_parsed() {
     for vocabulary in kreisnetz_entries::vocabulary::ALL {
         for term in vocabulary.terms {
             for language in Language::ALL {
@@ -275,7 +275,7 @@ fn a_value_that_is_spoken_in_other_words_can_be_typed_in_them() {
 }
 
 #[test]
-fn numbers_in_sentences_are_grouped() {
+fn groups_digits_in_messages() {
     let mut args = Args::default();
     args.set("count", 1284_u64);
     assert_eq!(
@@ -285,7 +285,7 @@ fn numbers_in_sentences_are_grouped() {
 }
 
 #[test]
-fn one_is_told_in_the_singular() {
+fn uses_singular_for_one() {
     let told = |key: &str, name: &str| {
         let mut args = Args::default();
         ["have", "need"].iter().for_each(|name| args.set(name, "3"));
@@ -299,7 +299,7 @@ fn one_is_told_in_the_singular() {
 }
 
 #[test]
-fn a_posix_locale_names_its_language() {
+fn parses_posix_locale() {
     assert_eq!(Language::from_locale("de_DE.UTF-8"), Some(Language::German));
     assert_eq!(Language::from_locale("de"), Some(Language::German));
     assert_eq!(Language::from_locale("C.UTF-8"), Some(Language::English));
@@ -307,7 +307,7 @@ fn a_posix_locale_names_its_language() {
 }
 
 #[test]
-fn a_text_put_into_a_sentence_cannot_steer_the_terminal() {
+fn strips_control_characters_from_arguments() {
     let mut args = Args::default();
     args.set("ref", "uelzen/\u{1b}[2Jkuubu\u{202e}");
     assert_eq!(

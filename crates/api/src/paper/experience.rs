@@ -1,18 +1,18 @@
-//! Chooses what a paper quotes from other counties.
+//! Selects the quotations from other counties for a paper.
 
 use crate::i18n::{Language, args, day_of};
 use crate::wording::text::{capital, joined, line, listed, quoted};
 use crate::wording::{adopters, findings};
 use crate::{Admission, Adopter, Moment, ShowData};
 
-/// Findings and lessons that are quoted, over all solutions.
+/// Maximum number of quoted findings and lessons across all solutions.
 const QUOTES_MAX: usize = 4;
-/// Characters of a quotation.
+/// Maximum length of a quotation.
 const QUOTE_CHARS: usize = 200;
-/// Counties that stopped and are named for one solution; further ones are counted.
+/// Maximum number of former adopters named per solution. The rest are only counted.
 const ENDED_MAX: usize = 3;
 
-/// The points of the section, and the entries that they come from.
+/// The section's bullet points and their sources.
 #[derive(Default)]
 pub(super) struct Quoted {
     pub(super) points: Vec<String>,
@@ -59,7 +59,7 @@ impl Quoted {
             .collect();
         others.sort_by_key(|adopter| adopter.experience.lessons.is_none());
         others.truncate(quotes - points.len());
-        // Counties that stopped never give way to those that praise.
+        // Former adopters are limited separately, so that positive reports cannot crowd them out.
         for adopter in others
             .into_iter()
             .chain(shown.ended_list.iter().take(ENDED_MAX))
@@ -109,7 +109,7 @@ fn sentence(text: &str) -> String {
     capital(text) + if is_closed { "" } else { "." }
 }
 
-/// Returns enough of a digest to tell versions apart.
+/// Returns a digest prefix long enough to distinguish versions.
 pub(super) fn short_digest(digest: &str) -> &str {
     digest.get(..12).unwrap_or(digest)
 }

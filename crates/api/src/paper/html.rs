@@ -1,4 +1,4 @@
-//! A paper as one HTML file that browsers, Word and LibreOffice open.
+//! Renders a paper as a single HTML file for browsers, Word and LibreOffice.
 
 use askama::Template;
 
@@ -12,11 +12,11 @@ struct Page<'a> {
 }
 
 impl Paper {
-    /// Returns a document for A4 that loads nothing else.
+    /// Renders a self-contained A4 document.
     ///
     /// # Errors
     ///
-    /// `internal` if the template cannot be filled in.
+    /// Returns `internal` if the template fails to render.
     pub fn html(&self) -> Result<String, Failure> {
         Page { paper: self }.render().map_err(Failure::internal)
     }

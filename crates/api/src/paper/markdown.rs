@@ -1,9 +1,9 @@
-//! A paper as Markdown, with a table in GitHub's dialect.
+//! Renders a paper as GitHub-flavoured Markdown.
 
 use super::{Block, Paper, TableCell};
 
 impl Paper {
-    /// Returns the paper as Markdown. Text of entries cannot add markup to it.
+    /// Renders the paper as Markdown, escaping any markup in entry text.
     #[must_use]
     pub fn markdown(&self) -> String {
         let mut parts = vec![
@@ -48,7 +48,8 @@ fn cell(TableCell { text, note }: &TableCell) -> String {
     })
 }
 
-/// Square brackets stay readable: they make a link only with a parenthesis or colon behind them.
+/// Escapes Markdown syntax. Square brackets are left readable; the `(` or `:` that would turn them
+/// into a link is escaped instead.
 fn escaped(text: &str) -> String {
     // Indented text would be a code block.
     let text = text.trim_start();
@@ -66,7 +67,7 @@ fn escaped(text: &str) -> String {
     safe
 }
 
-/// Returns the position of the sign that would start a list, a rule or a checkbox.
+/// Returns the offset of a character that would start a list, rule or checkbox.
 fn list_marker(text: &str) -> Option<usize> {
     let rest = text.trim_start_matches(|c: char| c.is_ascii_digit());
     let digits = text.len() - rest.len();

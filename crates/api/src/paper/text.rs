@@ -1,4 +1,4 @@
-//! The text of a paper. What people still have to write stands in square brackets.
+//! The text of a paper. Placeholders for the author are in square brackets.
 
 use std::collections::BTreeMap;
 
@@ -8,35 +8,29 @@ use crate::wording::text::{joined, line, listed, shortened};
 use crate::wording::{adopters, costs, labels};
 use crate::{Amount, CostRange, Costs, Entry, Foreign, OpenPoint, PaperData, ShowData};
 
-/// Characters of a solution's name where it is repeated.
+/// Maximum length of a solution's short name.
 const NAME_CHARS: usize = 40;
 
 /// A paper in one language. All strings are plain text, which a renderer must escape.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Paper {
-    /// The language of the text.
     pub language: Language,
-    /// County, office and day.
+    /// County, office and date.
     pub letterhead: String,
-    /// The subject of the paper.
     pub title: String,
     /// Occasion, solutions, experience, open points, proposed decision, sources.
     pub sections: Vec<Section>,
 }
 
-/// A part of a paper.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Section {
-    /// Its heading.
     pub heading: String,
-    /// Its content.
     pub blocks: Vec<Block>,
 }
 
-/// A piece of a section.
+/// A content block within a section.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Block {
-    /// Running text.
     Paragraph(String),
     /// Small print.
     Note(String),
@@ -46,17 +40,16 @@ pub enum Block {
     Table(Vec<String>, Vec<Vec<TableCell>>),
 }
 
-/// A cell of a paper's table.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct TableCell {
-    /// The name or figure; may be empty.
+    /// A name or figure; may be empty.
     pub text: String,
     /// Small print below it; may be empty.
     pub note: String,
 }
 
 impl Paper {
-    /// Puts the facts in words. The more solutions there are, the less is quoted about each.
+    /// Builds the paper. With more solutions, each gets fewer quotations.
     #[must_use]
     pub fn new(data: &PaperData, language: Language) -> Self {
         let names = names(data);
@@ -107,7 +100,7 @@ impl Paper {
     }
 }
 
-/// Returns short names; references where two would be the same.
+/// Returns a short name per solution, or its reference if the name is ambiguous.
 fn names(data: &PaperData) -> Vec<String> {
     let short = |shown: &ShowData| {
         shortened(
@@ -137,8 +130,8 @@ fn names(data: &PaperData) -> Vec<String> {
         .collect()
 }
 
-/// Returns where a solution comes from. Whoever mirrors it did not make it, and the source is only
-/// that publisher's claim.
+/// Returns the origin of a solution. For a mirror, this makes clear that the publisher is not the
+/// maker and that the source is unverified.
 fn origin(language: Language, entry: &Entry) -> Foreign {
     let name = &entry.publisher.name;
     entry.mirror.as_ref().map_or_else(
@@ -150,8 +143,10 @@ fn origin(language: Language, entry: &Entry) -> Foreign {
     )
 }
 
-/// Returns who states the upper end of the costs in five years, and their figures. The highest
-/// one-off and yearly costs of different counties would add up to more than the table says.
+/// Returns the name and the costs of the publisher or adopter with the highest five-year cost.
+///
+/// All figures come from that one source. Adding one county's one-off cost to another's yearly cost
+/// could exceed the total shown in the table.
 fn dearest(language: Language, shown: &ShowData) -> Option<(Foreign, &Costs)> {
     let highest = shown.costs.five_years?.max_cents;
     shown
@@ -181,7 +176,7 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
             None,
         )
     };
-    // A budget needs figures that lack no part.
+    // Incomplete amounts cannot be budgeted, so use a placeholder.
     let figure = |amount: Option<Amount>| match amount {
         Some(amount) if !amount.at_least => labels::euros(language, amount.cents),
         _ => language.say("paper-amount"),
@@ -293,7 +288,7 @@ fn row(language: Language, name: &str, shown: &ShowData) -> Vec<TableCell> {
     ]
 }
 
-/// Says each point once; points that concern the same solutions share a bullet.
+/// Lists each open point once, grouping points that apply to the same solutions.
 fn open_points(language: Language, data: &PaperData, names: &[String]) -> Vec<String> {
     let mut concerned: BTreeMap<OpenPoint, Vec<String>> = BTreeMap::new();
     for (item, name) in data.items.iter().zip(names) {

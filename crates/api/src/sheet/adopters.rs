@@ -1,4 +1,4 @@
-//! The counties that use an entry as a table.
+//! Table of an entry's adopters.
 
 use super::{Cell, Sheet};
 use crate::i18n::Language;
@@ -6,7 +6,7 @@ use crate::wording::text::line;
 use crate::wording::{adopters, costs, labels};
 use crate::{AdoptersData, Amount};
 
-/// Returns a row for each county.
+/// Builds a sheet with one row per county.
 #[must_use]
 pub fn sheet(data: &AdoptersData, language: Language) -> Sheet {
     let cents =

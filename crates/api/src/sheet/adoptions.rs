@@ -1,4 +1,4 @@
-//! The entries that this county uses as a table.
+//! Table of this county's adoptions.
 
 use super::{Cell, Sheet};
 use crate::AdoptionsData;
@@ -6,7 +6,7 @@ use crate::i18n::Language;
 use crate::wording::text::{joined, line};
 use crate::wording::{labels, notices};
 
-/// Returns a row for each adoption.
+/// Builds a sheet with one row per adoption.
 #[must_use]
 pub fn sheet(data: &AdoptionsData, language: Language) -> Sheet {
     Sheet::of(

@@ -10,7 +10,7 @@ use crate::i18n::Language;
 use crate::wording::{comparison, costs, labels};
 use crate::{Amount, CompareData, Freshness, terminal};
 
-/// Returns the comparison for people. Amounts are numbers, with their sureness in the row below.
+/// Builds a localised sheet. Amounts are numeric cells, with their reliability in the row below.
 #[must_use]
 pub fn sheet(data: &CompareData, language: Language) -> Sheet {
     let references = data
@@ -75,7 +75,7 @@ pub fn sheet(data: &CompareData, language: Language) -> Sheet {
     }
 }
 
-/// Returns all rows for programs.
+/// Returns all rows as machine-readable CSV.
 #[must_use]
 pub fn csv(data: &CompareData) -> String {
     let references = data.items.iter().map(|item| item.reference.clone());
@@ -93,7 +93,7 @@ pub fn csv(data: &CompareData) -> String {
     text
 }
 
-/// Returns a cell for programs; the values of a list are apart by semicolons.
+/// Formats a cell for machine-readable output. List items are separated by semicolons.
 #[must_use]
 pub fn plain(cell: &Value) -> String {
     match cell {

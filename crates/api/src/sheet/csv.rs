@@ -1,14 +1,14 @@
-//! Lines of CSV (RFC 4180) in which a spreadsheet finds no formula.
+//! CSV output (RFC 4180) with protection against formula injection.
 
 use crate::terminal;
 
-/// Returns one line with its line break.
+/// Formats one record, including its CRLF.
 pub(super) fn line(cells: impl IntoIterator<Item = String>, separator: &str) -> String {
     let cells: Vec<String> = cells.into_iter().map(|cell| quoted(&cell)).collect();
     cells.join(separator) + "\r\n"
 }
 
-/// Both separators are quoted, because the reader may split at either.
+/// Escapes a cell. Both `,` and `;` trigger quoting, because the reader may split at either.
 fn quoted(cell: &str) -> String {
     let mut text = terminal::line(cell);
     if text.trim_start().starts_with(['=', '+', '-', '@']) {

@@ -1,4 +1,4 @@
-//! All hits of a search as a table.
+//! Table of search hits.
 
 use crate::i18n::Language;
 use crate::{CostRange, Foreign, SearchHit, StatedRange};
@@ -7,7 +7,7 @@ use super::{Cell, Sheet, csv};
 use crate::wording::text::{joined, line};
 use crate::wording::{costs, labels};
 
-/// Columns of CSV, by the names of JSON.
+/// CSV column names, matching the JSON field names.
 const COLUMNS: [&str; 30] = [
     "ref",
     "kind",
@@ -41,8 +41,7 @@ const COLUMNS: [&str; 30] = [
     "silent_since",
 ];
 
-/// Returns hits as CSV (RFC 4180) in the words of JSON, several values of a cell apart by
-/// semicolons.
+/// Returns machine-readable CSV (RFC 4180). Multiple values in a cell are separated by semicolons.
 #[must_use]
 pub fn csv(hits: &[SearchHit]) -> String {
     let mut text = format!("{}\r\n", COLUMNS.join(","));
@@ -92,7 +91,7 @@ pub fn csv(hits: &[SearchHit]) -> String {
     text
 }
 
-/// Returns hits in the reader's language.
+/// Builds a localised sheet with one row per hit.
 #[must_use]
 pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
     let min =

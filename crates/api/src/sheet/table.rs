@@ -1,38 +1,33 @@
-//! A table for people, with typed cells.
+//! A localised table with typed cells.
 
 use super::csv;
 use crate::i18n::{Language, day};
 use crate::{Day, terminal};
 
-/// The message of a heading, and the cell of an item below it.
+/// The message key of a heading, and a function that returns an item's cell.
 type Column<'a, T> = (&'a str, &'a dyn Fn(&T) -> Cell);
 
-/// A typed cell.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Cell {
-    /// An empty cell.
     Empty,
-    /// A text, whatever it looks like.
+    /// Text, even if it looks like a number.
     Text(String),
-    /// A whole number.
     Number(u64),
-    /// An amount of euros.
+    /// An amount in euro cents.
     Cents(u64),
-    /// A day.
     Day(Day),
 }
 
 /// A table with a heading for each column.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Sheet {
-    /// Headings of the columns.
     pub headings: Vec<String>,
-    /// The rows, a cell for each heading.
+    /// Each row has one cell per heading.
     pub rows: Vec<Vec<Cell>>,
 }
 
 impl Cell {
-    /// Returns a text, empty where it has no letter.
+    /// Creates a sanitised text cell, or `Empty` if no text remains.
     pub(super) fn text(text: impl AsRef<str>) -> Self {
         let clean = terminal::line(text.as_ref());
         if clean.is_empty() {
@@ -46,7 +41,7 @@ impl Cell {
         text.map_or(Self::Empty, Self::text)
     }
 
-    /// Returns the cell as it is typed into a spreadsheet that is set to this language.
+    /// Formats the cell as input for a spreadsheet that uses `language`.
     #[must_use]
     pub fn typed(&self, language: Language) -> String {
         match (self, language) {
@@ -73,8 +68,8 @@ impl Sheet {
         }
     }
 
-    /// Returns CSV as spreadsheets of this language expect it: UTF-8 with a byte order mark, and in
-    /// German with semicolons and decimal commas.
+    /// Returns CSV for spreadsheets: UTF-8 with a byte order mark, using semicolons and decimal
+    /// commas for German.
     #[must_use]
     pub fn csv(&self, language: Language) -> String {
         let separator = match language {

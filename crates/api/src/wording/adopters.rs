@@ -1,4 +1,4 @@
-//! Who uses an entry, and how it went for them.
+//! Text describing an entry's adopters and their experience.
 
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL};
 
@@ -7,11 +7,11 @@ use super::{costs, labels};
 use crate::i18n::{Language, args, day};
 use crate::{AdoptionCounts, Day, Experience, Foreign};
 
-/// Counties that a sentence names at most.
+/// Maximum number of counties named in a sentence.
 const NAMES_MAX: usize = 3;
 
-/// Returns "in 3 Kreisen in Betrieb, in 1 in Vorbereitung, von 1 beendet", with some of the names of
-/// those that have it in operation.
+/// Summarises the adopter counts, for example "in 3 Kreisen in Betrieb, von 1 beendet". Includes
+/// the first few `names` of counties that operate the entry.
 #[must_use]
 pub fn in_use(language: Language, counts: AdoptionCounts, names: &[Foreign]) -> String {
     if counts == AdoptionCounts::default() {
@@ -39,8 +39,8 @@ pub fn in_use(language: Language, counts: AdoptionCounts, names: &[Foreign]) -> 
     )
 }
 
-/// Returns "in Betrieb seit 01.12.2022" for the present stage, "Einführung ab 01.06.2022" for an
-/// earlier one.
+/// Formats a stage with its start date, for example "in Betrieb seit 01.12.2022" for the current
+/// stage or "Einführung ab 01.06.2022" for a past one.
 #[must_use]
 pub fn stage(language: Language, stage: &str, since: Option<Day>, is_present: bool) -> String {
     let Some(since) = since else {
@@ -58,7 +58,7 @@ pub fn stage(language: Language, stage: &str, since: Option<Day>, is_present: bo
     )
 }
 
-/// Returns all stages of an adoption with their days, and why it ended.
+/// Lists all stages of an adoption with their dates, and why it ended.
 #[must_use]
 pub fn course(language: Language, experience: &Experience) -> String {
     let stages = experience.stages.iter().map(|one| {
@@ -72,7 +72,7 @@ pub fn course(language: Language, experience: &Experience) -> String {
     joined(stages.chain([ending(language, experience)]), ", ")
 }
 
-/// Returns why an adoption ended and what replaced it; empty if it goes on.
+/// Describes why an adoption ended and what replaced it. Empty for an ongoing adoption.
 #[must_use]
 pub fn ending(language: Language, experience: &Experience) -> String {
     let successor = experience
@@ -92,7 +92,7 @@ pub fn ending(language: Language, experience: &Experience) -> String {
     )
 }
 
-/// Returns who runs it for an adopter.
+/// Describes the adopter's operating model.
 #[must_use]
 pub fn operated(language: Language, experience: &Experience) -> Option<String> {
     Some(labels::spoken(
@@ -102,7 +102,7 @@ pub fn operated(language: Language, experience: &Experience) -> Option<String> {
     ))
 }
 
-/// Returns all that an adopter reports, line by line: course, operation, costs, lessons, contact.
+/// Returns an adopter's full report as lines: stages, operating model, costs, lessons and contact.
 #[must_use]
 pub fn report(language: Language, experience: &Experience) -> Vec<String> {
     let mut lines = vec![joined(

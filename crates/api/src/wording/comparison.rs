@@ -9,7 +9,7 @@ use super::{adopters, costs, fields, labels};
 use crate::i18n::{Language, args, whole};
 use crate::{AdoptionCounts, Amount, CompareData, CompareRow, CostRange, StatedRange, UnitPrice};
 
-/// Rows of solutions that programs get, and that people find in other rows.
+/// Rows omitted from human-readable comparisons of solutions, because other rows cover them.
 const FOR_PROGRAMS: [&str; 11] = [
     "confirmed",
     "unconfirmed",
@@ -24,7 +24,7 @@ const FOR_PROGRAMS: [&str; 11] = [
     "maintained_until",
 ];
 
-/// Returns the rows that people read.
+/// Returns the rows to show in human-readable output.
 pub fn rows(data: &CompareData) -> impl Iterator<Item = &CompareRow> {
     let of_solutions = data.items.iter().all(crate::Entry::is_solution);
     data.rows
@@ -32,7 +32,8 @@ pub fn rows(data: &CompareData) -> impl Iterator<Item = &CompareRow> {
         .filter(move |row| !(of_solutions && FOR_PROGRAMS.contains(&row.key.as_str())))
 }
 
-/// Returns what all solutions have in common in a row, if that is understood without the row's name.
+/// Returns the value of `row` if it is the same for all solutions and can be understood without the
+/// row's label.
 #[must_use]
 pub fn common(language: Language, data: &CompareData, row: &CompareRow) -> Option<String> {
     let value = row
@@ -49,7 +50,7 @@ pub fn common(language: Language, data: &CompareData, row: &CompareRow) -> Optio
     }
 }
 
-/// Returns what is compared in a row.
+/// Returns the localised label of a row.
 #[must_use]
 pub fn name(language: Language, data: &CompareData, row: &CompareRow) -> String {
     schema_of(data, row)
@@ -58,7 +59,7 @@ pub fn name(language: Language, data: &CompareData, row: &CompareRow) -> String 
         .unwrap_or_else(|| language.say(&format!("compare-{}", row.key)))
 }
 
-/// Returns the cells of a row in words.
+/// Returns the localised cells of a row.
 #[must_use]
 pub fn cells(language: Language, data: &CompareData, row: &CompareRow) -> Vec<String> {
     let worded = |(column, value)| match data.items.get(column) {
@@ -84,7 +85,7 @@ fn cell(language: Language, data: &CompareData, row: &CompareRow, cell: &Value) 
         .unwrap_or_else(|| plain(language, &row.key, cell))
 }
 
-/// Returns the kind in whose schema a row is a field.
+/// Returns the entry kind whose schema defines the row's field, if any.
 fn schema_of<'a>(data: &'a CompareData, row: &CompareRow) -> Option<&'a str> {
     match (data.items.first()?.kind.as_str(), row.key.as_str()) {
         ("asset" | "service", "maintenance" | "privacy" | "accessibility") => Some("asset"),

@@ -1,4 +1,4 @@
-//! Amounts and ranges of money, with how sure they are.
+//! Formatting of amounts and cost ranges, including their reliability.
 
 use kreisnetz_entries::vocabulary::COST_BASIS;
 
@@ -7,7 +7,7 @@ use super::text::{joined, listed};
 use crate::i18n::{Language, args, whole};
 use crate::{CostRange, CostSummary, Costs, StatedRange, Sureness, UnitPrice};
 
-/// Returns "27 500 €", "mindestens 25 500 €" or "23 500–36 000 €".
+/// Formats an amount or range, such as "27 500 €", "mindestens 25 500 €" or "23 500–36 000 €".
 pub fn money(language: Language, range: impl Into<CostRange>) -> String {
     let range = range.into();
     if range.min_cents != range.max_cents {
@@ -22,7 +22,7 @@ pub fn money(language: Language, range: impl Into<CostRange>) -> String {
     }
 }
 
-/// Returns "abgerechnet", "laut Angebot", "zum Teil geschätzt" or "geschätzt".
+/// Returns the label for a reliability level, such as "laut Angebot".
 #[must_use]
 pub fn sureness(language: Language, sureness: Sureness) -> String {
     language.say(match sureness {
@@ -33,7 +33,7 @@ pub fn sureness(language: Language, sureness: Sureness) -> String {
     })
 }
 
-/// Returns the sureness of a figure, and the parts that it lacks.
+/// Describes the reliability of an amount and its missing components.
 pub fn caveat(language: Language, range: impl Into<CostRange>) -> String {
     let range = range.into();
     joined(
@@ -64,14 +64,14 @@ fn missing(language: Language, range: CostRange) -> String {
     }
 }
 
-/// Returns "27 500 € (zum Teil geschätzt)".
+/// Formats an amount with its reliability, such as "27 500 € (zum Teil geschätzt)".
 pub fn qualified(language: Language, range: impl Into<CostRange>) -> String {
     phrase(language, "cost-plain", range.into())
 }
 
 fn phrase(language: Language, key: &str, range: CostRange) -> String {
     let amount = language.text(key, &args!["amount" => money(language, range)]);
-    // A single amount says "at least" itself.
+    // For a single amount, `money` already adds "at least".
     let at_least = range.at_least && range.min_cents != range.max_cents;
     format!(
         "{amount} ({})",
@@ -79,7 +79,7 @@ fn phrase(language: Language, key: &str, range: CostRange) -> String {
     )
 }
 
-/// Returns "0,14 € je Einwohner und Jahr (laut Angebot)", several apart by commas.
+/// Formats comma-separated unit prices, such as "0,14 € je Einwohner und Jahr (laut Angebot)".
 #[must_use]
 pub fn unit_prices(language: Language, prices: &[UnitPrice]) -> String {
     let one = |unit: &UnitPrice| {
@@ -93,7 +93,7 @@ pub fn unit_prices(language: Language, prices: &[UnitPrice]) -> String {
     joined(prices.iter().map(one), ", ")
 }
 
-/// Returns "12–24 Personentage".
+/// Formats an effort range, such as "12–24 Personentage".
 #[must_use]
 pub fn days(language: Language, range: StatedRange) -> String {
     let ends = [
@@ -106,8 +106,8 @@ pub fn days(language: Language, range: StatedRange) -> String {
     )
 }
 
-/// Returns the yearly costs for a list, "3 900–5 100 € im Jahr"; else the prices by unit, else the
-/// one-off costs. Empty where nobody states any.
+/// Formats the yearly cost for a list, such as "3 900–5 100 € im Jahr". Falls back to the unit
+/// prices, then to the one-off cost. Empty if no costs are stated.
 #[must_use]
 pub fn brief(language: Language, costs: &CostSummary) -> String {
     let said = |key, range| language.text(key, &args!["amount" => money(language, range)]);
@@ -118,8 +118,8 @@ pub fn brief(language: Language, costs: &CostSummary) -> String {
     }
 }
 
-/// Returns the costs over all who state them in up to three lines: yearly, one-off with the effort,
-/// and in five years.
+/// Summarises the costs of all sources in up to three lines: yearly, one-off with effort, and
+/// five-year.
 #[must_use]
 pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
     lines(
@@ -130,7 +130,7 @@ pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
     )
 }
 
-/// Returns the same for the figures of one publisher or adopter.
+/// Like `summary`, but for a single publisher or adopter.
 #[must_use]
 pub fn of_one(language: Language, costs: &Costs) -> Vec<String> {
     let amounts =
@@ -172,7 +172,8 @@ fn lines(
         .collect()
 }
 
-/// Returns what all figures assume: "brutto, ohne eigenes Personal, für 48 424 Einwohner".
+/// Describes the assumptions behind all amounts, such as "brutto, ohne eigenes Personal, für 48 424
+/// Einwohner".
 #[must_use]
 pub fn basis(language: Language, population: Option<u64>) -> String {
     match population {

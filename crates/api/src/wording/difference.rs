@@ -1,5 +1,5 @@
-//! A changed field in the words of its schema: `costs[0].eur` becomes a name and an amount of
-//! euros.
+//! Formats a changed field using its schema. For example, `costs[0].eur` is shown as a label and an
+//! amount in euros.
 
 use crate::i18n::Language;
 use crate::{Difference, Foreign, terminal};
@@ -10,21 +10,22 @@ use serde_json::Value;
 use super::text::joined;
 use super::{fields, labels};
 
-/// What names the version of a reference in bytes; people are told its name and number.
+/// Internal fields of a reference. Changes to them are hidden, because readers are shown the
+/// reference's name and sequence number instead.
 const OF_REFERENCES: [&str; 3] = ["publisher", "slug", "digest"];
-/// Unchanged words that are shown on each side of a change.
+/// Number of unchanged words shown on each side of a change.
 const CONTEXT_WORDS: usize = 5;
-/// Items of a list are apart by this.
+/// List item separator.
 const APART: &str = ", ";
 
-/// A place in an entry: what it is called, and what stands there.
+/// The label and type of a field path.
 struct NamedField {
     name: String,
     shape: Shape,
 }
 
-/// Returns `name: before → after`, or nothing for a change that another one tells; a path that no
-/// schema has stays as it is.
+/// Formats a change as `name: before → after`. Returns `None` if another change already covers it.
+/// Paths that are not in the schema are shown as is.
 #[must_use]
 pub fn change_text(kind: &str, change: &Difference, language: Language) -> Option<String> {
     match change.field.as_str() {
@@ -58,7 +59,7 @@ pub fn change_text(kind: &str, change: &Difference, language: Language) -> Optio
         .map(|text| text.as_ref().map_or_else(|| "–".to_owned(), worded));
     let [before, after] = passages([before, after]);
     let name = place.as_ref().map_or(&change.field, |place| &place.name);
-    // The keys of a path are as foreign as its values.
+    // The path is as untrusted as the values.
     Some(terminal::line(&format!("{name}: {before} → {after}")))
 }
 
@@ -79,7 +80,8 @@ fn place(kind: &str, path: &str, language: Language) -> Option<NamedField> {
     )
 }
 
-/// Returns the place of a field, or of the item of its list that the step names.
+/// Returns the label and type of `field`, or of the list item selected by the indices in `step`,
+/// such as `costs[0]`.
 fn entered(field: &Field, step: &str, name: String) -> Option<NamedField> {
     let mut place = NamedField {
         name,
@@ -132,7 +134,7 @@ fn within(place: NamedField, step: &str, language: Language) -> Option<NamedFiel
     })
 }
 
-/// The change gives every value as text; a list is one text.
+/// Formats a value given as text by a `Difference`. In that form, an entire list is one string.
 fn value(shape: &Shape, text: &str, language: Language) -> String {
     match shape {
         Shape::List { of, .. } => text
@@ -150,7 +152,7 @@ fn value(shape: &Shape, text: &str, language: Language) -> String {
     }
 }
 
-/// Leaves out the words that two texts begin and end with alike, but for a few.
+/// Elides the common prefix and suffix of two texts, keeping a few words of context.
 fn passages(texts: [String; 2]) -> [String; 2] {
     let [before, after] = texts
         .each_ref()
@@ -199,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn of_a_long_text_only_the_changed_passage_is_shown() {
+    fn elides_unchanged_words() {
         let text = |word| format!("a b c d e f g {word} h i j k l m n");
         assert_eq!(
             told_of(
@@ -214,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn uelzens_new_price_is_told_in_euros_and_its_new_state_in_words() {
+    fn formats_values_by_schema() {
         let cases = [
             (
                 "costs[0].eur",
@@ -249,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reference_that_moved_on_is_one_line_and_an_unknown_path_stays_as_it_is() {
+    fn handles_references_and_unknown_paths() {
         assert_eq!(
             told_of("asset", "based_on[0].digest", Some("aa"), Some("bb")),
             None

@@ -1,4 +1,4 @@
-//! What is said about an entry: the answers that come first, and everything.
+//! Text for an entry's overview and full details.
 
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, REL, STAGE, STATE};
 
@@ -7,7 +7,7 @@ use super::{Fact, adopters, costs, fields, findings, labels, related};
 use crate::i18n::{Language, args, day, day_of, size};
 use crate::{AdoptionCounts, Freshness, ShowData, terminal};
 
-/// Returns "Baustein (Software) von Uelzen, in Betrieb, Stand 18.12.2026".
+/// Returns the byline, such as "Baustein (Software) von Uelzen, in Betrieb, Stand 18.12.2026".
 #[must_use]
 pub fn origin(language: Language, data: &ShowData) -> String {
     let entry = &data.entry;
@@ -46,7 +46,7 @@ pub fn origin(language: Language, data: &ShowData) -> String {
     joined(parts, ", ")
 }
 
-/// Returns what a reader must know before relying on the entry.
+/// Returns warnings for an entry that is withdrawn, outdated or had characters removed.
 #[must_use]
 pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
     let withdrawn = (data.entry.freshness == Freshness::Withdrawn).then(|| {
@@ -64,7 +64,7 @@ pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
         .collect()
 }
 
-/// Returns the notes on an entry that is old or expired, or whose publisher is silent.
+/// Returns warnings for an entry that is old or expired, or whose publisher is silent.
 #[must_use]
 pub fn age_warnings(language: Language, entry: &crate::Entry) -> Vec<String> {
     let dated = |key, at| language.text(key, &args!["day" => day_of(language, at)]);
@@ -77,7 +77,8 @@ pub fn age_warnings(language: Language, entry: &crate::Entry) -> Vec<String> {
     silence.into_iter().chain(age).collect()
 }
 
-/// Returns "REFERENCE: note" for each compared entry that is old, expired or of a silent publisher.
+/// Returns a `REFERENCE: note` line for each entry that is old or expired, or whose publisher is
+/// silent.
 #[must_use]
 pub fn age_notes(language: Language, entries: &[crate::Entry]) -> Vec<String> {
     let aged = entries
@@ -90,7 +91,7 @@ pub fn age_notes(language: Language, entries: &[crate::Entry]) -> Vec<String> {
     .collect()
 }
 
-/// Returns "5 confirmed copies (3 Jan 2027)".
+/// Describes the confirmed copies, such as "5 confirmed copies (3 Jan 2027)".
 #[must_use]
 pub fn copies(language: Language, data: &ShowData) -> String {
     data.copies.map_or_else(
@@ -105,8 +106,8 @@ pub fn copies(language: Language, data: &ShowData) -> String {
     )
 }
 
-/// Returns the first answers. For a solution: who uses it, what it costs, whether it works. For other
-/// kinds, their main fields. Of findings, measures and matches there are at most `items` each.
+/// Returns the key facts: adopters, costs and results for a solution, and the main fields for other
+/// kinds. Findings, measures and matches are limited to `items` each.
 #[must_use]
 pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> {
     let kind = &data.entry.kind;
@@ -137,7 +138,7 @@ pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> 
     facts
 }
 
-/// Adds "1/3" to the heading of a list that is not complete.
+/// Appends a count such as "1/3" to the heading of a truncated list.
 fn count_in_heading(facts: &mut [Fact], shown: usize, left_out: usize) {
     for fact in facts.iter_mut().filter(|_| left_out > 0) {
         fact.name
@@ -209,7 +210,7 @@ fn main_fields(kind: &str) -> &'static [&'static str] {
     }
 }
 
-/// Returns whom to ask: the adopter most like this county first, then the publisher.
+/// Returns the contacts: the most similar adopter first, then the publisher.
 #[must_use]
 pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
     let adopter = data.closest_adopter().and_then(|adopter| {
@@ -252,7 +253,7 @@ pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
         .collect()
 }
 
-/// Returns everything but the description and the reports of single adopters.
+/// Returns all facts except the description and the reports of individual adopters.
 #[must_use]
 pub fn everything(language: Language, data: &ShowData) -> Vec<Fact> {
     let entry = &data.entry;
@@ -349,7 +350,7 @@ fn use_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
     facts
 }
 
-/// Returns whether it works. Each finding is followed by its limits.
+/// Returns up to `most` findings, each followed by its limitations.
 fn results(language: Language, data: &ShowData, most: Option<usize>) -> Vec<Fact> {
     let in_full = most.is_none();
     let fact = |text| Fact::new(language, "heading-results", text);
@@ -425,7 +426,7 @@ fn signed(language: Language, data: &ShowData) -> String {
     )
 }
 
-/// Says whether nothing speaks for the state that an asset claims but its publisher's word.
+/// Whether an asset claims to be piloted or in operation without any supporting evidence.
 fn is_unproven(data: &ShowData) -> bool {
     let claims = matches!(data.entry.state.as_deref(), Some("piloted" | "operation"));
     data.entry.kind == "asset"
@@ -434,7 +435,7 @@ fn is_unproven(data: &ShowData) -> bool {
         && data.service_judgements_list.is_empty()
 }
 
-/// Says whether something was removed from the texts before they were printed.
+/// Whether sanitising changes any of the entry's texts.
 fn is_altered(data: &ShowData) -> bool {
     let entry = &data.entry;
     let mut texts = vec![

@@ -1,15 +1,15 @@
-//! A statement under a short heading.
+//! Labelled statements.
 
 use crate::i18n::Language;
 
 /// A statement under a short heading, such as "Wartung: durch den Kreis, bis 31.12.2027".
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Fact {
-    /// The heading. Facts that follow each other may have the same one.
+    /// The heading. Consecutive facts may share it.
     pub name: String,
     /// The statement, on one line.
     pub text: String,
-    /// `county/slug` of an entry that says more.
+    /// `county/slug` of an entry with more information.
     pub see: Option<String>,
 }
 

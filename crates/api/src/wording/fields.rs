@@ -1,8 +1,8 @@
-//! The fields of an entry as people say them.
+//! Human-readable text for entry fields.
 //!
-//! The schema gives the order and the shapes, `fields.ftl` the words: `label-KIND-FIELD` or
-//! `label-FIELD` is the heading, `phrase-FIELD` and `phrase-TABLE-FIELD` put a value into a phrase.
-//! A field without such a message has the name of its schema and its bare value.
+//! The schema defines order and types, and `fields.ftl` the wording. `label-KIND-FIELD` or
+//! `label-FIELD` is the heading, and `phrase-FIELD` or `phrase-TABLE-FIELD` wraps the value in a
+//! phrase. Without these messages, the schema's label and the bare value are used.
 
 use kreisnetz_entries::county;
 use kreisnetz_entries::schema::{self, Field, Shape};
@@ -14,7 +14,7 @@ use super::{Fact, adopters, findings, labels};
 use crate::i18n::{Args, Language, args, day, decimal_of, whole};
 use crate::{Day, Entry, PublisherKind, terminal};
 
-/// Fields that have lines of their own elsewhere.
+/// Fields that are rendered elsewhere, by kind.
 const SAID_ELSEWHERE: [(&str, &[&str]); 4] = [
     ("adoption", &["stage"]),
     (
@@ -24,10 +24,10 @@ const SAID_ELSEWHERE: [(&str, &[&str]); 4] = [
     ("county", &["short_name"]),
     ("strategy", &["measures"]),
 ];
-/// The bound of years in the schemas; their digits stand in no groups.
+/// Fields with this upper bound are years, and are formatted without thousands separators.
 const YEAR_MAX: u64 = 2099;
 
-/// Returns the fields that are there, in the order of the schema; long items of a list one by one.
+/// Returns the fields present in `body`, in schema order. Long list items become separate facts.
 #[must_use]
 pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fact> {
     let mut facts = Vec::new();
@@ -52,7 +52,7 @@ pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fac
     facts
 }
 
-/// Returns one fact for each of the named fields that is there.
+/// Returns one fact for each field in `names` that is present in `body`.
 #[must_use]
 pub fn selected(
     language: Language,
@@ -67,7 +67,7 @@ pub fn selected(
         .collect()
 }
 
-/// Returns a field with a value; `None` where the kind has no such field.
+/// Formats one field. Returns `None` if `kind` has no such field.
 #[must_use]
 pub fn one(language: Language, kind: &str, name: &str, given: &Value) -> Option<Fact> {
     let field = fields_of(kind).iter().find(|field| field.name == name)?;
@@ -78,8 +78,8 @@ pub fn one(language: Language, kind: &str, name: &str, given: &Value) -> Option<
     })
 }
 
-/// Returns the field `maintenance` of an entry for wording: "internal" means "by the county" only
-/// where a county made the asset.
+/// Adjusts the `maintenance` field for display: `internal` reads as "by the county" only if a
+/// county made the asset.
 #[must_use]
 pub fn maintenance(entry: &Entry, given: &Value) -> Value {
     let is_countys = entry.publisher.kind == PublisherKind::County && entry.mirror.is_none();
@@ -104,7 +104,7 @@ pub(super) fn label(language: Language, kind: &str, field: &Field) -> String {
     .unwrap_or_else(|| capital(name(field, language)))
 }
 
-/// Returns what the schema calls a field.
+/// Returns the field's label from the schema.
 pub(super) fn name(field: &Field, language: Language) -> &'static str {
     match language {
         Language::German => field.label_de(),
@@ -118,7 +118,7 @@ fn phrase(language: Language, path: &str, field: &Field, given: &Value) -> Strin
         return text;
     }
     let mut args = args!["value" => &text];
-    // A message chooses its variant by the value as it was signed.
+    // Pass the raw value too, because messages use it to select a variant.
     match given {
         Value::Number(number) => args.set("raw", number.as_u64().unwrap_or_default()),
         Value::String(word) => args.set("raw", word),
@@ -130,12 +130,12 @@ fn phrase(language: Language, path: &str, field: &Field, given: &Value) -> Strin
         .unwrap_or(text)
 }
 
-/// Says whether values of a shape may contain commas.
+/// Whether values of this shape may contain commas.
 const fn is_long(shape: &Shape) -> bool {
     matches!(shape, Shape::Table(_) | Shape::LangLine { .. })
 }
 
-/// Returns the bare value of the field `name`.
+/// Formats the value of the field `name` without a surrounding phrase.
 pub(super) fn value(language: Language, name: &str, shape: &Shape, given: &Value) -> String {
     match (shape, given) {
         (Shape::List { of, .. }, Value::Array(items)) => joined(
@@ -267,7 +267,8 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
     }
 }
 
-/// German needs the gender of the body that decided, which the usual endings give away.
+/// Formats an approval. German needs the grammatical gender of the deciding body, which is guessed
+/// from its suffix.
 fn approval(language: Language, body: &str, day: &str) -> String {
     let noun = body.split(' ').next().unwrap_or_default().to_lowercase();
     let ends = |endings: &[&str]| endings.iter().any(|ending| noun.ends_with(ending));
@@ -302,7 +303,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn facts_are_said_as_an_office_says_them() {
+    fn formats_fields_as_phrases() {
         let said = |kind, name, given: Value| {
             let fact = one(Language::German, kind, name, &given).unwrap();
             format!("{}: {}", fact.name, fact.text).replace('\u{a0}', " ")
@@ -362,7 +363,7 @@ mod tests {
     }
 
     #[test]
-    fn no_field_of_any_kind_is_a_list_of_names_or_of_bare_figures() {
+    fn no_field_renders_raw_values() {
         for kind in Kind::ALL {
             let body = example(&Shape::Table(schema::of(*kind).body));
             for language in Language::ALL {

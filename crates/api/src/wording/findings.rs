@@ -1,4 +1,4 @@
-//! What evaluations, pilots and feedback say about an entry.
+//! Text for evaluations, pilots and feedback.
 
 use kreisnetz_entries::vocabulary::{CRITERION, RECOMMENDATION};
 use serde_json::{Map, Value};
@@ -8,7 +8,7 @@ use super::text::{joined, line, quoted, shortened};
 use crate::JudgementNote;
 use crate::i18n::{Language, args};
 
-/// Returns who found what, with at most `most` characters of their own words.
+/// Formats a finding with its author, quoting up to `most` characters.
 #[must_use]
 pub fn finding(language: Language, note: &JudgementNote, most: usize) -> String {
     let key = match (note.kind.as_str(), note.independent) {
@@ -34,8 +34,8 @@ pub fn finding(language: Language, note: &JudgementNote, most: usize) -> String 
     joined([joined(source, ", "), joined(result, " ")], ": ")
 }
 
-/// Returns how far a finding holds: the limits that an evaluation states, in at most `most`
-/// characters; the period of a pilot; the number of people behind feedback.
+/// Describes the scope of a finding: an evaluation's limitations (up to `most` characters), the
+/// number of feedback responses, or a pilot's period.
 #[must_use]
 pub fn limits(language: Language, note: &JudgementNote, most: usize) -> Option<String> {
     if let Some(limits) = &note.limits {
@@ -54,7 +54,7 @@ pub fn limits(language: Language, note: &JudgementNote, most: usize) -> Option<S
     Some(language.text("finding-period", &args!["period" => period]))
 }
 
-/// Returns "Wirkung 4 von 5, Aufwand 3 von 5".
+/// Formats scores, such as "Wirkung 4 von 5, Aufwand 3 von 5".
 #[must_use]
 pub fn scores(language: Language, scores: &Map<String, Value>) -> String {
     let score = |name| {

@@ -3,7 +3,7 @@
 use crate::i18n::{Language, args, day_of};
 use crate::{ConflictHead, ForeignHead, ForeignHeads};
 
-/// Returns a title for a foreign head, and lines with what it changed. `unsaved` is
+/// Returns a title for a foreign head and lines describing its changes. `unsaved` is
 /// [`ForeignHeads::unsaved`].
 #[must_use]
 pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String, Vec<String>) {
@@ -33,7 +33,8 @@ pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String,
         (_, count) => list("foreign-changed", &changed, count),
     }];
     if head.skipped > 0 {
-        // As text, because a thief can choose a number that a float does not hold.
+        // Pass the count as text, because an attacker can choose a number that a float cannot
+        // represent.
         let count = head.skipped.to_string();
         lines.push(language.text("foreign-skipped", &args!["count" => count]));
     }

@@ -1,4 +1,4 @@
-//! The labels of vocabulary terms and publishers.
+//! Localised labels for vocabulary terms and publishers.
 
 use crate::i18n::{Args, Language, args, day, day_of, decimal_of, pointed, whole};
 use crate::{Admission, ContactNote, Day, Entry, Freshness, Publisher, terminal};
@@ -11,7 +11,7 @@ use kreisnetz_entries::vocabulary::{
 
 use super::text::{joined, line};
 
-/// Returns the word for a kind; a kind that this version does not know stays as it is.
+/// Returns the label of an entry kind. Unknown kinds are returned as is.
 #[must_use]
 pub fn kind(language: Language, value: &str) -> String {
     value.parse::<Kind>().map_or_else(
@@ -20,19 +20,19 @@ pub fn kind(language: Language, value: &str) -> String {
     )
 }
 
-/// Returns the words for a field of action.
+/// Returns the label of a topic.
 #[must_use]
 pub fn topic(language: Language, value: &str) -> String {
     term(&TOPIC, language, value)
 }
 
-/// Returns the word for the stage of an adoption.
+/// Returns the label of an adoption stage.
 #[must_use]
 pub fn stage(language: Language, value: &str) -> String {
     term(&STAGE, language, value)
 }
 
-/// Returns the word for the state of an entry; stages of adoptions are states too.
+/// Returns the label of an entry state or adoption stage.
 #[must_use]
 pub fn state(language: Language, value: &str) -> String {
     STATE.term(value).map_or_else(
@@ -41,7 +41,7 @@ pub fn state(language: Language, value: &str) -> String {
     )
 }
 
-/// Returns the word for how this node regards a publisher.
+/// Returns the label of a membership status.
 #[must_use]
 pub fn admission(language: Language, admission: Admission) -> String {
     language.say(match admission {
@@ -53,7 +53,7 @@ pub fn admission(language: Language, admission: Admission) -> String {
     })
 }
 
-/// Returns how JSON names the regard.
+/// Returns the JSON name of a membership status.
 #[must_use]
 pub const fn admission_value(admission: Admission) -> &'static str {
     match admission {
@@ -83,7 +83,7 @@ pub fn freshness(language: Language, entry: &Entry) -> String {
     joined([state, silence], ", ")
 }
 
-/// Returns name and official key.
+/// Returns the publisher's name and AGS.
 #[must_use]
 pub fn publisher(publisher: &Publisher) -> String {
     let name = terminal::line(publisher.name.as_untrusted());
@@ -93,23 +93,23 @@ pub fn publisher(publisher: &Publisher) -> String {
     }
 }
 
-/// Returns the word for why an entry was withdrawn; another reason stays as it is.
+/// Returns the label of a withdrawal reason. Unknown reasons are returned as is.
 #[must_use]
 pub fn withdrawal(language: Language, value: &str) -> String {
-    // A blocked entry appears as withdrawn for this reason.
+    // Blocked entries are reported as withdrawn with the reason `blocked`.
     if value == "blocked" {
         return language.say("withdrawal-blocked");
     }
     term(&WITHDRAW_REASON, language, value)
 }
 
-/// Returns an amount of euros, without cents where there are none.
+/// Formats an amount in euros, omitting zero cents.
 #[must_use]
 pub fn euros(language: Language, cents: u64) -> String {
     language.text("money", &args!["amount" => amount(language, cents)])
 }
 
-/// Returns the same without the currency.
+/// Like `euros`, but without the currency symbol.
 #[must_use]
 pub fn amount(language: Language, cents: u64) -> String {
     match (cents / 100, cents % 100) {
@@ -118,8 +118,7 @@ pub fn amount(language: Language, cents: u64) -> String {
     }
 }
 
-/// Returns the word for a value of the field that a comparison names so; where the field has no
-/// words, the value.
+/// Formats a value in the comparison row `field`. Values without a label are returned as is.
 #[must_use]
 pub fn value(language: Language, field: &str, value: &str) -> String {
     let vocabulary = match field {
@@ -142,7 +141,7 @@ pub fn value(language: Language, field: &str, value: &str) -> String {
         }
         "area_km2" | "density" | "feedback" => return terminal::line(&decimal_of(language, value)),
         "same" => {
-            // A whole reference would leave the other columns no room.
+            // Show only the county; the full reference would crowd out the other columns.
             let (why, reference) = value.split_once(':').unwrap_or(("source", value));
             return sameness(
                 language,
@@ -168,13 +167,13 @@ pub fn value(language: Language, field: &str, value: &str) -> String {
     term(vocabulary, language, value)
 }
 
-/// Returns an interval of two days, `from/until`, as people write it; an open end is left out.
+/// Formats a `from/until` date interval, omitting open ends.
 fn interval(language: Language, value: &str) -> String {
     let (from, until) = value.split_once('/').unwrap_or_default();
     period(language, from.parse().ok(), until.parse().ok())
 }
 
-/// Returns "vom 01.03.2025 bis 15.04.2025", "ab …" or "bis …"; empty without any day.
+/// Formats a period, such as "vom 01.03.2025 bis 15.04.2025". Empty if both ends are `None`.
 #[must_use]
 pub fn period(language: Language, from: Option<Day>, until: Option<Day>) -> String {
     let key = match (from, until) {
@@ -188,8 +187,7 @@ pub fn period(language: Language, from: Option<Day>, until: Option<Day>) -> Stri
     language.text(key, &args!["from" => from, "until" => until])
 }
 
-/// Returns the count of goals, or of measures in a state, that a strategy has in a field of action:
-/// `goals:2`, `running:1`.
+/// Formats a strategy's number of goals or measures in a topic, given as `goals:2` or `running:1`.
 fn counted(language: Language, value: &str) -> String {
     let named = value.split_once(':').and_then(|(what, count)| {
         let key = if what == "goals" {
@@ -206,19 +204,19 @@ fn counted(language: Language, value: &str) -> String {
     named.unwrap_or_else(|| terminal::line(value))
 }
 
-/// Returns the word for how far a measure is.
+/// Returns the label of a measure's state.
 #[must_use]
 pub fn measure_state(language: Language, value: &str) -> String {
     term(&MEASURE_STATE, language, value)
 }
 
-/// Returns the words for how check digits were compared.
+/// Returns the label of a method for comparing check digits.
 #[must_use]
 pub fn vouch_method(language: Language, value: &str) -> String {
     term(&VOUCH_METHOD, language, value)
 }
 
-/// Returns the name of the Land that two digits mean.
+/// Returns the name of the Land with this two-digit code.
 #[must_use]
 pub fn land(code: &str) -> String {
     let found = county::all()
@@ -227,19 +225,19 @@ pub fn land(code: &str) -> String {
     found.map_or_else(|| terminal::line(code), |county| county.land().to_owned())
 }
 
-/// Returns the word for a form of support.
+/// Returns the label of a form of support.
 #[must_use]
 pub fn support_form(language: Language, value: &str) -> String {
     term(&SUPPORT_FORM, language, value)
 }
 
-/// Returns the word for those whose answers feedback sums up.
+/// Returns the label of a feedback audience.
 #[must_use]
 pub fn audience(language: Language, value: &str) -> String {
     term(&AUDIENCE, language, value)
 }
 
-/// Returns the word for a value of a vocabulary; another value stays as it is.
+/// Returns the label of a vocabulary value. Unknown values are returned as is.
 #[must_use]
 pub fn term(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
     vocabulary.term(value).map_or_else(
@@ -248,7 +246,7 @@ pub fn term(vocabulary: &Vocabulary, language: Language, value: &str) -> String 
     )
 }
 
-/// Returns a value of a vocabulary as it is said in a sentence: "telefonisch" for "Telefon".
+/// Returns the in-sentence form of a vocabulary value, such as "telefonisch" for "Telefon".
 #[must_use]
 pub fn spoken(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
     language
@@ -259,7 +257,7 @@ pub fn spoken(vocabulary: &Vocabulary, language: Language, value: &str) -> Strin
         .unwrap_or_else(|| term(vocabulary, language, value))
 }
 
-/// Returns an office with its mailbox and telephone number.
+/// Formats a contact with its email address and telephone number.
 #[must_use]
 pub fn office(contact: &ContactNote) -> String {
     joined(
@@ -271,8 +269,7 @@ pub fn office(contact: &ContactNote) -> String {
     )
 }
 
-/// Returns an entry or an address with why it is the same thing, by the name that
-/// [`SameNote::why`](crate::SameNote::why) gives.
+/// Formats an equivalent entry or URL with the reason from [`SameNote::why`](crate::SameNote::why).
 #[must_use]
 pub fn sameness(language: Language, why: &str, what: &str) -> String {
     language.text(&format!("same-{why}"), &args!["what" => what])

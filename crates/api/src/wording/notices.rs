@@ -1,14 +1,14 @@
-//! Messages about the support and the succession of an adopted entry, as sentences.
+//! Text for notices about the support and succession of adopted entries.
 
 use super::labels;
 use super::text::line;
 use crate::i18n::{Language, args, day};
 use crate::{AdoptionItem, Day, InboxItem, InboxKind, SearchHit};
 
-/// Maximum number of mailboxes in a sentence. `adopters` lists all users.
+/// Maximum number of email addresses in a notice. `adopters` lists all of them.
 const MAILBOXES_MAX: usize = 20;
 
-/// Returns the text of such a message, and `None` for other kinds of message.
+/// Formats an erasure, support or succession notice. Returns `None` for other inbox items.
 #[must_use]
 pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     let reason = item.reason.as_deref().unwrap_or_default();
@@ -47,7 +47,7 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     Some(format!("{sentence} {users}"))
 }
 
-/// Returns the mark of a hit that is discontinued or no longer maintained.
+/// Returns the badge for a hit that is discontinued or no longer maintained.
 #[must_use]
 pub fn unsupported(language: Language, hit: &SearchHit) -> Option<String> {
     if hit.entry.state.as_deref() == Some("discontinued") {
@@ -69,7 +69,7 @@ pub fn provider_state(language: Language, item: &AdoptionItem) -> Option<String>
     }))
 }
 
-/// Returns the mark of an adopted entry whose publisher is silent.
+/// Returns the badge for an adopted entry whose publisher is silent.
 #[must_use]
 pub fn silence(language: Language, item: &AdoptionItem) -> Option<String> {
     item.silent_since

@@ -1,15 +1,16 @@
-//! Singles out the best entry in a row of a comparison.
+//! Highlights the best entry in a comparison row.
 
 use serde::Deserialize;
 
 use crate::{AdoptionCounts, CompareRow, CostRange, Sureness};
 
-/// Returns the column with the most users or the lowest costs, and the message for it. There is
-/// none unless the next one is more than a tenth of the highest value away, and none where a figure
-/// is missing or estimated.
+/// Returns the column with the most adopters or the lowest cost, and the message key of its badge.
+///
+/// Returns `None` if a figure is missing or estimated, or if there is no clear winner. The gap to
+/// the runner-up must exceed 10% of the highest value.
 #[must_use]
 pub fn praise(row: &CompareRow) -> Option<(usize, &'static str)> {
-    // Each figure as its lowest and highest value.
+    // Map each cell to `[min, max]`.
     let value = |cell| match row.key.as_str() {
         "in_use" => AdoptionCounts::deserialize(cell)
             .ok()
@@ -47,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_cheapest_is_praised_only_with_a_clear_lead_and_never_for_an_estimate() {
+    fn needs_clear_lead_and_firm_costs() {
         for (cents, sureness, praised) in [
             (899, "offer", Some(1)),
             (900, "settled", None),

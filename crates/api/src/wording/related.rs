@@ -1,11 +1,12 @@
-//! What an entry is related to: measures, matching support, twins and similar counties.
+//! Text for related items: measures, matching support, equivalent entries and similar counties.
 
 use super::text::{joined, line};
 use super::{Fact, labels};
 use crate::i18n::{Language, args, decimal};
 use crate::{CountySize, Foreign, ShowData};
 
-/// Returns the measures of a strategy; with `refs`, each is followed by what carries it out.
+/// Returns a strategy's measures. If `refs` is set, each is followed by the entries that implement
+/// it.
 #[must_use]
 pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
     let fact = |text| Fact::new(language, "heading-measures", text);
@@ -37,7 +38,7 @@ pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
     facts
 }
 
-/// Returns the offers that fit a request, or the requests that fit an offer.
+/// Returns the offers that match a request, or the requests that match an offer.
 #[must_use]
 pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
     let none = match data.entry.kind.as_str() {
@@ -69,7 +70,7 @@ pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
         .collect()
 }
 
-/// Returns the entries and addresses that are the same thing, each with the reason.
+/// Returns equivalent entries and URLs, each with the reason.
 #[must_use]
 pub fn twins(language: Language, data: &ShowData) -> Vec<Fact> {
     data.same_list
@@ -92,7 +93,7 @@ pub fn twins(language: Language, data: &ShowData) -> Vec<Fact> {
         .collect()
 }
 
-/// Returns the counties that are like the one shown, with what they use.
+/// Returns similar counties and their adoptions.
 #[must_use]
 pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
     data.similar_list
@@ -110,7 +111,8 @@ pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
         .collect()
 }
 
-/// Returns "1,9-mal so viele Einwohner, 62 % der Dichte"; within a tenth, "fast gleich viele".
+/// Formats a size comparison, such as "1,9-mal so viele Einwohner, 62 % der Dichte". Values within
+/// 10% are described as about equal.
 #[must_use]
 pub fn size(language: Language, size: CountySize) -> String {
     ratios(language, size).join(", ")

@@ -1,9 +1,9 @@
-//! Builds phrases from parts.
+//! Text formatting helpers.
 
 use crate::i18n::{Language, args};
 use crate::{Foreign, terminal};
 
-/// Returns somebody else's text on one line.
+/// Sanitises untrusted text into a single line.
 #[must_use]
 pub fn line(text: &Foreign) -> String {
     terminal::line(text.as_untrusted())
@@ -22,7 +22,7 @@ pub fn joined<T: Into<Option<String>>>(
     parts.join(separator)
 }
 
-/// Returns "A, B and C", or "A, B and 5 more" where there are more than `most` names.
+/// Formats "A, B and C", or "A, B and 5 more" if there are more than `most` names.
 pub fn listed(language: Language, names: impl IntoIterator<Item = String>, most: usize) -> String {
     let mut names: Vec<String> = names.into_iter().collect();
     if names.len() > most {
@@ -39,7 +39,7 @@ pub fn listed(language: Language, names: impl IntoIterator<Item = String>, most:
     )
 }
 
-/// Returns at most `most` characters; a longer text ends after a word with "…".
+/// Truncates `text` to `most` characters at a word boundary, appending "…".
 #[must_use]
 pub fn shortened(text: &str, most: usize) -> String {
     if text.chars().count() <= most {
@@ -52,7 +52,7 @@ pub fn shortened(text: &str, most: usize) -> String {
     format!("{words} …")
 }
 
-/// Returns somebody else's words in quotation marks, shortened to `most` characters.
+/// Quotes untrusted text, truncated to `most` characters.
 #[must_use]
 pub fn quoted(language: Language, text: &Foreign, most: usize) -> String {
     language.text(

@@ -1,7 +1,7 @@
 //! Checks complete files against the SHA-256 in their manifest.
 //!
-//! A transfer verifies BLAKE3 only, but people compare SHA-256. A publisher could list the BLAKE3
-//! of one file with the SHA-256 of another.
+//! Transfers only verify BLAKE3, but users compare SHA-256. A publisher could list the BLAKE3 of
+//! one file with the SHA-256 of another.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -15,7 +15,7 @@ use super::{BlobStore, lock};
 use crate::Blob;
 use crate::hash::hash;
 
-/// Smaller files are hashed on every read.
+/// Minimum file size for caching the checksum. Smaller files are hashed on every read.
 const CACHED_BYTES_MIN: u64 = 1024 * 1024;
 const CACHED_FILES_MAX: usize = 16_384;
 
@@ -53,12 +53,12 @@ pub enum ReadError {
 }
 
 impl BlobStore {
-    /// Opens a complete file after checking both of its digests. A file of 1 MiB or more is hashed
-    /// again only if it was modified since the last check.
+    /// Opens a complete file after checking both of its digests. A file of 1 MiB or more is
+    /// rehashed only if it was modified since the last check.
     ///
     /// # Errors
     ///
-    /// [`ReadError`].
+    /// Fails if the file is incomplete, does not match the SHA-256 or cannot be read.
     pub fn read(&self, file: &ManifestFile) -> Result<File, ReadError> {
         let blob = Blob::from(file);
         let (mut data, _) = self.open_whole(&blob)?.ok_or(ReadError::Incomplete)?;

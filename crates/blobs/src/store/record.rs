@@ -1,4 +1,4 @@
-//! Records of kept assets: why an asset is kept, and its manifest.
+//! On-disk records of kept assets, each with its manifest and retention reasons.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -12,53 +12,54 @@ use serde_bytes::ByteBuf;
 
 use crate::WriteError;
 
-/// Bytes of a record besides the manifest in it.
+/// Maximum size of a record, excluding its manifest.
 const RECORD_BYTES_MAX: usize = 1_024;
 
-/// Why an asset's files are kept.
+/// Reason for keeping the files of an asset.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Reason {
-    /// It is our own.
+    /// Published by this node.
     Own,
-    /// We adopted it.
+    /// Adopted by this node.
     Adopted,
-    /// We were chosen to hold it for others.
+    /// This node is one of the asset's stewards.
     Stewarded,
-    /// The operator says so.
+    /// Pinned by the operator.
     Pinned,
-    /// It is being fetched; kept for seven days.
+    /// Being fetched. Expires after seven days.
     Wanted,
-    /// Its entry was removed or replaced, and `recover` may bring it back.
+    /// The entry was removed or replaced, but `recover` may restore it.
     Retired,
 }
 
 /// An asset whose files are kept.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Kept {
-    /// The publisher of the asset.
     pub publisher: PublisherId,
-    /// Why; never empty.
+    /// Never empty.
     pub reasons: BTreeSet<Reason>,
-    /// Bytes charged to the quotas: the size of its files, but at least 4 KiB for each.
+    /// Bytes charged against the quotas: the total file size, or 4 KiB times the number of files if
+    /// that is more.
     pub bytes: u64,
-    /// Whether the SHA-256 sums in the manifest are correct; `None` until that is known.
+    /// Whether the SHA-256 sums in the manifest are correct. `None` until checked.
     pub valid: Option<bool>,
-    /// The entry of [`publisher`](Self::publisher) that names or last named the manifest.
+    /// The entry of [`publisher`](Self::publisher) that most recently referenced the manifest.
     pub slug: Option<Slug>,
-    /// Unix time since when it has [`Reason::Retired`].
+    /// Unix time at which [`Reason::Retired`] was added.
     pub retired: Option<u64>,
-    /// Whether its entry was withdrawn for erasure, even if the slug is in use again.
+    /// Whether the asset's entry was withdrawn for erasure, even if its slug is in use again.
     pub is_erased: bool,
 }
 
-/// Even an empty file takes a disk block and a line of the manifest.
+/// Returns the bytes to charge against the quotas. Even an empty file takes a disk block and a line
+/// of the manifest.
 pub(super) fn charged_bytes(manifest: &Manifest) -> u64 {
     manifest.bytes().max(manifest.files().len() as u64 * 4096)
 }
 
 impl Kept {
-    /// Says whether it counts against the quotas: what is our own, or pinned by hand, does not.
+    /// Whether the asset counts against the quotas. Own and pinned assets are exempt.
     pub(super) fn is_counted(&self) -> bool {
         !self.reasons.contains(&Reason::Own) && !self.reasons.contains(&Reason::Pinned)
     }
@@ -81,13 +82,13 @@ pub(super) struct Record {
     pub(super) publisher: PublisherId,
 }
 
-/// Returns the list of files of an asset that is kept in a store's folder, whether or not the store
-/// is open.
+/// Reads the manifest of a kept asset from a store's folder. The store need not be open.
+///
+/// Returns `None` if the manifest is missing, corrupt or lists a wrong checksum.
 ///
 /// # Errors
 ///
-/// [`WriteError`] where it cannot be read; one that is damaged or lists a false checksum
-/// counts as absent.
+/// Fails if the record cannot be read.
 pub fn read_manifest(folder: &Path, digest: &Digest) -> Result<Option<Manifest>, WriteError> {
     let document = read(&record(folder, digest))?
         .filter(|record| record.valid != Some(false))
@@ -102,8 +103,8 @@ pub(super) fn record(folder: &Path, digest: &Digest) -> std::path::PathBuf {
     folder.join("kept").join(digest.to_string())
 }
 
-/// Reads all records; one that cannot be understood ends the start, for its files would be
-/// collected.
+/// Reads all records. An unreadable record aborts startup, because otherwise its files would be
+/// garbage-collected.
 pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, Kept>, WriteError> {
     let mut kept = BTreeMap::new();
     for entry in fs::read_dir(folder).map_err(|error| WriteError::at(folder, error))? {

@@ -1,4 +1,4 @@
-//! Decides which assets are kept, enforces the quotas, and deletes what nobody needs.
+//! Retention, quotas and garbage collection.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -14,26 +14,25 @@ use super::record::{self, Kept, Reason, Record, read, read_manifest};
 use super::{BlobStore, lock, rename, sync_folder};
 use crate::{Blob, WriteError};
 
-/// How long files that were only fetched are kept for a fetch that goes on.
+/// How long the files of an unfinished fetch are kept, so that it can resume.
 const WANTED_FOR: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
-/// How much may be kept.
+/// Storage limits.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Limits {
-    /// Bytes of one publisher's assets.
+    /// Maximum bytes per publisher.
     pub quota_per_publisher: u64,
-    /// Bytes of all publishers' assets.
+    /// Maximum bytes across all publishers.
     pub total: u64,
-    /// What stays free on the disk.
+    /// Disk space to keep free.
     pub free_min: Reserve,
 }
 
-/// A part of the disk.
+/// An amount of disk space.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Reserve {
-    /// Per cent of it.
+    /// Percentage of the disk's capacity.
     Percent(u8),
-    /// Bytes.
     Bytes(u64),
 }
 
@@ -47,47 +46,46 @@ impl Default for Limits {
     }
 }
 
-/// Why an asset is not kept.
+/// Error keeping an asset.
 #[derive(Debug, thiserror::Error)]
 pub enum KeepError {
-    /// Too much of one publisher.
+    /// The publisher's quota would be exceeded.
     #[error("with it the files of this publisher have {needed} bytes, at most {limit} are kept")]
     Quota {
-        /// The quota.
         limit: u64,
-        /// Bytes with it.
+        /// Bytes needed, including the new asset.
         needed: u64,
     },
-    /// Too much in all.
+    /// The total limit would be exceeded.
     #[error("with it the files of others have {needed} bytes, at most {limit} are kept")]
     Total {
-        /// The limit.
         limit: u64,
-        /// Bytes with it.
+        /// Bytes needed, including the new asset.
         needed: u64,
     },
-    /// It could not be noted.
+    /// Writing the record failed.
     #[error(transparent)]
     Write(#[from] WriteError),
 }
 
-/// What was deleted.
+/// Statistics of a garbage collection.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub struct Collected {
-    /// Assets that nobody keeps any more.
+    /// Number of expired assets.
     pub assets: usize,
-    /// Files, whole and partial ones.
+    /// Number of deleted files, complete or partial.
     pub files: usize,
-    /// Their bytes on the disk.
+    /// Disk space freed.
     pub bytes: u64,
 }
 
 impl BlobStore {
-    /// Notes durably that an asset's files are kept, and why; from then on they are not collected.
+    /// Durably adds a reason to keep an asset, protecting its files from garbage collection.
     ///
     /// # Errors
     ///
-    /// [`KeepError`]; what is kept already only gets one reason more.
+    /// Fails if a quota would be exceeded or the record cannot be written. Quotas are not checked
+    /// for assets that are already kept.
     pub fn keep(
         &self,
         publisher: PublisherId,
@@ -110,7 +108,8 @@ impl BlobStore {
             },
         };
         next.reasons.insert(reason);
-        // The period starts again, so that it cannot end between storing own files and signing.
+        // Cancel the grace period. Otherwise it could expire after we store our files but before we
+        // sign the entry.
         next.retired = None;
         next.reasons.remove(&Reason::Retired);
         if next.is_counted() && !kept.contains_key(&digest) {
@@ -121,11 +120,11 @@ impl BlobStore {
         Ok(())
     }
 
-    /// Takes a reason back; without one left the next collection deletes the files.
+    /// Removes a reason. If none remains, the next collection deletes the files.
     ///
     /// # Errors
     ///
-    /// [`WriteError`].
+    /// Fails if the record cannot be updated.
     pub fn release(&self, manifest: &Digest, reason: Reason) -> Result<(), WriteError> {
         let mut kept = lock(&self.kept);
         let Some(mut next) = kept.get(manifest).cloned() else {
@@ -153,12 +152,12 @@ impl BlobStore {
     }
 
     /// Records whether the SHA-256 sums of a kept manifest are correct. If they are not, the next
-    /// collection deletes its files. The record stays and counts against the quota, so that the
-    /// files are not fetched again.
+    /// garbage collection deletes the asset's files. The record remains and counts against the
+    /// quota, so that the files are not fetched again.
     ///
     /// # Errors
     ///
-    /// [`WriteError`].
+    /// Fails if the record cannot be written.
     pub fn set_valid(&self, manifest: &Manifest, valid: bool) -> Result<(), WriteError> {
         let digest = manifest.digest();
         if let Some(kept) = lock(&self.kept).get_mut(&digest) {
@@ -168,19 +167,19 @@ impl BlobStore {
         Ok(())
     }
 
-    /// Returns what [`set_valid`](Self::set_valid) recorded.
+    /// Returns the value recorded by [`set_valid`](Self::set_valid).
     #[must_use]
     pub fn is_valid(&self, manifest: &Digest) -> Option<bool> {
         lock(&self.kept).get(manifest)?.valid
     }
 
-    /// Returns which assets are kept.
+    /// Returns all kept assets by manifest digest.
     #[must_use]
     pub fn kept(&self) -> BTreeMap<Digest, Kept> {
         lock(&self.kept).clone()
     }
 
-    /// Returns why an asset is kept.
+    /// Returns the reasons for keeping an asset.
     #[must_use]
     pub fn kept_for(&self, manifest: &Digest) -> BTreeSet<Reason> {
         lock(&self.kept)
@@ -189,11 +188,11 @@ impl BlobStore {
             .unwrap_or_default()
     }
 
-    /// Returns the list of files of an asset that is kept.
+    /// Returns the manifest of a kept asset, or `None` if it is missing or corrupt.
     ///
     /// # Errors
     ///
-    /// [`WriteError`] where it cannot be read; one that is damaged counts as not there.
+    /// Fails if the record cannot be read.
     pub fn manifest(&self, digest: &Digest) -> Result<Option<Manifest>, WriteError> {
         if !lock(&self.kept).contains_key(digest) {
             return Ok(None);
@@ -201,11 +200,11 @@ impl BlobStore {
         read_manifest(&self.folder, digest)
     }
 
-    /// Says whether so many bytes may still be written.
+    /// Checks that there is enough disk space to write `bytes`.
     ///
     /// # Errors
     ///
-    /// [`WriteError::DiskFull`] where less would be left than is to stay free.
+    /// [`WriteError::DiskFull`] if free space would drop below the reserve.
     pub fn require_room(&self, bytes: u64) -> Result<(), WriteError> {
         let disk = statvfs(&self.folder).map_err(|error| WriteError::at(&self.folder, error))?;
         let reserve = match self.limits.free_min {
@@ -222,14 +221,14 @@ impl BlobStore {
         }
     }
 
-    /// Deletes what nobody keeps. What is our own, adopted, stewarded or pinned is never deleted,
-    /// nor what is being fetched.
+    /// Deletes expired fetches and all files that no kept asset references. Own, adopted, stewarded
+    /// and pinned assets never expire.
     ///
     /// # Errors
     ///
-    /// [`WriteError`]; a list of files that cannot be read deletes nothing.
+    /// Fails on I/O errors. No files are deleted if a manifest is unreadable.
     pub fn collect(&self, now: SystemTime) -> Result<Collected, WriteError> {
-        // Held to the end: nothing can be kept while it is being deleted.
+        // Hold the lock throughout, so that an asset cannot be kept while it is being deleted.
         let mut kept = lock(&self.kept);
         let mut collected = Collected::default();
         let given_up: Vec<Digest> = kept
@@ -258,7 +257,7 @@ impl BlobStore {
             );
         }
         lock(&self.known).retain(|blob, _| roots.contains(&blob.file_name()));
-        // A crash can leave an unfinished record, with the names of files in it.
+        // A crash can leave a temporary record behind, which contains file names.
         let records = kept.keys().map(Digest::to_string).collect();
         let mut unfinished = Collected::default();
         self.sweep(&self.folder.join("kept"), &records, &mut unfinished)?;
@@ -305,7 +304,7 @@ impl BlobStore {
     }
 
     fn check_quotas(&self, kept: &BTreeMap<Digest, Kept>, next: &Kept) -> Result<(), KeepError> {
-        // Retired assets have a quota of their own, so that they cannot keep out a new version.
+        // Retired assets have a separate quota, so that they cannot block a new version.
         let counted = || {
             kept.values()
                 .filter(|kept| kept.is_counted() && kept.retired.is_none())

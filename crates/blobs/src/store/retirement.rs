@@ -1,4 +1,4 @@
-//! Keeps the files of removed and replaced entries for a grace period, and discards them after it.
+//! Keeps the files of removed and replaced entries for a grace period.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,11 +13,11 @@ use crate::WriteError;
 type Records = BTreeMap<Digest, Kept>;
 
 impl BlobStore {
-    /// Records a live entry that names a kept manifest, which is then not erased any more.
+    /// Associates a kept manifest with a live entry and clears its erased flag.
     ///
     /// # Errors
     ///
-    /// [`WriteError`].
+    /// Fails if the record cannot be updated.
     pub fn attribute(
         &self,
         manifest: &Digest,
@@ -35,19 +35,20 @@ impl BlobStore {
     ///
     /// # Errors
     ///
-    /// [`WriteError`].
+    /// Fails if the record cannot be updated.
     pub fn mark_erased(&self, manifest: &Digest) -> Result<(), WriteError> {
         self.update(manifest, |kept, _| kept.is_erased = true)
     }
 
-    /// Starts the grace period at the Unix time `now`, unless it started earlier.
+    /// Starts the grace period at Unix time `now`, unless it has already started.
     ///
-    /// Returns false if the retired assets of the publisher would exceed its quota, or all assets the
-    /// total. Earlier ones are never displaced: a thief could otherwise flush out the owner's files.
+    /// Returns `false` if this would exceed the publisher's quota for retired assets or the total
+    /// limit. Assets that were retired earlier are never evicted. Otherwise an attacker with a
+    /// stolen key could force the deletion of the owner's files.
     ///
     /// # Errors
     ///
-    /// [`WriteError`].
+    /// Fails if the record cannot be updated.
     pub fn retire(&self, manifest: &Digest, now: u64) -> Result<bool, WriteError> {
         let mut is_retired = false;
         self.update(manifest, |kept, all| {
@@ -60,12 +61,12 @@ impl BlobStore {
         Ok(is_retired)
     }
 
-    /// Ends the grace period of a manifest that is in use again. It stays as [`Reason::Wanted`] if it
-    /// has no other reason.
+    /// Cancels the grace period of a manifest that is in use again. Adds [`Reason::Wanted`] if no
+    /// other reason remains.
     ///
     /// # Errors
     ///
-    /// [`WriteError`].
+    /// Fails if the record cannot be updated.
     pub fn reinstate(&self, manifest: &Digest) -> Result<(), WriteError> {
         self.update(manifest, |kept, _| {
             kept.retired = None;
@@ -76,12 +77,12 @@ impl BlobStore {
         })
     }
 
-    /// Forgets a manifest regardless of its reasons, if its record satisfies `condition`. The next
-    /// collection deletes the files that no other manifest lists.
+    /// Removes a manifest if its record satisfies `condition`, even if there are still reasons to
+    /// keep it. The next garbage collection deletes the files that no other manifest lists.
     ///
     /// # Errors
     ///
-    /// [`WriteError`].
+    /// Fails if the record cannot be removed.
     pub fn discard_if(
         &self,
         manifest: &Digest,
@@ -110,7 +111,7 @@ impl BlobStore {
                 && counted.map(|other| other.bytes).sum::<u64>() <= self.limits.total)
     }
 
-    /// Changes a record durably. Nothing is written if it stays the same or does not exist.
+    /// Durably updates a record. Skips the write if it is unchanged or does not exist.
     fn update(
         &self,
         manifest: &Digest,

@@ -1,4 +1,4 @@
-//! Files for people.
+//! Exporting assets to a folder.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -10,7 +10,7 @@ use kreisnetz_entries::manifest::Manifest;
 
 use crate::support::{content, manifest};
 
-/// Writes what is missing and returns how many files that was.
+/// Writes the missing files and returns their number.
 fn export(folder: &Path, asset: &Manifest, files: &[(&str, &[u8])]) -> Result<usize, ExportError> {
     let export = Export::into_folder(folder, asset)?;
     let missing = export.missing()?;
@@ -24,7 +24,7 @@ fn export(folder: &Path, asset: &Manifest, files: &[(&str, &[u8])]) -> Result<us
     export.finish().map(|()| missing.len())
 }
 
-/// Says whether `sha256sum -c` is content with a folder.
+/// Whether `sha256sum -c` succeeds in `folder`.
 fn agrees(folder: &Path, sums: &str) -> bool {
     let check = Command::new("sha256sum")
         .args(["--strict", "--quiet", "-c", sums])
@@ -34,7 +34,7 @@ fn agrees(folder: &Path, sums: &str) -> bool {
 }
 
 #[test]
-fn sha256sum_accepts_what_was_written_and_notices_what_was_changed() {
+fn sha256sum_verifies_export() {
     let folder = tempfile::tempdir().unwrap();
     let large = content(1, 600_000);
     let files: &[(&str, &[u8])] = &[
@@ -56,7 +56,7 @@ fn sha256sum_accepts_what_was_written_and_notices_what_was_changed() {
 }
 
 #[test]
-fn a_newer_version_replaces_what_was_exported_and_nothing_else() {
+fn update_replaces_only_unmodified_exports() {
     let folder = tempfile::tempdir().unwrap();
     let old: &[(&str, &[u8])] = &[("a.txt", b"1"), ("b.txt", b"1"), ("same", b"1")];
     export(folder.path(), &manifest(old), old).unwrap();
@@ -86,7 +86,7 @@ fn a_newer_version_replaces_what_was_exported_and_nothing_else() {
 }
 
 #[test]
-fn content_that_does_not_match_leaves_no_file() {
+fn mismatch_leaves_no_file() {
     let folder = tempfile::tempdir().unwrap();
     let files: &[(&str, &[u8])] = &[("a", b"right")];
     for wrong in [&b"wrong"[..], b"righ", b"right!", b""] {
@@ -100,7 +100,7 @@ fn content_that_does_not_match_leaves_no_file() {
 }
 
 #[test]
-fn links_in_the_folder_are_not_followed() {
+fn does_not_follow_symlinks() {
     let outside = tempfile::tempdir().unwrap();
     fs::write(outside.path().join("secret"), "untouched").unwrap();
     let files: &[(&str, &[u8])] = &[("sub/a", b"1"), ("b", b"1")];
@@ -117,7 +117,7 @@ fn links_in_the_folder_are_not_followed() {
             "{link}: {error}"
         );
     }
-    // What is being written, and the list, may be links too.
+    // The temporary file and the checksum file could be symlinks too.
     let folder = tempfile::tempdir().unwrap();
     symlink(
         outside.path().join("secret"),
@@ -140,7 +140,7 @@ fn links_in_the_folder_are_not_followed() {
 }
 
 #[test]
-fn an_asset_with_a_list_of_its_own_keeps_it() {
+fn preserves_assets_own_checksum_file() {
     let folder = tempfile::tempdir().unwrap();
     let files: &[(&str, &[u8])] = &[("sha256sums", b"theirs"), ("a", b"1")];
     export(folder.path(), &manifest(files), files).unwrap();

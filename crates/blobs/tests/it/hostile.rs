@@ -1,4 +1,4 @@
-//! A corpus of hostile lists of files: each is refused with its reason, and none writes a byte.
+//! Malicious manifests must be rejected with the right code before anything is written.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -9,7 +9,7 @@ use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::Digest;
 use serde::Serialize;
 
-/// A line as anybody may write it.
+/// An unvalidated manifest line.
 #[derive(Clone, Serialize)]
 struct Line(String, u64, Digest, Digest);
 
@@ -19,8 +19,7 @@ struct Document {
     files: Vec<Line>,
 }
 
-/// A hostile list: what it is, its bytes, what the entry promises, and the code it is to be refused
-/// with.
+/// A malicious manifest with its signed totals and expected error code.
 struct Case {
     name: String,
     document: Vec<u8>,
@@ -42,7 +41,7 @@ fn line(path: &str, size: u64) -> Line {
     )
 }
 
-/// A list with a matching promise: whoever signs is the attacker too.
+/// Builds a case whose signed totals match, as if the publisher were the attacker.
 fn case(name: impl Into<String>, v: u64, files: Vec<Line>, code: &'static str) -> Case {
     let (bytes, count) = (
         files
@@ -357,7 +356,7 @@ fn sizes_and_numbers() -> Vec<Case> {
     cases
 }
 
-/// Bytes that are no list, each with the digest that was promised.
+/// Malformed encodings, each with a matching signed digest.
 fn encodings() -> Vec<Case> {
     let honest = kreisnetz_canonical::encode(&Document {
         v: 1,
@@ -424,7 +423,7 @@ fn corpus() -> Vec<Case> {
 }
 
 #[test]
-fn every_hostile_list_is_refused_with_its_reason_and_none_writes_outside() {
+fn rejects_hostile_manifests() {
     let around = tempfile::tempdir().unwrap();
     let (target, before) = (around.path().join("target"), listing(around.path()));
     let corpus = corpus();
@@ -433,8 +432,8 @@ fn every_hostile_list_is_refused_with_its_reason_and_none_writes_outside() {
     for case in &corpus {
         match accept_manifest(&case.document, &case.promised) {
             Ok(manifest) => {
-                // Never reached while the test passes; if a rule is lost, this shows what that
-                // would have written.
+                // Only reached if a check is broken. Shows which files the manifest would have
+                // written.
                 write_all(&target, &manifest);
                 panic!(
                     "{} was accepted, and wrote {:?}",
@@ -461,7 +460,7 @@ fn every_hostile_list_is_refused_with_its_reason_and_none_writes_outside() {
 }
 
 #[test]
-fn an_honest_list_beside_them_is_accepted() {
+fn accepts_valid_manifest() {
     let case = case(
         "",
         1,

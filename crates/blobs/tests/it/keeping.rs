@@ -1,4 +1,4 @@
-//! What is kept, up to which size, and what is deleted.
+//! Retention, quotas and garbage collection.
 
 use std::time::{Duration, SystemTime};
 
@@ -19,7 +19,7 @@ fn much_later() -> SystemTime {
 }
 
 #[test]
-fn what_is_own_adopted_stewarded_or_pinned_is_never_collected_and_the_rest_is() {
+fn collects_only_unkept_and_expired_files() {
     let files: Vec<Vec<u8>> = (0..6).map(|seed| content(seed, 40_000)).collect();
     let shelf = Shelf::with(&files.iter().map(Vec::as_slice).collect::<Vec<_>>());
     let reasons = [
@@ -55,7 +55,7 @@ fn what_is_own_adopted_stewarded_or_pinned_is_never_collected_and_the_rest_is() 
 }
 
 #[test]
-fn a_file_of_two_assets_stays_until_both_are_released() {
+fn shared_file_stays_until_last_release() {
     let (shared, only) = (content(1, 30_000), content(2, 30_000));
     let shelf = Shelf::with(&[&shared, &only]);
     let (first, second) = (
@@ -96,7 +96,7 @@ fn a_file_of_two_assets_stays_until_both_are_released() {
 }
 
 #[test]
-fn a_publisher_fills_its_quota_and_no_more_and_what_is_ours_does_not_count() {
+fn quotas_exempt_own_and_pinned_assets() {
     let shelf = Shelf::empty();
     let asset = |seed| manifest(&[("a", &content(seed, 4_000_000))]);
     shelf.store.keep(UELZEN, &asset(0), Reason::Own).unwrap();
@@ -165,7 +165,7 @@ fn empty_files_count_against_the_quota() {
 }
 
 #[test]
-fn a_disk_without_room_is_told_before_anything_is_written() {
+fn require_room_respects_reserve() {
     let folder = tempfile::tempdir().unwrap();
     let store = BlobStore::open(
         folder.path(),
@@ -180,7 +180,7 @@ fn a_disk_without_room_is_told_before_anything_is_written() {
 }
 
 #[test]
-fn a_record_that_cannot_be_read_ends_the_start_rather_than_losing_files() {
+fn corrupt_record_fails_without_deleting_files() {
     let bytes = content(1, 1_000);
     let shelf = Shelf::with(&[&bytes]);
     let asset = manifest(&[("a", &bytes)]);
@@ -200,7 +200,7 @@ fn a_record_that_cannot_be_read_ends_the_start_rather_than_losing_files() {
 }
 
 #[test]
-fn retired_assets_have_their_own_quota_and_the_oldest_stay() {
+fn retired_quota_keeps_oldest_assets() {
     let shelf = Shelf::empty();
     let versions = [1, 2].map(|seed| manifest(&[("a", &content(seed, 6_000_000))]));
     for (version, has_room) in versions.iter().zip([true, false]) {

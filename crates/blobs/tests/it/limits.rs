@@ -1,11 +1,11 @@
-//! The limits of an asset; large files are sparse, and refused before a byte of them is read.
+//! Asset limits. The large test files are sparse and never read.
 
 use std::fs::{self, File};
 
 use kreisnetz_blobs::{DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX, ScanError, scan};
 
 #[test]
-fn a_file_of_more_than_4_gib_is_refused_unread() {
+fn rejects_oversized_file_without_reading() {
     let folder = tempfile::tempdir().unwrap();
     File::create(folder.path().join("film.mp4"))
         .unwrap()
@@ -22,7 +22,7 @@ fn a_file_of_more_than_4_gib_is_refused_unread() {
 }
 
 #[test]
-fn files_of_more_than_16_gib_together_are_refused_unread() {
+fn rejects_oversized_asset_without_reading() {
     let folder = tempfile::tempdir().unwrap();
     for number in 1..=4 {
         File::create(folder.path().join(format!("{number}.bin")))
@@ -40,7 +40,7 @@ fn files_of_more_than_16_gib_together_are_refused_unread() {
 }
 
 #[test]
-fn ten_thousand_files_are_taken_and_one_more_is_refused() {
+fn enforces_file_count_limit() {
     let folder = tempfile::tempdir().unwrap();
     fs::create_dir(folder.path().join("many")).unwrap();
     for number in 0..FILES_MAX {
@@ -58,7 +58,7 @@ fn ten_thousand_files_are_taken_and_one_more_is_refused() {
 }
 
 #[test]
-fn a_path_of_16_parts_is_taken_and_a_deeper_one_is_refused() {
+fn enforces_depth_limit() {
     let folder = tempfile::tempdir().unwrap();
     let deep = vec!["d"; DEPTH_MAX - 1].join("/");
     fs::create_dir_all(folder.path().join(&deep).join("d")).unwrap();

@@ -7,7 +7,7 @@ use std::os::unix::net::UnixListener;
 use kreisnetz_blobs::{ScanError, scan, scan_without};
 
 #[test]
-fn a_symbolic_link_is_refused_wherever_it_stands() {
+fn never_follows_symlinks() {
     let outside = tempfile::tempdir().unwrap();
     fs::write(outside.path().join("secret.txt"), "geheim").unwrap();
     let folder = tempfile::tempdir().unwrap();
@@ -47,7 +47,7 @@ fn a_symbolic_link_is_refused_wherever_it_stands() {
 }
 
 #[test]
-fn a_folder_that_is_itself_reached_through_a_link_is_read() {
+fn root_may_be_symlink() {
     let folder = tempfile::tempdir().unwrap();
     fs::create_dir(folder.path().join("home")).unwrap();
     fs::write(folder.path().join("home/a.txt"), "a").unwrap();
@@ -61,7 +61,7 @@ fn a_folder_that_is_itself_reached_through_a_link_is_read() {
 }
 
 #[test]
-fn a_socket_is_neither_file_nor_folder() {
+fn rejects_socket() {
     let folder = tempfile::tempdir().unwrap();
     let _socket = UnixListener::bind(folder.path().join("socket")).unwrap();
     let error = scan(folder.path(), &["socket"], |_| {}).unwrap_err();
@@ -72,7 +72,7 @@ fn a_socket_is_neither_file_nor_folder() {
 }
 
 #[test]
-fn a_file_is_no_folder() {
+fn rejects_file_as_parent_folder() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("a.txt"), "a").unwrap();
     assert!(matches!(

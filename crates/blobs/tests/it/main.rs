@@ -1,4 +1,4 @@
-//! Behaviour of the crate from outside.
+//! Integration tests.
 #![allow(clippy::unwrap_used)]
 
 mod checksums;

@@ -1,4 +1,4 @@
-//! What is found, and how it is hashed.
+//! Listing and hashing files.
 
 use std::fs;
 use std::io::Write;
@@ -7,7 +7,7 @@ use std::process::Command;
 
 use kreisnetz_blobs::{Progress, ScanError, ScannedFile, scan};
 
-/// The folder of a draft with some files.
+/// Creates a draft folder with a few files.
 fn draft() -> tempfile::TempDir {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path();
@@ -29,7 +29,7 @@ fn scanned(root: &Path, named: &[&str]) -> Result<Vec<ScannedFile>, ScanError> {
 }
 
 #[test]
-fn the_files_named_and_all_below_the_folders_named_come_sorted_and_nothing_else() {
+fn lists_named_paths_recursively_in_order() {
     let folder = draft();
     let files = scanned(folder.path(), &["docs", "README.md"]).unwrap();
     assert_eq!(
@@ -48,7 +48,7 @@ fn the_files_named_and_all_below_the_folders_named_come_sorted_and_nothing_else(
 }
 
 #[test]
-fn a_file_that_is_named_twice_comes_once() {
+fn deduplicates_files() {
     let folder = draft();
     let files = scanned(
         folder.path(),
@@ -62,7 +62,7 @@ fn a_file_that_is_named_twice_comes_once() {
 }
 
 #[test]
-fn both_digests_are_those_of_the_bytes() {
+fn digests_match_content() {
     let folder = draft();
     let files = scanned(folder.path(), &["docs/b.txt"]).unwrap();
     assert_eq!(*files[0].blake3(), *blake3::hash(&[7; 600_000]).as_bytes());
@@ -90,7 +90,7 @@ fn sha256sum_agrees() {
 }
 
 #[test]
-fn progress_is_told_up_to_the_sum_of_all_sizes() {
+fn progress_reaches_total_size() {
     let folder = draft();
     let mut told = Vec::new();
     scan(folder.path(), &["docs", "README.md"], |progress| {
@@ -112,7 +112,7 @@ fn progress_is_told_up_to_the_sum_of_all_sizes() {
 }
 
 #[test]
-fn a_name_that_is_not_there_is_told_with_its_path() {
+fn missing_file_error_includes_path() {
     let folder = draft();
     for name in ["docs/none.txt", "none/b.txt", "none"] {
         let error = scanned(folder.path(), &["README.md", name]).unwrap_err();
@@ -130,7 +130,7 @@ fn a_name_that_is_not_there_is_told_with_its_path() {
 }
 
 #[test]
-fn names_as_a_mac_writes_them_are_found_and_told_as_manifests_have_them() {
+fn normalises_decomposed_names() {
     let folder = tempfile::tempdir().unwrap();
     let apart = folder.path().join("Pla\u{308}ne");
     fs::create_dir(&apart).unwrap();
@@ -150,7 +150,7 @@ fn names_as_a_mac_writes_them_are_found_and_told_as_manifests_have_them() {
 }
 
 #[test]
-fn a_name_that_leads_out_of_the_folder_is_refused() {
+fn rejects_paths_outside_root() {
     let folder = draft();
     let inner = folder.path().join("docs");
     for name in [
@@ -173,7 +173,7 @@ fn a_name_that_leads_out_of_the_folder_is_refused() {
 
 #[cfg(target_os = "linux")]
 #[test]
-fn a_name_that_is_no_text_is_refused_and_shown_with_a_replacement() {
+fn rejects_non_utf8_names() {
     use std::os::unix::ffi::OsStrExt;
 
     let folder = draft();

@@ -1,4 +1,4 @@
-//! Files that grow group by group.
+//! Transferring files group by group.
 #![allow(clippy::single_range_in_vec_init)]
 
 use std::fs;
@@ -15,7 +15,7 @@ fn groups(ranges: &[Range<u64>]) -> Groups {
     ranges.iter().cloned().collect()
 }
 
-/// Moves some groups from one store to another.
+/// Copies `groups` from one store to another.
 fn carry(from: &Shelf, to: &Shelf, blob: &Blob, groups: &Groups) -> Result<(), TakeError> {
     let slice = from.store.slice(blob, groups).unwrap();
     assert_eq!(
@@ -39,7 +39,7 @@ fn whole(shelf: &Shelf, blob: &Blob) -> Vec<u8> {
 }
 
 #[test]
-fn files_of_all_sizes_arrive_as_they_were() {
+fn transfers_files_of_all_sizes() {
     for size in [
         0,
         1,
@@ -65,7 +65,7 @@ fn files_of_all_sizes_arrive_as_they_were() {
 }
 
 #[test]
-fn groups_may_come_in_any_order_and_a_partial_file_serves_those_that_it_has() {
+fn stores_and_serves_groups_out_of_order() {
     let bytes = content(2, 10 * GROUP + 77);
     let blob = blob(&bytes);
     let (from, middle, to) = (Shelf::with(&[&bytes]), Shelf::empty(), Shelf::empty());
@@ -87,7 +87,7 @@ fn groups_may_come_in_any_order_and_a_partial_file_serves_those_that_it_has() {
 }
 
 #[test]
-fn a_whole_file_is_read_while_no_store_is_open_unless_it_was_damaged() {
+fn read_whole_verifies_without_open_store() {
     let bytes = content(9, 2 * GROUP);
     let file = line("a", &bytes);
     let Shelf { store, folder } = Shelf::with(&[&bytes]);
@@ -101,7 +101,7 @@ fn a_whole_file_is_read_while_no_store_is_open_unless_it_was_damaged() {
 }
 
 #[test]
-fn a_wrong_byte_anywhere_is_refused_before_it_is_written_and_what_came_before_stays() {
+fn never_writes_corrupt_groups() {
     let bytes = content(3, 6 * GROUP + 100);
     let blob = blob(&bytes);
     let from = Shelf::with(&[&bytes]);
@@ -139,12 +139,12 @@ fn a_wrong_byte_anywhere_is_refused_before_it_is_written_and_what_came_before_st
 }
 
 #[test]
-fn after_a_restart_exactly_the_groups_that_are_missing_are_missing() {
+fn resumes_after_restart() {
     let bytes = content(4, 40 * GROUP);
     let blob = blob(&bytes);
     let (from, to) = (Shelf::with(&[&bytes]), Shelf::empty());
     carry(&from, &to, &blob, &groups(&[0..5, 9..10])).unwrap();
-    // A slice that breaks off inside a group: what came before the break counts.
+    // Truncate the slice inside a group. The preceding groups must be kept.
     let slice = from.store.slice(&blob, &groups(&[20..40])).unwrap();
     let error = to
         .store
@@ -167,7 +167,7 @@ fn after_a_restart_exactly_the_groups_that_are_missing_are_missing() {
 }
 
 #[test]
-fn what_a_power_cut_tore_is_found_out_and_fetched_again() {
+fn detects_and_repairs_torn_writes() {
     let bytes = content(5, 12 * GROUP);
     let blob = blob(&bytes);
     let (from, to) = (Shelf::with(&[&bytes]), Shelf::empty());
@@ -179,7 +179,7 @@ fn what_a_power_cut_tore_is_found_out_and_fetched_again() {
     let to = to.reopened();
     assert_eq!(to.store.held(&blob).unwrap(), groups(&[0..3, 4..8]));
 
-    // The hashes above all are lost: nothing can be believed, and nothing is.
+    // Without the outboard, no group can be verified.
     fs::write(path.with_extension("tree"), []).unwrap();
     let to = to.reopened();
     assert!(to.store.held(&blob).unwrap().is_empty());
@@ -189,7 +189,7 @@ fn what_a_power_cut_tore_is_found_out_and_fetched_again() {
 }
 
 #[test]
-fn a_crash_between_the_two_renames_loses_nothing() {
+fn survives_crash_between_renames() {
     let bytes = content(6, 5 * GROUP);
     let blob = blob(&bytes);
     let (from, to) = (Shelf::with(&[&bytes]), Shelf::empty());
@@ -207,14 +207,14 @@ fn a_crash_between_the_two_renames_loses_nothing() {
 }
 
 #[test]
-fn whoever_finishes_a_file_second_finds_it_whole_and_loses_nothing() {
+fn concurrent_finish_is_safe() {
     let files: Vec<Vec<u8>> = (0..40)
         .map(|seed| content(seed, if seed % 2 == 0 { 100 } else { 3 * GROUP }))
         .collect();
     let from = Shelf::with(&files.iter().map(Vec::as_slice).collect::<Vec<_>>());
     let to = Shelf::empty();
     let blobs: Vec<Blob> = files.iter().map(|bytes| blob(bytes)).collect();
-    // Two fetches of one asset, file by file, each as if it were alone.
+    // Concurrent, uncoordinated fetches of the same asset.
     let fetch = || {
         for blob in &blobs {
             if !to.store.held(blob).unwrap().is_empty() && to.store.is_whole(blob) {
@@ -239,7 +239,7 @@ fn whoever_finishes_a_file_second_finds_it_whole_and_loses_nothing() {
 }
 
 #[test]
-fn a_bit_that_flipped_on_the_disk_is_never_served_and_only_its_group_is_missing_then() {
+fn bit_rot_invalidates_only_its_group() {
     let bytes = content(7, 9 * GROUP);
     let blob = blob(&bytes);
     let shelf = Shelf::with(&[&bytes]);
@@ -261,7 +261,7 @@ fn a_bit_that_flipped_on_the_disk_is_never_served_and_only_its_group_is_missing_
 }
 
 #[test]
-fn a_file_that_changed_between_hashing_and_copying_is_not_taken() {
+fn import_rejects_changed_source() {
     let bytes = content(8, 3 * GROUP);
     let blob = blob(&bytes);
     let shelf = Shelf::empty();
@@ -283,7 +283,7 @@ fn a_file_that_changed_between_hashing_and_copying_is_not_taken() {
 }
 
 #[test]
-fn a_lie_about_the_size_ends_as_a_wrong_group() {
+fn wrong_size_fails_verification() {
     let bytes = content(9, 4 * GROUP);
     let from = Shelf::with(&[&bytes]);
     let honest = blob(&bytes);

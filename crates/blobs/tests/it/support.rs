@@ -1,11 +1,11 @@
-//! Files and stores as the tests need them.
+//! Test fixtures.
 
 use kreisnetz_blobs::{Blob, BlobStore, Limits, Reserve};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use sha2::Digest as _;
 use tempfile::TempDir;
 
-/// A store in a folder that goes with it.
+/// A store in a temporary folder.
 pub(crate) struct Shelf {
     pub(crate) store: BlobStore,
     pub(crate) folder: TempDir,
@@ -26,7 +26,7 @@ impl Shelf {
         }
     }
 
-    /// A store that holds these files whole.
+    /// Creates a store that contains `files`.
     pub(crate) fn with(files: &[&[u8]]) -> Self {
         let shelf = Self::empty();
         for bytes in files {
@@ -39,7 +39,7 @@ impl Shelf {
         shelf
     }
 
-    /// The same folder after a restart.
+    /// Simulates a restart.
     pub(crate) fn reopened(self) -> Self {
         let Self { store, folder } = self;
         drop(store);
@@ -54,7 +54,7 @@ pub(crate) fn blob(bytes: &[u8]) -> Blob {
     Blob::new(*blake3::hash(bytes).as_bytes(), bytes.len() as u64)
 }
 
-/// Bytes that repeat nowhere.
+/// Generates deterministic pseudorandom bytes.
 pub(crate) fn content(seed: u64, bytes: usize) -> Vec<u8> {
     let mut content = vec![0; bytes];
     blake3::Hasher::new()

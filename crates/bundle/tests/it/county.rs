@@ -1,4 +1,4 @@
-//! A county with its keys and one signed catalog, and bundles of several.
+//! Fixtures: counties with keys and a signed catalog, and bundles of them.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use kreisnetz_identity::{
 };
 
 pub(crate) const START: Timestamp = Timestamp::from_seconds(1_795_000_000);
-/// Keys of the counties of the first model regions.
+/// AGS codes of the first model regions.
 pub(crate) const COUNTIES: [&str; 8] = [
     "03360", "03354", "05558", "08336", "07231", "12069", "13075", "09374",
 ];
@@ -53,7 +53,7 @@ impl County {
         }
     }
 
-    /// Publishes so many entries in one head, of so many bytes of text each.
+    /// Publishes `count` entries with `length` bytes of text each, under one head.
     pub(crate) fn with_entries(mut self, count: usize, length: usize) -> Self {
         let changes = (0..count)
             .map(|number| put(&format!("eintrag-{number:05}"), &"ä".repeat(length / 2)))
@@ -117,7 +117,7 @@ pub(crate) fn put(slug: &str, title: &str) -> Change {
     }
 }
 
-/// Returns so many counties with a few entries each, sorted by publisher.
+/// Returns `count` counties with a few entries each, sorted by publisher.
 pub(crate) fn counties(count: usize) -> Vec<County> {
     let mut counties: Vec<_> = COUNTIES
         .iter()
@@ -133,7 +133,7 @@ pub(crate) fn sort(counties: &mut [County]) {
     counties.sort_by_key(|county| county.identity.publisher());
 }
 
-/// Returns the bundle of counties that are sorted already.
+/// Writes a bundle. `counties` must be sorted.
 pub(crate) fn bundle(counties: &[County]) -> (Vec<u8>, Totals) {
     let mut bytes = Vec::new();
     let mut writer = Writer::begin(&mut bytes, network()).unwrap();

@@ -1,4 +1,4 @@
-//! Damage of every kind is seen, costs as little as it can, and nothing panics.
+//! Corruption must be detected, affect as few catalogs as possible and never panic.
 
 use std::convert::Infallible;
 
@@ -24,11 +24,11 @@ fn every_flipped_byte_is_refused() {
 }
 
 #[test]
-fn a_bundle_cut_off_anywhere_gives_the_catalogs_that_are_whole() {
+fn truncated_bundle_yields_complete_catalogs() {
     let counties = counties(3);
     let (bytes, _) = bundle(&counties);
     let mut most = 0;
-    // Every thirteenth place meets lengths, records and their insides; all of them take a minute.
+    // A step of 13 hits length prefixes, boundaries and bodies. Trying every offset takes a minute.
     for length in (64..bytes.len()).step_by(13).chain([bytes.len() - 1]) {
         let report = Bundle::verify(&bytes[..length], None).unwrap();
         assert_eq!(report.ending, Ending::CutOff, "at {length}");
@@ -53,14 +53,14 @@ fn a_bundle_cut_off_anywhere_gives_the_catalogs_that_are_whole() {
 }
 
 #[test]
-fn bytes_behind_the_trailer_are_an_alteration() {
+fn trailing_bytes_count_as_altered() {
     let (mut bytes, _) = bundle(&counties(1));
     bytes.push(0);
     let report = Bundle::verify(&bytes[..], None).unwrap();
     assert_eq!((report.ending, report.catalogs.len()), (Ending::Altered, 1));
 }
 
-/// A bundle whose trailer fits, as a forger writes one.
+/// Builds a tampered bundle with a valid trailer.
 fn forged(honest: &[County], forge: usize, change: impl Fn(&mut Vec<Vec<u8>>)) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut writer = Writer::begin(&mut bytes, network()).unwrap();
@@ -84,7 +84,7 @@ fn forged(honest: &[County], forge: usize, change: impl Fn(&mut Vec<Vec<u8>>)) -
 }
 
 #[test]
-fn one_forged_catalog_among_eight_is_refused_and_the_other_seven_hold() {
+fn forged_catalog_does_not_affect_others() {
     let honest = counties(8);
     let bytes = forged(&honest, 4, |entries| {
         if let Some(byte) = entries[0].last_mut() {
@@ -112,7 +112,7 @@ fn one_forged_catalog_among_eight_is_refused_and_the_other_seven_hold() {
 }
 
 #[test]
-fn absent_entry_is_not_counted_and_extra_entry_is_refused() {
+fn allows_absent_but_not_extra_entries() {
     let honest = counties(2);
     let fewer =
         Bundle::verify(&forged(&honest, 1, |entries| drop(entries.pop()))[..], None).unwrap();
@@ -133,7 +133,7 @@ fn absent_entry_is_not_counted_and_extra_entry_is_refused() {
 }
 
 #[test]
-fn a_head_under_a_foreign_identity_is_refused() {
+fn rejects_head_of_other_identity() {
     let counties = counties(2);
     let mut bytes = Vec::new();
     let mut writer = Writer::begin(&mut bytes, network()).unwrap();
@@ -161,7 +161,7 @@ fn refuses_an_identity_of_another_network() {
 }
 
 #[test]
-fn find_tells_damage_from_absence() {
+fn find_distinguishes_damage_from_absence() {
     let honest = counties(3);
     let find = |bytes: &[u8], county: &County| {
         let mut reader = Reader::open(bytes).unwrap();
@@ -183,10 +183,10 @@ fn find_tells_damage_from_absence() {
 }
 
 #[test]
-fn a_catalog_without_an_end_does_not_swallow_the_next() {
+fn missing_end_record_spares_next_catalog() {
     let counties = counties(2);
     let (bytes, _) = bundle(&counties);
-    // Cut the record `end` of the first catalog out: its length and three bytes.
+    // Remove the first catalog's `end` record: the length prefix and three bytes.
     let end = [0, 0, 0, 3, 0x82, 8, 0x80];
     let place = bytes
         .windows(end.len())
@@ -203,7 +203,7 @@ fn a_catalog_without_an_end_does_not_swallow_the_next() {
 }
 
 #[test]
-fn a_flood_of_nonsense_records_ends_the_reading() {
+fn limits_number_of_parts() {
     let (bytes, _) = bundle(&[]);
     let begin = bytes.len() - trailer_length(&bytes);
     let mut flood = bytes[..begin].to_vec();
@@ -232,7 +232,7 @@ fn trailer_length(empty: &[u8]) -> usize {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
     #[test]
-    fn any_bytes_end_in_a_report_or_an_error(tail in proptest::collection::vec(any::<u8>(), 0..600), place in 0_usize..2_000, cut in any::<bool>()) {
+    fn arbitrary_damage_never_verifies(tail in proptest::collection::vec(any::<u8>(), 0..600), place in 0_usize..2_000, cut in any::<bool>()) {
         let (mut bytes, _) = bundle(&counties(2));
         let place = 60 + place % (bytes.len() - 60);
         if cut {

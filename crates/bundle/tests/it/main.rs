@@ -1,4 +1,4 @@
-//! Bundles as they are written, read, damaged and forged.
+//! Integration tests.
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
 mod county;

@@ -1,4 +1,4 @@
-//! What is written reads back, byte for byte as it was signed.
+//! Round trips preserve the signed bytes.
 
 use kreisnetz_bundle::{
     Body, Bundle, Ending, OpenError, Part, Reader, VerifyError, WriteError, Writer,
@@ -10,7 +10,7 @@ use proptest::prelude::*;
 use crate::county::{County, START, bundle, counties, network, put, sort};
 
 #[test]
-fn eight_counties_read_back_with_their_heads_leaves_and_entries() {
+fn round_trips_eight_catalogs() {
     let counties = counties(8);
     let (bytes, totals) = bundle(&counties);
     assert_eq!(
@@ -32,7 +32,7 @@ fn eight_counties_read_back_with_their_heads_leaves_and_entries() {
 }
 
 #[test]
-fn a_catalog_left_out_costs_nothing_of_the_next_and_the_trailer_still_fits() {
+fn trailer_matches_after_skipping_catalogs() {
     let counties = counties(3);
     let (bytes, _) = bundle(&counties);
     let mut reader = Reader::open(&bytes[..]).unwrap();
@@ -55,7 +55,7 @@ fn a_catalog_left_out_costs_nothing_of_the_next_and_the_trailer_still_fits() {
 }
 
 #[test]
-fn tombstones_and_catalogs_of_many_records_read_back() {
+fn round_trips_large_catalog_with_tombstone() {
     let mut large = County::of("03360").with_entries(1_200, 1_200);
     large.publish(
         vec![Change::Withdraw {
@@ -83,7 +83,7 @@ fn tombstones_and_catalogs_of_many_records_read_back() {
 }
 
 #[test]
-fn a_bundle_of_another_network_is_refused_whole() {
+fn rejects_bundle_of_other_network() {
     let (bytes, _) = bundle(&counties(1));
     let other = NetworkId::derive("other", &[1; 16]);
     let refused = Bundle::verify(&bytes[..], Some(other)).unwrap_err();
@@ -91,7 +91,7 @@ fn a_bundle_of_another_network_is_refused_whole() {
 }
 
 #[test]
-fn other_files_and_later_versions_are_told_apart() {
+fn distinguishes_later_version_from_garbage() {
     let open = |bytes: &[u8]| Reader::open(bytes).err().unwrap();
     assert!(matches!(open(b""), OpenError::NotABundle));
     assert!(matches!(open(&[7; 4096]), OpenError::NotABundle));
@@ -106,7 +106,7 @@ fn other_files_and_later_versions_are_told_apart() {
 }
 
 #[test]
-fn catalogs_out_of_order_are_not_written_and_not_read() {
+fn writer_rejects_unsorted_catalogs() {
     let mut counties = counties(2);
     let mut bytes = Vec::new();
     let mut writer = Writer::begin(&mut bytes, network()).unwrap();
@@ -126,7 +126,7 @@ fn catalogs_out_of_order_are_not_written_and_not_read() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(24))]
     #[test]
-    fn any_catalogs_read_back(shape in proptest::collection::vec((0_usize..6, 0_usize..900), 1..5)) {
+    fn round_trips_arbitrary_catalogs(shape in proptest::collection::vec((0_usize..6, 0_usize..900), 1..5)) {
         let mut counties: Vec<County> = shape
             .iter()
             .zip(crate::county::COUNTIES)

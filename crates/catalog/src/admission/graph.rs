@@ -1,4 +1,5 @@
-//! The least fixed point of the membership rule, by breadth-first search from the starting points.
+//! Computes the least fixed point of the membership rule by breadth-first search from the starting
+//! points.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +9,7 @@ use super::members::{Admission, Membership, Reason, Row};
 use super::profile::Profile;
 use super::rule::{Lack, MEMBERS_MAX, Tally};
 
-/// Publishers and the vouches that count, with publishers as indices.
+/// The graph of effective vouches. Edges are indices into `nodes`.
 pub(super) struct Graph {
     /// Sorted by id.
     pub(super) nodes: Vec<Node>,
@@ -17,9 +18,9 @@ pub(super) struct Graph {
 
 pub(super) struct Node {
     pub(super) id: PublisherId,
-    /// `None` if the inception is not held; the node then has no edges.
+    /// `None` if the inception is unknown, in which case the node has no edges.
     pub(super) profile: Option<Profile>,
-    /// The status of a publisher that is a starting point or blocked.
+    /// Set for starting points and blocked publishers, whose status does not depend on vouches.
     pub(super) decided: Option<Reason>,
     pub(super) vouches_for: Vec<usize>,
 }
@@ -28,9 +29,9 @@ pub(super) struct Node {
 #[derive(Clone, Default)]
 struct Support {
     tally: Tally,
-    /// One for each AGS, in the order in which they became members.
+    /// One voucher per AGS, in order of admission.
     vouchers: Vec<usize>,
-    /// For a member, the number of vouchers that it had when it was admitted.
+    /// Number of vouchers at the time of admission. `None` if not admitted.
     admitted_with: Option<usize>,
 }
 
@@ -47,7 +48,8 @@ impl Node {
 impl Graph {
     pub(super) fn admit(&self) -> Admission {
         let (mut members, supports) = self.search(None, None);
-        // The sort is stable, so every county that stays was admitted by counties that stay.
+        // The sort is stable, so counties stay in order of admission. Truncating to `MEMBERS_MAX`
+        // therefore never drops a county that a remaining county depends on.
         members.sort_by_key(|index| {
             let node = &self.nodes[*index];
             (!node.is_starting_point(), node.class() != Class::County)
@@ -78,8 +80,9 @@ impl Graph {
         Admission::from_rows(rows.collect())
     }
 
-    /// A member that the publisher cannot do without is part of every derivation of its membership,
-    /// so only the members of one derivation are tried.
+    /// If the publisher's membership depends on a single member, that member appears in every chain
+    /// of vouches that admits the publisher. It is therefore enough to test the members of one such
+    /// chain.
     pub(super) fn sole_supports(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         let Ok(target) = self.nodes.binary_search_by_key(publisher, |node| node.id) else {
             return Vec::new();
@@ -100,9 +103,9 @@ impl Graph {
             .collect()
     }
 
-    /// Returns the members in the order of their admission, and the support of every node. The
-    /// vouches of `ignored` do not count. With a `target`, the search skips all other publishers that
-    /// cannot vouch, and stops once the target is a member.
+    /// Returns the members in order of admission, and the support of every node. Vouches by
+    /// `ignored` do not count. If `target` is set, the search stops once the target is admitted,
+    /// and skips all other publishers that cannot vouch.
     fn search(&self, ignored: Option<usize>, target: Option<usize>) -> (Vec<usize>, Vec<Support>) {
         let mut supports = vec![Support::default(); self.nodes.len()];
         let mut members: Vec<usize> = (0..self.nodes.len())

@@ -1,4 +1,4 @@
-//! The result of admission: the members of a network, with the reasons.
+//! The result of admission: each publisher's status and the reason for it.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +22,7 @@ pub enum Membership {
 }
 
 impl Membership {
-    /// Whether the publisher is a member, whose vouches and adoptions count.
+    /// Whether the publisher is a member. Only members' vouches and adoptions count.
     #[must_use]
     pub const fn is_member(self) -> bool {
         matches!(self, Self::Founding | Self::Allowed | Self::Admitted)
@@ -45,7 +45,7 @@ pub enum Reason {
     },
     /// Never a member, even if it is a starting point.
     Blocked {
-        /// Whether the charter blocks it, and not only the local policy.
+        /// Whether the charter blocks the publisher. If `false`, only the local policy does.
         by_charter: bool,
     },
 }
@@ -76,7 +76,8 @@ impl Row {
     }
 }
 
-/// The status of every publisher that the charter or the policy names, or whose inception is held.
+/// The status of every publisher that appears in the charter or the policy, or has a known
+/// inception.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Admission {
     /// Sorted by id.
@@ -98,7 +99,7 @@ impl Admission {
         }
     }
 
-    /// Returns the status of a publisher; an unknown one is pending.
+    /// Returns the status of a publisher. Unknown publishers are pending.
     #[must_use]
     pub fn membership(&self, publisher: &PublisherId) -> Membership {
         self.reason(publisher)
@@ -121,7 +122,7 @@ impl Admission {
         self.rows.iter().map(|row| (row.id, &row.reason))
     }
 
-    /// Returns the members whose vouches for a publisher count, one for each AGS.
+    /// Returns the members whose vouches for `publisher` count, one per AGS.
     #[must_use]
     pub fn vouchers(&self, publisher: &PublisherId) -> &[PublisherId] {
         self.row(publisher).map_or(&[], |row| &row.vouchers)
@@ -133,7 +134,7 @@ impl Admission {
         self.members_by_ags.get(&ags).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns the other members that have a member's AGS; none for a non-member.
+    /// Returns the other members with the same AGS. Empty if `publisher` is not a member.
     #[must_use]
     pub fn disputes(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         let member = self.row(publisher).filter(|row| row.is_member());
@@ -144,7 +145,7 @@ impl Admission {
             .collect()
     }
 
-    /// Returns the members that are not members in `after`, sorted by id.
+    /// Returns the current members that are no longer members in `after`, sorted by id.
     #[must_use]
     pub fn lapsed_in(&self, after: &Self) -> Vec<PublisherId> {
         self.members()

@@ -1,5 +1,4 @@
-//! Local rules of one node: publishers that it always or never accepts. Other nodes do not learn of
-//! them.
+//! A node's local admission rules, which are not shared with peers.
 
 use std::collections::BTreeSet;
 
@@ -7,10 +6,9 @@ use kreisnetz_identity::PublisherId;
 
 use super::rule::QUORUM;
 
-/// The local policy: whom this node takes without vouches, whom it never takes, and how many
-/// vouchers it asks for.
+/// Local allowlist, blocklist and quorum.
 ///
-/// Whoever is both allowed and blocked is blocked.
+/// The blocklist takes precedence over the allowlist.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Policy {
     allow: BTreeSet<PublisherId>,
@@ -29,52 +27,51 @@ impl Default for Policy {
 }
 
 impl Policy {
-    /// Returns the policy that also takes these publishers.
+    /// Admits `publishers` without vouches.
     #[must_use]
     pub fn allowing(mut self, publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         self.allow.extend(publishers);
         self
     }
 
-    /// Returns the policy that also takes none of these publishers; their vouches count for nothing
-    /// here.
+    /// Blocks `publishers` and ignores their vouches.
     #[must_use]
     pub fn blocking(mut self, publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         self.block.extend(publishers);
         self
     }
 
-    /// Returns the policy that asks counties and partners for so many vouchers. Fewer than
-    /// [`QUORUM`] are never enough.
+    /// Sets the number of vouchers that counties and partners need. Values below [`QUORUM`] are
+    /// raised to it.
     #[must_use]
     pub fn asking_for(mut self, vouchers: usize) -> Self {
         self.quorum = vouchers.max(QUORUM);
         self
     }
 
-    /// Iterates over those taken without vouches, in the order of their ids.
+    /// Iterates over the allowlist, sorted by id.
     pub fn allowed(&self) -> impl Iterator<Item = PublisherId> + '_ {
         self.allow.iter().copied()
     }
 
-    /// Says whether a publisher is taken without vouches.
+    /// Whether `publisher` is on the allowlist.
     #[must_use]
     pub fn allows(&self, publisher: &PublisherId) -> bool {
         self.allow.contains(publisher)
     }
 
-    /// Says whether a publisher is never taken.
+    /// Whether `publisher` is on the blocklist.
     #[must_use]
     pub fn blocks(&self, publisher: &PublisherId) -> bool {
         self.block.contains(publisher)
     }
 
-    /// Iterates over all that the policy names.
+    /// Iterates over both lists.
     pub(super) fn named(&self) -> impl Iterator<Item = PublisherId> + '_ {
         self.allow.iter().chain(&self.block).copied()
     }
 
-    /// Returns how many vouchers a county or partner needs here.
+    /// Returns the number of vouchers that a county or partner needs.
     #[must_use]
     pub const fn quorum(&self) -> usize {
         self.quorum

@@ -1,4 +1,4 @@
-//! The part of an identity that admission reads.
+//! The parts of an identity that matter for admission.
 
 use kreisnetz_identity::{Ags, Class, Identity};
 
@@ -10,25 +10,23 @@ pub struct Profile {
 }
 
 impl Profile {
-    /// Returns a profile; `ags` is absent for a partner.
+    /// Creates a profile. `ags` is `None` for a partner.
     #[must_use]
     pub const fn new(class: Class, ags: Option<Ags>) -> Self {
         Self { class, ags }
     }
 
-    /// Returns the profile of an identity.
     #[must_use]
     pub fn of(identity: &Identity) -> Self {
         Self::new(identity.class(), identity.ags())
     }
 
-    /// Returns the class.
     #[must_use]
     pub const fn class(&self) -> Class {
         self.class
     }
 
-    /// Returns the AGS that the inception claims; a partner has none.
+    /// Returns the claimed AGS, or `None` for a partner.
     #[must_use]
     pub const fn ags(&self) -> Option<Ags> {
         self.ags

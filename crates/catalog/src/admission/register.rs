@@ -13,24 +13,24 @@ use super::profile::Profile;
 use super::rule::{MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX};
 use crate::charter::Terms;
 
-/// Whether a vouch counts if its author is a member, or the first rule that it breaks.
+/// Whether a vouch counts, assuming its author is a member. For a vouch that does not count, the
+/// variant names the first rule it violates.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Counting {
-    /// It counts.
     Counts,
-    /// A vouch with an earlier slug names the same AGS or partner.
+    /// The author has another vouch, with an earlier slug, for the same AGS or partner.
     Duplicate,
-    /// Vouches with earlier slugs exhaust the author's limit.
+    /// The author's vouches with earlier slugs already reach the per-author limit.
     OverLimit,
     /// The author is not a county, or vouches for itself or for a municipality of another county.
     NotEligible,
-    /// The inception of the publisher that it names is not held.
+    /// The inception of the vouched-for publisher is unknown.
     Unknown,
-    /// The inception has another class or AGS than the vouch.
+    /// The class or AGS in the vouch differs from the inception.
     Mismatch,
 }
 
-/// Everything that membership is a function of.
+/// All inputs to the membership computation.
 #[derive(Clone, Debug, Default)]
 pub struct Register {
     starting_points: BTreeSet<PublisherId>,
@@ -43,7 +43,7 @@ pub struct Register {
 }
 
 impl Register {
-    /// Creates a register that holds only a charter.
+    /// Creates a register from a charter.
     #[must_use]
     pub fn new(charter: &Terms) -> Self {
         let mut register = Self::default();
@@ -51,7 +51,7 @@ impl Register {
         register
     }
 
-    /// Creates a register that holds only these starting points.
+    /// Creates a register with only these starting points.
     #[must_use]
     pub fn starting_from(publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         Self {
@@ -76,7 +76,7 @@ impl Register {
         self.profiles.insert(publisher, profile);
     }
 
-    /// Removes an inception that is no longer held.
+    /// Removes an inception.
     pub fn remove_identity(&mut self, publisher: &PublisherId) {
         self.profiles.remove(publisher);
     }
@@ -91,13 +91,12 @@ impl Register {
         }
     }
 
-    /// Returns the local policy.
     #[must_use]
     pub const fn policy(&self) -> &Policy {
         &self.policy
     }
 
-    /// Returns the profile of a publisher whose inception is held.
+    /// Returns the profile of a publisher, if its inception is known.
     #[must_use]
     pub fn identity(&self, publisher: &PublisherId) -> Option<&Profile> {
         self.profiles.get(publisher)
@@ -115,8 +114,8 @@ impl Register {
         self.judge(author).collect()
     }
 
-    /// Returns the publishers whose inceptions are needed: the starting points, those that the local
-    /// policy names, and those that a vouch within its author's limits names.
+    /// Returns the publishers whose inceptions are needed: starting points, publishers in the local
+    /// policy, and publishers with an eligible vouch that does not exceed its author's limit.
     #[must_use]
     pub fn spoken_for(&self) -> BTreeSet<PublisherId> {
         let vouched = (self.vouches.keys())
@@ -138,14 +137,16 @@ impl Register {
         self.graph().admit()
     }
 
-    /// Returns the other members whose loss alone would end a publisher's membership, sorted by id.
+    /// Returns the single points of failure for `publisher`: members whose loss alone would end its
+    /// membership. Sorted by id.
     #[must_use]
     pub fn sole_supports(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         self.graph().sole_supports(publisher)
     }
 
-    /// The limits are applied before inceptions are looked at, so that an inception that arrives
-    /// later never displaces another vouch.
+    /// Decides which of an author's vouches count. The per-author limits are applied before
+    /// inceptions are checked, so that an inception that arrives late never displaces another
+    /// vouch.
     fn judge(&self, author: &PublisherId) -> impl Iterator<Item = (Vouch, Counting)> {
         let county = self.identity(author).and_then(Profile::county);
         let mut subjects: BTreeSet<Result<Ags, PublisherId>> = BTreeSet::new();
@@ -213,7 +214,8 @@ impl Register {
 }
 
 impl Admission {
-    /// Returns the members that a charter alone gives: its starting points.
+    /// Computes the admission for a charter without any vouches. Its members are the starting
+    /// points.
     #[must_use]
     pub fn of(charter: &Terms) -> Self {
         Register::new(charter).admit()

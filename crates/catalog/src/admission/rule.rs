@@ -1,4 +1,4 @@
-//! The vouches that a publisher needs, and the limits on those that an author gives.
+//! Vouch thresholds and per-author limits.
 
 use std::collections::BTreeSet;
 
@@ -6,13 +6,13 @@ use kreisnetz_identity::{Ags, Class};
 
 /// Number of counties that must vouch for a county or partner.
 pub const QUORUM: usize = 3;
-/// Number of Länder that these counties must come from.
+/// Minimum number of Länder among the vouching counties.
 pub const LAENDER_MIN: usize = 2;
-/// Number of vouches with which a member hardly ever depends on a single other one.
+/// Recommended number of vouches. A member with this many rarely depends on a single voucher.
 pub const VOUCHES_ADVISED: usize = 5;
-/// Maximum number of vouches of one author that count, besides those for its own municipalities.
+/// Maximum number of effective vouches per author, excluding those for its own municipalities.
 pub const VOUCHES_MAX: usize = 24;
-/// Maximum number of a county's vouches for its own municipalities that count.
+/// Maximum number of effective vouches by a county for its own municipalities.
 pub const MUNICIPALITY_VOUCHES_MAX: usize = 300;
 /// Maximum number of members, which is the maximum size of a frontier.
 pub const MEMBERS_MAX: usize = 16_384;
@@ -29,18 +29,18 @@ pub enum Lack {
     },
     /// The vouching counties come from too few Länder.
     Laender {
-        /// Länder of the counties that vouch.
+        /// Distinct Länder among the vouching counties.
         have: usize,
         /// Länder required.
         need: usize,
     },
     /// A municipality lacks the vouch of its county.
     OwnCounty,
-    /// The network has [`MEMBERS_MAX`] members that take precedence.
+    /// The network is full: [`MEMBERS_MAX`] other members take precedence.
     Capacity,
 }
 
-/// The counties that vouch for one publisher. Each AGS has one voice.
+/// The counties that vouch for one publisher. Each AGS counts once.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tally {
     counties: BTreeSet<Ags>,
@@ -50,7 +50,7 @@ pub(super) struct Tally {
 impl Tally {
     /// Counts a county. Returns `false` if its AGS was counted before.
     pub(super) fn add(&mut self, county: Ags) -> bool {
-        // The AGS of one Land are adjacent in the set.
+        // Counties of the same Land are adjacent in the set.
         let before = self.counties.range(..county).next_back();
         let after = self.counties.range(county..).next();
         let is_known = (before.into_iter().chain(after)).any(|it| it.land() == county.land());
@@ -58,7 +58,8 @@ impl Tally {
         self.counties.insert(county)
     }
 
-    /// Returns the unmet requirements. For a municipality, only its own county may have been added.
+    /// Returns the unmet requirements. For a municipality, the caller must have added only its own
+    /// county.
     pub(super) fn lacks(&self, class: Class, quorum: usize) -> impl Iterator<Item = Lack> + use<> {
         let (counties, laender) = (self.counties.len(), self.laender);
         let lacks = match class {

@@ -1,4 +1,4 @@
-//! The versions of the charter that a node holds, and the rule by which it moves forward.
+//! A node's charter history and the rule for accepting new versions.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
@@ -13,11 +13,12 @@ use super::version::{Charter, CharterError};
 
 /// Maximum size of an encoded chain. Beyond it, the oldest ancestors are dropped.
 pub const CHAIN_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// Maximum lead of a rival's number over the current one. The next version is numbered above the rival,
-/// and retired trustees must not be able to use up all numbers.
+/// Maximum amount by which a rival's version number may exceed the current version's. The next
+/// version must have a higher number than the rival, so without this limit retired trustees could
+/// exhaust the version numbers.
 const RIVAL_LEAD_MAX: u64 = 1 << 20;
 
-/// The charter version in force, its known ancestors, and at most one rival.
+/// The current charter version, its known ancestors, and an optional rival.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Chain {
     current: Charter,
@@ -26,14 +27,14 @@ pub struct Chain {
     rival: Option<Charter>,
 }
 
-/// The signatures that a version has from the trustees of one predecessor.
+/// The signatures that a version has received from the trustees of one of its predecessors.
 #[derive(Clone, Debug)]
 pub struct Approval<'a> {
     /// The version whose trustees are counted.
     pub predecessor: &'a Charter,
     /// Its trustees that have signed.
     pub signers: Vec<PublisherId>,
-    /// The number of signers that makes a majority.
+    /// Number of signers needed for a majority.
     pub needed: usize,
 }
 
@@ -56,7 +57,8 @@ impl Deref for Chain {
 }
 
 impl Chain {
-    /// Creates the first version of a charter. It needs no signatures: people take it by hand.
+    /// Creates the first version of a charter. It needs no signatures, because operators install it
+    /// manually.
     ///
     /// # Errors
     ///
@@ -65,7 +67,7 @@ impl Chain {
         Ok(Self::of(Charter::new(network, &[], terms)?, [], None))
     }
 
-    /// Creates a charter without trustees, for identities that are made before the founding.
+    /// Creates a charter without trustees, for identities created before the network is founded.
     ///
     /// # Panics
     ///
@@ -79,12 +81,12 @@ impl Chain {
         Self::found(network, terms).unwrap_or_else(|error| panic!("{name:?}: {error}"))
     }
 
-    /// Parses a charter file. This does not check that the current version is approved: a proposal has
-    /// the same format.
+    /// Parses a charter file. Does not check that the current version is approved, because
+    /// proposals use the same format.
     ///
     /// # Errors
     ///
-    /// [`CharterError`].
+    /// Fails if the file or one of its versions is invalid.
     pub fn parse(bytes: &[u8]) -> Result<Self, CharterError> {
         let file: File = kreisnetz_canonical::decode_extensible(bytes, CHAIN_BYTES_MAX)
             .map_err(CoseError::Envelope)?;
@@ -105,7 +107,7 @@ impl Chain {
         })
     }
 
-    /// Returns the version in force, which is also reached by dereferencing.
+    /// Returns the current version, also available through `Deref`.
     #[must_use]
     pub const fn current(&self) -> &Charter {
         &self.current
@@ -116,8 +118,8 @@ impl Chain {
         self.ancestors.iter().chain([&self.current])
     }
 
-    /// Returns an approved successor of an ancestor that this chain did not take. It is reported until
-    /// a version descends from it.
+    /// Returns an approved version that forks from an ancestor of this chain. It remains the rival
+    /// until a later version descends from it.
     #[must_use]
     pub const fn rival(&self) -> Option<&Charter> {
         self.rival.as_ref()
@@ -129,14 +131,14 @@ impl Chain {
         self.get(digest).is_some()
     }
 
-    /// Returns the digests of [`Self::versions`], the newest first.
+    /// Returns the digests of [`Self::versions`], newest first.
     pub fn digests(&self) -> impl Iterator<Item = Digest> + '_ {
         self.versions().rev().map(Charter::digest)
     }
 
-    /// Returns the versions that a peer lacks if it holds `held` and their ancestors: first their
-    /// descendants in ascending order, then the other side of any merge. Without descendants, it
-    /// returns nothing.
+    /// Returns the versions that a peer lacks, given that it has the versions in `held` and their
+    /// ancestors. Descendants of `held` come first, in ascending order, followed by versions from
+    /// merged branches. Empty if `held` has no descendants.
     pub fn missing(&self, held: &[Digest]) -> impl Iterator<Item = &Charter> + use<'_> {
         let mut known: BTreeSet<Digest> = held.iter().copied().collect();
         for version in self.versions().rev() {
@@ -162,8 +164,9 @@ impl Chain {
         descendants.into_iter().chain(others)
     }
 
-    /// Returns a chain that ends in an unsigned successor. The successor names the current version, the
-    /// rival, and the current version of `merged`. A chain without trustees is founded instead.
+    /// Returns a chain that ends in a new, unsigned version. The new version's predecessors are the
+    /// current version, the rival, and the current version of `merged`. If this chain has no
+    /// trustees, the new version founds the network instead.
     ///
     /// # Errors
     ///
@@ -179,7 +182,8 @@ impl Chain {
         if !(predecessors.iter()).all(|it| it.blocked_entries.is_subset(&terms.blocked_entries)) {
             return Err(CharterError::UnblocksEntry);
         }
-        // Retired trustees can sign a rival, so its terms must not bind the proposal.
+        // The rival is exempt from the checks above, because it may have been signed by retired
+        // trustees.
         predecessors.extend(self.rival());
         let proposal = Charter::new(self.network(), &predecessors, terms)?;
         let known = (self.versions().chain(self.rival()))
@@ -187,8 +191,9 @@ impl Chain {
         Ok(Self::of(proposal, known.cloned(), None))
     }
 
-    /// Whether [`Self::propose`] could have made the current version. If not, it has an unknown field or
-    /// predecessor, a wrong number, or unblocks an entry, and trustees should not sign it.
+    /// Whether [`Self::propose`] could have produced the current version. Returns `false` if the
+    /// version has an unknown field, an unknown predecessor or a wrong number, or if it unblocks an
+    /// entry. Trustees should not sign such a version.
     #[must_use]
     pub fn is_regular_proposal(&self) -> bool {
         let predecessors: Vec<&Charter> = self.known_predecessors(&self.current).collect();
@@ -198,11 +203,11 @@ impl Chain {
                 .is_ok_and(|rebuilt| rebuilt.digest() == self.digest())
     }
 
-    /// Adds the signatures of root keys to the current version.
+    /// Signs the current version with `root_keys`.
     ///
     /// # Errors
     ///
-    /// [`CharterError::NotATrustee`] unless every key is a root key of a trustee of a predecessor.
+    /// [`CharterError::NotATrustee`] unless every key is a root key of a predecessor's trustee.
     pub fn sign(&mut self, root_keys: &[&SecretKey]) -> Result<(), CharterError> {
         let trustees: Vec<&Trustee> = (self.known_predecessors(&self.current))
             .flat_map(|predecessor| &predecessor.trustees)
@@ -229,16 +234,16 @@ impl Chain {
             .collect()
     }
 
-    /// Moves forward as far as the offered versions allow, and returns whether anything changed.
+    /// Advances the chain as far as `versions` allow, and returns whether the chain changed.
     ///
-    /// A version is taken if the trustees of the current one have approved it. An approved successor of
-    /// an ancestor becomes the [rival](Self::rival) instead: any tie-break would let retired trustees
-    /// rewrite history.
+    /// A version is accepted if the current trustees have approved it. If an approved version forks
+    /// from an earlier version of the chain, it becomes the [rival](Self::rival) instead. Any rule
+    /// for choosing between the two branches would let retired trustees rewrite history.
     pub fn extend(&mut self, versions: impl IntoIterator<Item = Charter>) -> bool {
         let mut offered: Vec<Charter> = versions.into_iter().collect();
         offered.sort_by_key(|version| (version.number(), version.digest()));
         offered.dedup_by_key(|version| version.digest());
-        // Of two branches that a later version has joined, only one may lead to it.
+        // Track all reachable versions: a merge may be reachable through only one of its branches.
         let mut reachable = vec![&self.current];
         for version in &offered {
             if reachable.iter().any(|it| version.is_approved_by(it)) {
@@ -247,9 +252,11 @@ impl Chain {
         }
         let current = reachable.pop().unwrap_or(&self.current).clone();
         let held = || self.versions().chain(self.rival());
-        // After a merge, the other side's versions are kept for its nodes that lag behind.
+        // After a merge, keep the versions of both branches, because some nodes may still be on
+        // either one.
         let lineage = Self::of(current, held().chain(&offered).cloned(), None);
-        // A digest does not cover signatures, so a peer can strip them. The better copy is kept.
+        // The digest does not cover signatures, so a peer can strip them. Keep the copy with more
+        // approvals.
         let approvals = |version: &Charter| {
             let predecessors = lineage.known_predecessors(version);
             predecessors.filter(|it| version.is_approved_by(it)).count()
@@ -279,8 +286,8 @@ impl Chain {
         is_changed
     }
 
-    /// Builds a chain from the ancestors of `current` among `known`. Of several copies of a version,
-    /// the first is kept.
+    /// Builds a chain from the ancestors of `current` in `known`. If a version occurs several
+    /// times, keeps the first copy.
     fn of(
         current: Charter,
         known: impl IntoIterator<Item = Charter>,
@@ -292,7 +299,7 @@ impl Chain {
             sorted.entry(key).or_insert(version);
         }
         let mut named: BTreeSet<Digest> = current.predecessors().iter().copied().collect();
-        // Half of the limit leaves room for the current version, the rival and the framing.
+        // Reserve half of the limit for the current version, the rival and the framing.
         let mut room = CHAIN_BYTES_MAX / 2;
         let mut ancestors = Vec::new();
         for version in sorted.into_values().rev() {

@@ -16,12 +16,11 @@ pub const ADDRESSES_MAX: usize = 8;
 pub struct Trustee {
     /// The charter embeds the inception, so that a chain can be verified on its own.
     pub identity: Arc<Identity>,
-    /// Multiaddresses of its node, which new nodes dial first. This is untrusted text.
+    /// Multiaddresses of the trustee's node, which new nodes dial first. Not validated.
     pub addresses: Vec<String>,
 }
 
 impl Trustee {
-    /// Returns the trustee's id.
     #[must_use]
     pub fn publisher(&self) -> PublisherId {
         self.identity.publisher()
@@ -45,7 +44,7 @@ pub struct Terms {
     pub former_trustees: BTreeSet<PublisherId>,
     /// Publishers that are never members.
     pub blocked: BTreeSet<PublisherId>,
-    /// Entries whose bytes no node keeps. Their leaves stay.
+    /// Entries whose content no node may store. Their leaves remain in the catalog.
     pub blocked_entries: BTreeSet<(PublisherId, Slug)>,
 }
 
@@ -62,7 +61,7 @@ impl Terms {
         self.trustees.iter().find(|it| it.publisher() == *publisher)
     }
 
-    /// Whether an entry is blocked by name. Blocks of whole publishers are not considered.
+    /// Whether this specific entry is blocked. Ignores blocks of entire publishers.
     #[must_use]
     pub fn blocks_entry(&self, publisher: &PublisherId, slug: &Slug) -> bool {
         !self.blocked_entries.is_empty()
@@ -77,7 +76,7 @@ impl Terms {
         self.trustees.sort_by_key(Trustee::publisher);
     }
 
-    /// Turns a trustee into a former one, which stays a starting point.
+    /// Demotes a trustee to a former trustee, which remains a starting point.
     pub fn remove_trustee(&mut self, publisher: &PublisherId) {
         if self.trustee(publisher).is_some() {
             self.trustees.retain(|it| it.publisher() != *publisher);
@@ -85,15 +84,15 @@ impl Terms {
         }
     }
 
-    /// Blocks a publisher. A trustee becomes a former one, so that unblocking makes it a starting
-    /// point again.
+    /// Blocks a publisher. A trustee is demoted to a former trustee, so it is a starting point
+    /// again once unblocked.
     pub fn block(&mut self, publisher: PublisherId) {
         self.remove_trustee(&publisher);
         self.blocked.insert(publisher);
     }
 
-    /// Adds the trustees, starting points and blocks of another charter. The name and the addresses of
-    /// common trustees stay.
+    /// Adds the trustees, starting points and blocks of `other`. Keeps the name from `self`.
+    /// Trustees that appear in both charters keep their addresses from `self`.
     pub fn merge(&mut self, other: &Self) {
         for trustee in &other.trustees {
             if self.trustee(&trustee.publisher()).is_none() {

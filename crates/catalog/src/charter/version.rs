@@ -16,9 +16,9 @@ use serde_bytes::ByteBuf;
 
 use super::terms::{ADDRESSES_MAX, TRUSTEES_MAX, Terms, Trustee};
 
-/// Maximum size of a signed version. It fits one frame.
+/// Maximum size of a signed version. Fits in one frame.
 pub const CHARTER_BYTES_MAX: usize = 240 * 1024;
-/// Maximum size of a new version before it is signed, which leaves room for all signatures.
+/// Maximum size of an unsigned version, leaving space for all signatures.
 const UNSIGNED_BYTES_MAX: usize = 160 * 1024;
 const PREDECESSORS_MAX: usize = 3;
 const NAME_BYTES_MAX: usize = 100;
@@ -46,10 +46,11 @@ pub enum CharterError {
     /// The version or the chain exceeds its size limit.
     #[error("the charter is too large")]
     TooLarge,
-    /// Nodes have deleted a blocked entry, so its catalog could not be verified again.
+    /// Unblocking is impossible: nodes have deleted the entry and could no longer verify its
+    /// catalog.
     #[error("a blocked entry cannot be unblocked")]
     UnblocksEntry,
-    /// The keys are not enough root keys of a trustee of a predecessor.
+    /// The keys are not root keys of a predecessor's trustee, or there are too few.
     #[error("the keys are not those of a trustee whose signature counts")]
     NotATrustee,
 }
@@ -126,9 +127,9 @@ impl Payload {
     }
 }
 
-/// One version of the charter, with any number of signatures. Clones share it.
+/// One version of the charter, with any number of signatures. Cheap to clone.
 ///
-/// The signatures mean something only relative to a predecessor: see [`Self::is_approved_by`].
+/// Signatures are only meaningful relative to a predecessor. See [`Self::is_approved_by`].
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Charter(Arc<Parsed>);
 
@@ -189,17 +190,19 @@ impl Charter {
     ///
     /// # Errors
     ///
-    /// [`CharterError`].
+    /// Fails if the version is malformed, exceeds a limit or uses a later format.
     pub fn parse(bytes: &[u8]) -> Result<Self, CharterError> {
         #[derive(Deserialize)]
         struct Version {
             v: u64,
         }
-        // Unknown signatures are skipped, so only the version can make a charter unreadable.
+        // Signatures with unknown algorithms are skipped, so only an unknown format version is an
+        // error here.
         if let Err(Unsupported::Version(v)) = cose::check_version(bytes, VERSION) {
             return Err(CharterError::UnknownVersion(v));
         }
-        // A charter can be larger than the statements that `check_version` looks at.
+        // Check the version again, since `check_version` skips inputs above the statement size
+        // limit.
         let signed = cose::sign_payload(bytes, CHARTER_BYTES_MAX)?;
         let Version { v } =
             decode_extensible(&signed, CHARTER_BYTES_MAX).map_err(CoseError::Payload)?;
@@ -244,25 +247,24 @@ impl Charter {
         &self.0.bytes
     }
 
-    /// Returns the digest of the payload, which identifies the version whoever has signed it.
+    /// Returns the payload digest, which identifies the version regardless of its signatures.
     #[must_use]
     pub fn digest(&self) -> Digest {
         self.0.digest
     }
 
-    /// Returns the digits that people compare before they take a charter by hand.
+    /// Returns the check digits that operators compare before installing a charter manually.
     #[must_use]
     pub fn check_digits(&self) -> CheckDigits {
         check_digits(self.0.digest.as_bytes())
     }
 
-    /// Returns the id of the network.
     #[must_use]
     pub fn network(&self) -> NetworkId {
         self.0.network
     }
 
-    /// Returns 1 for a first version, and otherwise one more than the highest predecessor's.
+    /// Returns the version number: 1 for the first, otherwise the highest predecessor's plus one.
     #[must_use]
     pub fn number(&self) -> u64 {
         self.0.number
@@ -274,7 +276,7 @@ impl Charter {
         &self.0.predecessors
     }
 
-    /// Returns the content, which is also reached by dereferencing.
+    /// Returns the terms, also available through `Deref`.
     #[must_use]
     pub fn terms(&self) -> &Terms {
         &self.0.terms
@@ -293,7 +295,8 @@ impl Charter {
             .collect()
     }
 
-    /// Whether this version names a predecessor, and more than half of its trustees have signed.
+    /// Whether this version follows `predecessor` and a majority of that version's trustees have
+    /// signed it.
     #[must_use]
     pub fn is_approved_by(&self, predecessor: &Self) -> bool {
         self.predecessors().contains(&predecessor.digest())

@@ -8,12 +8,12 @@ use serde_bytes::ByteBuf;
 use super::{Evidence, PROOF_BYTES_MAX, PROOF_WITNESSES_MAX, ProofError};
 use crate::{InclusionPath, Leaf, Neighbours, Sight, VerifiedWitness, WITNESS_BYTES_MAX};
 
-/// The version of the format that is read and written here.
+/// The supported format version.
 const VERSION: u64 = 1;
 
-/// `{v, head, kind, leaf, path, slug, entry, inception, witnesses}`, or with `neighbours` in place of
-/// `leaf`, `path` and `entry`; a withdrawn entry has `leaf` and `path` alone. Heads, inceptions, leaves
-/// and entries are byte strings, as they were signed or hashed.
+/// CBOR `{v, head, kind, leaf, path, slug, entry, inception, witnesses}`. A proof of absence has
+/// `neighbours` instead of `leaf`, `path` and `entry`. A proof of withdrawal omits `entry`. Heads,
+/// inceptions, leaves and entries are embedded as the exact bytes that were signed or hashed.
 #[derive(Debug, Deserialize, Serialize)]
 pub(super) struct File {
     v: u64,
@@ -38,7 +38,7 @@ enum Kind {
     Proof,
 }
 
-/// A witness, and the identity of the county that speaks.
+/// A witness and the inception of its author.
 #[derive(Debug, Deserialize, Serialize)]
 pub(super) struct WitnessRecord {
     pub(super) witness: ByteBuf,
@@ -46,7 +46,6 @@ pub(super) struct WitnessRecord {
 }
 
 impl File {
-    /// Puts the evidence together.
     pub(super) fn of(evidence: Evidence<'_>) -> Result<Self, ProofError> {
         let Evidence {
             head,
@@ -103,7 +102,7 @@ impl File {
         kreisnetz_canonical::encode(self)
     }
 
-    /// Reads the form alone.
+    /// Parses the file without verifying it.
     pub(super) fn parse(bytes: &[u8]) -> Result<Self, ProofError> {
         #[derive(Deserialize)]
         struct Version {

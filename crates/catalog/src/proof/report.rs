@@ -1,4 +1,4 @@
-//! The findings of checking a proof file, part by part.
+//! Proof verification and its report.
 
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{
@@ -10,71 +10,62 @@ use super::file::{File, WitnessRecord};
 use crate::LEAF_BYTES_MAX;
 use crate::{Content, Head, Leaf, Position, Sight, Witness, verify_head};
 
-/// What holds, after every signature, path and digest of the file was checked.
+/// The facts established by a valid proof.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct ProofReport {
-    /// The name that the proof is about.
     pub slug: Slug,
-    /// What is shown of it.
     pub claim: ProvenClaim,
-    /// Whose catalog it is, by its own words: the check digits of the id tell whether it is that
-    /// county.
+    /// The publisher's self-declared identity. Compare the id's check digits to confirm it.
     pub publisher: ProvenPublisher,
-    /// The network that all signatures name.
     pub network: NetworkId,
-    /// The head that signs the catalog.
     pub head: Verified<Head>,
-    /// Other counties that had seen this head or a later one of its epoch, in the order of their
-    /// ids.
+    /// Other counties that saw this head or a later one in the same epoch, sorted by id.
     pub witnesses: Vec<ProvenWitness>,
-    /// Counties that had seen another head at the same place.
+    /// Counties that saw a different head at the same position.
     pub contradictions: Vec<ProvenWitness>,
 }
 
-/// What a proof shows of a name.
+/// The proven state of a slug.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum ProvenClaim {
     /// The catalog lists this entry.
     Entry {
-        /// Its leaf.
         leaf: Leaf,
-        /// Its bytes, which the leaf names.
+        /// The encoded entry.
         bytes: Vec<u8>,
     },
-    /// The catalog says that the entry was withdrawn.
+    /// The entry was withdrawn.
     Withdrawn {
         /// The tombstone.
         leaf: Leaf,
     },
-    /// The catalog lists nothing of this name.
+    /// The catalog has no leaf for the slug.
     Absent,
 }
 
-/// A publisher as its inception names it.
+/// A publisher as described by its inception.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct ProvenPublisher {
-    /// Its id, which is proven.
+    /// The only verified field. The others are self-declared.
     pub id: PublisherId,
-    /// What it claims to be.
     pub class: Class,
-    /// The official key that it claims.
     pub ags: Option<Ags>,
-    /// The name that it claims: text of others, to be neutralised where it is shown.
+    /// Untrusted text. Sanitise it before display.
     pub name: String,
 }
 
-/// A county's word about the head.
+/// A county's verified statement about the head.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct ProvenWitness {
-    /// Who speaks.
+    /// The witnessing county.
     pub publisher: ProvenPublisher,
-    /// Epoch of the key that it signed with.
+    /// Epoch of the witness's signing key.
     pub epoch: u64,
-    /// When it signed what it says.
+    /// Time at which the witness signed.
     pub issued: Timestamp,
-    /// Which place of the publisher's line it had seen.
+    /// Position of the head that the witness saw.
     pub position: Position,
-    /// Whether it is this head, a later one, or another at the same place.
+    /// How that head relates to the proof's head.
     pub sight: Sight,
 }
 
@@ -90,15 +81,14 @@ impl From<&Identity> for ProvenPublisher {
 }
 
 impl ProofReport {
-    /// Returns since when the head is witnessed: when the first of the witnesses signed what it
-    /// says.
+    /// Returns the earliest signing time among the witnesses.
     #[must_use]
     pub fn witnessed_since(&self) -> Option<Timestamp> {
         self.witnesses.iter().map(|witness| witness.issued).min()
     }
 }
 
-/// Checks everything in the file; the head was read, not yet believed.
+/// Verifies all parts of the file, starting with the parsed head `claimed`.
 pub(super) fn check(
     file: &File,
     claimed: Signed<Head>,
@@ -110,7 +100,7 @@ pub(super) fn check(
     let mut last = None;
     for (place, row) in (1..).zip(&file.witnesses) {
         let witness = witness(row, &head, place)?;
-        // In the order of their ids, each once: a proof has one encoding, and no county counts
+        // Require strictly ascending ids, so that the encoding is unique and no county counts
         // twice.
         if last >= Some(witness.publisher.id) {
             return Err(ProofError::WitnessPlace(place));

@@ -16,8 +16,8 @@ use crate::support::id_of;
 
 const FOUNDERS: [&str; 3] = ["03360", "03354", "05558"];
 
-/// A publisher is named by its AGS, with a suffix such as `/new` for a second identity. Any other name
-/// is a partner's.
+/// Test publishers are named by AGS, with a suffix such as `/new` for a second identity. Any other
+/// name denotes a partner.
 fn profile(name: &str) -> Profile {
     let ags: Option<Ags> = name.split('/').next().unwrap().parse().ok();
     let class = match ags {
@@ -71,7 +71,7 @@ impl Network {
 }
 
 #[test]
-fn quorum_needs_three_counties_of_two_states() {
+fn quorum_needs_three_counties_two_states() {
     let mut net = Network::founded_by(&["03360", "03354", "03351", "05558"]);
     for name in ["08336", "institute"] {
         net.vouch(&["03360", "03354", "03351"], name);
@@ -110,7 +110,7 @@ fn cycle_cannot_support_itself() {
 }
 
 #[test]
-fn disputed_identities_have_one_voice() {
+fn disputed_ags_counts_once() {
     let mut net = Network::founded_by(&["03360", "03360/new", "05558"]);
     net.vouch(&["03360", "03360/new", "05558"], "08336");
     assert_eq!(net.lacks("08336"), [Lack::Counties { have: 2, need: 3 }]);
@@ -120,7 +120,7 @@ fn disputed_identities_have_one_voice() {
 }
 
 #[test]
-fn first_slugs_count_beyond_a_limit() {
+fn vouches_beyond_limit_do_not_count() {
     let mut net = Network::founded_by(&FOUNDERS);
     let counties = (0..=VOUCHES_MAX).map(|number| format!("09{number:03}"));
     let towns = (0..=MUNICIPALITY_VOUCHES_MAX).map(|number| format!("03360{number:03}"));
@@ -138,7 +138,7 @@ fn first_slugs_count_beyond_a_limit() {
 }
 
 #[test]
-fn block_removes_a_starting_point_and_its_vouches() {
+fn block_removes_starting_point_and_vouches() {
     let mut net = Network::founded_by(&FOUNDERS);
     net.vouch(&FOUNDERS, "08336");
     let before = net.register.admit();
@@ -164,7 +164,7 @@ fn sole_supports_include_indirect_vouchers() {
 }
 
 #[test]
-fn counties_come_first_when_the_frontier_is_full() {
+fn counties_take_precedence_at_capacity() {
     let mut net = Network::founded_by(&FOUNDERS);
     let mut counties = FOUNDERS.map(str::to_owned).to_vec();
     for number in 0..60 {

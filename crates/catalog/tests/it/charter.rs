@@ -1,4 +1,4 @@
-//! The rule by which a node moves to a new version of the charter (docs/protocol.md, "The charter").
+//! Acceptance of new charter versions (docs/protocol.md, "The charter").
 
 use std::sync::Arc;
 
@@ -58,7 +58,7 @@ fn merged(a: &Chain, b: &Chain, signers: &[u8]) -> Chain {
     signed(a.propose(terms, Some(b)).unwrap(), signers)
 }
 
-/// Returns what a node holds after it has asked a peer.
+/// Returns the chain `held` after syncing with `peer`.
 fn synced(held: &Chain, peer: &Chain) -> Chain {
     let mut chain = held.clone();
     chain.extend(peer.missing(&held.digests().collect::<Vec<_>>()).cloned());
@@ -66,7 +66,7 @@ fn synced(held: &Chain, peer: &Chain) -> Chain {
 }
 
 #[test]
-fn needs_more_than_half_of_the_trustees() {
+fn needs_majority_of_trustees() {
     let first = founded(&[1, 2, 3, 4]);
     assert_eq!(synced(&first, &renamed(&first, &[1, 2, 2], "x")), first);
     let second = renamed(&first, &[1, 2, 4], "x");
@@ -75,7 +75,7 @@ fn needs_more_than_half_of_the_trustees() {
 }
 
 #[test]
-fn trustee_signs_with_its_threshold_of_root_keys() {
+fn trustee_needs_threshold_of_root_keys() {
     let terms = Terms {
         trustees: vec![trustee_with(&[1, 2, 3], 2)],
         ..founded(&[]).terms().clone()
@@ -117,7 +117,8 @@ fn retired_trustees_cannot_rewrite_history() {
     assert_eq!(node.rival(), Some(rewrite.current()));
     assert_eq!(Chain::parse(&node.encode()).unwrap(), node);
 
-    // Naming the rival ends the report, even if its trustees do not sign.
+    // A version that lists the rival as a predecessor clears the rival, even without signatures
+    // from the rival's trustees.
     let third = renamed(&node, &[4, 5], "settled");
     for held in [&node, &first] {
         let after = synced(held, &third);
@@ -126,7 +127,7 @@ fn retired_trustees_cannot_rewrite_history() {
 }
 
 #[test]
-fn merge_needs_the_majority_of_the_own_side() {
+fn merge_needs_majority_of_own_side() {
     let (north, south) = (founded(&[1, 2, 3]), founded(&[4, 5, 6]));
     let south_2 = renamed(&south, &[4, 5], "south");
     assert_eq!(synced(&north, &south_2), north);
@@ -137,7 +138,7 @@ fn merge_needs_the_majority_of_the_own_side() {
     let mut stripped = synced(&north, &merged(&north, &south_2, &[1, 2]));
     assert!(stripped.extend(both.versions().cloned()) && stripped == both);
     assert!(!stripped.extend(merged(&north, &south_2, &[1, 2]).versions().cloned()));
-    // A node of the south that lags behind is served by one of the north.
+    // A lagging southern node can catch up from a northern one.
     assert_eq!(synced(&south, &synced(&north, &both)), both);
 }
 
@@ -249,7 +250,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(16))]
 
     #[test]
-    fn any_order_leads_to_the_newest_version(order in Just(vec![1, 2, 3, 4]).prop_shuffle()) {
+    fn any_order_reaches_newest_version(order in Just(vec![1, 2, 3, 4]).prop_shuffle()) {
         let mut chain = founded(&[1]);
         for seed in 1..5 {
             chain = amended(&chain, &[seed], |terms| terms.trustees = vec![trustee(seed + 1)]);

@@ -1,4 +1,4 @@
-//! Two heads with one number.
+//! Conflicts: two heads at the same position.
 
 use kreisnetz_catalog::{Conflict, ConflictError, HeadRefused, Ranked};
 use serde_bytes::Bytes;
@@ -23,7 +23,7 @@ fn pair(a: &[u8], b: &[u8]) -> Vec<u8> {
 }
 
 #[test]
-fn has_one_encoding_with_the_winner_last() {
+fn encoding_is_unique_with_winner_last() {
     let county = uelzen();
     let found = conflict(&county, ["a", "b"]);
     assert_eq!(found, conflict(&county, ["b", "a"]));
@@ -37,7 +37,7 @@ fn has_one_encoding_with_the_winner_last() {
 }
 
 #[test]
-fn needs_one_publisher_and_position_and_two_payloads() {
+fn conflict_needs_same_position_different_payloads() {
     let first = branch(&uelzen(), "a");
     let mut recovered = first.clone();
     recovered.recover(2, 8);
@@ -79,7 +79,7 @@ fn refuses_unsorted_repeated_and_forged_pairs() {
 }
 
 #[test]
-fn the_highest_position_then_the_lowest_id_is_kept() {
+fn prefers_highest_position_then_lowest_id() {
     let mut ties = [["a", "b"], ["a", "c"]].map(|titles| conflict(&uelzen(), titles));
     ties.sort_by_key(Conflict::id);
     let [lower_id, higher_id] = ties;

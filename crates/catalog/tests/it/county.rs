@@ -1,5 +1,5 @@
-//! A county with keys from fixed seeds and a signed catalog. A clone is a second machine with the
-//! same key.
+//! A test county with deterministic keys and a signed catalog. Cloning it simulates a second
+//! machine with the same key.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -31,7 +31,7 @@ pub(crate) fn key(seed: u8) -> SecretKey {
     SecretKey::from_seed(&[seed; 32])
 }
 
-/// The county of the examples in docs/protocol.md.
+/// The county used in the examples in docs/protocol.md.
 pub(crate) fn uelzen() -> County {
     County::new(1, 7, "03360", "Landkreis Uelzen")
 }
@@ -93,7 +93,7 @@ impl County {
         self.head.as_ref().unwrap()
     }
 
-    /// Publishes, and returns the delta for a peer that holds the previous head.
+    /// Publishes `changes` and returns the delta from the previous head.
     pub(crate) fn publish(&mut self, changes: Vec<Change>, purge_floor: u64) -> Delta {
         let seq = self.head.as_ref().map_or(0, |head| head.seq);
         let revision = self.revise(changes, purge_floor);
@@ -141,7 +141,7 @@ impl County {
         verify_head(parse_head(head).unwrap(), self.identity()).unwrap()
     }
 
-    /// Returns what an honest holder sends.
+    /// Returns the delta that an honest peer would send.
     pub(crate) fn delta(&self, since: Since) -> Delta {
         let mut leaves = self.leaves.clone();
         leaves.retain(|leaf| leaf.rev() > since.seq());

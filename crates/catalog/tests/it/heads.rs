@@ -70,7 +70,7 @@ fn valid() -> Vec<(&'static str, Vec<u8>)> {
     heads
 }
 
-/// Returns a head whose delegation to the key 7 is signed by the keys with these seeds.
+/// Returns a head whose delegation to key 7 is signed by the keys derived from `seeds`.
 fn with_delegation_signed_by(seeds: &[u8]) -> Vec<u8> {
     let county = published();
     let keys: Vec<SecretKey> = seeds.iter().copied().map(key).collect();
@@ -171,7 +171,7 @@ fn invalid() -> Vec<(&'static str, Vec<u8>, Invalid)> {
 }
 
 #[test]
-fn heads_rank_by_epoch_then_number_then_digest() {
+fn ranks_by_epoch_seq_and_digest() {
     let county = uelzen();
     let ranks: Vec<_> = valid()
         .iter()
@@ -216,7 +216,7 @@ fn refuses_any_flipped_bit() {
 }
 
 #[test]
-fn the_largest_head_fits_its_limit() {
+fn largest_head_fits_limit() {
     let roots: Vec<SecretKey> = (1..).map(key).take(ROOT_KEYS_MAX).collect();
     let roots = Vec::from_iter(&roots);
     let identity = Identity::create(network(), Class::Partner, None, "a", &roots, ROOT_KEYS_MAX);
@@ -229,7 +229,7 @@ fn the_largest_head_fits_its_limit() {
 }
 
 #[test]
-fn only_a_new_epoch_follows_the_highest_number() {
+fn exhausted_seq_requires_new_epoch() {
     let mut county = published();
     county.publish(vec![put("radweg", "Radweg")], 0);
     let last = county.verify(&county.forge(|head| head.seq = u64::MAX));

@@ -1,4 +1,4 @@
-//! Statements as a later version may write them.
+//! Forward compatibility with statements from later versions.
 
 use ciborium::Value;
 use kreisnetz_catalog::{Conflict, Head, HeadError, parse_head, verify_head};
@@ -39,7 +39,7 @@ fn with<T, const N: usize>(statement: &[u8], fields: [(&str, Value); N]) -> Like
     Like(Value::Map(map), std::marker::PhantomData)
 }
 
-/// Changes the COSE envelope, which needs no key.
+/// Edits the COSE envelope without re-signing.
 fn edited(statement: &[u8], edit: impl FnOnce(&mut Vec<Value>)) -> Vec<u8> {
     let mut value: Value = ciborium::from_reader(statement).unwrap();
     edit(value.as_tag_mut().unwrap().1.as_array_mut().unwrap());
@@ -111,7 +111,7 @@ fn unknown_fields_and_signatures_are_skipped() {
 }
 
 #[test]
-fn unknown_signature_does_not_replace_a_known_one() {
+fn unknown_signature_cannot_replace_known_one() {
     let county = published();
     for replaced in 0..2 {
         let delegation = edited(county.signer.delegation().bytes(), |parts| {
@@ -137,7 +137,7 @@ fn third_party_cannot_extend_a_head() {
 }
 
 #[test]
-fn heads_that_differ_in_an_unknown_field_conflict() {
+fn heads_differing_in_unknown_field_conflict() {
     let county = published();
     let [a, b] = [1, 2].map(|new| county.verify(&head_with(&county, [("new", new.into())])));
     let conflict = Conflict::of(&a, &b).unwrap();
@@ -151,7 +151,7 @@ fn heads_that_differ_in_an_unknown_field_conflict() {
 }
 
 #[test]
-fn later_heads_are_told_from_malformed_ones() {
+fn distinguishes_later_from_malformed_heads() {
     let county = published();
     let filler = |bytes| ("new", Value::Bytes(vec![0; bytes]));
     let later = |head: &[u8]| match parse_head(head) {
@@ -179,7 +179,7 @@ fn later_heads_are_told_from_malformed_ones() {
 }
 
 #[test]
-fn later_inceptions_are_told_from_malformed_ones() {
+fn distinguishes_later_from_malformed_inceptions() {
     let resigned = edited(uelzen().signer.identity().bytes(), |parts| {
         parts[3] = Value::Array(vec![other_signature()]);
     });

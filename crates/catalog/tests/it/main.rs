@@ -1,4 +1,4 @@
-//! Catalogs as their publishers sign them and as others verify them.
+//! Integration tests for signing and verifying catalogs.
 #![allow(clippy::unwrap_used)]
 
 mod admission;

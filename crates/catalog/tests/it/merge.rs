@@ -1,4 +1,4 @@
-//! Forks: their detection, their merge, and deltas across them.
+//! Fork detection, merging, and deltas across forks.
 
 use kreisnetz_catalog::{BadCatalog, Leaf, Merge, Ranked, Revision, Since, is_fork, seen_root};
 use proptest::prelude::*;
@@ -7,7 +7,7 @@ use crate::county::{CREATED, County, put, uelzen, withdraw};
 
 const SLUGS: [&str; 4] = ["a", "b", "c", "d"];
 
-/// One head. A withdrawal of an entry that is not live gives a head without a change.
+/// One publication. Withdrawing an entry that is not live publishes a head without changes.
 #[derive(Clone, Copy, Debug)]
 enum Step {
     Put(&'static str, &'static str),
@@ -54,7 +54,7 @@ fn start() -> County {
     county
 }
 
-/// Returns two copies that went on from a common catalog, the lower one first.
+/// Returns two forks of a common catalog, lower rank first.
 fn forked(common: &[Step], a: &[Step], b: &[Step]) -> [County; 2] {
     let common = after(&start(), common);
     let mut copies = [after(&common, a), after(&common, b)];
@@ -73,7 +73,8 @@ fn detects_fork(loser: &County, winner: &County) -> bool {
     )
 }
 
-/// Repairs as the county's node does: it signs only if the higher catalog differs from the merge.
+/// Repairs a fork as the node does: signs a new head only if the merged catalog differs from the
+/// higher-ranked one.
 fn repair(own: &County, foreign: &County, clock: u64) -> County {
     let merged = merge(own, foreign);
     let mut next = std::cmp::max_by_key(own, foreign, |copy| copy.head().rank()).clone();
@@ -85,7 +86,8 @@ fn repair(own: &County, foreign: &County, clock: u64) -> County {
     next
 }
 
-/// Returns the leaf of `a` after a merge of two copies, and in each copy.
+/// Returns the leaf for slug `a` from three catalogs: the merged one, the first fork and the second
+/// fork.
 fn winner_of(first: &[Step], second: &[Step]) -> [Option<Leaf>; 3] {
     let (first, second) = (after(&start(), first), after(&start(), second));
     [
@@ -97,7 +99,7 @@ fn winner_of(first: &[Step], second: &[Step]) -> [Option<Leaf>; 3] {
 }
 
 #[test]
-fn precedence_is_permanence_then_rev_then_withdrawal() {
+fn merge_prefers_permanent_then_newer_then_withdrawn() {
     let (edit, edit_again) = (Step::Put("a", "y"), Step::Put("a", "z"));
     let (mistake, recall) = (
         Step::Withdraw("a", "mistake"),
@@ -117,21 +119,21 @@ fn precedence_is_permanence_then_rev_then_withdrawal() {
 }
 
 #[test]
-fn the_higher_digest_wins_at_one_rev() {
+fn higher_digest_breaks_rev_tie() {
     let [merged, a, b] = winner_of(&[Step::Put("a", "y")], &[Step::Put("a", "z")]);
     let digest = |leaf: Option<Leaf>| leaf.unwrap().entry().unwrap().0;
     assert_eq!(digest(merged), digest(a).max(digest(b)));
 }
 
 #[test]
-fn a_purged_withdrawal_does_not_come_back() {
+fn purged_withdrawal_is_not_resurrected() {
     let [merged, purged, stale] = winner_of(&[Step::Withdraw("a", "mistake"), Step::Purge], &[]);
     assert!(stale.is_some());
     assert_eq!((merged, purged), (None, None));
 }
 
 #[test]
-fn a_higher_epoch_is_no_fork() {
+fn higher_epoch_is_not_fork() {
     let loser = after(&start(), &[Step::Withdraw("a", "recall")]);
     let mut winner = start();
     winner.recover(2, 8);
@@ -139,7 +141,7 @@ fn a_higher_epoch_is_no_fork() {
 }
 
 #[test]
-fn overwriting_the_only_change_does_not_hide_a_fork() {
+fn detects_fork_despite_overwritten_change() {
     let loser = after(&start(), &[Step::Put("a", "y")]);
     let winner = after(
         &start(),
@@ -167,7 +169,7 @@ proptest! {
     }
 
     #[test]
-    fn two_copies_come_to_rest(common in steps(), a in steps(), b in steps()) {
+    fn mutual_repair_converges(common in steps(), a in steps(), b in steps()) {
         let [a, b] = forked(&common, &a, &b);
         let (a, b) = (repair(&a, &b, 1), repair(&b, &a, 2));
         let higher = a.head().rank().max(b.head().rank());
@@ -188,7 +190,7 @@ proptest! {
     }
 
     #[test]
-    fn a_descendant_is_no_fork(common in steps(), mut later in steps()) {
+    fn descendant_is_not_fork(common in steps(), mut later in steps()) {
         let ancestor = after(&start(), &common);
         let is_recalled = |slug| leaf(&ancestor.leaves, slug).is_some_and(Leaf::is_permanent);
         later.retain(|step| !matches!(step, Step::Put(slug, _) if is_recalled(*slug)));
@@ -198,7 +200,7 @@ proptest! {
     }
 
     #[test]
-    fn a_fork_is_detected_if_the_merge_adds_a_leaf(common in steps(), a in steps(), b in steps()) {
+    fn detects_fork_if_merge_adds_leaf(common in steps(), a in steps(), b in steps()) {
         let [loser, winner] = forked(&common, &a, &b);
         let is_child = winner.head().prev == Some(loser.head().digest());
         let adds = merge(&loser, &winner).leaves.iter().any(|leaf| !winner.leaves.contains(leaf));
@@ -206,7 +208,7 @@ proptest! {
     }
 
     #[test]
-    fn an_honest_delta_fails_only_at_the_root(
+    fn honest_delta_fails_only_at_root(
         common in steps(), a in steps(), b in steps(), recovered in prop::option::of(steps()),
     ) {
         let [held, mut sender] = forked(&common, &a, &b);

@@ -1,5 +1,4 @@
-//! Proof files of counties that witness each other: what they show, and that nothing in them can be
-//! changed.
+//! Proof files and witnesses: their claims and their resistance to tampering.
 
 use kreisnetz_catalog::{
     BadWitness, Change, Evidence, FrontierItem, Head, HeadRefused, InclusionPath, Leaf,
@@ -78,7 +77,7 @@ fn frontier(counties: &[&County]) -> Vec<FrontierItem> {
     items
 }
 
-/// Publishes a head of `by` that sees these counties, and returns its word about the first.
+/// Publishes a head of `by` with `seen` as its frontier, and returns its witness for `seen[0]`.
 fn word(by: &mut County, seen: &[&County], day: u64) -> (VerifiedWitness, Identity) {
     let head = by.publish_seeing(Vec::new(), seen, day);
     (
@@ -94,7 +93,7 @@ fn published() -> County {
 }
 
 #[test]
-fn a_proof_shows_an_entry_with_its_county_its_head_and_who_had_seen_it_since_when() {
+fn proves_entry_with_witnesses() {
     let (uelzen, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     let late = word(&mut loerrach, &[&uelzen], 9);
     let early = word(&mut coesfeld, &[&uelzen, &loerrach], 3);
@@ -122,7 +121,7 @@ fn a_proof_shows_an_entry_with_its_county_its_head_and_who_had_seen_it_since_whe
 }
 
 #[test]
-fn a_name_that_was_never_listed_is_shown_absent_at_both_ends_and_between() {
+fn proves_absence_at_any_position() {
     let uelzen = published();
     for name in ["a", "lama", "z"] {
         assert_eq!(
@@ -141,7 +140,7 @@ fn a_name_that_was_never_listed_is_shown_absent_at_both_ends_and_between() {
 }
 
 #[test]
-fn a_withdrawn_entry_is_shown_withdrawn_and_its_bytes_do_not_pass_for_listed() {
+fn proves_withdrawal() {
     let mut uelzen = published();
     uelzen.publish_seeing(
         vec![Change::Withdraw {
@@ -167,7 +166,7 @@ fn a_withdrawn_entry_is_shown_withdrawn_and_its_bytes_do_not_pass_for_listed() {
 }
 
 #[test]
-fn a_listed_name_cannot_be_shown_absent_by_other_neighbours() {
+fn rejects_false_absence() {
     let uelzen = published();
     let (mut without, name) = (uelzen.leaves.clone(), slug("kuubu"));
     without.retain(|leaf| *leaf.slug() != name);
@@ -183,7 +182,7 @@ fn a_listed_name_cannot_be_shown_absent_by_other_neighbours() {
     assert_eq!(Proof::verify(&bytes, None), Err(ProofError::Neighbours));
 }
 
-/// A proof file as a liar writes it, whatever it says.
+/// A proof file with arbitrary, unchecked fields.
 #[derive(serde::Serialize)]
 struct Forged<'a> {
     v: u64,
@@ -221,11 +220,11 @@ impl<'a> Forged<'a> {
 }
 
 #[test]
-fn a_path_through_a_smaller_tree_makes_no_neighbours_of_leaves_that_are_none() {
+fn rejects_path_with_wrong_tree_size() {
     let uelzen = published();
     let leaves: Vec<Vec<u8>> = uelzen.leaves.iter().map(Leaf::encode).collect();
     let [first, _, last] = [0, 1, 2].map(|place| InclusionPath::of(&leaves, place).unwrap());
-    // The last of three leaves hashes upward just as the last of two would.
+    // The last of three leaves has the same path as the last of two.
     let moved = InclusionPath::new(1, 2, last.hashes().to_vec());
     assert!(
         moved.leads_to(&uelzen.head().root, &leaves[2]),
@@ -265,7 +264,7 @@ fn a_path_through_a_smaller_tree_makes_no_neighbours_of_leaves_that_are_none() {
 }
 
 #[test]
-fn no_byte_of_a_proof_can_be_changed() {
+fn rejects_any_changed_byte() {
     let (uelzen, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     loerrach.publish_seeing(Vec::new(), &[], 0);
     let witness = word(&mut coesfeld, &[&uelzen, &loerrach], 3);
@@ -277,8 +276,8 @@ fn no_byte_of_a_proof_can_be_changed() {
         for place in 0..good.len() {
             let mut bad = good.clone();
             bad[place] ^= 1 << (place % 8);
-            // Between the same neighbours another name is missing too: that is true, and a proof of
-            // that name.
+            // Changing the slug can produce a valid absence proof for another slug between the same
+            // neighbours.
             let is_of_another_name = |report: ProofReport| {
                 report.claim == ProvenClaim::Absent && report.slug != slug(name)
             };
@@ -294,7 +293,7 @@ fn no_byte_of_a_proof_can_be_changed() {
 }
 
 #[test]
-fn proofs_and_witnesses_have_their_bytes() {
+fn matches_golden_bytes() {
     let (uelzen, mut coesfeld) = (published(), coesfeld());
     let witness = word(&mut coesfeld, &[&uelzen], 3);
     assert_golden("witness.hex", &witness.0.encode());
@@ -309,7 +308,7 @@ fn proofs_and_witnesses_have_their_bytes() {
 }
 
 #[test]
-fn of_too_many_witnesses_those_remain_that_saw_the_head_first() {
+fn keeps_earliest_witnesses() {
     let uelzen = published();
     let seeds: Vec<u8> = (0..70).map(|number| 30 + 3 * number).collect();
     let words = seeds.iter().zip(1..).map(|(seed, day)| {
@@ -326,14 +325,14 @@ fn of_too_many_witnesses_those_remain_that_saw_the_head_first() {
 }
 
 #[test]
-fn a_proof_of_another_network_is_refused_where_the_network_is_named() {
+fn rejects_unexpected_network() {
     let bytes = published().proof("kuubu", Vec::new()).unwrap().into_bytes();
     let other = NetworkId::derive("kreisnetz", &[0x43; 16]);
     assert_eq!(Proof::verify(&bytes, Some(other)), Err(ProofError::Network));
 }
 
 #[test]
-fn a_witness_of_a_later_head_counts_and_one_of_an_earlier_head_is_left_out() {
+fn counts_later_but_not_earlier_heads() {
     let (mut uelzen, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     let before = word(&mut coesfeld, &[&uelzen], 1);
     uelzen.publish_seeing(Vec::new(), &[], 2);
@@ -350,7 +349,7 @@ fn a_witness_of_a_later_head_counts_and_one_of_an_earlier_head_is_left_out() {
 }
 
 #[test]
-fn a_witness_of_another_head_at_the_same_place_is_told_as_a_contradiction() {
+fn reports_contradicting_witness() {
     let mut uelzen = published();
     let mut shown_to_coesfeld = published();
     uelzen.publish_seeing(vec![put("wahl")], &[], 2);
@@ -367,7 +366,7 @@ fn a_witness_of_another_head_at_the_same_place_is_told_as_a_contradiction() {
 }
 
 #[test]
-fn a_proof_of_an_old_epoch_keeps_its_witnesses() {
+fn old_epoch_keeps_its_witnesses() {
     let (old, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     let mut recovered = old.clone();
     recovered.recover(2, 8);
@@ -382,7 +381,7 @@ fn a_proof_of_an_old_epoch_keeps_its_witnesses() {
 }
 
 #[test]
-fn a_county_does_not_witness_itself_and_lends_its_word_to_nobody() {
+fn rejects_self_witness_and_wrong_author() {
     let (mut uelzen, mut coesfeld) = (published(), coesfeld());
     let item = uelzen.item();
     let head = uelzen.publish_seeing(Vec::new(), &[], 1);
@@ -403,7 +402,7 @@ fn a_county_does_not_witness_itself_and_lends_its_word_to_nobody() {
 }
 
 #[test]
-fn a_head_never_seen_cannot_be_put_into_a_witness() {
+fn rejects_witness_of_unseen_head() {
     let (uelzen, mut coesfeld, loerrach) = (published(), coesfeld(), loerrach());
     let (witness, identity) = word(&mut coesfeld, &[&uelzen], 3);
     let invented = FrontierItem {
@@ -428,7 +427,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn every_name_is_shown_listed_or_absent_as_it_is(
+    fn proves_presence_or_absence_correctly(
         names in proptest::collection::btree_set("[a-z]{1,3}", 0..20),
         asked in "[a-z]{1,3}",
     ) {

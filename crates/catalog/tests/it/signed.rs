@@ -1,5 +1,4 @@
-//! Leaves, root and head as others see them: fixed bytes; and every way in which a delta is
-//! refused.
+//! Golden encodings of leaves and heads, and delta verification.
 
 use kreisnetz_catalog::{BadCatalog, Change, Delta, Leaf, LeafTree, Since, merkle_root};
 use proptest::prelude::*;
@@ -19,7 +18,7 @@ pub(crate) fn assert_golden_text(name: &str, text: &str) {
 }
 
 #[test]
-fn leaves_and_heads_have_their_bytes() {
+fn matches_golden_bytes() {
     let mut author = uelzen();
     let first = author.publish(
         vec![put("kuubu", "kuubu"), put("landraeume", "LandRäume")],
@@ -33,7 +32,7 @@ fn leaves_and_heads_have_their_bytes() {
 }
 
 #[test]
-fn a_follower_ends_with_the_leaves_of_the_author() {
+fn follower_converges_with_author() {
     let mut author = uelzen();
     let first = author
         .publish(vec![put("kuubu", "kuubu"), put("a", "a"), put("z", "z")], 0)
@@ -70,7 +69,7 @@ fn a_follower_ends_with_the_leaves_of_the_author() {
 }
 
 #[test]
-fn a_delta_that_leaves_something_out_mixes_or_adds_is_refused() {
+fn rejects_tampered_deltas() {
     let mut author = uelzen();
     let first = author
         .publish(vec![put("kuubu", "kuubu")], 0)
@@ -108,7 +107,7 @@ fn a_delta_that_leaves_something_out_mixes_or_adds_is_refused() {
 }
 
 #[test]
-fn blocked_entry_needs_no_bytes_and_keeps_none() {
+fn blocked_entry_is_optional_and_dropped() {
     let sent = uelzen().publish(vec![put("a", "a"), put("b", "b")], 0);
     let mut stripped = sent.clone();
     stripped.entries.retain(|bytes| *bytes != entry("a", "a"));
@@ -128,7 +127,7 @@ fn blocked_entry_needs_no_bytes_and_keeps_none() {
     }
 }
 
-/// Returns a validly signed catalog in which the leaf `kuubu` names these bytes.
+/// Returns a validly signed catalog whose leaf `kuubu` references `bytes`.
 fn catalog_naming(bytes: &[u8]) -> Delta {
     let mut author = uelzen();
     author.publish(Vec::new(), 0);
@@ -146,7 +145,7 @@ fn catalog_naming(bytes: &[u8]) -> Delta {
 }
 
 #[test]
-fn refuses_an_entry_that_contradicts_its_leaf() {
+fn refuses_entry_contradicting_its_leaf() {
     let verify = |bytes: &[u8]| catalog_naming(bytes).verify(&[], |_| None).err();
     let refused = Some(BadCatalog::Entry("kuubu".parse().unwrap()));
     assert_eq!(verify(&entry("kuubu", "kuubu")), None);
@@ -155,7 +154,7 @@ fn refuses_an_entry_that_contradicts_its_leaf() {
 }
 
 #[test]
-fn a_leaf_cannot_rename_a_held_entry() {
+fn leaf_cannot_rename_stored_entry() {
     let held = entry("another", "kuubu");
     let mut delta = catalog_naming(&held);
     delta.entries.clear();
@@ -166,7 +165,7 @@ fn a_leaf_cannot_rename_a_held_entry() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(48))]
     #[test]
-    fn the_root_does_not_depend_on_the_way(slugs in proptest::collection::btree_set("[a-z]{1,8}", 1..20), cut in 0_usize..20) {
+    fn content_is_independent_of_change_order(slugs in proptest::collection::btree_set("[a-z]{1,8}", 1..20), cut in 0_usize..20) {
         let changes: Vec<Change> = slugs.iter().map(|slug| put(slug, slug)).collect();
         let cut = cut.min(changes.len());
         let mut two = uelzen();

@@ -1,4 +1,4 @@
-//! Parsers for the values of flags, which accept them as the program shows them.
+//! Parsers for flag values. They accept the same notation that the program prints.
 
 use std::ffi::OsStr;
 
@@ -7,7 +7,7 @@ use kreisnetz_api::choice;
 use kreisnetz_entries::typed;
 use kreisnetz_entries::vocabulary::Vocabulary;
 
-/// Reads a value or label of a vocabulary, and gives the value.
+/// Accepts a vocabulary value or its label, and returns the value.
 #[derive(Clone)]
 pub(super) struct Choice(pub(super) &'static Vocabulary);
 
@@ -34,7 +34,7 @@ impl TypedValueParser for Choice {
     }
 }
 
-/// Reads a whole number whose digits may be grouped, like `1.200`.
+/// Parses an integer with optional thousands separators, such as `1.200`.
 pub(super) fn number(text: &str) -> Result<u64, &'static str> {
     typed::whole(text).ok_or("not a whole number")
 }

@@ -1,4 +1,4 @@
-//! Arguments of the commands that change the own catalog: drafts, publication and adoption.
+//! Arguments of the commands that change the local catalog: drafts, publishing and adoption.
 
 use std::path::PathBuf;
 
@@ -20,7 +20,7 @@ pub(crate) struct PublishArgs {
     pub(crate) from: Option<String>,
     #[arg(long, conflicts_with_all = ["from", "slugs"])]
     pub(crate) confirm: bool,
-    /// What a person has agreed to, as
+    /// Identifies the plan that the user confirmed; see
     /// [`PublishRequest::shown`](kreisnetz_api::PublishRequest::shown).
     #[arg(skip)]
     pub(crate) shown: Option<String>,
@@ -34,7 +34,7 @@ pub(crate) struct WithdrawArgs {
     pub(crate) source: Option<String>,
     #[arg(long, value_name = "CODE")]
     pub(crate) reason: Option<String>,
-    /// Digest of the plan that the person confirmed.
+    /// Digest of the plan that the user confirmed.
     #[arg(skip)]
     pub(crate) shown: Option<String>,
     #[arg(long, value_name = "SEQ", value_parser = expected)]
@@ -114,7 +114,8 @@ pub(crate) struct AdoptArgs {
     pub(crate) update: bool,
     #[arg(long)]
     pub(crate) despite_recall: bool,
-    /// What a person has agreed to, as [`AdoptRequest::shown`](kreisnetz_api::AdoptRequest::shown).
+    /// Identifies the plan that the user confirmed; see
+    /// [`AdoptRequest::shown`](kreisnetz_api::AdoptRequest::shown).
     #[arg(skip)]
     pub(crate) shown: Option<String>,
 }

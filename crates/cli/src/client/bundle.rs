@@ -1,4 +1,4 @@
-//! Sends and receives bundles over the control API, piece by piece.
+//! Streams bundles over the control API.
 
 use std::fs::File;
 use std::io::Read;
@@ -21,7 +21,7 @@ use tokio::net::UnixStream;
 
 use super::{broken, document, refused, request, unreachable_node, whole};
 
-/// Bytes of the file that are read at once.
+/// Chunk size for reading the bundle file.
 const PIECE_BYTES: usize = 128 * 1024;
 
 pub(super) async fn export(socket: &Path, asked: &ExportRequest) -> Result<Export, Failure> {
@@ -43,7 +43,7 @@ pub(super) async fn export(socket: &Path, asked: &ExportRequest) -> Result<Expor
     tokio::spawn(async move {
         let mut body = answer.into_body();
         while let Some(frame) = body.frame().await {
-            // The node says why in its log; here the bundle ends without its trailer.
+            // The node logs the cause. The client only sees a truncated bundle.
             let chunk = match frame.map(Frame::into_data) {
                 Ok(Ok(data)) => Ok(data),
                 Ok(Err(_)) => continue,
@@ -82,7 +82,7 @@ pub(super) async fn import(
     document(status, &bytes)
 }
 
-/// Reads the next piece; a file that fails ends the body with its error.
+/// Reads the next chunk. A read error is yielded as the last item of the body.
 fn piece(
     mut file: File,
     sent: &AtomicU64,
@@ -99,7 +99,7 @@ fn piece(
     }
 }
 
-/// Sends a request; the connection moves bytes on a task of its own, until both sides are done.
+/// Sends a request. A spawned task drives the connection until both sides are done.
 pub(super) async fn send<B>(
     socket: &Path,
     request: Request<B>,

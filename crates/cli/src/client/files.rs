@@ -1,4 +1,4 @@
-//! Requests for the files of assets: a fetch with its progress, the list of files, and each file.
+//! Requests for asset files: fetching with progress, manifests and file contents.
 
 use http_body_util::{BodyExt, Empty, Full};
 use hyper::Method;
@@ -11,12 +11,12 @@ use tokio::sync::watch;
 use super::bundle::send;
 use super::{Client, refused, request, whole};
 
-/// Bytes of one line of a stream at most: 10,000 files with their digests.
+/// Maximum length of a line in a streamed response, enough for 10,000 files with their digests.
 const LINE_BYTES_MAX: usize = 16 * 1024 * 1024;
 
 impl Client {
-    /// Plans or makes a fetch, and shows in `progress` how far it has come. No time limit: the
-    /// caller sees whether it goes on.
+    /// Plans or performs a fetch, reporting to `progress`. There is no timeout; the caller monitors
+    /// progress instead.
     ///
     /// # Errors
     ///
@@ -75,7 +75,7 @@ impl Client {
         Err(Failure::new(ErrorCode::NodeStarting).detail("stopping"))
     }
 
-    /// Returns the list of files of an asset that the node keeps, as it was hashed.
+    /// Returns the manifest of a locally stored asset, in the exact bytes that were hashed.
     ///
     /// # Errors
     ///
@@ -89,7 +89,7 @@ impl Client {
         .await
     }
 
-    /// Begins to read one file of an asset that the node holds.
+    /// Opens a reader for one file of a locally stored asset.
     ///
     /// # Errors
     ///
@@ -140,7 +140,7 @@ fn of(entry: Option<&str>) -> String {
         .unwrap_or_default()
 }
 
-/// The lines of a body.
+/// Splits a response body into lines.
 struct Lines {
     body: Incoming,
     read: Vec<u8>,

@@ -1,4 +1,4 @@
-//! `acknowledge`: ends the alarm about own heads that this machine did not sign.
+//! `acknowledge`: clears the alarm about heads of this publisher that were signed elsewhere.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
@@ -14,7 +14,7 @@ use crate::runtime::runtime;
 use crate::session::{Session, client};
 use crate::{prompts, render, style};
 
-/// Shows the heads, asks, and acknowledges exactly those that were shown.
+/// Shows the heads, asks for confirmation, and acknowledges only the heads shown.
 pub(crate) fn perform(
     process: &mut Process<'_>,
     global: &Global,

@@ -1,4 +1,4 @@
-//! `adopt`: declares that this county uses an entry, and brings its files along.
+//! `adopt`: declares that this county uses an entry, and fetches its files.
 
 use kreisnetz_api::AdoptRequest;
 use kreisnetz_api::failure::Failure;
@@ -14,11 +14,11 @@ use crate::runtime::runtime;
 use crate::session::Session;
 use crate::{prompts, render, row_numbers, style};
 
-/// Plans it, shows what would become public, and asks; `--yes` has said so before.
+/// Shows what the adoption would make public and asks for confirmation, unless `--yes` is set.
 ///
 /// # Errors
 ///
-/// What is wrong with the plan, `missing_input` where nobody is there to be asked, `declined`.
+/// Any error from planning, `missing_input` if the session is not interactive, or `declined`.
 pub(crate) fn confirm<B: Backend>(
     backend: &B,
     process: &mut Process<'_>,
@@ -100,7 +100,6 @@ pub(crate) async fn run<B: Backend>(
     Ok(0)
 }
 
-/// Returns what a call of `adopt` declares of an entry.
 fn request(
     given: &AdoptArgs,
     global: &Global,

@@ -1,7 +1,7 @@
 //! Fetches the files of an asset through the node and writes them to a folder.
 //!
-//! The command line reads the files from the node, checks their SHA-256 and writes them itself, so
-//! the node needs no access to the folder.
+//! The CLI downloads the files from the node, verifies their SHA-256 and writes them itself, so the
+//! node needs no access to the folder.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -21,13 +21,13 @@ use crate::client::Client;
 use crate::progress::Progress;
 use crate::session::Session;
 
-/// How often is looked how far it has come.
+/// Interval between progress updates.
 const LOOK_EVERY: Duration = Duration::from_millis(100);
 
-/// Brings the files of what is about to be adopted, before anything is signed, and writes them
-/// where they are wanted: the node would do the first as well, without showing how far it is.
-/// Returns the digest of the planned adoption with what was fetched; nothing where none of its
-/// files are wanted.
+/// Fetches an entry's files before the adoption is signed, and writes them to `to` if given.
+///
+/// The node would also fetch them by itself, but without reporting progress. Returns the digest of
+/// the planned adoption and the fetch result, or `None` if no files are needed.
 pub(crate) async fn bring<B: Backend>(
     session: &mut Session<'_, B>,
     client: &Client,
@@ -70,7 +70,7 @@ pub(crate) async fn bring<B: Backend>(
     Ok(Some((plan.entry, fetched)))
 }
 
-/// Lets the node fetch the files of an entry, and shows how far it has come.
+/// Asks the node to fetch an entry's files, and displays the progress.
 pub(crate) async fn fetch<B: Backend>(
     session: &mut Session<'_, B>,
     client: &Client,
@@ -97,8 +97,7 @@ pub(crate) async fn fetch<B: Backend>(
     fetched
 }
 
-/// Writes the files into a folder, those that are not there yet, with a list that `sha256sum -c`
-/// reads.
+/// Writes any missing files to `to`, along with a checksum list for `sha256sum -c`.
 async fn export<B: Backend>(
     session: &mut Session<'_, B>,
     client: &Client,

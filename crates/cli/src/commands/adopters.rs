@@ -1,4 +1,4 @@
-//! `adopters`: who uses an entry.
+//! `adopters`: lists the counties that use an entry.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{AdoptersRequest, sheet};

@@ -1,4 +1,4 @@
-//! `adoptions`: what this county has adopted, and whether there are newer versions.
+//! `adoptions`: lists this county's adoptions and available updates.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{AdoptionsRequest, sheet};

@@ -20,10 +20,9 @@ use crate::connect::open_after_start;
 use crate::render;
 use crate::session::Session;
 
-/// One's own name among publishers.
+/// Alias for the local publisher.
 const OWN: &str = "self";
 
-/// Runs one of its actions.
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     given: BackupArgs,
@@ -97,7 +96,7 @@ async fn create<B: Backend>(
             ErrorCode::NotFound => failure.detail("unpublished").hint("unpublished"),
             _ => failure,
         })?;
-    // Outside the home, a missing folder may be a disk that is not mounted.
+    // Only create folders inside the home. Elsewhere, a missing folder may be an unmounted disk.
     if is_configured && folder.starts_with(session.home()) {
         create_folder(&folder, FOLDER_MODE)?;
     }
@@ -123,7 +122,7 @@ async fn create<B: Backend>(
     };
     let mut data = session.backend.backup(session.loaded, request)?;
     drop(spool);
-    // Asked last, so that an alarm that began during the export counts.
+    // Query the status last, to catch an alarm raised during the export.
     let status = access.ask(StatusRequest::default()).await?.data;
     if status.keys.foreign_heads.count > 0 {
         let answer = Answer::new(data, session.output.now, Source::Node);
@@ -140,8 +139,8 @@ fn receive(mut pieces: ChunkReader, mut file: File) -> Result<(), Failure> {
     file.flush().map_err(Failure::internal)
 }
 
-/// Removes the oldest backups of this county from the folder of the settings, where there are more
-/// than are to be kept. In any other folder nothing is removed.
+/// Deletes this county's oldest backups beyond `backup.keep`. Does nothing unless `folder` is the
+/// configured backup folder.
 fn thin_out<B>(
     session: &Session<'_, B>,
     folder: &Path,
@@ -156,7 +155,8 @@ fn thin_out<B>(
             .and_then(|name| name.to_str())
             .is_some_and(|name| is_of(name, &made.slug))
     };
-    // The new one stays, even if a wrong clock dated others later.
+    // Always keep the new backup, even if older backups have later timestamps because the clock was
+    // wrong.
     let others = list(folder)?
         .into_iter()
         .filter(|note| note.file != made.file && is_own(Path::new(&note.file)));
@@ -180,7 +180,7 @@ fn listed<B: Backend>(session: &mut Session<'_, B>, dir: Option<PathBuf>) -> Res
     Ok(0)
 }
 
-/// Returns the backup that was written last into the folder of the settings.
+/// Returns the most recently modified backup in the configured folder.
 fn last_written<B>(session: &Session<'_, B>) -> Result<PathBuf, Failure> {
     let folder =
         folder(session, None).map_err(|failure| failure.with("flag", "FILE").hint("flag"))?;
@@ -201,7 +201,7 @@ fn last_written<B>(session: &Session<'_, B>) -> Result<PathBuf, Failure> {
         })
 }
 
-/// Returns the folder that was named, else that of the settings.
+/// Returns `named`, falling back to the configured backup folder.
 fn folder<B>(session: &Session<'_, B>, named: Option<PathBuf>) -> Result<PathBuf, Failure> {
     let set = named.or_else(|| session.config().backup.folder(&Home::new(session.home())));
     set.ok_or_else(|| {

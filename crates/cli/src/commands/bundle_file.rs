@@ -1,5 +1,4 @@
-//! Opens bundles for import, and writes exported ones under a temporary name until they are
-//! complete.
+//! Bundle file I/O. Exports are written under a temporary name until they are complete.
 
 use std::fs::File;
 use std::io::{self, BufReader, Read, Seek, SeekFrom, Write};
@@ -11,7 +10,7 @@ use kreisnetz_bundle::{Bundle, BundleReport, Ending, VerifyError};
 use kreisnetz_node::bundle::chunks::{self, ChunkReader};
 use kreisnetz_node::home::{AtomicFile, io_failure, open_file};
 
-/// Bytes that are written to the file at once.
+/// Buffer size for copying a bundle to its file.
 const READ_BYTES: usize = 64 * 1024;
 
 /// A complete and verified bundle.
@@ -23,7 +22,7 @@ pub(crate) struct Received {
     pub(crate) unfinished: Option<AtomicFile>,
 }
 
-/// Opens a bundle to import, and says how long it is.
+/// Opens a bundle for import. Returns the file and its length.
 pub(crate) fn open(path: &Path) -> Result<(File, u64), Failure> {
     let failed = |error: io::Error| io_failure(path, &error);
     let mut file = open_file(path).map_err(failed)?;
@@ -45,8 +44,7 @@ pub(crate) fn open(path: &Path) -> Result<(File, u64), Failure> {
     Ok((file, length))
 }
 
-/// Takes a bundle in, writes it where there is a target, and verifies every catalog of it on the
-/// way.
+/// Verifies every catalog in a streamed bundle, copying it to `target` if given.
 pub(crate) fn receive(
     pieces: ChunkReader,
     mut target: Option<AtomicFile>,
@@ -72,8 +70,7 @@ pub(crate) fn receive(
     })
 }
 
-/// What is written must be good for others: a store that gives a catalog which does not verify is
-/// damaged.
+/// Checks that the exported bundle verifies. If it does not, the store is damaged.
 fn check(report: &BundleReport) -> Result<(), Failure> {
     if report.holds() {
         return Ok(());
@@ -102,7 +99,7 @@ fn verify_failure(error: VerifyError) -> Failure {
     }
 }
 
-/// Reads, and writes what was read.
+/// Reader that copies its input to `target`.
 struct Tee<'a> {
     source: ChunkReader,
     target: Option<&'a mut File>,

@@ -1,4 +1,4 @@
-//! `charter`: shows, proposes, signs and takes versions of the charter.
+//! `charter`: shows, proposes, signs and accepts charter versions.
 
 use std::path::{Path, PathBuf};
 
@@ -97,7 +97,7 @@ impl Call<'_, '_> {
         Ok(answer)
     }
 
-    /// Without a node of the file's network, the file alone is described.
+    /// Examines `chain`. If no local node belongs to its network, describes the file on its own.
     fn examine(&self, chain: &Chain) -> Answered<CharterData> {
         match self.send(&CharterOperation::Examine(hex::encode(chain.encode()))) {
             Err(failure)
@@ -196,7 +196,7 @@ impl Call<'_, '_> {
         )
     }
 
-    /// Never overwrites a file, which may hold collected signatures.
+    /// Never overwrites an existing file, since it may contain collected signatures.
     fn write(&self, path: &Path, data: &mut CharterData) -> Result<(), Failure> {
         let contents = hex::decode(data.contents.take().unwrap_or_default());
         data.file = Some(path.display().to_string());

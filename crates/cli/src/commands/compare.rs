@@ -14,7 +14,6 @@ use crate::connect::open;
 use crate::render;
 use crate::session::Session;
 
-/// Compares.
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     given: CompareArgs,

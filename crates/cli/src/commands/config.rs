@@ -1,4 +1,4 @@
-//! `config`: shows the settings and where they come from, checks them, and changes one.
+//! `config`: shows, validates and changes settings.
 
 use std::io::ErrorKind;
 
@@ -22,7 +22,7 @@ pub(crate) fn run<B: Backend>(
     session.start("config")?;
     let loaded = session.loaded;
     let home = Home::new(loaded.home());
-    // True only for `set --system`, where root must not open anything in the home.
+    // Only `set --system` gets here as root, and root must not open anything in the home.
     let is_root = home.is_used_by_root();
     if !is_root
         && !matches!(
@@ -112,7 +112,7 @@ fn answer<B>(
     data: ConfigData,
     text: impl FnOnce(&ConfigData) -> String,
 ) -> Result<(), Failure> {
-    // The settings are true whether a node runs or not.
+    // Settings are never stale, so report the node as their source even if it is not running.
     let answer = Answer::new(data, session.output.now, Source::Node);
     session
         .output
@@ -126,8 +126,8 @@ fn plain(value: &serde_json::Value) -> String {
     }
 }
 
-/// Others than the owner may ask a running node without its settings; here the settings are the
-/// answer.
+/// Fails if the settings file is unreadable. Other commands can query a running node without that
+/// file, but `config` has to show what is in it.
 fn require_readable(home: &Home) -> Result<(), Failure> {
     match open_file(&home.config()) {
         Err(error) if error.kind() == ErrorKind::PermissionDenied => {

@@ -1,5 +1,5 @@
-//! `doctor`: tries every way out of the county's network, and says with the checks of `status` what
-//! is wrong and who can mend it.
+//! `doctor`: tests all outbound connection methods and runs the `status` checks, then reports the
+//! problems and who can fix them.
 
 use std::time::Duration;
 
@@ -18,7 +18,7 @@ use crate::connect::{Access, open};
 use crate::render;
 use crate::session::Session;
 
-/// How long the node may wait for what others say.
+/// Timeout for the reachability check by other nodes.
 const REACH_WITHIN: Duration = Duration::from_secs(45);
 
 pub(crate) async fn run<B: Backend>(
@@ -42,7 +42,8 @@ pub(crate) async fn run<B: Backend>(
         faults = faults_of(&access, session.lang()).await?;
         if let Access::Node(client) = access {
             if given.targets.is_empty() {
-                // Only a few addresses are tried, and those of the charter may be outdated.
+                // Put the peers' addresses first, because only a few targets are tried and the
+                // addresses in the charter may be outdated.
                 targets.splice(..0, told_by_peers(&client).await?);
             }
             node = Some(client.with_timeout(REACH_WITHIN));
@@ -75,7 +76,7 @@ pub(crate) async fn run<B: Backend>(
     Ok(exit_of(&answer.data.checks))
 }
 
-/// The same codes as those of `status`.
+/// Uses the same exit codes as `status`.
 fn exit_of(checks: &[Check]) -> u8 {
     match checks.iter().map(|check| check.level).max() {
         Some(Level::Error) => ErrorCode::NotReady.exit(),
@@ -84,7 +85,7 @@ fn exit_of(checks: &[Check]) -> u8 {
     }
 }
 
-/// Returns the checks of `status` that fail.
+/// Returns the failing `status` checks.
 async fn faults_of(node: &impl Reading, lang: Option<String>) -> Result<Vec<Check>, Failure> {
     let mut checks = node.ask(StatusRequest { lang }).await?.data.checks;
     checks.retain(|check| check.level != Level::Ok);

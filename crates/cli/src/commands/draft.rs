@@ -1,5 +1,5 @@
-//! `draft`: creates, checks, imports and lists drafts. The command line reads them itself, so the
-//! node needs no access to them.
+//! `draft`: creates, validates, imports and lists drafts. The CLI reads them itself, so the node
+//! needs no access to them.
 
 use std::path::{Path, PathBuf};
 
@@ -29,10 +29,10 @@ use crate::runtime::runtime;
 use crate::session::Session;
 use crate::{render, style};
 
-/// Bytes of a publiccode.yml to import at most.
+/// Maximum size of an imported `publiccode.yml`.
 const IMPORT_BYTES_MAX: u64 = 256 * 1024;
 
-/// The action of `draft`, with its input already read.
+/// A `draft` subcommand with its input already read.
 pub(crate) enum DraftInput {
     List,
     New(DraftNewRequest),
@@ -43,7 +43,7 @@ pub(crate) enum DraftInput {
     Discard { slug: String },
 }
 
-/// Reads the file to import and asks what comes along with it, while standard input is at hand.
+/// Reads input files and prompts the user while stdin is still available.
 pub(crate) fn read_input<B: Backend>(
     backend: &B,
     process: &mut Process<'_>,
@@ -68,7 +68,7 @@ pub(crate) fn read_input<B: Backend>(
         Some(DraftAction::Take { slug, name }) => DraftInput::Take { slug, name },
         Some(DraftAction::Discard { slug }) => {
             if !global.yes && !global.dry_run {
-                // Nobody is asked about a proposal that does not exist.
+                // Dry run first, so that a missing proposal fails before the prompt.
                 drafts::discard(&place(loaded)?, &slug, true)?;
                 let language = style::language(process, global.lang, Some(&loaded.config));
                 confirm_deliberately(process, global, language, "proposal-discard-question")?;
@@ -168,8 +168,8 @@ pub(crate) fn run<B: Backend>(
     Ok(0)
 }
 
-/// Asks before an import delists more than one entry and more than a tenth of the mirror, which
-/// usually means that the download was incomplete.
+/// Asks for confirmation if an import would delist more than one entry and more than a tenth of the
+/// mirror. That usually means that the download was incomplete.
 fn confirm_delisting(
     process: &mut Process<'_>,
     global: &Global,
@@ -228,7 +228,7 @@ fn import_mirror(
     })
 }
 
-/// A rehearsal must not be taken for the deed.
+/// Renders a dry run differently, so that it is not mistaken for a real change.
 fn text_of(answer: &Answer<DraftData>, screen: &Screen, dry_run: bool) -> String {
     if dry_run {
         render::draft::plan(answer, screen)
@@ -237,8 +237,8 @@ fn text_of(answer: &Answer<DraftData>, screen: &Screen, dry_run: bool) -> String
     }
 }
 
-/// Asks a running node which drafts differ from what is published: it plans their publication and
-/// signs nothing.
+/// Finds the drafts that differ from the published entries, using a dry-run publish. Does nothing
+/// if no node is running.
 async fn compare_with_published(
     session: &Session<'_, impl Backend>,
     answer: &mut Answer<DraftListData>,
@@ -263,8 +263,8 @@ async fn compare_with_published(
         }
     };
     let planned = match client.publish(&sound(answer)).await {
-        // What only the node can tell: a reference that leads nowhere, a step that a life does not
-        // permit.
+        // Only the node can detect some errors, such as dangling references and invalid lifecycle
+        // transitions.
         Err(failure) if failure.slug() == ErrorCode::DraftInvalid => {
             for item in &mut answer.data.items {
                 let faults = failure.problems().iter().filter(|problem| {
@@ -311,8 +311,8 @@ fn state(planned: &PublishData, slug: &str, path: &str) -> DraftState {
     }
 }
 
-/// Asks at a terminal whether the images that a publiccode.yml names come along: the next `publish`
-/// gives them to everybody. Without a person to ask they do, and the answer lists them.
+/// Asks whether to import the images referenced by a `publiccode.yml`, since the next `publish`
+/// makes them public. In non-interactive use they are imported and listed in the response.
 fn choose_images(
     backend: &impl Backend,
     process: &mut Process<'_>,
@@ -323,7 +323,7 @@ fn choose_images(
     if !process.terminals.stdin || global.no_input || global.yes || global.dry_run {
         return Ok(request);
     }
-    // What is wrong with the file is told when it is imported.
+    // Errors in the file are reported by the actual import.
     let Ok(planned) = backend.draft_import(
         loaded,
         &DraftImportRequest {

@@ -22,12 +22,11 @@ use crate::commands::search;
 use crate::connect::{Access, open};
 use crate::session::Session;
 
-/// One's own name among publishers.
+/// Alias for the local publisher.
 const OWN: &str = "self";
-/// Hits that are asked for at once.
+/// Page size for search requests.
 const HITS_AT_ONCE: u64 = 1000;
 
-/// Writes what is asked for.
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     given: ExportArgs,
@@ -55,8 +54,8 @@ pub(crate) async fn run<B: Backend>(
     }
 }
 
-/// Writes catalogs as RDF: the own one, for a portal would take others' for this county's, unless
-/// they are asked for.
+/// Exports catalogs as RDF. Defaults to the local catalog only, because a portal would attribute
+/// other catalogs to this county.
 async fn dcat<B: Backend>(session: &mut Session<'_, B>, given: DcatArgs) -> Result<u8, Failure> {
     let file = given.file;
     let programme = given
@@ -84,8 +83,8 @@ async fn dcat<B: Backend>(session: &mut Session<'_, B>, given: DcatArgs) -> Resu
     output_file::write(session, file, bytes, &format, (source, warning))
 }
 
-/// Writes an asset as publiccode.yml. Its file is fetched first, where it has one: what nobody
-/// gives is written from the entry.
+/// Exports an asset as `publiccode.yml`. Tries to fetch the asset's original file first, and falls
+/// back to generating it from the entry.
 async fn publiccode<B: Backend>(
     session: &mut Session<'_, B>,
     reference: &str,
@@ -124,14 +123,14 @@ async fn publiccode<B: Backend>(
     output_file::write(session, file, bytes, "publiccode", (source, None))
 }
 
-/// The path of the file that came in as publiccode.yml.
+/// Returns the path of the asset's original `publiccode.yml`, if any.
 fn path_of_file(body: &Map<String, Value>) -> Option<String> {
     let files = body.get("files")?.as_array()?;
     let own = files.iter().find(|file| file["role"] == "publiccode")?;
     own["path"].as_str().map(str::to_owned)
 }
 
-/// Writes the hits of a search as a table: all of them, whatever their number.
+/// Exports search hits as a table. Includes all hits unless `--limit` is given.
 pub(crate) async fn hits<B: Backend>(
     session: &mut Session<'_, B>,
     given: SearchArgs,
@@ -184,8 +183,7 @@ pub(crate) async fn hits<B: Backend>(
     output_file::write_table(session, file, source, &table)
 }
 
-/// Returns the searches that together give all hits: the one that was asked for, or one a publisher
-/// where there are more hits than can be skipped.
+/// Splits `request` into one search per publisher if the hit count exceeds the maximum offset.
 fn parts(request: &SearchRequest, found: &SearchData, wanted: Option<u64>) -> Vec<SearchRequest> {
     let publishers = found
         .facets
@@ -230,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn more_hits_than_can_be_skipped_are_asked_for_county_by_county() {
+    fn splits_large_searches_by_publisher() {
         let request = SearchRequest {
             q: "Bus".to_owned(),
             ..SearchRequest::default()

@@ -1,5 +1,5 @@
-//! `import`: sends a bundle to the node, which verifies and stores it. The command line reads the
-//! file itself, or fetches it from a web address, so the node needs no access to it.
+//! `import`: sends a bundle to the node, which verifies and stores it. The CLI reads or downloads
+//! the file itself, so the node needs no access to it.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -22,7 +22,6 @@ use crate::progress::Progress;
 use crate::render;
 use crate::session::Session;
 
-/// Hands a bundle to the node, which verifies and stores it.
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     given: ImportArgs,
@@ -57,7 +56,7 @@ pub(crate) async fn run<B: Backend>(
     Ok(exit_of(&answer.data))
 }
 
-/// Fetches the file that a web address names; nothing for a path.
+/// Downloads `named` if it is an HTTPS URL. Returns `None` for a local path.
 async fn fetch(loaded: &Loaded, named: &Path) -> Result<Option<NamedTempFile>, Failure> {
     let url = named.to_str().filter(|text| text.starts_with("https://"));
     let Some(url) = url else {
@@ -82,7 +81,7 @@ async fn fetch(loaded: &Loaded, named: &Path) -> Result<Option<NamedTempFile>, F
     }
 }
 
-/// What was refused is data, and the code says that there was some.
+/// Returns a nonzero exit code if any data was rejected. The response lists the details.
 const fn exit_of(data: &ImportData) -> u8 {
     if data.is_worthless() {
         ErrorCode::HashMismatch.exit()

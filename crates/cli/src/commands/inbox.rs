@@ -10,7 +10,6 @@ use crate::connect::{node, open};
 use crate::render;
 use crate::session::Session;
 
-/// Lists messages, or notes that they were read.
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     given: InboxArgs,

@@ -1,4 +1,4 @@
-//! `init`: makes the identity of a county and the home of its node.
+//! `init`: creates a county's identity and its node's home.
 
 use std::path::Path;
 
@@ -13,8 +13,11 @@ use crate::secret_screen::SecretScreen;
 use crate::session::Session;
 use crate::{prompts, render, style};
 
-/// Asks the questions while the program is still root, who alone can create folders in places such
-/// as `/media`. Returns the answers as flags, for going on as the owner of the home.
+/// Prompts for input and creates the recovery sheet's folder while still running as root, since
+/// paths such as `/media` need root access.
+///
+/// Returns the answers as flags, to be passed on when the command is re-executed as the home's
+/// owner.
 pub(crate) fn prepare_as_root(
     process: &mut Process<'_>,
     global: &Global,
@@ -48,7 +51,7 @@ pub(crate) fn prepare_as_root(
         .collect())
 }
 
-/// Asks for what the flags leave open, and makes the identity.
+/// Prompts for values not given as flags, then creates the identity.
 pub(crate) fn perform<B: Backend>(
     backend: &B,
     process: &mut Process<'_>,
@@ -63,7 +66,6 @@ pub(crate) fn perform<B: Backend>(
     backend.init(&request, &mut SecretScreen::new(process, global, &screen))
 }
 
-/// Prints what was made.
 pub(crate) fn print<B>(session: &mut Session<'_, B>, made: &Made) -> Result<u8, Failure> {
     session.start("init")?;
     if made.unchanged {

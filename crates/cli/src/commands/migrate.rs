@@ -1,4 +1,4 @@
-//! `migrate`: brings the store to the format of this version, or back.
+//! `migrate`: upgrades the store to the current format, or undoes the upgrade.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;

@@ -1,5 +1,5 @@
-//! Writes what a command derived from the catalogs to a file or to standard output. Tables become a
-//! workbook or CSV, by the ending of the file's name.
+//! Writes exported data to a file or stdout. The file extension selects between workbook and CSV
+//! for tables.
 
 use std::path::{Path, PathBuf};
 
@@ -17,20 +17,20 @@ use crate::session::Session;
 /// The format of a table.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Format {
-    /// Standard output, `.txt` or no ending: CSV for programs, where a list has it.
+    /// Machine-readable CSV, if the list supports it. Used for stdout, `.txt` and no extension.
     Plain,
-    /// CSV in the reader's language.
+    /// Localised CSV.
     Csv,
-    /// A workbook in the reader's language.
+    /// Localised workbook.
     Workbook,
 }
 
 impl Format {
-    /// Returns what a file is meant to be.
+    /// Selects the format by file extension.
     ///
     /// # Errors
     ///
-    /// `usage` for any other ending: the program that opens such files would refuse CSV.
+    /// `usage` for an unknown extension, since the associated application would reject CSV.
     pub(crate) fn of(file: Option<&Path>) -> Result<Self, Failure> {
         let ending = file
             .and_then(Path::extension)
@@ -64,7 +64,7 @@ pub(crate) fn write_table<B: Backend>(
     write(session, file, bytes, format, (source, None))
 }
 
-/// Writes what a command derived from the catalogs to a file, or to stdout, and says so.
+/// Writes `bytes` to stdout, or to `file` with a confirmation message.
 pub(crate) fn write<B: Backend>(
     session: &mut Session<'_, B>,
     file: Option<PathBuf>,
@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_ending_of_a_name_says_what_is_written() {
+    fn extension_selects_format() {
         let of = |name: &str| Format::of(Some(Path::new(name)));
         assert_eq!(of("Treffer Uelzen.XLSX").unwrap(), Format::Workbook);
         assert_eq!(

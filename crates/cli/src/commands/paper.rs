@@ -54,7 +54,8 @@ pub(crate) async fn run<B: Backend>(
     )
 }
 
-/// Word and LibreOffice take HTML under the ending `.doc`, but not under `.docx` or `.odt`.
+/// Returns whether the extension selects HTML. Word and LibreOffice open HTML named `.doc`, but not
+/// `.docx` or `.odt`.
 fn is_html(file: &Path) -> Result<bool, Failure> {
     let ending = file.extension().unwrap_or_default().to_ascii_lowercase();
     match ending.to_str() {

@@ -1,4 +1,4 @@
-//! `peers`: lists the nodes that this one knows, and dials one.
+//! `peers`: lists known peers, or dials one.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{DialRequest, PeersRequest};

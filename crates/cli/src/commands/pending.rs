@@ -1,4 +1,4 @@
-//! `pending`: lists publishers that are not members yet, and decides about one for this node.
+//! `pending`: lists publishers that are not yet members, or sets the local policy for one.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{PendingRequest, TrustRequest};
@@ -11,7 +11,6 @@ use crate::connect::{node, open};
 use crate::render;
 use crate::session::Session;
 
-/// Lists who does not belong to the network, or answers one of them for this node.
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     given: PendingArgs,

@@ -1,5 +1,4 @@
-//! `proof`: writes a file that proves what a catalog says, so that anybody can check it without
-//! trusting this node.
+//! `proof`: writes a proof of a catalog entry that anyone can verify without trusting this node.
 
 use std::path::{Path, PathBuf};
 
@@ -16,7 +15,7 @@ use crate::connect::open;
 use crate::render;
 use crate::session::Session;
 
-/// Gets a proof file, checks it as anyone will, and writes it.
+/// Fetches a proof, verifies it as a recipient would, and writes it to a file.
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     given: ProofArgs,
@@ -55,7 +54,6 @@ pub(crate) async fn run<B: Backend>(
     })
 }
 
-/// A file that is there is replaced only where that was confirmed beforehand.
 fn write(path: &Path, bytes: &[u8], may_replace: bool) -> Result<(), Failure> {
     if may_replace {
         replace(path, PLAIN_MODE, bytes)

@@ -1,7 +1,7 @@
-//! `publish`: signs the drafts into the own catalog.
+//! `publish`: signs the drafts into the local catalog.
 //!
-//! A signed entry is public and cannot be taken back unseen, so a person first sees the changes and
-//! confirms them.
+//! Signed entries are public and cannot be silently retracted, so the user reviews and confirms the
+//! changes first.
 
 use std::time::Duration;
 
@@ -28,12 +28,12 @@ const WAITED_FOR_OTHERS_MAX: Duration = Duration::from_secs(90);
 /// Timeout for `publish --from`, which fetches all files of a county.
 const TAKE_OVER_MAX: Duration = Duration::from_secs(6 * 60 * 60);
 
-/// Plans it, shows what would become public, and asks; `--yes` has said so before. Where nothing
-/// would change, nothing is asked.
+/// Shows what would become public and asks for confirmation, unless `--yes` is set or there are no
+/// changes.
 ///
 /// # Errors
 ///
-/// What is wrong with the plan, `missing_input` where nobody is there to be asked, `declined`.
+/// Any error from planning, `missing_input` if the session is not interactive, or `declined`.
 pub(crate) fn confirm<B: Backend>(
     backend: &B,
     process: &mut Process<'_>,
@@ -70,7 +70,8 @@ pub(crate) fn confirm<B: Backend>(
     })
 }
 
-/// Reads the drafts. With `--confirm`, the text of `county` already has today's date.
+/// Builds the request from the drafts. With `--confirm`, updates the `county` draft in the request
+/// to today's date.
 fn request(loaded: &Loaded, given: &PublishArgs) -> Result<PublishRequest, Failure> {
     let mut request = PublishRequest {
         slugs: given.slugs.clone(),
@@ -103,7 +104,7 @@ pub(crate) async fn run<B: Backend>(
     };
     let folder = session.home().join(&session.config().node.drafts);
     let request = PublishRequest {
-        // For the node, 0 is the short wait for a first holder.
+        // Without `--wait`, send 0, which makes the node wait briefly for the first replica.
         wait: match given.wait {
             None => Some(0),
             Some(0) => None,
@@ -114,7 +115,7 @@ pub(crate) async fn run<B: Backend>(
         ..request(session.loaded, &given)?
     };
     if request.from.is_some() {
-        // The node writes these drafts, and their list.
+        // With `--from`, the node itself writes the drafts and the list of published drafts.
         let (answer, screen) = (client.publish(&request).await?, session.screen);
         session.output.answer(&answer, &session.global.fields, || {
             if answer.data.dry_run {
@@ -138,21 +139,21 @@ pub(crate) async fn run<B: Backend>(
             county.text.as_bytes(),
         )?;
     }
-    // Whoever is interrupted does not learn what the drafts became: until the answer is here, it is
-    // not known.
+    // Mark the drafts' state as unknown until the response arrives, in case we are interrupted.
     let before = Published::of(&folder);
     if !request.dry_run {
-        // A list that cannot be written, as on a full disk, keeps nobody from publishing.
+        // Publishing must go ahead even if the list of published drafts cannot be written, e.g. on
+        // a full disk.
         let _ = before.forget_entries(&folder, &request.drafts, &request.slugs);
     }
     let mut published = client.publish(&request).await;
-    // Too few others hold the head so far, but it is signed and kept.
+    // An error with `held_by` means that the head was signed and stored, but has too few replicas.
     let is_signed = published.as_ref().map_or_else(
         |failure| failure.context().contains_key("held_by"),
         |answer| !answer.data.dry_run,
     );
     let data = published.as_ref().ok().map(|answer| &answer.data);
-    // The node refused, so nothing has changed; where it did not answer, that is not known.
+    // An explicit rejection means that nothing changed. Without a response, the outcome is unknown.
     let is_refused = published.as_ref().is_err_and(|failure| {
         !matches!(
             failure.slug(),

@@ -1,4 +1,4 @@
-//! `publisher`: shows one publisher with its identity, heads and contradictions.
+//! `publisher`: shows a publisher's identity, heads and contradictions.
 
 use kreisnetz_api::PublisherRequest;
 use kreisnetz_api::failure::Failure;

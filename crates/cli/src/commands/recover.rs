@@ -1,4 +1,4 @@
-//! `recover`: publishes the catalog under new keys, with the recovery sheet.
+//! `recover`: uses the recovery sheet to publish the catalog under new keys.
 
 use std::ffi::OsString;
 use std::fs::File;
@@ -24,8 +24,8 @@ use crate::secret_screen::SecretScreen;
 use crate::session::Session;
 use crate::{prompts, render, style};
 
-/// Continues as the owner of the home, who cannot read root's sheets. They are passed on as
-/// inherited files in memory.
+/// Re-executes as the home's owner. That user cannot read sheets owned by root, so they are passed
+/// as inherited memfds.
 pub(crate) fn continue_as_owner(
     process: &mut Process<'_>,
     home: &Home,

@@ -1,4 +1,4 @@
-//! `search`: finds entries of the own catalog and of all members.
+//! `search`: searches the local catalog and those of all members.
 
 use kreisnetz_api::SearchRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -17,7 +17,7 @@ pub(crate) async fn run<B: Backend>(
 ) -> Result<u8, Failure> {
     session.start("search")?;
     let fail_empty = given.fail_empty;
-    // Whoever names a limit gets that many hits, however low the window is.
+    // An explicit `--limit` overrides the terminal height.
     let mut screen = *session.screen;
     screen.height = screen.height.filter(|_| given.limit.is_none());
     let request = request(session, given);
@@ -49,7 +49,6 @@ pub(crate) async fn run<B: Backend>(
     Ok(0)
 }
 
-/// Returns what the words and flags of a search ask for.
 pub(super) fn request<B>(session: &Session<'_, B>, given: SearchArgs) -> SearchRequest {
     SearchRequest {
         q: given.words.join(" "),

@@ -1,4 +1,4 @@
-//! `show`: one entry.
+//! `show`: displays one entry.
 
 mod details;
 mod file;

@@ -1,4 +1,4 @@
-//! `status`: shows the state of the node, for people or for a monitoring system.
+//! `status`: shows the node's state, for users or for a monitoring system.
 
 use std::time::{Duration, Instant};
 
@@ -12,7 +12,7 @@ use crate::connect::open;
 use crate::render;
 use crate::session::Session;
 
-/// How often `status --wait` looks.
+/// Polling interval of `status --wait`.
 const WAIT_STEP: Duration = Duration::from_millis(200);
 
 pub(crate) async fn run<B: Backend>(
@@ -49,8 +49,7 @@ pub(crate) async fn run<B: Backend>(
     Ok(exit_of(&answer))
 }
 
-/// The code says how the node is; without a node the store answers, and the code still says that
-/// none runs.
+/// Maps the node's state to an exit code. A response from the store means that no node is running.
 fn exit_of(answer: &Answer<StatusData>) -> u8 {
     let slug = match (answer.source, answer.data.state) {
         (Source::Store, _) => ErrorCode::NodeNotRunning,
@@ -61,7 +60,7 @@ fn exit_of(answer: &Answer<StatusData>) -> u8 {
     slug.exit()
 }
 
-/// Waits until all is well. What is still wrong when the time is up is the answer.
+/// Polls until the node is ready. On timeout, returns the last status if there is one.
 async fn wait_until_ready<B: Backend>(
     session: &Session<'_, B>,
     request: StatusRequest,

@@ -14,7 +14,7 @@ use crate::runtime::runtime;
 use crate::session::Session;
 use crate::{prompts, render, style};
 
-/// Notes that the digits were compared, once a person says that they were.
+/// Records that the check digits were compared, after the user confirms it.
 pub(crate) fn confirm<B: Backend>(
     backend: &B,
     process: &mut Process<'_>,
@@ -38,7 +38,7 @@ pub(crate) fn confirm<B: Backend>(
         );
         prompts::confirm_deliberately(process, global, language, "trust-go-on")?;
     }
-    // By its id: nobody else can come to bear the name between question and note.
+    // Use the ID, since the name could resolve to another publisher after the prompt.
     let request = TrustRequest {
         county: shown.data.publisher.id,
         rule: Some("confirm".to_owned()),
@@ -47,7 +47,7 @@ pub(crate) fn confirm<B: Backend>(
     runtime.block_on(client.set_trust(&request))
 }
 
-/// Asks before a rule removes other publishers from the members.
+/// Asks for confirmation if the rule would cause other publishers to lose membership.
 pub(crate) fn confirm_rule<B: Backend>(
     backend: &B,
     process: &mut Process<'_>,
@@ -78,7 +78,6 @@ pub(crate) fn confirm_rule<B: Backend>(
     })
 }
 
-/// Prints what was noted.
 pub(crate) fn print<B>(
     session: &mut Session<'_, B>,
     answer: &Answer<TrustData>,
@@ -91,7 +90,7 @@ pub(crate) fn print<B>(
     Ok(0)
 }
 
-/// Shows the digits of a publisher, or writes what the local policy says of it.
+/// Shows a publisher's check digits, or sets the local policy for it.
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     given: TrustArgs,

@@ -1,4 +1,4 @@
-//! `verify`: checks proof files. A home is not needed; if there is one, replaced keys are reported.
+//! `verify`: verifies proof files. Works without a home; with one, it also reports superseded keys.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Answer, FileState, Source, VerifiedFile, VerifyData};
@@ -19,7 +19,6 @@ pub(crate) struct VerifyInput {
     digits: Option<String>,
 }
 
-/// Reads the files that are to be checked.
 pub(crate) fn read(process: &mut Process<'_>, given: VerifyArgs) -> Result<VerifyInput, Failure> {
     let digits = given
         .digits
@@ -28,14 +27,14 @@ pub(crate) fn read(process: &mut Process<'_>, given: VerifyArgs) -> Result<Verif
         .transpose()?;
     let mut files = Vec::new();
     for path in given.files {
-        // One byte more than a proof may have is enough to see that it is too long.
+        // Reads up to one byte past the limit, which is enough to detect an oversized proof.
         let bytes = process.read(&path, PROOF_BYTES_MAX as u64)?;
         files.push((path.display().to_string(), bytes));
     }
     Ok(VerifyInput { files, digits })
 }
 
-/// Checks proof files; the code says what became of them.
+/// Verifies the proof files. The exit code reflects the result.
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     input: &VerifyInput,
@@ -77,7 +76,7 @@ async fn compare_epochs<B: Backend>(
     session: &Session<'_, B>,
     items: &mut [VerifiedFile],
 ) -> Result<(), Failure> {
-    // `verify` keeps root's rights, and opening a store may write to the home.
+    // `verify` does not drop root, and opening a store may write to the home.
     if Home::new(session.home()).is_used_by_root() && !session.client().is_running().await {
         return Err(Failure::new(ErrorCode::NodeNotRunning));
     }
@@ -88,7 +87,7 @@ async fn compare_epochs<B: Backend>(
     Ok(())
 }
 
-/// A conflict takes precedence. Of several files, only some may be valid.
+/// Conflicts take precedence. A mix of valid and invalid files is a partial success.
 fn exit_of(data: &VerifyData) -> u8 {
     match (data.contradicted, data.invalid, data.valid) {
         (1.., _, _) => ErrorCode::Conflict.exit(),

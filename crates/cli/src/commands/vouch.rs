@@ -1,4 +1,4 @@
-//! `vouch`: vouches for another publisher, lists the own vouches, and withdraws one.
+//! `vouch`: gives, lists and withdraws this county's vouches.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, args};
@@ -17,10 +17,10 @@ use crate::runtime::runtime;
 use crate::session::Session;
 use crate::{prompts, render, style};
 
-/// Why a vouch is taken back, unless `withdraw` says otherwise.
+/// Withdrawal reason for `vouch --withdraw`. Use `withdraw` to give a different one.
 const MISTAKE: &str = "mistake";
 
-/// Plans a vouch, shows both check digits, and gives it once a person says that they were compared.
+/// Shows both publishers' check digits, and vouches once the user confirms having compared them.
 pub(crate) fn vouch<B: Backend>(
     backend: &B,
     process: &mut Process<'_>,
@@ -41,7 +41,7 @@ pub(crate) fn vouch<B: Backend>(
     let Some(plan) = planned.data.given.as_ref().filter(|_| !global.dry_run) else {
         return Ok(planned);
     };
-    // By its id: nobody else can come to bear the name between question and signature.
+    // Use the ID, since the name could resolve to another publisher after the prompt.
     let request = VouchRequest {
         county: plan.publisher.id.clone(),
         dry_run: false,
@@ -59,7 +59,6 @@ pub(crate) fn vouch<B: Backend>(
     runtime.block_on(client.vouch(&request))
 }
 
-/// Prints what was given.
 pub(crate) fn print<B>(
     session: &mut Session<'_, B>,
     answer: &Answer<VouchData>,
@@ -72,13 +71,14 @@ pub(crate) fn print<B>(
     Ok(0)
 }
 
-/// Lists the own vouches.
+/// Lists this county's vouches.
 pub(crate) async fn list<B: Backend>(session: &mut Session<'_, B>) -> Result<u8, Failure> {
     let answer = open(session).await?.ask(VouchesRequest::default()).await?;
     print(session, &answer)
 }
 
-/// Takes the own vouch for a publisher back, once a person says so: others may lose a member by it.
+/// Withdraws this county's vouch for a publisher. Asks for confirmation, since this can end
+/// memberships.
 pub(crate) fn withdraw<B: Backend>(
     backend: &B,
     process: &mut Process<'_>,
@@ -135,7 +135,7 @@ pub(crate) fn withdraw<B: Backend>(
     }))
 }
 
-/// The slug of the entry, behind the publisher's in its reference.
+/// Extracts the entry slug from the vouch's `publisher/slug` reference.
 fn slug_of(vouch: &VouchNote) -> Option<String> {
     vouch
         .reference
@@ -143,7 +143,6 @@ fn slug_of(vouch: &VouchNote) -> Option<String> {
         .map(|(_, slug)| slug.to_owned())
 }
 
-/// Prints that the vouch was taken back.
 pub(crate) fn print_withdrawal<B>(
     session: &mut Session<'_, B>,
     answer: &Answer<PublishData>,
@@ -157,11 +156,11 @@ pub(crate) fn print_withdrawal<B>(
 }
 
 impl VouchArgs {
-    /// Says whether a vouch is asked for, and not the list of those that were given.
+    /// Returns whether a county was given. Without one, the command lists the existing vouches.
     ///
     /// # Errors
     ///
-    /// `usage` for flags that are for a vouch, without one.
+    /// `usage` if `--method` or `--expect` is given without a county.
     pub(crate) fn is_for_somebody(&self) -> Result<bool, Failure> {
         let is_bare = self.method.is_empty() && self.expect.is_none();
         if self.county.is_none() && !is_bare {

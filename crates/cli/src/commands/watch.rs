@@ -13,13 +13,13 @@ use crate::output::OutputFormat;
 use crate::render;
 use crate::session::Session;
 
-/// Seconds for which the node waits for something to tell before it answers.
+/// Maximum duration of a long poll.
 const WAIT_SECONDS: u64 = 15;
 
-/// Time before the node is asked again that had no time to answer.
+/// Retry delay when the node is busy.
 const AGAIN: Duration = Duration::from_secs(1);
 
-/// Tells what changes, until it has told as much as was asked for, or is interrupted.
+/// Prints changes until `--count` is reached or the process is interrupted.
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     given: WatchArgs,

@@ -1,4 +1,4 @@
-//! `web`: prints the address of the pages for the staff, and opens it.
+//! `web`: prints the URL of the web interface, and optionally opens it.
 
 use std::net::SocketAddr;
 use std::process::{Command, Stdio};
@@ -24,7 +24,8 @@ pub(crate) async fn run<B: Backend>(
     node(session).await?;
     let (web, socket) = (&session.loaded.config.web, session.loaded.web_socket());
     if !web.enabled && socket.is_none() {
-        // The node's group cannot read the settings in the home, which may switch it on.
+        // Users in the node's group cannot read the home's settings, so for them it is unknown
+        // whether the listener is enabled.
         return Err(if Home::new(session.home()).is_own() {
             Failure::new(ErrorCode::ConfigInvalid).detail("web_off")
         } else {
@@ -68,7 +69,7 @@ pub(crate) async fn run<B: Backend>(
     Ok(0)
 }
 
-/// Prefers a host name that the listener answers to.
+/// Builds the URL, preferring a host name that the listener accepts.
 fn url(web: &Web) -> String {
     match (web.listen.parse::<SocketAddr>(), web.allowed_hosts.first()) {
         (Ok(address), _) if address.ip().is_unspecified() => {

@@ -1,4 +1,4 @@
-//! `withdraw`: removes an entry from the own catalog after a person has confirmed it.
+//! `withdraw`: removes an entry from the local catalog after confirmation.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
@@ -18,11 +18,11 @@ use crate::runtime::runtime;
 use crate::session::Session;
 use crate::{prompts, render, style};
 
-/// Plans it, shows what would become public, and asks; `--yes` has said so before.
+/// Shows what the withdrawal would make public and asks for confirmation, unless `--yes` is set.
 ///
 /// # Errors
 ///
-/// What is wrong with the plan, `missing_input` where nobody is there to be asked, `declined`.
+/// Any error from planning, `missing_input` if the session is not interactive, or `declined`.
 pub(crate) fn confirm<B: Backend>(
     backend: &B,
     process: &mut Process<'_>,
@@ -61,7 +61,8 @@ pub(crate) async fn run<B: Backend>(
     session.start("withdraw")?;
     let request = request(&given, session.global.dry_run)?;
     let client = node(session).await?;
-    // Asked first: afterwards, earlier withdrawals look like those of this command.
+    // Query before withdrawing. Afterwards, the entries withdrawn now could not be told apart from
+    // those withdrawn earlier.
     let mirror = match request.source.as_deref().filter(|_| !request.dry_run) {
         Some(source) => Some((source, client.ask(MirrorsRequest {}).await?.data)),
         None => None,
@@ -97,11 +98,11 @@ fn has_published_drafts<B>(session: &Session<'_, B>, withdrawn: &PublishData) ->
     })
 }
 
-/// Returns what a call of `withdraw` asks for.
+/// Builds the request from the arguments.
 ///
 /// # Errors
 ///
-/// `missing_input` without a reason.
+/// `missing_input` if `--reason` is missing.
 fn request(given: &WithdrawArgs, dry_run: bool) -> Result<WithdrawRequest, Failure> {
     let reason = given
         .reason

@@ -1,4 +1,4 @@
-//! The foreign heads that `acknowledge` is about to accept, or has accepted.
+//! Output of `acknowledge`.
 
 use kreisnetz_api::i18n::Args;
 use kreisnetz_api::{AcknowledgeData, ForeignHeads};
@@ -7,14 +7,14 @@ use super::layout::{marked, said};
 use super::screen::{Mark, Screen};
 use super::status::foreign_heads;
 
-/// Returns the heads, and what acknowledging them means.
+/// Renders the foreign heads, with a warning about the effect of acknowledging them.
 #[must_use]
 pub fn plan(heads: &ForeignHeads, screen: &Screen) -> String {
     let warning = marked(screen, Mark::Warning, "acknowledge-plan", &Args::default());
     foreign_heads(heads, screen) + &warning
 }
 
-/// Returns the outcome, or the plan of a dry run.
+/// Renders the result, or the plan for a dry run.
 #[must_use]
 pub fn text(data: &AcknowledgeData, screen: &Screen) -> String {
     let heads = &data.foreign_heads;

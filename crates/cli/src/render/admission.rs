@@ -1,4 +1,4 @@
-//! Vouches, pending publishers, and the check digits that people compare.
+//! Renders vouches, pending publishers and check digits.
 
 use kreisnetz_api::i18n::{Args, args, day};
 use kreisnetz_api::{
@@ -12,7 +12,7 @@ use super::screen::{Layout, Mark, Screen};
 use super::table::{Cell, Column, Table};
 use crate::command_names::translated;
 
-/// Returns the vouch that was or would be given, or the own vouches.
+/// Renders a new or planned vouch, or the list of this county's vouches.
 #[must_use]
 pub fn vouch(answer: &Answer<VouchData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -45,7 +45,8 @@ pub fn vouch(answer: &Answer<VouchData>, screen: &Screen) -> String {
     text + &next(screen, "vouch-next", &args!["id" => &given.publisher.id])
 }
 
-/// Returns what a vouch says, with both check digits: what a person compares before the question.
+/// Renders a planned vouch with both publishers' check digits, for the user to compare before
+/// confirming.
 #[must_use]
 pub fn vouch_plan(data: &VouchData, screen: &Screen) -> String {
     let Some(given) = &data.given else {
@@ -67,7 +68,7 @@ fn consequences(given: &VouchGiven, screen: &Screen) -> String {
     replaces.unwrap_or_default() + &lapsing(&given.lapsing, screen)
 }
 
-/// Lists the members that a change removes. Empty if there are none.
+/// Lists the publishers that would lose membership. Empty if there are none.
 #[must_use]
 pub fn lapsing(publishers: &[Publisher], screen: &Screen) -> String {
     if publishers.is_empty() {
@@ -135,8 +136,7 @@ const fn counts(counts: VouchCounts) -> (&'static str, &'static str) {
     }
 }
 
-/// Returns the publishers that do not belong to the network, with what each lacks and what can be
-/// done here.
+/// Lists non-members with their unmet admission requirements and the suggested next step.
 #[must_use]
 pub fn pending(answer: &Answer<PendingData>, screen: &Screen) -> String {
     let items = &answer.data.items;
@@ -218,7 +218,7 @@ fn pending_one(item: &PendingNote, screen: &Screen) -> String {
     }
 }
 
-/// Returns in words what is missing.
+/// Describes an unmet admission requirement.
 pub(super) fn lack(note: &LackNote, screen: &Screen) -> String {
     let key = match note.what {
         LackWhat::Counties => "lack-counties",
@@ -233,7 +233,7 @@ pub(super) fn lack(note: &LackNote, screen: &Screen) -> String {
     )
 }
 
-/// Returns the message for a standing, and how JSON names it.
+/// Returns the message key and the JSON name of a standing.
 pub(super) const fn standing(standing: PendingStanding) -> (&'static str, &'static str) {
     match standing {
         PendingStanding::Pending => ("standing-pending", "pending"),
@@ -245,7 +245,7 @@ pub(super) const fn standing(standing: PendingStanding) -> (&'static str, &'stat
     }
 }
 
-/// Returns the digits to compare, and what the local policy says.
+/// Renders a publisher's check digits and the local policy for it.
 #[must_use]
 pub fn trust(answer: &Answer<TrustData>, screen: &Screen) -> String {
     let data = &answer.data;

@@ -1,4 +1,4 @@
-//! An adoption, or the plan of one.
+//! Output of `adopt`.
 
 use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{AdoptData, AdoptRequest, Answer, terminal};
@@ -8,7 +8,7 @@ use super::labels;
 use super::layout::{Fact, facts, marked, next, said, undo};
 use super::screen::{Mark, Screen};
 
-/// Returns what was signed, how to take it back, and what comes next.
+/// Renders the signed adoption, the undo command and the next step.
 #[must_use]
 pub fn text(answer: &Answer<AdoptData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -27,7 +27,7 @@ pub fn text(answer: &Answer<AdoptData>, screen: &Screen) -> String {
     text + &next(screen, "adopt-next", &Args::default())
 }
 
-/// Returns what the call states beside the stage, as it will stand there for everybody.
+/// Renders the optional details that the adoption will make public, such as note and costs.
 #[must_use]
 pub fn stated(request: &AdoptRequest, screen: &Screen) -> String {
     let days = request.effort_days.map(|days| days.to_string());
@@ -50,7 +50,7 @@ pub fn stated(request: &AdoptRequest, screen: &Screen) -> String {
     facts(screen, &given.collect::<Vec<_>>())
 }
 
-/// Returns what would be signed.
+/// Renders the adoption that would be signed.
 #[must_use]
 pub fn plan(data: &AdoptData, screen: &Screen) -> String {
     let mut told = args![

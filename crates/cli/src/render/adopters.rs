@@ -1,4 +1,4 @@
-//! The counties that use an entry, one row each.
+//! Output of `adopters`.
 
 use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_api::wording::{adopters, costs};
@@ -9,7 +9,7 @@ use super::layout::{Fact, facts, next_commands};
 use super::screen::{Layout, Screen};
 use super::table::{Cell, Column, Table};
 
-/// Returns the counties and their counts.
+/// Renders one row per county, followed by a summary.
 #[must_use]
 pub fn text(answer: &Answer<AdoptersData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -69,7 +69,7 @@ fn row(item: &AdopterItem, screen: &Screen) -> Vec<Cell> {
     ]
 }
 
-/// Returns the cell of a day that may be missing.
+/// Formats an optional date as a cell.
 pub(super) fn date(language: Language, date: Option<Day>) -> Cell {
     Cell::of(
         date.map(|date| day(language, date)).unwrap_or_default(),

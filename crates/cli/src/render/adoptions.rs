@@ -1,4 +1,4 @@
-//! The entries that this county uses, one row each.
+//! Output of `adoptions`.
 
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::wording::notices;
@@ -11,7 +11,7 @@ use super::layout::{marked, next, said};
 use super::screen::{Layout, Mark, Screen};
 use super::table::{Cell, Column, Table};
 
-/// Returns the adoptions and what to do about newer versions.
+/// Renders one row per adoption, followed by a hint if updates are available.
 #[must_use]
 pub fn text(answer: &Answer<AdoptionsData>, screen: &Screen) -> String {
     let items = &answer.data.items;

@@ -1,4 +1,4 @@
-//! Backups that were created, verified or restored.
+//! Output of `backup`.
 
 use kreisnetz_api::i18n::{Args, args, day_of, size};
 use kreisnetz_api::{Answer, BackupData, BackupListData, terminal};
@@ -6,7 +6,7 @@ use kreisnetz_api::{Answer, BackupData, BackupListData, terminal};
 use super::layout::{Fact, facts, marked, next, said};
 use super::screen::{Mark, Screen};
 
-/// Returns what was written where, what is not in it, and what was removed.
+/// Renders a new backup, what it excludes, and any old backups that were deleted.
 #[must_use]
 pub fn created(answer: &Answer<BackupData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -47,7 +47,7 @@ pub fn created(answer: &Answer<BackupData>, screen: &Screen) -> String {
     text + &next(screen, "backup-next", &args!["file" => &data.file])
 }
 
-/// Returns that it is whole, what is in it, and by which digits a person knows whose it is.
+/// Renders a verified backup's contents and its owner's check digits.
 #[must_use]
 pub fn verified(answer: &Answer<BackupData>, screen: &Screen) -> String {
     let digits = Fact::new(screen, "backup-digits", &answer.data.check_digits);
@@ -60,8 +60,8 @@ pub fn verified(answer: &Answer<BackupData>, screen: &Screen) -> String {
         + &facts(screen, &[digits])
 }
 
-/// Returns what was put back, where the former content is, and what has to be done before the node
-/// signs.
+/// Renders a restored backup, the location of the replaced data, and the steps required before the
+/// node can sign.
 #[must_use]
 pub fn restored(answer: &Answer<BackupData>, screen: &Screen) -> String {
     let mut args = message_args(&answer.data, screen);
@@ -96,7 +96,7 @@ fn came_back(data: &BackupData, screen: &Screen, args: &Args) -> String {
     text + &next(screen, "backup-restored-next", &Args::default())
 }
 
-/// Returns a line a backup, the newest first.
+/// Renders one line per backup, newest first.
 #[must_use]
 pub fn list(answer: &Answer<BackupListData>, screen: &Screen) -> String {
     if answer.data.items.is_empty() {

@@ -1,4 +1,4 @@
-//! An exported bundle, and the result of an import.
+//! Output of `export bundle` and `import`.
 
 use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{Answer, ExportData, ImportData, ImportEnd, ImportRefused, terminal};
@@ -6,7 +6,7 @@ use kreisnetz_api::{Answer, ExportData, ImportData, ImportEnd, ImportRefused, te
 use super::layout::{Fact, facts, hanging, marked, next, said};
 use super::screen::{Layout, Mark, Screen};
 
-/// Returns what is in the file, and how to know it again.
+/// Renders the exported bundle's contents and SHA-256.
 #[must_use]
 pub fn export(answer: &Answer<ExportData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -41,7 +41,7 @@ pub fn export(answer: &Answer<ExportData>, screen: &Screen) -> String {
     }
 }
 
-/// Returns how many catalogs were taken, and which not and why.
+/// Renders the number of imported catalogs, and the reason for each rejected one.
 #[must_use]
 pub fn import(answer: &Answer<ImportData>, screen: &Screen) -> String {
     let data = &answer.data;

@@ -1,4 +1,4 @@
-//! A version of the charter: its terms, its changes and its signatures.
+//! Renders a charter version with its terms, changes and signatures.
 
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
@@ -23,7 +23,7 @@ pub enum Step {
     Taken,
 }
 
-/// Returns the version, what was done with it, and the next step.
+/// Renders the version, the action taken and the next step.
 #[must_use]
 pub fn text(data: &CharterData, step: Step, screen: &Screen) -> String {
     let file = data.file.as_deref().map(shell_word).unwrap_or_default();
@@ -51,7 +51,7 @@ pub fn text(data: &CharterData, step: Step, screen: &Screen) -> String {
     text + &command(screen, next, &args)
 }
 
-/// Returns everything that a person reads before signing or taking a version.
+/// Renders the details to review before signing or accepting a version.
 #[must_use]
 pub fn details(data: &CharterData, screen: &Screen) -> String {
     if data.trustees.is_empty() && data.predecessors.is_empty() {
@@ -137,7 +137,7 @@ fn compared(predecessor: &CharterPredecessor, screen: &Screen) -> String {
 }
 
 fn change(change: &CharterChange, screen: &Screen) -> String {
-    // Addresses belong to a trustee that is listed with its digits.
+    // Omit the check digits for address changes; the trustee list already shows them.
     let describe = if change.kind.starts_with("address") {
         name
     } else {
@@ -152,7 +152,7 @@ fn change(change: &CharterChange, screen: &Screen) -> String {
         .text(&format!("charter-change-{}", change.kind), &args)
 }
 
-/// Empty if there are no lines.
+/// Renders `lines` under a heading. Empty if there are no lines.
 fn list(screen: &Screen, heading: &str, lines: impl Iterator<Item = String>) -> String {
     let lines: String = lines.map(|line| indented(screen, 2, &line)).collect();
     if lines.is_empty() {
@@ -175,7 +175,7 @@ fn name(party: &CharterParty) -> String {
     (party.publisher.as_ref()).map_or_else(|| party.id.clone(), labels::publisher)
 }
 
-/// Several identities can claim one county, so the digits tell which one is meant.
+/// Formats a name with its check digits, since several identities can claim the same county.
 fn identified(party: &CharterParty) -> String {
     format!("{} · {}", name(party), party.check_digits)
 }

@@ -1,4 +1,4 @@
-//! Entries side by side: one row for each property, one column for each entry.
+//! Output of `compare`: one row per property, one column per entry.
 
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::sheet::comparison::plain;
@@ -12,12 +12,12 @@ use super::layout::{hanging, next_commands, said, sources};
 use super::screen::{Layout, Screen};
 use super::table::{Cell, Column, Table};
 
-/// Rows that a terminal leaves to `show` and spreadsheets, because their words take too much room.
+/// Rows that are too wide for a terminal. They remain available in `show` and in spreadsheets.
 const TOO_WIDE: [&str; 3] = ["publisher", "used_by", "contact"];
-/// Entries of a paper at most.
+/// Maximum number of entries in a council paper.
 const PAPER_MAX: usize = 4;
 
-/// The rows of solutions that stay longest in a low window, the most important first.
+/// Rows to keep when comparing solutions in a short terminal, most important first.
 const IMPORTANT: [&str; 13] = [
     "mirrored_from",
     "title",
@@ -33,13 +33,14 @@ const IMPORTANT: [&str; 13] = [
     "privacy",
     "accessibility",
 ];
-/// The rows that go first, because the ranges include their figures.
+/// Rows with the publisher's own costs. They are dropped first, because the cost range rows already
+/// include them.
 const OF_PUBLISHER: [&str; 3] = ["five_years", "once", "year"];
-/// Rows that are shown however low the window is.
+/// Minimum number of rows, regardless of terminal height.
 const ROWS_MIN: usize = 4;
 
-/// Returns the rows, and how many are equal. A terminal gets as many rows as fit its window, so that
-/// the headings stay in sight.
+/// Renders the comparison and the number of equal rows. On a terminal, drops rows until the output
+/// fits, so that the headings stay visible.
 #[must_use]
 pub fn text(answer: &Answer<CompareData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -60,7 +61,7 @@ pub fn text(answer: &Answer<CompareData>, screen: &Screen) -> String {
     text
 }
 
-/// Rows of a higher rank are left out first.
+/// Rows with a higher rank are dropped first.
 fn rank(key: &str) -> (bool, usize) {
     let place = IMPORTANT.iter().position(|important| *important == key);
     (OF_PUBLISHER.contains(&key), place.unwrap_or(usize::MAX))

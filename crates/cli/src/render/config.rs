@@ -1,4 +1,4 @@
-//! The settings, one row each.
+//! Output of `config`.
 
 use kreisnetz_api::{Answer, ConfigData, ConfigKey};
 use serde_json::Value;
@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::screen::Screen;
 use super::table::{Cell, Column, Table};
 
-/// Returns the settings in force; with `origin` also where each comes from.
+/// Renders the effective settings, including their sources if `origin` is set.
 #[must_use]
 pub fn text(answer: &Answer<ConfigData>, screen: &Screen, origin: bool) -> String {
     let mut columns = vec![
@@ -28,7 +28,7 @@ pub fn text(answer: &Answer<ConfigData>, screen: &Screen, origin: bool) -> Strin
 }
 
 fn value(value: &Value) -> String {
-    // As in the file, so that it can be copied there.
+    // Use the syntax of the settings file, so that the value can be pasted into it.
     value.to_string()
 }
 

@@ -1,4 +1,4 @@
-//! The ways out of the county's network, and what keeps them closed.
+//! Output of `doctor`.
 
 use std::path::Path;
 
@@ -9,7 +9,7 @@ use super::layout::said;
 use super::screen::Screen;
 use super::status::line;
 
-/// Returns all checks, and where the report is.
+/// Renders all checks, and the path of the report if one was written.
 #[must_use]
 pub fn text(answer: &Answer<DoctorData>, report: Option<&Path>, screen: &Screen) -> String {
     let checks = answer.data.checks.iter().map(|check| line(check, screen));

@@ -1,4 +1,4 @@
-//! Drafts: the list, a new draft, and problems.
+//! Output of `draft`.
 
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
@@ -11,7 +11,7 @@ use super::table::{Cell, Column, Table};
 use super::{difference, labels, problem, proposal};
 use crate::shell::shell_word;
 
-/// Returns all drafts, a row each, and the proposals that wait.
+/// Renders one row per draft, followed by the pending proposals.
 #[must_use]
 pub fn list(answer: &Answer<DraftListData>, screen: &Screen) -> String {
     let DraftListData { items, proposals } = &answer.data;
@@ -34,7 +34,8 @@ pub fn list(answer: &Answer<DraftListData>, screen: &Screen) -> String {
         table.row(row(item, screen));
     }
     if screen.form() == Layout::Pipe {
-        // A program gets rows of one shape. Proposals are checked only when they are taken.
+        // Give proposals the same columns as drafts, for scripts. The problem counts stay empty,
+        // because proposals are only validated by `draft take`.
         for item in proposals {
             let kind = item.kind.as_deref().unwrap_or_default();
             let title = item.title.as_ref().map_or("", |title| title.as_untrusted());
@@ -66,7 +67,7 @@ pub fn list(answer: &Answer<DraftListData>, screen: &Screen) -> String {
     format!("{}{gap}{next}{waiting}", table.text())
 }
 
-/// Returns where a new draft lies and what is open in it.
+/// Renders a new draft's path and the fields still to be filled in.
 #[must_use]
 pub fn text(answer: &Answer<DraftData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -90,7 +91,7 @@ pub fn text(answer: &Answer<DraftData>, screen: &Screen) -> String {
     text + &next(screen, "draft-next", &told)
 }
 
-/// Returns what a new draft would be; nothing was written.
+/// Renders a new draft for a dry run.
 #[must_use]
 pub fn plan(answer: &Answer<DraftData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -141,7 +142,7 @@ fn details(data: &DraftData, screen: &Screen) -> String {
     text
 }
 
-/// Returns every fault, and their count.
+/// Renders all problems, followed by the totals.
 #[must_use]
 pub fn lint(answer: &Answer<LintData>, screen: &Screen) -> String {
     let data = &answer.data;

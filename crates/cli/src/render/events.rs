@@ -1,4 +1,4 @@
-//! The events of `watch`, one line each.
+//! Output of `watch`.
 
 use kreisnetz_api::i18n::{Args, instant};
 use kreisnetz_api::wording::notices;
@@ -7,7 +7,7 @@ use kreisnetz_api::{EventItem, terminal};
 use super::labels;
 use super::screen::{Layout, Screen};
 
-/// Returns the line of one change.
+/// Renders an event as one line.
 #[must_use]
 pub fn line(item: &EventItem, screen: &Screen) -> String {
     let language = screen.language;

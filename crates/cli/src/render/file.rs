@@ -1,4 +1,4 @@
-//! One file of an asset that was fetched, or the plan of it.
+//! Output of `show --file`.
 
 use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{Answer, FetchData};
@@ -6,7 +6,8 @@ use kreisnetz_api::{Answer, FetchData};
 use super::layout::{marked, next, said};
 use super::screen::{Mark, Screen};
 
-/// Returns what was written and what comes next; of a plan, what would come from whom.
+/// Renders the written file and the next step. For a dry run, shows the download size and the
+/// sources.
 #[must_use]
 pub fn text(answer: &Answer<FetchData>, screen: &Screen) -> String {
     let data = &answer.data;

@@ -1,4 +1,4 @@
-//! Messages that concern this county, one row each, the most urgent first.
+//! Output of `inbox`, most urgent message first.
 
 use kreisnetz_api::i18n::{Args, ago, args};
 use kreisnetz_api::wording::notices;
@@ -10,7 +10,7 @@ use super::screen::{Layout, Mark, Screen};
 use super::table::{Cell, Column, Table};
 use crate::command_names::translated;
 
-/// Returns the messages and what to do about the first.
+/// Renders one row per message, followed by the next step for the first one.
 #[must_use]
 pub fn text(answer: &Answer<InboxData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -33,7 +33,7 @@ pub fn text(answer: &Answer<InboxData>, screen: &Screen) -> String {
             .chain([detail(item, screen)])
             .filter(|text| !text.is_empty())
             .collect();
-        // The line is cut at the terminal's width.
+        // Put the warning first, since the line is truncated to the terminal width.
         if item.what == InboxKind::FilesUnconfirmed {
             below.reverse();
         }
@@ -60,7 +60,8 @@ pub fn text(answer: &Answer<InboxData>, screen: &Screen) -> String {
     text + &command(screen, "inbox-read", &args!["id" => &first.id])
 }
 
-/// Returns the messages about support and succession in full. A table would cut off the mailboxes.
+/// Renders notices about support and succession in full, since a table would truncate the email
+/// addresses.
 pub(super) fn sentences(items: &[InboxItem], screen: &Screen) -> String {
     let texts = items.iter().filter_map(|item| match item.what {
         InboxKind::ConfirmDue => Some(
@@ -82,7 +83,7 @@ fn row(item: &InboxItem, screen: &Screen) -> Vec<Cell> {
         &Args::default(),
     );
     let when = match item.what {
-        // A block has no date.
+        // Blocks have no timestamp.
         InboxKind::Blocked => String::new(),
         _ => ago(language, item.at, screen.now),
     };

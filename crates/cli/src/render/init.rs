@@ -1,4 +1,4 @@
-//! A new identity, or the plan of one.
+//! Output of `init`.
 
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{Admission, Answer, InitData};
@@ -8,11 +8,11 @@ use super::layout::{Fact, facts, hanging, marked, next, said};
 use super::screen::{Mark, Screen};
 use crate::command_names::in_a_row;
 
-/// Returns the identity, its network, what is missing and what comes next.
+/// Renders the new identity, its network and admission status, and the next steps.
 #[must_use]
 pub fn text(answer: &Answer<InitData>, screen: &Screen) -> String {
     let data = &answer.data;
-    // A plan has no keys, so it has no digits either.
+    // A dry run generates no keys, and therefore no check digits.
     if data.check_digits.is_empty() {
         return plan(data, screen);
     }

@@ -1,4 +1,4 @@
-//! Lines of text: named facts, hints, and wrapped paragraphs.
+//! Text layout: labelled values, hints and wrapped paragraphs.
 
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::terminal;
@@ -8,12 +8,12 @@ use unicode_width::UnicodeWidthStr;
 use super::screen::{Layout, Mark, Screen};
 use crate::command_names::translated;
 
-/// Columns before the names of facts.
+/// Indentation of fact labels, in columns.
 const INDENT: usize = 2;
-/// With fewer columns than this beside its name, a value is set below it.
+/// Minimum width for placing a value next to its label rather than below it.
 const VALUE_MIN: usize = 20;
 
-/// A line with a name, a value, and the command that shows more.
+/// A labelled value, with an optional command for further details.
 pub(super) struct Fact {
     name: String,
     value: String,
@@ -21,7 +21,7 @@ pub(super) struct Fact {
 }
 
 impl Fact {
-    /// Returns a fact; `key` is the message with its name.
+    /// Creates a fact labelled with the message `key`.
     pub(super) fn new(screen: &Screen, key: &str, value: impl AsRef<str>) -> Self {
         Self {
             name: screen.language.say(key),
@@ -30,7 +30,7 @@ impl Fact {
         }
     }
 
-    /// Returns a fact whose name is given.
+    /// Creates a fact with a literal label.
     pub(super) fn named(name: &str, value: impl AsRef<str>) -> Self {
         Self {
             name: name.to_owned(),
@@ -39,14 +39,14 @@ impl Fact {
         }
     }
 
-    /// Returns the fact with a command that tells more.
+    /// Attaches a command that shows further details.
     pub(super) fn see(mut self, command: impl Into<String>) -> Self {
         self.see = Some(command.into());
         self
     }
 }
 
-/// Returns facts below one another, their values aligned.
+/// Renders one fact per line, with aligned values.
 pub(super) fn facts(screen: &Screen, facts: &[Fact]) -> String {
     let least = screen
         .language
@@ -87,10 +87,9 @@ fn line(screen: &Screen, fact: &Fact, names: usize) -> String {
     }
 }
 
-/// Returns a text behind its beginning, wrapped below itself, with the command that tells more at
-/// its end.
+/// Wraps `text` after the prefix `begin` with a hanging indent, and appends the command `see`.
 ///
-/// `indent` is the width of `begin`, which may hold colours.
+/// `indent` is the display width of `begin`, which may contain colour codes.
 pub(super) fn hanging(
     screen: &Screen,
     begin: &str,
@@ -117,11 +116,11 @@ pub(super) fn hanging(
     format!("{begin}{}\n", lines.join(&below))
 }
 
-/// Returns the text broken at spaces; a word that is longer than the room, such as a reference,
-/// stays whole.
+/// Wraps `text` at spaces to `room` columns. Longer words, such as references, are not split.
 pub(super) fn wrapped(text: &str, room: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
-    // In a pipe a line has no end, and measuring it again for each word would be quadratic.
+    // Track the width incrementally: lines are unbounded in a pipe, so remeasuring would be
+    // quadratic.
     let mut used = 0;
     for word in text.split(' ') {
         let Some(line) = lines.last_mut() else {
@@ -142,7 +141,7 @@ pub(super) fn wrapped(text: &str, room: usize) -> Vec<String> {
     lines
 }
 
-/// Returns paragraphs of somebody else's text, wrapped and indented by two.
+/// Sanitises untrusted paragraphs, then wraps and indents them.
 pub(super) fn paragraphs(screen: &Screen, text: &str) -> String {
     let begin = " ".repeat(INDENT);
     let clean = terminal::block(text);
@@ -159,7 +158,7 @@ pub(super) fn paragraphs(screen: &Screen, text: &str) -> String {
         .collect()
 }
 
-/// Returns what to do next, as the message `key`; nothing for a program.
+/// Renders the message `key` as a next-step hint. Empty when piped.
 pub(super) fn next(screen: &Screen, key: &str, args: &Args) -> String {
     match screen.form() {
         Layout::Pipe => String::new(),
@@ -167,7 +166,7 @@ pub(super) fn next(screen: &Screen, key: &str, args: &Args) -> String {
     }
 }
 
-/// Returns several things to do next, one command a line; nothing for a program.
+/// Renders several next-step hints, one per line. Empty when piped.
 pub(super) fn next_commands(screen: &Screen, keys: &[&str], args: &Args) -> String {
     if screen.form() == Layout::Pipe || keys.is_empty() {
         return String::new();
@@ -177,12 +176,12 @@ pub(super) fn next_commands(screen: &Screen, keys: &[&str], args: &Args) -> Stri
     format!("{begin}{}", commands.join(&" ".repeat(begin.width())))
 }
 
-/// Returns the message `key` with a command in it; it is copied, so it is never broken.
+/// Renders the message `key` without wrapping, so that the command in it can be copied.
 pub(super) fn command(screen: &Screen, key: &str, args: &Args) -> String {
     screen.language.text(key, args) + "\n"
 }
 
-/// Returns the message `key` behind a sign.
+/// Renders the message `key`, prefixed with a status mark.
 pub(super) fn marked(screen: &Screen, mark: Mark, key: &str, args: &Args) -> String {
     hanging(
         screen,
@@ -193,26 +192,26 @@ pub(super) fn marked(screen: &Screen, mark: Mark, key: &str, args: &Args) -> Str
     )
 }
 
-/// Returns the message `key` as lines.
+/// Renders the message `key`, wrapped.
 pub(super) fn said(screen: &Screen, key: &str, args: &Args) -> String {
     hanging(screen, "", 0, &screen.language.text(key, args), None)
 }
 
-/// Returns the lines that figures of counties are to be shown with.
+/// Renders the source attributions that must accompany county statistics.
 pub(super) fn sources(screen: &Screen) -> String {
     [county::SOURCE_BKG, county::SOURCE_DESTATIS]
         .map(|source| hanging(screen, "", 0, source, None))
         .concat()
 }
 
-/// Returns the line with the command that takes something back.
+/// Renders the undo command, if any.
 pub(super) fn undo(screen: &Screen, undo: Option<&str>) -> String {
     undo.map(|undo| translated(screen.language, undo))
         .map(|undo| command(screen, "undo", &args!["command" => undo]))
         .unwrap_or_default()
 }
 
-/// Returns the text with spaces up to a width.
+/// Pads `text` with spaces to `width` columns.
 pub(super) fn padded(text: &str, width: usize) -> String {
     format!("{text}{}", " ".repeat(width.saturating_sub(text.width())))
 }

@@ -1,4 +1,4 @@
-//! Mirrored entries: their mark in lists, and the report of an import.
+//! Renders the label of mirrored entries and the report of a mirror import.
 
 use kreisnetz_api::i18n::{Args, Language, args};
 use kreisnetz_api::{
@@ -9,18 +9,18 @@ use super::layout::{hanging, marked, next, said};
 use super::screen::{Mark, Screen};
 use super::{difference, problem};
 
-/// New drafts that a report names; a first import has hundreds.
+/// Maximum number of new drafts listed in a report. An initial import has hundreds.
 const NEW_NAMED_MAX: usize = 30;
 
-/// Returns where a mirrored entry came from and that its maker did not sign it; an empty text for
-/// any other entry.
+/// Returns a label that names a mirrored entry's source and notes that its author did not sign it.
+/// Empty for other entries.
 pub(super) fn mark(entry: &Entry, language: Language) -> String {
     entry.mirror.as_ref().map_or_else(String::new, |mirror| {
         language.text("mirror-mark", &args!["source" => &mirror.source])
     })
 }
 
-/// Returns what changed and what was refused. The totals come last, where they stay in sight.
+/// Renders the changes and rejections. The totals come last, so that they stay visible.
 #[must_use]
 pub fn report(data: &MirrorImportData, screen: &Screen) -> String {
     let language = screen.language;

@@ -1,5 +1,4 @@
-//! The status for monitoring systems: one line in the format that the system reads, and the exit
-//! code that it expects.
+//! Formats the status as the line and exit code that a monitoring system expects.
 
 use std::fmt::Write;
 
@@ -9,20 +8,19 @@ use kreisnetz_api::i18n::Language;
 use kreisnetz_api::wording::heads;
 use kreisnetz_api::{Check, Level, NodeState, StatusData, terminal};
 
-/// Name of the service that the programs show.
+/// Service name shown by the monitoring system.
 const SERVICE: &str = "kreisnetz";
 
 /// The supported monitoring systems.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Monitor {
-    /// A line of a local check (docs.checkmk.com, "Local checks").
+    /// Local check format (docs.checkmk.com, "Local checks").
     Checkmk,
-    /// The output of a plugin (Monitoring Plugins Development Guidelines, "Plugin Output for
-    /// Nagios").
+    /// Plugin format (Monitoring Plugins Development Guidelines, "Plugin Output for Nagios").
     Nagios,
 }
 
-/// How a service is; both programs number it alike.
+/// Service state. Checkmk and Nagios use the same numbering.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 enum State {
     Ok,
@@ -31,7 +29,7 @@ enum State {
     Unknown,
 }
 
-/// Returns the line for a status, or for the reason why there is none, and the exit code.
+/// Returns the output line and exit code for a status, or for the error from requesting it.
 #[must_use]
 pub fn line(
     monitor: Monitor,
@@ -45,8 +43,8 @@ pub fn line(
     let figures = found.map(figures).unwrap_or_default();
     let code = state as u8;
     match monitor {
-        // The agent throws away what a cached check prints that ends with another code than 0. The
-        // state is in the line.
+        // Always exit with 0, because the Checkmk agent discards the output of a cached check that
+        // fails. The state is reported in the output line instead.
         Monitor::Checkmk => {
             let metrics: Vec<String> = figures
                 .iter()
@@ -64,7 +62,7 @@ pub fn line(
         }
         Monitor::Nagios => {
             let state = ["OK", "WARNING", "CRITICAL", "UNKNOWN"][usize::from(code)];
-            // What follows the bar are figures.
+            // `|` starts the performance data, so it must not appear in the text.
             let mut line = format!(
                 "{} {state}: {}",
                 SERVICE.to_uppercase(),
@@ -72,7 +70,7 @@ pub fn line(
             );
             for (place, (name, value, unit)) in figures.iter().enumerate() {
                 let before = if place == 0 { " | " } else { " " };
-                // Writing to a string does not fail.
+                // Writing to a `String` cannot fail.
                 let _ = write!(line, "{before}{name}={value}{unit}");
             }
             (line, code)
@@ -88,10 +86,10 @@ const fn state_of(state: NodeState) -> State {
     }
 }
 
-/// Tells a node that does not answer from a question that was not asked rightly, such as under
-/// another user.
+/// Distinguishes an unavailable node (critical) from a bad invocation, e.g. by the wrong user
+/// (unknown).
 fn state_without_status(failure: &Failure) -> State {
-    // Not running, starting or too busy, out of time, out of room, a damaged store.
+    // Not running, starting, busy, timed out, disk full or damaged store.
     if matches!(failure.exit(), 1 | 11 | 12 | 32 | 40 | 41) {
         State::Critical
     } else {
@@ -109,7 +107,8 @@ fn findings(data: &StatusData, language: Language) -> String {
     }
 }
 
-/// The alarm for foreign heads also carries its hint and the first head's changes.
+/// Formats a failed check. The foreign-head alarm also includes its hint and the first head's
+/// changes.
 fn finding(check: &Check, data: &StatusData, language: Language) -> String {
     let mut parts = vec![format!("{}: {}", check.id, check.message)];
     if check.id == CheckId::ForeignHead.as_str() {
@@ -122,7 +121,7 @@ fn finding(check: &Check, data: &StatusData, language: Language) -> String {
     parts.join("; ")
 }
 
-/// Returns name, value and unit of each figure that is known.
+/// Returns the name, value and unit of each available metric.
 fn figures(data: &StatusData) -> Vec<(&'static str, i64, &'static str)> {
     let whole = |count: u64| i64::try_from(count).unwrap_or(i64::MAX);
     let runs = data.uptime_s.is_some();

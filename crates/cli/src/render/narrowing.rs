@@ -1,5 +1,5 @@
-//! The facets below the hits of a search: how many hits each value leaves, and the flag that
-//! selects it.
+//! Renders the facets below search results, with the hit count per value and the flag that selects
+//! it.
 
 use kreisnetz_api::facets::{Facet, MIN_ADOPTERS};
 use kreisnetz_api::i18n::args;
@@ -8,16 +8,16 @@ use kreisnetz_api::{FacetValue, SearchData, terminal};
 use super::layout::{Fact, facts, said};
 use super::screen::Screen;
 
-/// Hits from which on it is worth while to narrow them.
+/// Minimum number of hits for showing facets.
 const HITS_MIN: u64 = 5;
-/// Facets that are shown at most.
+/// Maximum number of facets shown.
 const FACETS_MAX: usize = 4;
-/// Values of a facet that are shown at most.
+/// Maximum number of values shown per facet.
 const VALUES_MAX: usize = 3;
-/// Numbers of adopters that are shown.
+/// Thresholds offered for `--min-adopters`.
 const ADOPTERS: [&str; 6] = ["1", "2", "5", "10", "20", "50"];
 
-/// The facets that are asked for, the most common first, and their flags.
+/// Facets and their flags, most commonly used first.
 const FLAGS: [(&str, &str); 8] = [
     ("kind", "--kind"),
     ("topic", "--topic"),
@@ -29,7 +29,7 @@ const FLAGS: [(&str, &str); 8] = [
     ("rural_type", "--where rural_type="),
 ];
 
-/// Returns the facets that part the hits; nothing for few hits.
+/// Renders the facets that would narrow the results. Empty if there are few hits.
 pub(super) fn text(data: &SearchData, screen: &Screen) -> String {
     if data.total < HITS_MIN {
         return String::new();
@@ -58,7 +58,7 @@ pub(super) fn text(data: &SearchData, screen: &Screen) -> String {
     }
 }
 
-/// Returns the most frequent values with their counts; in quotes where a shell needs them.
+/// Formats the most frequent values with their counts, quoting values that contain spaces.
 fn counted(name: &str, values: &[FacetValue], screen: &Screen) -> String {
     let counted = |FacetValue { value, count }: &FacetValue| {
         let label = Facet::named(name).and_then(|facet| facet.label(screen.language.tag(), value));

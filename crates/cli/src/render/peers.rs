@@ -1,4 +1,4 @@
-//! The nodes that this one knows, one row each.
+//! Output of `peers`.
 
 use kreisnetz_api::i18n::{Args, ago};
 use kreisnetz_api::{Answer, PeerItem, PeerPath, PeerState, PeerTransport, PeersData};
@@ -7,10 +7,10 @@ use super::layout::said;
 use super::screen::{Layout, Screen};
 use super::table::{Cell, Column, Table};
 
-/// Hex digits or letters of a transport identity that tell nodes apart at a glance.
+/// Number of characters in an abbreviated peer ID.
 const SHORT: usize = 8;
 
-/// Returns the nodes with the state of their connections.
+/// Renders one row per peer, with its connection state.
 #[must_use]
 pub fn text(answer: &Answer<PeersData>, screen: &Screen) -> String {
     if answer.data.items.is_empty() && screen.form() != Layout::Pipe {

@@ -1,12 +1,12 @@
-//! A problem in a file that a person wrote, with its line and column.
+//! Renders a problem in a user-edited file.
 
 use kreisnetz_api::{Problem, ProblemLevel, terminal};
 
 use super::layout::hanging;
 use super::screen::{Mark, Screen};
 
-/// Returns the fault as `! file:line: field: sentence`; the field only where the sentence does not
-/// name it.
+/// Formats a problem as `! file:line: field: sentence`. The field is omitted if the sentence
+/// already names it.
 pub(super) fn line(problem: &Problem, screen: &Screen) -> String {
     let mark = screen.mark(match problem.level {
         ProblemLevel::Error => Mark::Error,

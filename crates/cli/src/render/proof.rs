@@ -1,4 +1,4 @@
-//! Proof files: what one proves and what it does not, and which counties have seen the head.
+//! Output of `proof` and `verify`: a proof's claim, limitations and witnesses.
 
 use kreisnetz_api::i18n::{Args, args, day_of, size};
 use kreisnetz_api::{
@@ -10,10 +10,10 @@ use super::labels;
 use super::layout::{Fact, facts, marked, next, said};
 use super::screen::{Mark, Screen};
 
-/// Counties that are named one by one; of more, their number is told.
+/// Maximum number of witnesses listed by name. The rest are only counted.
 const NAMES_MAX: usize = 8;
 
-/// Returns what the file that was written shows.
+/// Renders a newly created proof.
 #[must_use]
 pub fn text(answer: &Answer<ProofData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -31,7 +31,7 @@ pub fn text(answer: &Answer<ProofData>, screen: &Screen) -> String {
     text + &next(screen, "proof-next", &file)
 }
 
-/// Returns what each of the files shows, or what does not hold in it.
+/// Renders each file's claim, or the reason why it is invalid.
 #[must_use]
 pub fn verified(answer: &Answer<VerifyData>, screen: &Screen) -> String {
     let files: Vec<String> = answer
@@ -85,7 +85,7 @@ fn one(item: &VerifiedFile, screen: &Screen) -> String {
     text
 }
 
-/// The one sentence.
+/// Summarises the proof's claim in one sentence.
 fn says(shown: &Shown, file: &str, screen: &Screen) -> String {
     let key = match shown.claim {
         Claim::Entry => "proof-says-entry",
@@ -175,7 +175,7 @@ fn digits(publisher: &ShownPublisher, compared: DigitsState, screen: &Screen) ->
     )
 }
 
-/// Warns of signatures whose keys a recovery has replaced since.
+/// Warns about signatures whose keys have since been replaced by a recovery.
 fn superseded(shown: &Shown, screen: &Screen) -> String {
     let mut text = String::new();
     if shown.signed.superseded {

@@ -1,4 +1,4 @@
-//! Proposals of the staff: those that wait, and one that was taken or discarded.
+//! Renders staff proposals.
 
 use std::path::Path;
 
@@ -13,7 +13,7 @@ use super::layout::{hanging, marked, next, paragraphs, said};
 use super::screen::{Layout, Mark, Screen};
 use super::{labels, problem};
 
-/// Returns the list of waiting proposals; nothing if there are none, and nothing for a program.
+/// Lists the pending proposals. Empty if there are none, or when piped.
 pub(super) fn waiting(items: &[ProposalItem], screen: &Screen) -> String {
     let Some(first) = items.first().filter(|_| screen.form() != Layout::Pipe) else {
         return String::new();
@@ -31,7 +31,7 @@ pub(super) fn waiting(items: &[ProposalItem], screen: &Screen) -> String {
     text + &next(screen, "proposals-next", &args!["slug" => &first.slug])
 }
 
-/// Returns what a proposal says, what became of it, and what is left to do.
+/// Renders an accepted or discarded proposal, with its content and the remaining steps.
 #[must_use]
 pub fn decided(data: &ProposalData, screen: &Screen, dry_run: bool) -> String {
     let kind = data
@@ -79,7 +79,7 @@ pub fn decided(data: &ProposalData, screen: &Screen, dry_run: bool) -> String {
     text + &marked(screen, Mark::Good, "draft-made", &told) + &to_do + &next(screen, step, &told)
 }
 
-/// Returns one line for each open field, then all other problems.
+/// Lists the fields still to be filled in, then all other problems.
 fn to_do(data: &ProposalData, fields: &[Field], screen: &Screen) -> String {
     let open_field = |problem: &Problem| {
         let key = problem.key.as_ref()?.split(['.', '[']).next()?;
@@ -128,7 +128,7 @@ const fn label(field: &Field, language: Language) -> &'static str {
     }
 }
 
-/// Returns a value of a draft in the reader's words, one line for each item of a list.
+/// Formats a draft value in the user's language, one line per list item.
 fn words(value: &Value, shape: &Shape, language: Language) -> String {
     match (value, shape) {
         (Value::Array(items), Shape::List { of, .. }) => {

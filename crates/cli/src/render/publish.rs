@@ -1,4 +1,4 @@
-//! A new head of the own catalog, or the plan of one.
+//! Output of `publish` and `withdraw`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,13 +10,13 @@ use super::layout::{command, hanging, marked, padded, said, undo};
 use super::screen::{Layout, Mark, Screen};
 use super::{labels, problem};
 
-/// Files of an asset that a plan names; of the others their number.
+/// Maximum number of files listed per asset in a plan. The rest are only counted.
 const FILES_SHOWN_MAX: usize = 20;
-/// Parts of the path of a folder that is named for the files in it.
+/// Unlisted files are grouped by folder, using this many leading path components.
 const FOLDER_PARTS: usize = 2;
 
-/// Returns what changed or would change, what is wrong with drafts, and how to take it back or to
-/// do it.
+/// Renders the changes and draft problems, followed by the undo command or, for a dry run, the
+/// command that applies them.
 #[must_use]
 pub fn text(answer: &Answer<PublishData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -58,14 +58,14 @@ pub fn text(answer: &Answer<PublishData>, screen: &Screen) -> String {
     text + &undo(screen, data.undo.as_deref())
 }
 
-/// Renders what an erasure does not reach, for the question before it.
+/// Renders a warning about the limits of erasure, shown before the confirmation prompt.
 #[must_use]
 pub fn erasure_limits(screen: &Screen) -> String {
     let key = "warning-erasure_limits";
     marked(screen, Mark::Warning, key, &Args::default())
 }
 
-/// Renders what `publish --confirm` states; empty for any other publication.
+/// Renders the statement made by `publish --confirm`. Empty for any other publication.
 #[must_use]
 pub fn confirmation(is_confirmation: bool, screen: &Screen) -> String {
     if is_confirmation {
@@ -75,7 +75,7 @@ pub fn confirmation(is_confirmation: bool, screen: &Screen) -> String {
     }
 }
 
-/// Renders a dry run of `withdraw --source`, with the command that carries it out.
+/// Renders a dry run of `withdraw --source`, with the command that applies it.
 #[must_use]
 pub fn mirror_end_plan(data: &PublishData, source: &str, screen: &Screen) -> String {
     let target = format!("--source {}", crate::shell::shell_word(source));
@@ -83,7 +83,7 @@ pub fn mirror_end_plan(data: &PublishData, source: &str, screen: &Screen) -> Str
     plan(data, screen) + &command(screen, "publish-how-withdraw", &arguments)
 }
 
-/// Returns what changed or would change, and what is wrong with drafts.
+/// Renders the applied or planned changes, and any draft problems.
 #[must_use]
 pub fn plan(data: &PublishData, screen: &Screen) -> String {
     let told = args![
@@ -144,7 +144,7 @@ pub fn plan(data: &PublishData, screen: &Screen) -> String {
     )
 }
 
-/// Returns the files that come with an entry.
+/// Lists the files attached to an entry.
 fn files(change: &Change, screen: &Screen) -> String {
     if change.files.is_empty() {
         return String::new();
@@ -173,7 +173,7 @@ fn files(change: &Change, screen: &Screen) -> String {
             &args!["count" => more.len(), "slug" => slug]
         )
     ));
-    // Files of tools come in thousands; what lies beside them has to be seen as well.
+    // Summarise by folder, so that thousands of generated files cannot hide the others.
     let mut folders: BTreeMap<String, (u64, u64)> = BTreeMap::new();
     for file in more {
         let parts: Vec<&str> = file.path.split('/').collect();
@@ -280,7 +280,7 @@ fn how(data: &PublishData, screen: &Screen) -> String {
             )
         }
         changes => {
-            // Names the slugs, so that no other draft is published by accident.
+            // List the slugs explicitly, so that no other draft is published by accident.
             let slugs = changes
                 .iter()
                 .filter_map(|change| change.reference.rsplit('/').next());

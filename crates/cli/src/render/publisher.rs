@@ -1,4 +1,4 @@
-//! One publisher: its identity, membership and heads.
+//! Output of `publisher show`.
 
 use kreisnetz_api::i18n::{Args, args, day_of};
 use kreisnetz_api::wording::heads::conflicting;
@@ -9,10 +9,10 @@ use super::screen::{Layout, Mark, Screen};
 use super::table::{Cell, Column, Table};
 use super::{admission, labels};
 
-/// Maximum number of heads on a terminal.
+/// Maximum number of heads shown on a terminal.
 const HEADS_SHOWN: usize = 10;
 
-/// Returns the publisher with its facts, heads and conflict.
+/// Renders a publisher's identity, membership, heads and any conflict.
 #[must_use]
 pub fn text(answer: &Answer<PublisherData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -71,7 +71,7 @@ fn all_facts(data: &PublisherData, screen: &Screen) -> Vec<Fact> {
     facts
 }
 
-/// Says in a sentence why it belongs to the network, or where it stands.
+/// Describes why the publisher is a member, or its standing if it is not.
 fn reason(data: &PublisherData, screen: &Screen) -> String {
     let path = &data.path;
     let key = match (path.rule, path.standing) {

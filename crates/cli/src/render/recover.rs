@@ -1,4 +1,4 @@
-//! A recovery and its preview.
+//! Output of `recover`.
 
 use kreisnetz_api::i18n::{Args, args, day_of};
 use kreisnetz_api::wording::labels;
@@ -7,10 +7,10 @@ use kreisnetz_api::{Answer, CatalogSource, LeafChange, RecoverData};
 use super::layout::{Fact, facts, hanging, marked, next, said};
 use super::screen::{Mark, Screen};
 
-/// Maximum length of each list in the preview. A thief can add 20,000 leaves.
+/// Maximum length of each list in the preview. An attacker with a stolen key can add 20,000 leaves.
 const LISTED_MAX: usize = 200;
 
-/// Returns the preview with its warnings, for the person who is asked to confirm it.
+/// Renders the preview and its warnings for the confirmation prompt.
 #[must_use]
 pub fn question(answer: &Answer<RecoverData>, screen: &Screen) -> String {
     let warnings = answer.warnings.iter().map(|warning| {
@@ -20,7 +20,7 @@ pub fn question(answer: &Answer<RecoverData>, screen: &Screen) -> String {
     preview(&answer.data, screen) + &warnings.collect::<String>()
 }
 
-/// Returns the result. `with_preview` is for a person who has not seen it yet.
+/// Renders the result. Set `with_preview` if the user has not seen the preview yet.
 #[must_use]
 pub fn text(data: &RecoverData, with_preview: bool, screen: &Screen) -> String {
     let Some(peer_id) = &data.peer_id else {

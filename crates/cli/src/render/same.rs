@@ -1,11 +1,11 @@
-//! Who else publishes the same thing as a hit.
+//! Names the other publishers that offer an entry equivalent to a search hit.
 
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{SaidBy, SameNote, terminal};
 
 use super::screen::Screen;
 
-/// Returns who else publishes a hit; nothing where nobody does.
+/// Names the first other publisher and counts the rest. Empty if there are none.
 pub(super) fn publishers(notes: &[SameNote], screen: &Screen) -> String {
     let names: Vec<String> = notes
         .iter()

@@ -1,41 +1,40 @@
-//! The properties of the output that change how an answer is written.
+//! Output properties that affect rendering.
 //!
-//! This is plain data; `style` fills it in from the environment.
+//! `style` derives them from the environment.
 
 use kreisnetz_api::Moment;
 use kreisnetz_api::i18n::Language;
 
-/// The properties of the output that change how an answer is written.
+/// Output properties that affect rendering.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Screen {
-    /// Language of the text.
     pub language: Language,
-    /// Columns of a line; text is wrapped and cut for it on a terminal only.
+    /// Line width in columns. Text is only wrapped and truncated on a terminal.
     pub width: usize,
-    /// Rows of the window; `None` if the output is not a terminal or its size is unknown.
+    /// Terminal height in rows. `None` if the output is not a terminal or its size is unknown.
     pub height: Option<usize>,
-    /// Whether a person reads the output, not a program.
+    /// Whether stdout is a terminal.
     pub is_terminal: bool,
     /// Whether colour may be used.
     pub color: bool,
-    /// Whether it is read aloud: no tables, and words in place of signs.
+    /// Whether to format for screen readers: no tables, and words instead of symbols.
     pub accessible: bool,
-    /// The present, against which ages are told.
+    /// Reference time for relative timestamps.
     pub now: Moment,
 }
 
-/// The layout of an answer.
+/// Output layout.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Layout {
-    /// Aligned columns, signs, hints.
+    /// Aligned columns, symbols and hints.
     Terminal,
-    /// Tabs between columns, values as in JSON, no headings and no hints.
+    /// Tab-separated columns with the same values as in JSON. No headings or hints.
     Pipe,
-    /// One `name: value` a line, words in place of signs.
+    /// One `name: value` pair per line, with words instead of symbols.
     Accessible,
 }
 
-/// A symbol in front of a line that says how well something is.
+/// Status symbol at the start of a line.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) enum Mark {
     Good,
@@ -45,7 +44,7 @@ pub(super) enum Mark {
 }
 
 impl Screen {
-    /// Returns the layout; being read aloud decides before being piped.
+    /// Returns the layout. Accessible mode takes precedence over piping.
     #[must_use]
     pub const fn form(&self) -> Layout {
         match (self.accessible, self.is_terminal) {
@@ -55,7 +54,8 @@ impl Screen {
         }
     }
 
-    /// Returns the sign, or the word for it and a colon, with a space behind.
+    /// Returns the line prefix for `mark`: a symbol, or a word in accessible mode. Includes a
+    /// trailing space.
     pub(super) fn mark(&self, mark: Mark) -> String {
         let (sign, key, code) = match mark {
             Mark::Good => ("✓", "sign-good", "32"),
@@ -69,21 +69,21 @@ impl Screen {
         }
     }
 
-    /// Returns the text in bold where colour may be used.
+    /// Makes `text` bold if colour is enabled.
     pub(super) fn strong(&self, text: &str) -> String {
         self.painted(text, "1")
     }
 
-    /// Returns columns that text may fill.
+    /// Returns the width at which to wrap text.
     pub(super) const fn columns(&self) -> usize {
         match self.form() {
             Layout::Terminal => self.width,
-            // Programs and screen readers break lines themselves.
+            // Don't wrap for programs and screen readers.
             Layout::Pipe | Layout::Accessible => usize::MAX,
         }
     }
 
-    /// Says whether a text and the next prompt fit the window.
+    /// Returns whether `text` and the following shell prompt fit in the terminal.
     pub(super) fn fits(&self, text: &str) -> bool {
         self.height
             .is_none_or(|height| crate::fit::rows(text, self.width) < height)

@@ -1,4 +1,4 @@
-//! The hits of a search.
+//! Output of `search`.
 
 use kreisnetz_api::i18n::{Args, ago, args};
 use kreisnetz_api::wording::adopters;
@@ -14,17 +14,17 @@ use super::screen::{Layout, Screen};
 use super::table::{Cell, Column, Table, cut};
 use super::{labels, mirror, narrowing, same};
 
-/// Others that the command for entries side by side names at most.
+/// Maximum number of other entries in a suggested `compare` command.
 const SIDE_BY_SIDE_MAX: usize = 3;
 
-/// Rows from which on a window has room for facets below the hits.
+/// Minimum terminal height for showing facets below the hits.
 const NARROWING_ROWS_MIN: usize = 36;
 
-/// Hits that are listed however low the window is.
+/// Minimum number of hits listed, regardless of terminal height.
 const HITS_MIN: usize = 3;
 
-/// Returns the hits, what was looked for, and what to do with them. A terminal gets as many hits
-/// as fit its window, so that the best one stays in sight.
+/// Renders the hits, a summary and the next steps. On a terminal, lists only as many hits as fit,
+/// so that the best one stays visible.
 #[must_use]
 pub fn text(answer: &Answer<SearchData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -49,7 +49,7 @@ pub fn text(answer: &Answer<SearchData>, screen: &Screen) -> String {
     }
 }
 
-/// Returns what a pipe leaves out although a person should read it; it belongs on standard error.
+/// Returns the notes that piped output omits, to be printed on stderr.
 #[must_use]
 pub fn advice(data: &SearchData, screen: &Screen) -> String {
     match screen.form() {
@@ -61,7 +61,7 @@ pub fn advice(data: &SearchData, screen: &Screen) -> String {
     }
 }
 
-/// Says that nothing was found, and what to do instead.
+/// Renders an empty result, with suggestions.
 fn nothing(data: &SearchData, screen: &Screen) -> String {
     let mut text = summary(data, screen);
     if data.total > 0 {
@@ -93,10 +93,10 @@ fn nothing(data: &SearchData, screen: &Screen) -> String {
     text
 }
 
-/// Keeps only what a shell takes literally: the words become part of a command that people copy.
+/// Strips shell metacharacters, since the text becomes part of a suggested command.
 fn shell_safe(text: &str) -> String {
     let words = text.split(|sign: char| !sign.is_alphanumeric() && !"-,.".contains(sign));
-    // A leading hyphen would make a flag of a word.
+    // A word with a leading hyphen would be parsed as a flag.
     joined(
         words.map(|word| word.trim_start_matches('-').to_owned()),
         " ",
@@ -140,7 +140,7 @@ fn block(number: usize, hit: &SearchHit, screen: &Screen) -> String {
     text
 }
 
-/// Returns what follows the first `listed` hits.
+/// Renders the footer below the first `listed` hits.
 fn footer(data: &SearchData, listed: usize, screen: &Screen) -> String {
     let first = &data.items[0];
     let mut text = summary(data, screen);
@@ -172,7 +172,7 @@ fn footer(data: &SearchData, listed: usize, screen: &Screen) -> String {
     text + &next(screen, "search-next", &args!["ref" => entry])
 }
 
-/// Returns a note if there are hits after the first `listed` ones of this page.
+/// Returns a note that there are more hits, if any follow the `listed` hits shown from this page.
 fn more(data: &SearchData, listed: usize, screen: &Screen) -> String {
     let skipped = data
         .items
@@ -193,7 +193,7 @@ fn hidden(data: &SearchData, screen: &Screen) -> String {
     }
 }
 
-/// The hits for programs and screen readers.
+/// Renders the hits for pipes and screen readers.
 fn table(data: &SearchData, screen: &Screen) -> String {
     let columns = vec![
         Column::reference(screen, "column-entry"),
@@ -240,7 +240,8 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
                 _ if entry.publisher.disputed => "disputed",
                 Freshness::Expired => "expired",
                 Freshness::Silent => "silent",
-                // The membership of its publisher says nothing about it.
+                // A mirrored entry is not its publisher's work, so the publisher's membership
+                // status is not shown.
                 _ if entry.mirror.is_some() => "mirrored",
                 _ => labels::admission_value(entry.publisher.admission),
             },
@@ -253,7 +254,7 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
     ]
 }
 
-/// Returns what those pay who use it; the days that they spent stand in the entry.
+/// Summarises the adopters' costs. Their effort in days is only shown with the full entry.
 fn costs(hit: &SearchHit, screen: &Screen) -> String {
     kreisnetz_api::wording::costs::brief(screen.language, &hit.usage.costs)
 }

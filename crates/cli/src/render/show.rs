@@ -1,4 +1,4 @@
-//! One entry: on one screen, in full, or what changed in it.
+//! Output of `show`: an overview, the full entry, or a diff.
 
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::wording::text::{joined, line, shortened};
@@ -9,18 +9,19 @@ use unicode_width::UnicodeWidthStr;
 use super::layout::{Fact, facts, hanging, next_commands, paragraphs, said, sources};
 use super::screen::{Layout, Mark, Screen};
 
-/// Rows that the overview counts on, one of them for the prompt.
+/// Minimum terminal height assumed for the overview, including one row for the prompt.
 const ROWS_MIN: usize = 24;
-/// Lines that the overview gives up for warnings at most.
+/// Maximum number of lines that the overview reserves for warnings.
 const NOTE_LINES_MAX: usize = 4;
-/// Columns below which the overview grows longer rather than saying less.
+/// Minimum width assumed when fitting the overview. A narrower terminal shows the same content on
+/// more lines.
 const COLUMNS_MIN: usize = 80;
-/// Findings, measures and matches of an overview at most.
+/// Maximum number of findings, measures and matches in an overview.
 const ITEMS_MAX: usize = 6;
-/// Characters to which facts are shortened: at the utmost, and at first.
+/// Range of lengths, in characters, to which facts are truncated. The longest is tried first.
 const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
 
-/// Returns the first answers and what to do next, on one screen of a terminal.
+/// Renders the key facts and next steps, fitted to one screen.
 #[must_use]
 pub fn text(answer: &Answer<ShowData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -42,7 +43,7 @@ pub fn text(answer: &Answer<ShowData>, screen: &Screen) -> String {
         ..*screen
     };
     let rows = |line: &str| line.width().div_ceil(measured.width).max(1);
-    // Warnings go to standard error, but to the same screen.
+    // Warnings go to stderr, but take up space on the same screen.
     let notes = answer.warnings.iter().map(|warning| {
         rows(
             &screen
@@ -60,8 +61,8 @@ pub fn text(answer: &Answer<ShowData>, screen: &Screen) -> String {
     page(&fitted(data, screen, fits), screen)
 }
 
-/// Returns as much of the overview as fits: first with fewer items, then with shorter texts, and
-/// at last without the facts at its end.
+/// Shrinks the overview until it fits: first by listing fewer items, then by truncating texts, and
+/// finally by dropping trailing facts.
 fn fitted(
     data: &ShowData,
     screen: &Screen,
@@ -78,7 +79,7 @@ fn fitted(
     let mut facts = overview(1);
     let costs = screen.language.say("heading-costs");
     for most in FACT_CHARS.rev().step_by(10) {
-        // A figure is never parted from its sureness.
+        // Don't truncate a solution's costs, which could cut off their confidence level.
         for fact in facts
             .iter_mut()
             .filter(|fact| !data.entry.is_solution() || fact.name != costs)
@@ -89,12 +90,12 @@ fn fitted(
             break;
         }
     }
-    // The answers about a solution are worth a line of scrolling.
+    // For solutions, prefer scrolling to dropping facts.
     while !data.entry.is_solution() && !fits(&facts) && facts.pop().is_some() {}
     facts
 }
 
-/// Returns everything that is known about the entry.
+/// Renders the full entry.
 #[must_use]
 pub fn all(answer: &Answer<ShowData>, screen: &Screen) -> String {
     let (data, language) = (&answer.data, screen.language);
@@ -121,7 +122,7 @@ pub fn all(answer: &Answer<ShowData>, screen: &Screen) -> String {
     text + &credits(data, screen) + &next_steps(data, screen, false)
 }
 
-/// Returns the text above the list of files, with the reason if that list is empty.
+/// Renders the header of the file list, with an explanation if the list is empty.
 #[must_use]
 pub fn files(data: &ShowData, screen: &Screen) -> String {
     let text = heading(data, screen);
@@ -135,7 +136,7 @@ pub fn files(data: &ShowData, screen: &Screen) -> String {
     text
 }
 
-/// Returns what changed since the version that this county adopted.
+/// Renders the changes since the version that this county adopted.
 #[must_use]
 pub fn changes(answer: &Answer<ShowData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -153,7 +154,7 @@ pub fn changes(answer: &Answer<ShowData>, screen: &Screen) -> String {
     heading(data, screen) + &summary + &lines.concat()
 }
 
-/// Returns the entry's name, and the warnings that no view of it may lack.
+/// Renders the entry's name and the warnings that every view must include.
 #[must_use]
 pub fn heading(data: &ShowData, screen: &Screen) -> String {
     let shown = &data.entry;
@@ -195,7 +196,7 @@ fn introduction(data: &ShowData, screen: &Screen) -> String {
     paragraphs(screen, &joined(lines, "\n"))
 }
 
-/// Returns facts below one another. A terminal shows a repeated heading once.
+/// Renders a list of facts. Repeated labels are shown only once, except for screen readers.
 fn listed(screen: &Screen, worded: &[wording::Fact]) -> String {
     let mut lines = Vec::new();
     for group in worded.chunk_by(|a, b| a.name == b.name && screen.form() != Layout::Accessible) {
@@ -230,7 +231,7 @@ fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
         .adopters_list
         .iter()
         .find(|adopter| adopter.publisher.admission == Admission::Own);
-    // What a service runs on, or what a report is about, has the costs and the files.
+    // The costs and files of a service or report are found in the entry that it refers to.
     let subject = ["successor", "uses", "about"].iter().find_map(|field| {
         let value = data.body.get(*field)?;
         value.get(0).unwrap_or(value).get("ref")?.as_str()

@@ -1,4 +1,4 @@
-//! The state of the node, and hints about what to do.
+//! Output of `status`.
 
 use kreisnetz_api::i18n::{ago, args, day_of};
 use kreisnetz_api::wording::heads;
@@ -12,7 +12,7 @@ const MINUTE: u64 = 60;
 const HOUR: u64 = 60 * MINUTE;
 const DAY: u64 = 24 * HOUR;
 
-/// Returns the state in one word, the facts, and the checks that are not fine.
+/// Renders the node's state, key facts and failing checks.
 #[must_use]
 pub fn text(answer: &Answer<StatusData>, screen: &Screen) -> String {
     let data = &answer.data;
@@ -63,7 +63,7 @@ pub fn foreign_heads(foreign: &ForeignHeads, screen: &Screen) -> String {
     text
 }
 
-/// Returns the checks that are not fine; nothing where all are.
+/// Renders the failing checks. Empty if all pass.
 #[must_use]
 pub fn faults(answer: &Answer<StatusData>, screen: &Screen) -> String {
     answer
@@ -183,7 +183,8 @@ fn catalog(data: &StatusData, screen: &Screen) -> String {
     screen.language.text("status-head", &told)
 }
 
-/// Advice on the own vouches and on lapsed members. The node works regardless, so these are no checks.
+/// Advice about this county's vouches and lapsed members. These are not health checks, since the
+/// node works regardless.
 fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
     let language = screen.language;
     let listed = |[label, key]: [&str; 2], publishers: &[kreisnetz_api::Publisher], shown| {

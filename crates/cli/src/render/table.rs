@@ -1,5 +1,5 @@
-//! Lists: aligned columns on a terminal, tabs for programs, and `name: value` lines for screen
-//! readers.
+//! Tables: aligned columns on a terminal, tab-separated when piped, and `name: value` lines for
+//! screen readers.
 
 mod across;
 
@@ -9,14 +9,15 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 use super::layout::{hanging, padded, wrapped};
 use super::screen::{Layout, Screen};
 
-/// Columns between cells.
+/// Number of spaces between cells.
 const GAP: usize = 2;
-/// Columns that a text may have in a cell, or half of a wide window; a reference is never cut.
+/// Maximum width of a text cell, or half the terminal width if that is larger. References are never
+/// truncated.
 const TEXT_MAX: usize = 48;
-/// Columns that a text keeps, however narrow the terminal is.
+/// Minimum width to which a text column is shrunk.
 const TEXT_MIN: usize = 8;
 
-/// What a column holds.
+/// Content type of a column.
 #[derive(Clone, Copy, Eq, PartialEq)]
 enum Holds {
     Reference,
@@ -24,40 +25,38 @@ enum Holds {
     Number,
 }
 
-/// A column of a list.
 pub(super) struct Column {
     heading: String,
     holds: Holds,
     forms: &'static [Layout],
 }
 
-/// A cell of a list, with a text for people and one for programs.
+/// A table cell, with a display text and a machine-readable value.
 pub(super) struct Cell {
     text: String,
     plain: String,
 }
 
-/// A list with a row for each item.
 pub(super) struct Table<'a> {
     screen: &'a Screen,
     columns: Vec<Column>,
     rows: Vec<Vec<Cell>>,
-    /// What a terminal has room for only below each row: a line that is cut, and texts that wrap.
+    /// Text shown below each row on a terminal: a truncated title and wrapped details.
     below: Vec<(String, Vec<String>)>,
 }
 
 impl Column {
-    /// Returns a column whose cells are never cut; `key` is the message with its heading.
+    /// Creates a column that is never truncated. `key` is the message key of its heading.
     pub(super) fn reference(screen: &Screen, key: &str) -> Self {
         Self::new(screen, key, Holds::Reference)
     }
 
-    /// Returns a column of text.
+    /// Creates a text column.
     pub(super) fn text(screen: &Screen, key: &str) -> Self {
         Self::new(screen, key, Holds::Text)
     }
 
-    /// Returns a column of text whose heading is a reference.
+    /// Creates a text column with `reference` as its heading.
     pub(super) fn named(reference: &str) -> Self {
         Self {
             heading: terminal::line(reference),
@@ -66,12 +65,12 @@ impl Column {
         }
     }
 
-    /// Returns a column of numbers, aligned to the right.
+    /// Creates a right-aligned numeric column.
     pub(super) fn number(screen: &Screen, key: &str) -> Self {
         Self::new(screen, key, Holds::Number)
     }
 
-    /// Returns the numbers of rows, which only a terminal shows.
+    /// Creates a row number column, which is shown only on a terminal.
     pub(super) fn row_number() -> Self {
         Self {
             heading: "#".to_owned(),
@@ -80,20 +79,20 @@ impl Column {
         }
     }
 
-    /// Returns the column for all but a terminal, where it has no room.
+    /// Hides the column on a terminal, to save space.
     pub(super) const fn beyond_terminal(mut self) -> Self {
         self.forms = &[Layout::Pipe, Layout::Accessible];
         self
     }
 
-    /// Returns the column for screen readers alone: a terminal has it below the row, and programs
-    /// have it in JSON.
+    /// Shows the column only to screen readers. Terminals show the content below the row, and
+    /// programs can get it from JSON.
     pub(super) const fn aloud(mut self) -> Self {
         self.forms = &[Layout::Accessible];
         self
     }
 
-    /// Returns the column for programs alone.
+    /// Shows the column only in piped output.
     pub(super) const fn for_programs(mut self) -> Self {
         self.forms = &[Layout::Pipe];
         self
@@ -109,12 +108,12 @@ impl Column {
 }
 
 impl Cell {
-    /// Returns a cell that is the same for people and programs.
+    /// Creates a cell whose display text and machine-readable value are the same.
     pub(super) fn same(text: impl AsRef<str>) -> Self {
         Self::of(text.as_ref(), text.as_ref())
     }
 
-    /// Returns a cell for people, and its plain value for programs.
+    /// Creates a cell with display text `text` and machine-readable value `plain`.
     pub(super) fn of(text: impl AsRef<str>, plain: impl AsRef<str>) -> Self {
         Self {
             text: terminal::line(text.as_ref()),
@@ -124,7 +123,6 @@ impl Cell {
 }
 
 impl<'a> Table<'a> {
-    /// Returns a list without rows.
     pub(super) const fn new(screen: &'a Screen, columns: Vec<Column>) -> Self {
         Self {
             screen,
@@ -134,13 +132,13 @@ impl<'a> Table<'a> {
         }
     }
 
-    /// Adds a row, a cell for each column.
+    /// Adds a row with one cell per column.
     pub(super) fn row(&mut self, cells: Vec<Cell>) {
         self.rows.push(cells);
     }
 
-    /// Adds a row with texts that a terminal shows below it, from the second column on: a title,
-    /// which is cut, and more, which is not.
+    /// Adds a row with extra text, which a terminal shows below it, aligned with the second column.
+    /// `title` is truncated and `more` is wrapped.
     pub(super) fn row_over(&mut self, cells: Vec<Cell>, title: &str, more: &[String]) {
         self.rows.push(cells);
         self.below.push((
@@ -149,7 +147,7 @@ impl<'a> Table<'a> {
         ));
     }
 
-    /// Returns the list; nothing if it has no rows.
+    /// Renders the table. Empty if it has no rows.
     pub(super) fn text(&self) -> String {
         if self.rows.is_empty() {
             return String::new();
@@ -226,7 +224,7 @@ impl<'a> Table<'a> {
         text
     }
 
-    /// Returns each row as a block of its own, for a window in which the columns have no room.
+    /// Renders each row as a separate block, for terminals too narrow for the columns.
     fn stacked(&self) -> String {
         let mut text = String::new();
         let indented = |line: &str| hanging(self.screen, &" ".repeat(GAP), GAP, line, None);
@@ -319,7 +317,7 @@ fn joined(columns: &[&Column], cells: &[&str], widths: &[usize]) -> String {
     line.trim_end().to_owned()
 }
 
-/// Returns the text with its end replaced by `…` where it is wider.
+/// Truncates `text` to `width` columns, ending in `…` if it was cut.
 pub(super) fn cut(text: &str, width: usize) -> String {
     if text.width() <= width {
         return text.to_owned();
@@ -341,7 +339,7 @@ mod tests {
     use super::cut;
 
     #[test]
-    fn a_cell_is_cut_by_columns_not_characters() {
+    fn truncates_by_display_width() {
         assert_eq!(cut("Übergröße", 9), "Übergröße");
         assert_eq!(cut("Übergröße", 5), "Über…");
         assert_eq!(cut("漢字漢字", 5), "漢字…");

@@ -1,4 +1,4 @@
-//! What each answer looks like, to the letter, in both languages.
+//! Checks the exact rendered output in both languages.
 #![allow(clippy::unwrap_used)]
 
 mod adopted;
@@ -81,7 +81,7 @@ fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &st
     }
 }
 
-/// Compares and shows both where they differ, for lines say more than one escaped string.
+/// Like `assert_eq!`, but prints both texts unescaped for readability.
 #[track_caller]
 fn same(actual: &str, expected: &str) {
     assert!(actual == expected, "is:\n{actual}\nshould be:\n{expected}");

@@ -1,11 +1,11 @@
-//! The version of the program.
+//! Output of `version`.
 
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{Answer, VersionData};
 
 use super::screen::Screen;
 
-/// Returns name, version, revision, target and licence in one line.
+/// Renders name, version, revision, target and licence on one line.
 #[must_use]
 pub fn text(answer: &Answer<VersionData>, screen: &Screen) -> String {
     let data = &answer.data;

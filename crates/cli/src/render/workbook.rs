@@ -1,7 +1,7 @@
-//! Tables for spreadsheets, as workbooks (ISO/IEC 29500, `.xlsx`).
+//! Writes tables as `.xlsx` workbooks (ISO/IEC 29500).
 //!
-//! A spreadsheet that opens CSV guesses the types of cells: the official key `03360` becomes 3360,
-//! and version `2.1.0` becomes a date. In a workbook each cell has a type.
+//! Spreadsheet applications guess the cell types of a CSV file, turning the AGS `03360` into 3360
+//! and the version `2.1.0` into a date. Workbook cells have explicit types.
 
 use kreisnetz_api::Day;
 use kreisnetz_api::i18n::Language;
@@ -13,22 +13,23 @@ use rust_xlsxwriter::{
 
 use super::layout::wrapped;
 
-/// Characters of a cell at most, below the 32,767 UTF-16 units that there may be.
+/// Maximum number of characters per cell. Stays below the format's limit of 32,767 UTF-16 code
+/// units.
 const CELL_CHARS_MAX: usize = 16_000;
-/// Characters of a column at least and at most; longer texts wrap.
+/// Minimum and maximum column width in characters. Longer text wraps.
 const COLUMN_CHARS: (usize, usize) = (11, 42);
-/// Lines of a row at most; a row may be 409 points high.
+/// Maximum number of lines per row, given the format's height limit of 409 points.
 const ROW_LINES_MAX: usize = 27;
-/// Columns that are printed on the width of one page.
+/// Number of columns per printed page.
 const COLUMNS_A_PAGE: u16 = 8;
-/// The code of the paper size.
+/// Paper size code.
 const A4: u8 = 9;
 
-/// Returns the table as the bytes of a workbook.
+/// Encodes `table` as a workbook.
 ///
 /// # Errors
 ///
-/// More than 1,048,575 rows or 16,384 columns.
+/// Fails if the table has more than 1,048,575 rows or 16,384 columns.
 pub fn bytes(table: &Sheet, language: Language) -> Result<Vec<u8>, XlsxError> {
     let mut workbook = Workbook::new();
     let sheet = workbook.add_worksheet();
@@ -36,10 +37,11 @@ pub fn bytes(table: &Sheet, language: Language) -> Result<Vec<u8>, XlsxError> {
         .set_align(FormatAlign::Top)
         .set_border(FormatBorder::Thin)
         .set_border_color("#D6DBE6");
-    // Whoever edits a text keeps a text.
+    // The `@` format keeps a cell as text when it is edited.
     let text = top.clone().set_num_format("@").set_text_wrap();
     let heading = text.clone().set_bold().set_background_color("#E7EDF9");
-    // Among texts, as in a comparison, a number on the right would seem to belong to the next column.
+    // In columns that mix text and numbers, a right-aligned number appears to belong to the next
+    // column.
     let is_mixed = (0..table.headings.len()).any(|column| {
         let cells = || table.rows.iter().filter_map(|row| row.get(column));
         cells().any(|cell| matches!(cell, Cell::Text(_)))
@@ -108,13 +110,13 @@ pub fn bytes(table: &Sheet, language: Language) -> Result<Vec<u8>, XlsxError> {
     sheet.set_freeze_panes(1, 1)?;
     if rows > 0 && columns > 0 {
         sheet.autofilter(0, 0, rows, columns - 1)?;
-        // Else a key of digits has a green corner that offers to make a number of it.
+        // Suppress the "number stored as text" warning on numeric keys.
         sheet.ignore_error_range(0, 0, rows, columns - 1, IgnoreError::NumberStoredAsText)?;
     }
     workbook.save_to_buffer()
 }
 
-/// Returns the width of a column in characters, with room for a currency or the filter's button.
+/// Returns a column's width in characters, with padding for a currency symbol or filter button.
 fn width(table: &Sheet, column: usize, language: Language) -> usize {
     let cells = table
         .rows
@@ -128,7 +130,7 @@ fn width(table: &Sheet, column: usize, language: Language) -> usize {
     widest.clamp(COLUMN_CHARS.0, COLUMN_CHARS.1) + 3
 }
 
-/// Returns the height of a row in points. LibreOffice does not fit rows to wrapped text by itself.
+/// Returns a row's height in points. LibreOffice does not auto-fit rows to wrapped text.
 fn height(texts: impl Iterator<Item = String>, widths: &[usize]) -> f64 {
     let lines = texts.zip(widths).map(|(text, width)| {
         wrapped(&text, *width)

@@ -25,7 +25,7 @@ fn root_opens_nothing_in_the_home() {
     let node = &mut town.nodes[0];
     node.give_to(NOBODY);
     node.user = None;
-    // As after `chown USER` without a group.
+    // Leave the group as root's, as `chown USER` without a group would.
     chown(&node.home, None, Some(0)).unwrap();
     let opens = inotify::init(inotify::CreateFlags::NONBLOCK).unwrap();
     inotify::add_watch(&opens, &secret, inotify::WatchFlags::OPEN).unwrap();

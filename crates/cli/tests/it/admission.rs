@@ -7,7 +7,7 @@ use crate::town::{Node, Town, service, wait_for};
 
 const STRANGER: &str = "bernkastel-wittlich";
 
-/// Returns the row of the stranger in what is pending at a node.
+/// Returns the row for `STRANGER` in the node's `pending` list.
 fn pending(node: &Node) -> Option<Value> {
     let answer = node.run(&["pending", "--json"]).ok().json();
     assert_eq!(answer["schema"], "kreisnetz.pending/1");
@@ -47,7 +47,7 @@ fn wait_found(node: &Node) {
 }
 
 #[test]
-fn membership_outlives_a_founder_and_ends_only_by_withdrawal() {
+fn membership_ends_only_by_withdrawal() {
     let mut town = Town::of(3);
     town.join("07231", STRANGER);
     let [uelzen, luechow, coesfeld, stranger] = &town.nodes[..] else {
@@ -83,7 +83,7 @@ fn membership_outlives_a_founder_and_ends_only_by_withdrawal() {
     let status = stranger.run(&["status"]).out;
     assert!(status.contains("3; 5 are advised"), "{status}");
 
-    // Coesfeld is switched off for good.
+    // Coesfeld shuts down permanently.
     for node in &mut town.nodes {
         node.stop();
     }
@@ -125,7 +125,7 @@ fn membership_outlives_a_founder_and_ends_only_by_withdrawal() {
 }
 
 #[test]
-fn disputed_members_are_marked_everywhere_and_count_as_one() {
+fn disputed_members_are_marked_and_counted_once() {
     let mut town = Town::of(2);
     town.join("3354", "luechow-dannenberg");
     let [uelzen, luechow, rival] = &town.nodes[..] else {
@@ -188,7 +188,7 @@ fn disputed_members_are_marked_everywhere_and_count_as_one() {
 }
 
 #[test]
-fn a_person_notes_that_digits_were_compared_and_puts_a_request_off() {
+fn trust_and_pending_decisions_stay_local() {
     let mut town = Town::of(2);
     town.join("07231", STRANGER);
     let [uelzen, luechow, stranger] = &town.nodes[..] else {
@@ -266,7 +266,7 @@ fn a_person_notes_that_digits_were_compared_and_puts_a_request_off() {
 }
 
 #[test]
-fn a_newcomer_that_only_another_county_has_met_is_found_by_its_id() {
+fn finds_unseen_newcomer_by_id() {
     let mut town = Town::of(2);
     town.nodes[0].wait_peers(1);
     let port = town.nodes[0].port.to_string();

@@ -1,4 +1,4 @@
-//! Files of assets between real nodes: fetched from several, verified, resumed, written out.
+//! Asset file transfer between real nodes: multiple sources, verification, resumption and saving.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt;
@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use crate::town::{Node, Town, fill, wait_for, wait_until};
 
-/// Files and bytes of the asset: small, unless the full form is asked for.
+/// File count and total bytes of the test asset. Larger if `ASSETS_FULL` is set.
 fn size() -> (usize, usize) {
     if std::env::var_os("ASSETS_FULL").is_some() {
         (300, 200_000_000)
@@ -22,7 +22,7 @@ fn size() -> (usize, usize) {
     }
 }
 
-/// Bytes that repeat nowhere, made from the place alone.
+/// Generates pseudorandom bytes, seeded with `place`.
 fn content(place: usize, bytes: usize) -> Vec<u8> {
     let mut state = place as u64 + 1;
     let mut content = Vec::with_capacity(bytes + 8);
@@ -38,7 +38,7 @@ fn content(place: usize, bytes: usize) -> Vec<u8> {
     content
 }
 
-/// Writes a draft with files of all sizes, one of them half of all.
+/// Writes an asset draft with files of varied sizes. The largest takes half of `bytes`.
 pub(crate) fn write_asset(node: &Node, files: usize, bytes: usize) {
     let folder = node.home.join("drafts/kuubu/daten");
     fs::create_dir_all(folder.join("teile")).unwrap();
@@ -73,7 +73,7 @@ files = [{ path = "daten", role = "main" }]
 
 const REF: &str = "uelzen/kuubu";
 
-/// A town whose nodes hold only what they adopt.
+/// Creates a town with stewardship disabled, so nodes only fetch files that they adopt.
 fn town(count: usize, uploads: &str) -> Town {
     let town = Town::founded(count);
     for node in &town.nodes {
@@ -111,8 +111,7 @@ fn has_adopted(node: &Node) -> bool {
         .is_empty()
 }
 
-/// Returns the bytes that the last event of a fetch says are here; none where it was over before
-/// there was one.
+/// Returns the byte count of the last `fetch` progress event, or 0 if there was none.
 fn last_progress(text: &str) -> u64 {
     let events = text
         .lines()
@@ -123,7 +122,7 @@ fn last_progress(text: &str) -> u64 {
     done.next_back().unwrap_or_default()
 }
 
-/// Bytes of files that a node has on its disk, whole or in part.
+/// Returns the disk space used by a node's partial and complete files, in bytes.
 fn on_disk(node: &Node) -> u64 {
     let of = |part: &str| {
         let entries = fs::read_dir(node.home.join("blobs").join(part))
@@ -152,7 +151,7 @@ fn assert_sums(folder: &Path) {
 }
 
 #[test]
-fn an_asset_is_adopted_from_its_holders_though_one_lies_one_stops_and_the_own_node_is_killed() {
+fn adoption_survives_bad_holders_and_kill() {
     let (files, all) = size();
     let mut town = town(7, if files > 100 { "10MiB" } else { "2MiB" });
     town.nodes[0]
@@ -206,7 +205,7 @@ fn an_asset_is_adopted_from_its_holders_though_one_lies_one_stops_and_the_own_no
         .stderr(Stdio::null())
         .spawn()
         .unwrap();
-    // One holder stands still from now on: no connection is closed, nothing comes.
+    // Suspend one holder mid-transfer. Its connections stay open but carry no data.
     wait_for("the first bytes", || on_disk(&town.nodes[1]) > 0);
     town.nodes[6].signal("-STOP");
     wait_until(
@@ -280,13 +279,13 @@ fn an_asset_is_adopted_from_its_holders_though_one_lies_one_stops_and_the_own_no
         .count();
     assert!(honest >= 2, "{}", adopted["holders"]);
 
-    // Run again, it has nothing to do.
+    // A second run fetches nothing.
     let again = adopt(&town.nodes[1], &["--to", &to_text]).ok().json()["data"].clone();
     assert_eq!(bytes(&again, "fetched_bytes"), 0);
 }
 
 #[test]
-fn stewards_hold_files_for_others_without_being_asked_and_the_plan_says_so() {
+fn stewards_fetch_files_automatically() {
     let town = Town::of(4);
     town.nodes.iter().for_each(|node| node.wait_peers(3));
     write_asset(&town.nodes[0], 12, 3_000_000);
@@ -302,7 +301,7 @@ fn stewards_hold_files_for_others_without_being_asked_and_the_plan_says_so() {
 }
 
 #[test]
-fn without_room_or_beyond_the_quota_nothing_is_declared_and_later_it_goes_on() {
+fn full_disk_or_quota_prevents_adoption() {
     let mut town = town(2, "none");
     town.nodes[1]
         .run(&["config", "set", "assets.free_min", "100%"])
@@ -334,7 +333,7 @@ fn without_room_or_beyond_the_quota_nothing_is_declared_and_later_it_goes_on() {
     adopt(&town.nodes[1], &["--to", folder.path().to_str().unwrap()]).ok();
     assert_sums(folder.path());
 
-    // What people put there is theirs.
+    // Files edited by the user are not overwritten.
     fs::write(folder.path().join("daten/eins.txt"), "unsere Notiz").unwrap();
     adopt(&town.nodes[1], &["--to", folder.path().to_str().unwrap()]).fails(5, "exists");
     assert_eq!(
@@ -394,7 +393,7 @@ fn a_disk_that_fills_up_while_files_come_is_a_clear_error_and_with_room_again_th
 }
 
 #[test]
-fn whatever_program_asks_for_an_adoption_the_node_signs_none_before_its_files_are_here() {
+fn adoption_is_signed_only_after_fetch() {
     let mut town = town(2, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
@@ -439,7 +438,7 @@ fn whatever_program_asks_for_an_adoption_the_node_signs_none_before_its_files_ar
 }
 
 #[test]
-fn one_file_is_fetched_and_verified_without_adopting_and_show_says_what_is_here() {
+fn fetches_single_file_without_adopting() {
     let mut town = town(2, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
@@ -505,8 +504,9 @@ fn one_file_is_fetched_and_verified_without_adopting_and_show_says_what_is_here(
     );
 }
 
-/// Prints how fast files come from one node: `cargo test -p kreisnetz --test it --release how_fast
-/// -- --ignored --nocapture`.
+/// Measures download throughput from a single node.
+///
+/// Run with `cargo test -p kreisnetz --test it --release how_fast -- --ignored --nocapture`.
 #[test]
 #[ignore = "a measurement"]
 fn how_fast_files_come_in_one_and_in_two_thousand() {
@@ -653,7 +653,7 @@ fn blocking_deletes_adopted_files() {
 }
 
 #[test]
-fn file_of_a_recalled_entry_comes_with_a_warning() {
+fn warns_about_file_of_recalled_entry() {
     let town = Town::of(2);
     let (publisher, adopter) = (&town.nodes[0], &town.nodes[1]);
     write_asset(publisher, 4, 100);

@@ -1,4 +1,4 @@
-//! A backup of a running node, and a home that comes out of it after the disk is lost.
+//! Backing up a running node, and restoring its home after disk loss.
 
 use std::fs;
 
@@ -13,7 +13,7 @@ fn publish(node: &Node, slug: &str, title: &str) -> u64 {
     node.publish()["data"]["seq_after"].as_u64().unwrap()
 }
 
-/// Bytes of kuubu's files, and what of them a node holds.
+/// Returns the total size of kuubu's files and how many of those bytes the node has.
 fn held(node: &Node) -> (u64, u64) {
     let shown = node.run(&["show", "uelzen/kuubu", "--json"]);
     let files = if shown.code == 0 {
@@ -69,7 +69,7 @@ fn lost_home_recovers_from_backup_and_network() {
         .ok()
         .json();
     assert_eq!(listed["data"]["items"][0]["file"], *file);
-    // Foreign programs read it.
+    // The backup is readable with standard tools.
     let out = tempfile::tempdir().unwrap();
     let run = |program: &str, arguments: &[&str]| {
         let ran = std::process::Command::new(program)
@@ -91,7 +91,7 @@ fn lost_home_recovers_from_backup_and_network() {
     );
     assert!(!out.path().join("keys").exists());
 
-    // Published after the backup, and known to the others only.
+    // This entry is missing from the backup, so it will only survive on the peers.
     let newest = publish(&town.nodes[0], "mitfahren", "Mitfahren");
     wait_for("the newest head at the others", || {
         town.nodes[1..]
@@ -113,7 +113,7 @@ fn lost_home_recovers_from_backup_and_network() {
     assert!(node.home.join("drafts/landraeume.toml").exists());
     assert!(node.title("uelzen/mitfahren").is_some(), "{recovered}");
 
-    // The neighbour learns the new peer id and port before anybody publishes.
+    // The neighbour must learn the new peer id and port without a manual `publish`.
     let address = move_to_another_port(node);
     node.start();
     node.wait_ready();
@@ -136,7 +136,7 @@ fn lost_home_recovers_from_backup_and_network() {
 }
 
 #[test]
-fn a_backup_that_was_altered_or_cut_off_or_is_another_file_is_refused_and_nothing_is_written() {
+fn rejects_corrupt_backup() {
     let town = Town::of(1);
     let node = &town.nodes[0];
     let folder = tempfile::tempdir().unwrap();
@@ -188,7 +188,7 @@ fn a_backup_that_was_altered_or_cut_off_or_is_another_file_is_refused_and_nothin
 }
 
 #[test]
-fn what_is_in_a_home_is_moved_aside_and_of_many_backups_the_newest_are_kept() {
+fn rotates_backups_and_preserves_replaced_home() {
     let mut town = Town::of(1);
     let node = &mut town.nodes[0];
     publish(node, "landraeume", "LandRäume");
@@ -208,7 +208,7 @@ fn what_is_in_a_home_is_moved_aside_and_of_many_backups_the_newest_are_kept() {
             data["file"].as_str().unwrap().to_owned(),
             data["removed"].clone(),
         ));
-        // Their names tell seconds.
+        // Backup file names have a resolution of one second.
         std::thread::sleep(std::time::Duration::from_millis(1_100));
     }
     assert_eq!(made[2].1, serde_json::json!([made[0].0]), "the oldest goes");
@@ -245,7 +245,7 @@ fn what_is_in_a_home_is_moved_aside_and_of_many_backups_the_newest_are_kept() {
         "{keyless:?}"
     );
 
-    // What a restore left that was cut off is moved aside too, whatever else came to lie there.
+    // Leftovers of an interrupted restore are also moved aside, including unrelated files.
     fs::write(node.home.join("notiz.txt"), "unsere").unwrap();
     node.run(&["backup", "restore", file.to_str().unwrap(), "--json"])
         .fails(5, "already_initialised");

@@ -1,5 +1,4 @@
-//! Catalogs as a file: the first sync of a county without a network, and everything that can be
-//! wrong with it.
+//! Catalog bundles: initial sync of an air-gapped county, and handling of invalid bundles.
 
 use std::fs;
 use std::process::Stdio;
@@ -11,7 +10,7 @@ use crate::paper;
 use crate::town::{Town, service, wait_for};
 
 #[test]
-fn an_air_gapped_county_takes_a_bundle_over_and_finds_what_is_in_it() {
+fn air_gapped_node_imports_bundle() {
     let mut town = Town::founded(2);
     let file = town.nodes[0].home.join("kreise.bundle");
     let path = file.to_str().unwrap().to_owned();
@@ -53,7 +52,7 @@ fn an_air_gapped_county_takes_a_bundle_over_and_finds_what_is_in_it() {
         "the same catalogs give the same bundle"
     );
 
-    // Uelzen's node is off from here on: there is nobody to ask.
+    // Uelzen stays offline, so the bundle is the only source of its catalog.
     let luechow = &mut town.nodes[1];
     luechow
         .run(&["import", &path, "--json"])
@@ -104,7 +103,7 @@ fn an_air_gapped_county_takes_a_bundle_over_and_finds_what_is_in_it() {
 }
 
 #[test]
-fn an_imported_catalog_reaches_the_neighbours_over_the_network() {
+fn imported_catalog_reaches_peers() {
     let mut town = Town::founded(2);
     let network = paper::network_of(&town.nodes[0].home);
     let counties = paper::counties(network, 3, 2);
@@ -130,7 +129,7 @@ fn an_imported_catalog_reaches_the_neighbours_over_the_network() {
 }
 
 #[test]
-fn a_lower_own_catalog_in_a_bundle_is_merged_once() {
+fn older_own_catalog_is_merged_once() {
     let mut town = Town::of(1);
     let file = town.folder().join("own.bundle");
     let (node, path) = (&mut town.nodes[0], file.to_str().unwrap());
@@ -158,7 +157,7 @@ fn a_lower_own_catalog_in_a_bundle_is_merged_once() {
 }
 
 #[test]
-fn one_forged_catalog_among_eight_is_refused_and_the_other_seven_are_stored() {
+fn import_skips_forged_catalog() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     let network = paper::network_of(&node.home);
@@ -193,7 +192,7 @@ fn one_forged_catalog_among_eight_is_refused_and_the_other_seven_are_stored() {
         "{text:?}"
     );
 
-    // Of two heads with one number the higher wins, whichever came first.
+    // If two heads have the same sequence number, the higher rank wins regardless of arrival order.
     for wins in [false, true] {
         let held = counties[usize::from(wins)].head.rank();
         let mut forks =
@@ -217,7 +216,7 @@ fn one_forged_catalog_among_eight_is_refused_and_the_other_seven_are_stored() {
 }
 
 #[test]
-fn what_is_no_bundle_of_this_network_is_refused_whole() {
+fn rejects_invalid_or_foreign_bundle() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     let path = node.home.join("fremd");
@@ -244,7 +243,7 @@ fn what_is_no_bundle_of_this_network_is_refused_whole() {
 }
 
 #[test]
-fn a_bundle_that_is_cut_off_or_a_node_that_is_killed_goes_on_where_it_was() {
+fn import_resumes_after_truncation_or_kill() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     let network = paper::network_of(&node.home);

@@ -1,4 +1,4 @@
-//! Founding, and changes of the charter. The first three tests run the recipes of the manuals.
+//! Founding a network and changing its charter. The first three tests run recipes from the manuals.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::recipes::Recipe;
 use crate::town::{Node, Ran, Town, wait_for};
 
-/// Runs a command in the town's folder, as a person who answers yes.
+/// Runs a command with `--yes` in the town's folder.
 fn call(node: &Node, line: &str) -> Ran {
     let words: Vec<&str> = line.split(' ').chain(["--yes"]).collect();
     let mut command = node.command(&words);
@@ -43,7 +43,7 @@ fn start(nodes: &mut [Node]) {
     nodes.iter().for_each(Node::wait_ready);
 }
 
-/// Supplies what people do between the commands: sheets, addresses and passing files on.
+/// Runs a recipe, filling in the manual steps: recovery sheets, addresses and file exchange.
 fn follow(recipe: &Recipe, nodes: &[Node]) {
     let node_of = |slug: &str| nodes.iter().find(|node| node.slug == slug).unwrap();
     recipe.run(|county, mut words| {
@@ -95,7 +95,7 @@ fn three_counties_found_a_network() {
 #[test]
 fn trustees_block_a_hijacked_founder() {
     let mut town = Town::founded(4);
-    // Lörrach has no connection, and follows by bundle.
+    // Lörrach is offline and receives updates by bundle.
     for (key, value) in [
         ("network.inbound", "false"),
         ("network.private_ranges", "[]"),
@@ -217,14 +217,14 @@ fn invalid_proposals_are_refused() {
 }
 
 #[test]
-fn file_that_hides_a_predecessor_is_not_signed() {
+fn refuses_to_sign_without_predecessor() {
     let town = Town::founded(3);
     let (uelzen, held) = (
         &town.nodes[0],
         crate::paper::charter_of(&town.nodes[0].home),
     );
     let proposal = held.propose(held.terms().clone(), None).unwrap();
-    // A CBOR map with the key "current" alone.
+    // A CBOR map whose only key is "current".
     let length = u16::try_from(proposal.bytes().len()).unwrap().to_be_bytes();
     let stripped = [b"\xa1\x67current\x59", &length[..], proposal.bytes()].concat();
     fs::write(town.folder().join("new.cbor"), stripped).unwrap();
@@ -233,7 +233,7 @@ fn file_that_hides_a_predecessor_is_not_signed() {
 }
 
 #[test]
-fn taking_needs_a_majority_or_consent() {
+fn applying_charter_needs_majority_or_consent() {
     let town = Town::founded(4);
     let [uelzen, luechow, coesfeld, loerrach] = &town.nodes[..] else {
         unreachable!()
@@ -284,7 +284,7 @@ fn taking_needs_a_majority_or_consent() {
 }
 
 #[test]
-fn rival_is_reported_until_a_version_names_both() {
+fn reports_rival_charter_until_merged() {
     let mut town = Town::founded(3);
     let [uelzen, luechow, coesfeld] = &town.nodes[..] else {
         unreachable!()
@@ -313,7 +313,7 @@ fn rival_is_reported_until_a_version_names_both() {
 }
 
 #[test]
-fn stale_peer_id_of_a_recovered_trustee_is_a_guest() {
+fn stale_trustee_peer_id_becomes_guest() {
     let mut town = Town::founded(2);
     let stolen = address(&town.nodes[1]);
     let stolen = stolen.rsplit('/').next().unwrap();

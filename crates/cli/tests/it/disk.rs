@@ -1,5 +1,5 @@
-//! A disk that is full or fails: nobody is left with a process that only pretends, and a county can
-//! still take something back.
+//! Full or failing disks. The node must report the failure or exit, and withdrawals must remain
+//! possible.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -69,7 +69,7 @@ fn on_a_full_disk_a_county_withdraws_an_entry_and_with_room_again_it_takes_what_
         "nothing is taken from others"
     );
 
-    // Whoever fills the disk takes all that the reserve gives up.
+    // Simulate another process using up the space that was freed by deleting the reserve file.
     fs::remove_file(&reserve).unwrap();
     fill(&filler);
     wait_told(uelzen, port, "disk_full", 2);
@@ -95,8 +95,8 @@ fn on_a_full_disk_a_county_withdraws_an_entry_and_with_room_again_it_takes_what_
     assert_eq!(town.nodes[0].stop(), 0);
 }
 
-/// The node measures the disk of its home; here the store is elsewhere, so that a transaction meets
-/// the end of the disk.
+/// The node only monitors the disk that contains its home. This test puts the store on another
+/// disk, so that a transaction runs out of space.
 #[test]
 #[ignore = "needs user namespaces"]
 fn a_store_that_runs_out_of_room_ends_the_process_with_its_code_and_the_next_start_goes_on() {
@@ -144,12 +144,11 @@ fn a_store_that_runs_out_of_room_ends_the_process_with_its_code_and_the_next_sta
 }
 
 #[test]
-fn a_disk_that_fails_ends_the_process_and_the_next_start_goes_on() {
+fn exits_on_disk_error_and_recovers() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     node.draft("raeume", &service("Räume"));
-    // A file that is longer than allowed is what a test can give of errors without a device of its
-    // own.
+    // A file size limit is the only way to provoke a write error without a dedicated device.
     node.start_through(&["sh", "-c", "trap '' XFSZ; exec \"$0\" \"$@\""], &[]);
     node.wait_ready();
     let limit = std::process::Command::new("prlimit")

@@ -1,4 +1,4 @@
-//! `doctor` finds what a county's network keeps closed, and names who can open it.
+//! `doctor` detects what a county's network blocks and suggests a remedy.
 
 use std::fs;
 use std::net::SocketAddr;
@@ -18,19 +18,20 @@ use crate::proxy::{NAME, tls, tls_with};
 use crate::reach::move_to_another_port;
 use crate::town::{Node, Ran, Town, free_port, service, through, wait_for};
 
-/// The id of a peer that runs nowhere.
+/// A peer id that no running node uses.
 const OTHER: &str = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN";
 
-/// What the county's proxy does with what goes through it.
+/// Behaviour of the test proxy.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 enum Habit {
     PassesAll,
-    /// Answers to `CONNECT`, and to a request that it reads.
+    /// `Says` responds to `CONNECT` with this status. `Shows` responds with it to the request
+    /// inside the tunnel.
     Says(&'static str),
     Shows(&'static str),
-    /// Refuses what is longer than this.
+    /// Responds with 413 once the client has sent more than this many bytes.
     RefusesAfter(u64),
-    /// Waits so long for an answer.
+    /// Responds with 504 if the node is silent for this long.
     WaitsFor(Duration),
 }
 
@@ -42,7 +43,7 @@ fn runtime() -> Runtime {
         .unwrap()
 }
 
-/// Begins a proxy with a habit; it opens the TLS, and leads to one node wherever it is asked to.
+/// Starts a proxy that terminates TLS and forwards every connection to `node`. Returns its URL.
 fn proxy(runtime: &Runtime, habit: Habit, node: SocketAddr, tls: TlsAcceptor) -> String {
     let listener = runtime.block_on(TcpListener::bind("127.0.0.1:0")).unwrap();
     let address = listener.local_addr().unwrap();
@@ -55,7 +56,7 @@ fn proxy(runtime: &Runtime, habit: Habit, node: SocketAddr, tls: TlsAcceptor) ->
     format!("http://{address}")
 }
 
-/// Returns nothing as soon as anybody is gone.
+/// Serves one client. Returns `None` as soon as either side disconnects.
 async fn pass(
     mut client: TcpStream,
     habit: Habit,
@@ -110,7 +111,7 @@ async fn pass(
         answer = receiving => answer?,
     };
     say(&mut to_client, answer).await?;
-    // A connection that is closed before all was read is reset, and the answer lost.
+    // Drain the request. Closing with unread data would reset the connection and lose the response.
     let _ = timeout(
         Duration::from_secs(5),
         tokio::io::copy(&mut client, &mut tokio::io::sink()),
@@ -124,7 +125,7 @@ async fn say(client: &mut (impl AsyncWrite + Unpin), answer: &str) -> Option<()>
     client.write_all(answer.as_bytes()).await.ok()
 }
 
-/// Runs `doctor --pre` where no home is yet.
+/// Runs `doctor --pre` without a home.
 fn examine(node: &Node, target: &str, variables: &[(&str, &str)]) -> Ran {
     let mut command = node.command(&["doctor", "--pre", target, "--json"]);
     command.env("KREISNETZ_HOME", node.home.with_extension("none"));
@@ -145,7 +146,7 @@ fn peer_id_of(node: &Node) -> String {
 }
 
 #[test]
-fn whatever_a_network_keeps_closed_is_named_with_its_remedy() {
+fn reports_network_obstacles_with_remedies() {
     let mut town = Town::founded(1);
     let authority = town.folder().join("authority.pem");
     let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
@@ -168,7 +169,8 @@ fn whatever_a_network_keeps_closed_is_named_with_its_remedy() {
     let open = through(Habit::PassesAll);
     let basic = "407 No\r\nProxy-Authenticate: Basic realm=\"Kreis\"";
     let ticket = "407 No\r\nProxy-Authenticate: Negotiate";
-    // The proxy, other variables, the address, the check with its level, and a part of the remedy.
+    // Columns: proxy, extra environment variable, target, check id, expected level, part of the
+    // hint.
     let cases = [
         (open.clone(), trust, &right, "https", "ok", ""),
         (
@@ -318,7 +320,7 @@ fn whatever_a_network_keeps_closed_is_named_with_its_remedy() {
                 assert_eq!(ran.code, code, "{answer:#}");
             });
         }
-        // A clock that is off is seen by that of the web server.
+        // Clock skew is detected by comparing with the web server's clock.
         scope.spawn(|| {
             let late = ("KREISNETZ_TEST_NOW", "+10min");
             let answer = examine(uelzen, &right, &[("HTTPS_PROXY", &open), trust, late]).json();
@@ -334,7 +336,7 @@ fn whatever_a_network_keeps_closed_is_named_with_its_remedy() {
 }
 
 #[test]
-fn a_county_learns_from_the_others_where_they_reach_it() {
+fn peers_report_reachable_addresses() {
     let mut town = Town::founded(2);
     let authority = town.folder().join("authority.pem");
     let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
@@ -414,7 +416,8 @@ fn tries_current_address_of_moved_peer() {
     let [uelzen, luechow] = &mut town.nodes[..] else {
         unreachable!()
     };
-    // Neither is at the address in the charter, and only the running node knows the new one.
+    // Both nodes move away from the addresses listed in the charter. Uelzen's new address is known
+    // only to Lüchow's running node.
     let moved = format!(
         "{}/p2p/{}",
         move_to_another_port(uelzen),
@@ -437,7 +440,7 @@ fn tries_current_address_of_moved_peer() {
 
 #[test]
 #[ignore = "needs user namespaces"]
-fn missing_ipv6_is_no_firewall() {
+fn missing_ipv6_is_not_blamed_on_firewall() {
     let town = Town::unfounded(1);
     let doctor = town.nodes[0].command(&["doctor", "--pre", "[2003:e5::1]:4480", "--json"]);
     let answer = Ran::from(through(&["unshare", "-rn"], &doctor).output().unwrap()).json();
@@ -451,7 +454,7 @@ fn missing_ipv6_is_no_firewall() {
 }
 
 #[test]
-fn a_report_has_what_helps_and_nothing_that_only_the_county_should_know() {
+fn report_omits_private_data() {
     let mut town = Town::founded(1);
     let report = town.folder().join("report.txt");
     let uelzen = &mut town.nodes[0];

@@ -1,4 +1,4 @@
-//! Drafts that a county writes about what it needs and uses.
+//! Drafting support requests, adoptions and assets.
 
 use std::fs;
 
@@ -6,7 +6,7 @@ use crate::assets::write_asset;
 use crate::town::{Ran, Town, through, wait_for};
 
 #[test]
-fn a_support_request_with_title_and_topic_is_published_without_an_edit() {
+fn new_support_request_needs_no_edit() {
     let town = Town::of(2);
     let uelzen = &town.nodes[0];
     let new = |words: &[&str]| {
@@ -28,7 +28,7 @@ fn a_support_request_with_title_and_topic_is_published_without_an_edit() {
 }
 
 #[test]
-fn the_advice_after_a_fruitless_search_leads_to_a_published_request() {
+fn empty_search_suggests_working_command() {
     let town = Town::of(2);
     let uelzen = &town.nodes[0];
     for (language, query, topic) in [
@@ -62,7 +62,7 @@ fn the_advice_after_a_fruitless_search_leads_to_a_published_request() {
 }
 
 #[test]
-fn an_adoption_names_a_version_that_is_no_longer_offered() {
+fn adoption_can_name_old_version() {
     let town = Town::of(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     write_asset(uelzen, 4, 100);

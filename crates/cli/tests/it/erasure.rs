@@ -1,4 +1,4 @@
-//! A name that was published by mistake leaves every answer at once, and every disk later.
+//! A name published by mistake disappears from all output immediately, and from all disks later.
 
 mod traces;
 
@@ -13,7 +13,7 @@ use crate::foreign::curl;
 use crate::portals::get;
 use crate::town::{Node, Town, free_port, service, wait_for, wait_until};
 
-/// An asset with a name in its title, its text, and the name and content of its file.
+/// An asset with a marker name in its title, description, file name and file content.
 struct Marked {
     reference: &'static str,
     name: &'static str,
@@ -34,7 +34,7 @@ lessons = ["Ein Verein als Gastgeber zählt mehr als Werbung."]
 limitations = "Ein Kreis, kein Vergleichskreis."
 "#;
 
-/// Lets the nodes be stewards of each other, with a page. Returns the ports of the pages.
+/// Starts all nodes as each other's stewards, with the web listener enabled. Returns the web ports.
 fn start(town: &mut Town) -> Vec<u16> {
     let mut ports = Vec::new();
     for node in &mut town.nodes {
@@ -54,7 +54,8 @@ fn start(town: &mut Town) -> Vec<u16> {
 }
 
 impl Marked {
-    /// Publishes it twice, so that the first version is held only as an adopted or replaced one.
+    /// Publishes two versions of the asset. The first then remains stored only because it was
+    /// adopted or is kept as a replaced version.
     fn publish(
         town: &Town,
         [publisher, adopter]: [usize; 2],
@@ -99,7 +100,7 @@ impl Marked {
         }
     }
 
-    /// Returns the commands whose output or written file has the name.
+    /// Returns the commands whose output or output files contain the name.
     fn in_commands(&self, node: &Node) -> Vec<String> {
         let (name, reference) = (self.name, self.reference);
         let county = reference.split('/').next().unwrap();
@@ -147,7 +148,7 @@ impl Marked {
         found
     }
 
-    /// Returns the pages and paths of the control API whose response has the name.
+    /// Returns the web and control API paths whose response contains the name.
     fn in_responses(&self, node: &Node, port: u16) -> Vec<String> {
         let (name, reference, digest) = (self.name, self.reference, &self.digest);
         let county = reference.split('/').next().unwrap();
@@ -162,7 +163,7 @@ impl Marked {
         for page in pages.split(' ').chain([file.as_str()]) {
             let (status, _, body) = get(port, page, &[]);
             assert!((200..500).contains(&status), "{page}: {status} {body}");
-            // An error page may repeat its address.
+            // An error page may echo the requested path.
             if contains(body.as_bytes(), name) && (page != file || status == 200) {
                 found.push(page.to_owned());
             }
@@ -217,7 +218,7 @@ fn wait_retired(node: &Node) {
 }
 
 #[test]
-fn withdrawn_name_is_hidden_at_once_and_deleted_after_30_days() {
+fn withdrawn_name_is_hidden_then_deleted() {
     let mut town = Town::founded(3);
     let ports = start(&mut town);
     let marked = Marked::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
@@ -244,7 +245,7 @@ fn withdrawn_name_is_hidden_at_once_and_deleted_after_30_days() {
     for place in ["store.redb", "index"] {
         assert!(traces.contains(&steward.home.join(place)), "{traces:?}");
     }
-    // The steward's index lags from here on.
+    // Stall the steward's index.
     let failpoint = steward.home.join("failpoint");
     fs::write(&failpoint, "index-commit wait").unwrap();
     assert_eq!(served(publisher, &marked.manifest), 2);
@@ -264,7 +265,7 @@ fn withdrawn_name_is_hidden_at_once_and_deleted_after_30_days() {
     assert!(adopter.run(&["inbox"]).ok().out.contains("uelzen/kuubu"));
     adopter.publish();
 
-    // Using the slug again brings nothing back.
+    // Reusing the slug must not restore the erased data.
     publisher.draft("kuubu", &service("Portal"));
     publisher.run(&["publish", "kuubu", "--yes"]).ok();
     for (node, port) in town.nodes.iter().zip(&ports) {
@@ -300,7 +301,7 @@ fn withdrawn_name_is_hidden_at_once_and_deleted_after_30_days() {
 }
 
 #[test]
-fn blocked_name_leaves_the_disk_within_a_minute() {
+fn blocked_name_is_deleted_promptly() {
     let mut town = Town::founded(3);
     let ports = start(&mut town);
     let by_charter = Marked::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
@@ -375,7 +376,7 @@ fn blocked_name_leaves_the_disk_within_a_minute() {
     town.nodes[0]
         .run(&["backup", "verify", backup["data"]["file"].as_str().unwrap()])
         .ok();
-    // The catalog still verifies and changes.
+    // The catalog can still be verified and updated.
     town.nodes[0].publish_service("rufbus", "Rufbus");
     town.nodes[1].wait_title("uelzen/rufbus", "Rufbus");
 }

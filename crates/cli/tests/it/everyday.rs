@@ -1,4 +1,4 @@
-//! What employees of a county did that the program had not thought of.
+//! Regression tests from everyday use by county staff.
 
 use std::fs;
 use std::os::unix::process::CommandExt;
@@ -10,7 +10,7 @@ use crate::prerequisites::require_root;
 use crate::town::{NOBODY, Ran, Town, wait_for};
 
 #[test]
-fn what_the_program_says_of_a_draft_and_of_itself_can_be_used_from_any_folder() {
+fn output_is_usable_from_any_folder() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let elsewhere = tempfile::tempdir().unwrap();
@@ -52,7 +52,7 @@ fn what_the_program_says_of_a_draft_and_of_itself_can_be_used_from_any_folder() 
 }
 
 #[test]
-fn a_dash_is_standard_output_and_never_the_name_of_a_file() {
+fn dash_means_stdout() {
     let town = Town::of(2);
     write_asset(&town.nodes[0], 5, 300_000);
     town.nodes[0].publish();
@@ -99,7 +99,7 @@ fn a_dash_is_standard_output_and_never_the_name_of_a_file() {
 }
 
 #[test]
-fn a_reform_of_counties_needs_a_file_and_no_release() {
+fn county_list_can_be_overridden() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let list = include_str!("../../../entries/data/counties.csv");

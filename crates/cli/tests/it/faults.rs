@@ -1,4 +1,4 @@
-//! Bad input gets its documented error and exit code, and nothing is lost.
+//! Invalid input yields the documented error and exit code, without data loss.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
@@ -6,7 +6,7 @@ use std::os::unix::fs::PermissionsExt;
 use crate::town::{Town, service, wait_for};
 
 #[test]
-fn drafts_are_published_as_editors_save_them_and_a_bad_one_does_not_stop_the_others() {
+fn publish_accepts_encodings_and_skips_bad_drafts() {
     let town = Town::of(1);
     let node = &town.nodes[0];
     let drafts = node.home.join("drafts");
@@ -31,12 +31,12 @@ fn drafts_are_published_as_editors_save_them_and_a_bad_one_does_not_stop_the_oth
         "unicode.toml",
         &[b"\xff\xfe".to_vec(), utf16(&windows("Spielplätze"))].concat(),
     );
-    // What Macs, LibreOffice and people leave beside drafts.
+    // Clutter left by macOS, LibreOffice and users.
     write("._ansi.toml", b"\0\x05\x16\x07");
     write(".~lock.ansi.toml#", b",county,pc17");
     fs::create_dir(drafts.join("alt.toml")).unwrap();
     std::os::unix::fs::symlink("nowhere", drafts.join("link.toml")).unwrap();
-    // Two encodings in one file, and a mistake.
+    // One draft with mixed encodings, and one with a misspelt key.
     write(
         "gemischt.toml",
         &[windows("Bäder").as_bytes(), b"# gepr\xfcft\r\n"].concat(),
@@ -68,7 +68,7 @@ fn drafts_are_published_as_editors_save_them_and_a_bad_one_does_not_stop_the_oth
 }
 
 #[test]
-fn bad_drafts_are_refused_all_at_once_with_their_places() {
+fn reports_all_draft_errors_with_locations() {
     let town = Town::of(1);
     let node = &town.nodes[0];
     node.draft("gut", &service("Gut"));
@@ -129,7 +129,7 @@ fn bad_drafts_are_refused_all_at_once_with_their_places() {
 }
 
 #[test]
-fn an_entry_of_33_kib_is_refused_and_its_largest_fields_are_named() {
+fn oversized_entry_error_names_largest_fields() {
     let town = Town::of(1);
     let node = &town.nodes[0];
     let long = |language: &str| {
@@ -156,7 +156,7 @@ fn an_entry_of_33_kib_is_refused_and_its_largest_fields_are_named() {
 }
 
 #[test]
-fn keys_that_others_can_read_and_keys_that_cannot_be_read_stop_the_start() {
+fn exposed_or_invalid_key_prevents_start() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     let key = node.home.join("keys/signing.key");
@@ -181,7 +181,7 @@ fn keys_that_others_can_read_and_keys_that_cannot_be_read_stop_the_start() {
 }
 
 #[test]
-fn a_busy_port_a_second_run_and_a_foreign_charter_are_refused() {
+fn rejects_conflicting_port_home_or_charter() {
     let mut town = Town::founded(2);
     let port = town.nodes[1].port;
     let _busy = std::net::TcpListener::bind(("127.0.0.1", port)).unwrap();
@@ -209,7 +209,7 @@ fn a_busy_port_a_second_run_and_a_foreign_charter_are_refused() {
 }
 
 #[test]
-fn a_stopped_node_is_read_from_its_store_and_writing_asks_for_the_node() {
+fn stopped_node_is_read_only() {
     let mut town = Town::of(1);
     let node = &mut town.nodes[0];
     node.draft("landraeume", &service("LandRäume"));

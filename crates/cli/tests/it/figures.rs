@@ -1,4 +1,4 @@
-//! No field of `status` and no metric is a constant.
+//! Checks that no `status` field or metric is stuck at a constant value.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -9,7 +9,7 @@ use crate::health::watched;
 use crate::portals::get;
 use crate::town::{Node, Town, service, wait_for};
 
-/// Figures that keep their value in this test.
+/// Prefixes of the fields and metrics that this test does not expect to change.
 const UNCHANGED: &[&str] = &[
     // Fixed by the build.
     "version",
@@ -36,7 +36,7 @@ const UNCHANGED: &[&str] = &[
 
 const BACKUPS: (&str, &str) = ("KREISNETZ_BACKUP__DIR", "backups");
 
-/// The values that each figure has had.
+/// Observed values of each field or metric.
 #[derive(Default)]
 struct Seen(BTreeMap<String, BTreeSet<String>>);
 
@@ -75,8 +75,8 @@ impl Seen {
     }
 }
 
-/// Starts a second identity that claims the county of the first node, and returns its
-/// publisher id and peer id.
+/// Starts a second identity that claims the first node's county. Returns its publisher id and peer
+/// id.
 fn impostor(town: &Town, node: &mut Node) -> (String, String) {
     let made = node.init("03360", &town.folder().join("charter.cbor"));
     let made = made.ok().json();

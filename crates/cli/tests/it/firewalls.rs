@@ -1,11 +1,11 @@
-//! Counties whose firewalls let nothing in: nobody can dial them, and they are full members.
+//! Counties whose firewalls block all inbound connections are still full members.
 
 use serde_json::Value;
 
 use crate::assets::{adopt, wait_known, write_asset};
 use crate::town::{Node, Town, wait_for};
 
-/// Founds a town of which others can dial only the counties at these places.
+/// Founds a town in which only the nodes at the indices in `open` can be dialled.
 fn town(count: usize, open: &[usize]) -> Town {
     let town = Town::founded(count);
     let closed: Vec<&Node> = (0..count)
@@ -24,9 +24,10 @@ fn town(count: usize, open: &[usize]) -> Town {
 }
 
 #[test]
-fn files_get_from_one_county_behind_a_firewall_to_another_by_a_steward_that_both_can_dial() {
+fn steward_relays_files_between_firewalled_nodes() {
     let mut town = town(4, &[1, 3]);
-    // Lüchow-Dannenberg is asked first and has nothing; Coesfeld holds only what it adopts.
+    // Disable stewardship at Lüchow-Dannenberg, which is queried first, and at Coesfeld, the
+    // adopter.
     for node in &town.nodes[1..3] {
         node.run(&["config", "set", "assets.steward", "false"]).ok();
     }

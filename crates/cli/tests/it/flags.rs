@@ -8,8 +8,9 @@ use crate::assets::write_asset;
 use crate::foreign::curl;
 use crate::town::{Node, Ran, Town, service, wait_for};
 
-/// A command, a flag or `KREISNETZ_*` variable, and a text that it adds to (`+`) or removes from
-/// (`-`) the output. `TMP` stands for a temporary folder.
+/// A test case: a command, a flag or `KREISNETZ_*` variable, and the expected effect. `+text` means
+/// that the flag adds `text` to the output, and `-text` that it removes it. `TMP` stands for a
+/// temporary folder.
 type Row = (&'static str, &'static str, &'static str);
 
 #[rustfmt::skip]
@@ -101,7 +102,8 @@ fn assert_effects(town: &Town, node: &Node, rows: &[Row]) {
         let without = run(town, node, command);
         let with = run(town, node, &format!("{command} {flag}"));
         let has = |ran: &Ran| ran.out.contains(text) || ran.err.contains(text);
-        // An error message would repeat the flag, or lack the text, too.
+        // Make sure that the flag was accepted. An error message could pass the check by accident,
+        // by echoing the flag or by not containing the text.
         let is_accepted = with.code != 2 && (sign == "+" || with.code == 0);
         assert!(
             is_accepted && has(&with) == (sign == "+") && has(&with) != has(&without),

@@ -1,4 +1,4 @@
-//! Whoever reaches the port can send what he likes, and fills no disk with it.
+//! A flood of bad packets must not fill the disk with log messages.
 
 use std::net::UdpSocket;
 use std::thread::sleep;
@@ -6,13 +6,15 @@ use std::time::Duration;
 
 use crate::town::Town;
 
-/// Two Initial packets of QUIC version 1 of 1200 bytes each (RFC 9001, section 5.2: the sender's
-/// choice of an id gives the keys): the beginning of a handshake, and a packet with reserved bits
-/// that are set, of which the QUIC library complains each time.
+/// Two QUIC v1 Initial packets of 1200 bytes each.
+///
+/// The first starts a handshake. The second has reserved bits set, so the QUIC library logs a
+/// message each time it arrives. Both packets can be replayed, because Initial keys derive from a
+/// connection id chosen by the sender (RFC 9001, section 5.2).
 const PACKETS: &[u8; 2400] = include_bytes!("../data/quic-flood.bin");
 
 #[test]
-fn ten_thousand_bad_packets_are_a_few_lines_in_the_log_with_their_number() {
+fn bad_packet_logs_are_rate_limited() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     node.start();

@@ -1,5 +1,4 @@
-//! Signed bytes from the control API, read by libraries that we did not write, and a peer of
-//! another libp2p.
+//! Interoperability with third-party libraries and another libp2p implementation.
 
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
@@ -23,7 +22,7 @@ pub(crate) fn curl(node: &Node, path: &str) -> Vec<u8> {
 }
 
 #[test]
-fn a_search_by_curl_works_as_documented() {
+fn search_works_with_curl() {
     let town = Town::of(1);
     town.nodes[0].draft("landraeume", &service("LandRäume"));
     town.nodes[0].publish();

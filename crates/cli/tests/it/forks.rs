@@ -1,4 +1,5 @@
-//! Two heads with one number: a restored snapshot, and a cloned machine.
+//! Forks (two heads with the same sequence number) caused by restored snapshots and cloned
+//! machines.
 
 use std::fs;
 
@@ -72,7 +73,7 @@ fn restored_snapshot_keeps_the_lost_recall() {
     let mut titles = ["Erster Lotse", "Zweiter Lotse"].into_iter();
     let loser = titles.find(|title| *title != winner).unwrap();
     wait_for(loser, || has_conflict_file(uelzen, "lotse", loser));
-    // The pair spreads by reconciliation, which a start brings forward.
+    // The conflicting pair of heads spreads by reconciliation. Restart to trigger it early.
     for node in [&mut *uelzen, luechow, coesfeld] {
         node.kill();
         node.start();
@@ -102,7 +103,7 @@ fn restored_snapshot_keeps_the_lost_recall() {
 }
 
 #[test]
-fn running_clones_come_to_rest() {
+fn running_clones_converge() {
     let mut town = Town::founded(2);
     town.nodes[0]
         .run(&["config", "set", "replication.reconcile_every", "2s"])
@@ -125,7 +126,8 @@ fn running_clones_come_to_rest() {
     }
     wait_same_head(&nodes);
 
-    // A copy that signed in reply to every foreign head would never hold this one.
+    // If a clone signed a new head in response to every foreign one, the nodes would never settle
+    // on this head.
     let published = uelzen.publish_service("rufbus", "Rufbus");
     clone.wait_title("uelzen/rufbus", "Rufbus");
     for node in nodes {
@@ -141,7 +143,7 @@ fn only_peer(node: &Node) -> Value {
     node.run(&["peers", "--json"]).ok().json()["data"]["items"][0]["peer_id"].take()
 }
 
-/// Makes a stopped node refuse a peer, as after an offence.
+/// Bans `peer` by writing to the store of a stopped node.
 fn ban(node: &Node, peer: &Value) {
     let standing = serde_json::json!({
         "peer": peer, "points": 0.0, "at_ms": 0, "refusals": 1, "refused_until_ms": u64::MAX,
@@ -194,7 +196,7 @@ fn banned_node_raises_the_alarm() {
 }
 
 #[test]
-fn backup_during_alarm_warns_and_removes_nothing() {
+fn backup_during_alarm_warns_and_keeps_old_backups() {
     let mut town = Town::of(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()

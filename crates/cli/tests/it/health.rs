@@ -1,17 +1,17 @@
-//! What is wrong with a node is told by `status`, to a monitoring and in the figures, each time the
-//! same; with the clock, too.
+//! Health problems, including clock skew, are reported consistently by `status`, `/health/ready`
+//! and the metrics.
 
 use serde_json::Value;
 
 use crate::portals::get;
 use crate::town::{Node, Town, free_port, service, wait_for};
 
-/// The cause of one warning: settings, and how far the machine's clock is off.
+/// Settings and clock offset that trigger one warning.
 struct Fault {
     id: &'static str,
     settings: &'static [(&'static str, &'static str)],
     clock: &'static str,
-    /// How far the clock of the only peer is off; nothing where it does not run.
+    /// Clock offset of the only peer. `None` leaves the peer stopped.
     peer: Option<&'static str>,
 }
 
@@ -49,7 +49,7 @@ const FAULTS: &[Fault] = &[
     },
 ];
 
-/// Lets a node tell its health over HTTP, and returns the port.
+/// Enables the node's metrics and health listener, and returns its port.
 pub(crate) fn watched(node: &Node) -> u16 {
     let port = free_port();
     node.run(&["config", "set", "metrics.enabled", "true"]).ok();
@@ -79,8 +79,8 @@ fn level_in(checks: &Value, id: &str) -> u64 {
     })
 }
 
-/// Waits until the status says so much of a check, and reads the same from `/health/ready` and from
-/// the figures.
+/// Waits until `status` reports check `id` at `level`, then asserts that `/health/ready` and the
+/// metrics agree.
 pub(crate) fn wait_told(node: &Node, port: u16, id: &str, level: u64) {
     wait_for(&format!("{id} to have the level {level}"), || {
         let status = node.run(&["status", "--json"]).json();
@@ -89,10 +89,10 @@ pub(crate) fn wait_told(node: &Node, port: u16, id: &str, level: u64) {
     assert_told(port, id, level);
 }
 
-/// Reads a check from `/health/ready` and from the figures; returns the code and the state that
-/// come with it.
+/// Asserts that `/health/ready` and the metrics report check `id` at `level`. Returns the HTTP
+/// status and the node state.
 pub(crate) fn assert_told(port: u16, id: &str, level: u64) -> (u16, Value) {
-    // Another part may fail, or work again, between two questions.
+    // Retry if readiness changes between the requests, since other components may fail or recover.
     let (code, ready, figures) = loop {
         let [before, figures, after] =
             ["/health/ready", "/metrics", "/health/ready"].map(|path| get(port, path, &[]));
@@ -115,7 +115,7 @@ pub(crate) fn assert_told(port: u16, id: &str, level: u64) -> (u16, Value) {
 }
 
 #[test]
-fn each_fault_is_told_by_the_status_to_a_monitoring_and_in_the_figures() {
+fn warnings_are_reported_consistently() {
     let mut town = Town::founded(2);
     let port = watched(&town.nodes[0]);
     town.nodes.iter_mut().for_each(Node::start);
@@ -183,7 +183,7 @@ fn each_fault_is_told_by_the_status_to_a_monitoring_and_in_the_figures() {
 }
 
 #[test]
-fn settings_that_were_changed_and_not_read_yet_are_told_until_they_are() {
+fn reports_pending_reload() {
     let mut town = Town::founded(1);
     let port = watched(&town.nodes[0]);
     let uelzen = &mut town.nodes[0];
@@ -196,7 +196,7 @@ fn settings_that_were_changed_and_not_read_yet_are_told_until_they_are() {
 }
 
 #[test]
-fn an_index_that_is_being_made_anew_is_told_until_it_is_whole() {
+fn reports_index_rebuild() {
     let mut town = Town::founded(1);
     let port = watched(&town.nodes[0]);
     let uelzen = &mut town.nodes[0];
@@ -244,7 +244,7 @@ fn publishes_with_a_wrong_clock() {
 }
 
 #[test]
-fn a_monitoring_is_answered_where_no_node_runs_and_where_there_is_no_home() {
+fn monitoring_output_without_node_or_home() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let nagios = uelzen.run(&["status", "--format", "nagios"]);
@@ -274,7 +274,7 @@ fn a_monitoring_is_answered_where_no_node_runs_and_where_there_is_no_home() {
 }
 
 #[test]
-fn no_line_of_the_log_has_an_address_where_the_settings_want_none() {
+fn log_can_redact_addresses() {
     let mut town = Town::founded(2);
     let lines = |node: &Node| node.log().matches("127.0.0.").count();
     for node in &mut town.nodes {
@@ -288,7 +288,7 @@ fn no_line_of_the_log_has_an_address_where_the_settings_want_none() {
     for node in &mut town.nodes {
         assert_eq!(node.stop(), 0);
         std::fs::remove_file(node.home.join("node.log")).unwrap();
-        // With -vv every library tells everything.
+        // `-vv` enables all log output from dependencies.
         node.start_words(&["run", "-vv"], &[("KREISNETZ_LOG__ADDRESSES", "none")]);
     }
     town.nodes[0].wait_peers(1);
@@ -304,7 +304,7 @@ fn no_line_of_the_log_has_an_address_where_the_settings_want_none() {
 }
 
 #[test]
-fn the_journal_is_told_how_much_a_line_weighs() {
+fn journal_lines_have_priority_prefix() {
     use std::os::unix::fs::MetadataExt;
 
     let mut town = Town::founded(1);
@@ -326,7 +326,7 @@ fn the_journal_is_told_how_much_a_line_weighs() {
         uelzen.log()
     );
     std::fs::remove_file(uelzen.home.join("node.log")).unwrap();
-    // Inherited from a service whose own output went to the journal.
+    // An inherited `JOURNAL_STREAM` that does not match our output is ignored.
     uelzen.start_with(&[("JOURNAL_STREAM", "1:1")]);
     uelzen.wait_ready();
     assert!(!uelzen.log().contains("<6>"), "{}", uelzen.log());

@@ -1,4 +1,5 @@
-//! Real publiccode.yml files become drafts, are completed, published, and found elsewhere.
+//! Real publiccode.yml files are imported as drafts, completed, published and found on another
+//! node.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -9,7 +10,7 @@ use serde_json::Value;
 use crate::prerequisites::publiccode_files;
 use crate::town::{Node, Town, wait_for};
 
-/// Fills in what a publiccode.yml cannot know, as a person does who looks at the linter's answer.
+/// Fills in the fields that a publiccode.yml cannot supply, guided by the lint errors.
 fn complete(node: &Node, draft: &Path) {
     let text = fs::read_to_string(draft).unwrap();
     let mut table: toml_edit::DocumentMut = text.parse().unwrap();
@@ -137,8 +138,8 @@ fn every_real_publiccode_file_is_imported_completed_published_and_found_on_anoth
                     .as_str()
                     .unwrap_or_else(|| panic!("{answer}"))
                     .to_owned();
-                // Two of the files are one piece of software: the second brings the draft of the
-                // first up to date.
+                // Two files describe the same software, so the second updates the draft of the
+                // first.
                 assert_eq!(
                     originals.insert(slug.clone(), file.clone()).is_some(),
                     answer["data"]["changes"].is_array(),
@@ -174,7 +175,7 @@ fn every_real_publiccode_file_is_imported_completed_published_and_found_on_anoth
         });
         let shown = luechow.run(&["show", &reference, "--json"]).ok().json();
         let title = shown["data"]["title"].as_str().unwrap().to_owned();
-        // The index follows what is shown already.
+        // The search index may lag behind `show`.
         wait_for(&title, || {
             let found = luechow
                 .run(&["search", &title, "--limit", "50", "--json"])
@@ -191,8 +192,8 @@ fn every_real_publiccode_file_is_imported_completed_published_and_found_on_anoth
             "no mail address of a person: {shown}"
         );
     }
-    // What was imported goes out again byte for byte, also where it was completed; where a person
-    // stood in it, as the copy without that person was published.
+    // Export reproduces the imported file byte for byte, even if fields were added to the draft. If
+    // the file contained a person's name, export reproduces the redacted copy instead.
     let (mut verbatim, mut written) = (0, Vec::new());
     for slug in &drafts {
         let copy = fs::read(uelzen.home.join("drafts").join(slug).join("publiccode.yml")).unwrap();
@@ -238,7 +239,7 @@ localisation: {localisationReady: true, availableLanguages: [de]}
 ";
 
 #[test]
-fn a_publiccode_file_goes_out_as_it_came_until_its_entry_is_edited_by_every_way() {
+fn publiccode_export_is_verbatim_until_edited() {
     let mut town = Town::of(1);
     let port = crate::portals::with_portal(&mut town.nodes[0]);
     let uelzen = &town.nodes[0];

@@ -1,5 +1,5 @@
-//! The search index is derived from the store: whatever happens to it, the node serves catalogs and
-//! makes it anew.
+//! The search index is derived from the store. If it is damaged, the node keeps serving catalogs
+//! and rebuilds it.
 
 use std::fs::{self, File};
 use std::path::Path;
@@ -13,7 +13,7 @@ fn finds(node: &Node) -> bool {
     node.run(&["search", WORD, "--json"]).code == 0 && node.finds(WORD) == ["uelzen/landraeume"]
 }
 
-/// Returns the files of the index that are of a kind.
+/// Returns the index files with the given extension.
 fn files(index: &Path, ending: &str) -> Vec<std::path::PathBuf> {
     let files = fs::read_dir(index)
         .unwrap()
@@ -24,7 +24,7 @@ fn files(index: &Path, ending: &str) -> Vec<std::path::PathBuf> {
 }
 
 #[test]
-fn an_index_that_is_damaged_locked_or_gone_never_keeps_a_node_from_starting() {
+fn starts_with_broken_index() {
     let mut town = Town::of(1);
     let node = &mut town.nodes[0];
     node.draft("landraeume", &service("LandRäume"));
@@ -55,8 +55,8 @@ fn an_index_that_is_damaged_locked_or_gone_never_keeps_a_node_from_starting() {
             "lost" => files(&index, "term")
                 .iter()
                 .for_each(|file| fs::remove_file(file).unwrap()),
-            // As after `kill -9` within a commit, and with the list of files lost too: the next
-            // commit finds its names taken.
+            // Simulate `kill -9` during a commit, and also lose the index's list of files. The next
+            // commit then finds that the files it wants to create already exist.
             "unlisted" => {
                 let meta = fs::read_to_string(index.join("meta.json")).unwrap();
                 let meta: serde_json::Value = serde_json::from_str(&meta).unwrap();
@@ -93,7 +93,7 @@ fn an_index_that_is_damaged_locked_or_gone_never_keeps_a_node_from_starting() {
         node.start();
         node.wait_ready();
         wait_for(&format!("the entry after {harm}"), || finds(node));
-        // A change of what is there writes into every part of the index.
+        // Updating an existing entry writes to every part of the index.
         node.draft("landraeume", &service(&format!("LandRäume, {harm}")));
         node.publish();
         wait_for(&format!("the new title after {harm}"), || {
@@ -104,13 +104,13 @@ fn an_index_that_is_damaged_locked_or_gone_never_keeps_a_node_from_starting() {
 }
 
 #[test]
-fn an_index_that_is_deleted_under_a_running_node_is_made_anew() {
+fn rebuilds_index_deleted_at_runtime() {
     let mut town = Town::of(1);
     let node = &mut town.nodes[0];
     node.draft("landraeume", &service("LandRäume"));
     node.publish();
     for round in 0..3 {
-        // The node may be writing into it.
+        // Deletion can fail while the node is writing to the index.
         wait_for("the index to be gone", || {
             fs::remove_dir_all(node.home.join("index")).is_ok()
         });

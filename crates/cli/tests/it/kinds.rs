@@ -1,18 +1,17 @@
-//! Every kind of entry on its whole way: template, draft, lint, publication, found and read at
-//! another county, exported from there.
+//! End-to-end test of every entry kind: template, draft, lint and publish, then search, show and
+//! export on another node.
 
 use crate::town::{Node, Town, wait_for};
 
-/// What an author makes of the template of a kind: each line that is to be filled in, in the order
-/// of the template.
+/// Values that an author fills into the template of one kind, in template order.
 struct Example {
     kind: &'static str,
     slug: &'static str,
-    /// Key to TOML; these are exactly the lines that the template leaves open.
+    /// Keys and TOML values for the fields that the template leaves open.
     filled: &'static [(&'static str, &'static str)],
-    /// What the kind is called, in German and in English.
+    /// Name of the kind in German and English.
     label: [&'static str; 2],
-    /// A word that stands in no other example.
+    /// A search term unique to this example.
     word: &'static str,
 }
 
@@ -331,7 +330,7 @@ const EXAMPLES: [Example; 13] = [
     },
 ];
 
-/// What is given over by Lüchow-Dannenberg, so that others' entries can be about it.
+/// An asset of Lüchow-Dannenberg that the examples refer to.
 const KIT: &str = r#"kind = "asset"
 title = { de = "Baukasten für Anträge", en = "Kit for forms" }
 summary = { de = "Bausteine für Formulare.", en = "Parts from which forms are made." }
@@ -346,7 +345,7 @@ privacy = "none"
 maintenance = { type = "community" }
 "#;
 
-/// A day half a year from now, for whoever asks.
+/// Returns a date about six months ahead of the node's clock.
 fn soon(node: &Node) -> String {
     let now = node.run(&["status", "--json"]).ok().json()["as_of"]
         .as_str()
@@ -360,7 +359,7 @@ fn soon(node: &Node) -> String {
     }
 }
 
-/// Fills in what the template leaves open, and nothing else.
+/// Fills in only the fields that the template leaves open.
 fn fill(template: &str, example: &Example, soon: &str) -> String {
     let mut open: Vec<&str> = Vec::new();
     let lines: Vec<String> = template
@@ -377,7 +376,7 @@ fn fill(template: &str, example: &Example, soon: &str) -> String {
             _ => line.to_owned(),
         })
         .collect();
-    // Needed where something else is given, so a comment in the template.
+    // Conditionally required fields appear as comments in the template.
     let more = example
         .filled
         .iter()
@@ -394,7 +393,7 @@ fn fill(template: &str, example: &Example, soon: &str) -> String {
 }
 
 #[test]
-fn every_kind_goes_from_its_template_to_another_countys_reader_and_into_an_export() {
+fn every_kind_works_end_to_end() {
     let town = Town::of(2);
     let [uelzen, luechow] = &town.nodes[..] else {
         unreachable!()
@@ -538,7 +537,7 @@ fn drafts_are_told_beside_what_is_published(node: &Node) {
         "state = \"paused\"",
         "changed",
     );
-    // Only the node knows what was published before, and that there is no way back.
+    // Only the node can detect this backward transition, because it knows the published state.
     with(
         "umfrage",
         "state = \"open\"",
@@ -558,7 +557,7 @@ fn read_in_both_languages(node: &Node, reference: &str, [german, english]: [&str
     }
 }
 
-/// As rows for a spreadsheet, as RDF for other catalogues, and as signed.
+/// Checks the CSV, RDF and bundle exports.
 fn exported(node: &Node) {
     let rows = node
         .run(&["export", "csv", "--publisher", "uelzen", "--limit", "100"])

@@ -1,4 +1,4 @@
-//! A line to a node that can fail: it forwards TCP on loopback.
+//! A TCP forwarder on loopback for simulating network outages.
 
 use std::io::{Read, Write};
 use std::net::{Shutdown, TcpListener, TcpStream};
@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::thread;
 
-/// Forwards what comes to its own port to that of a node.
+/// Forwards connections from its own port to a node's port.
 pub(crate) struct Line {
     pub(crate) port: u16,
     state: Arc<State>,
@@ -14,13 +14,13 @@ pub(crate) struct Line {
 
 #[derive(Default)]
 struct State {
-    /// Both ends of each connection that was ever forwarded.
+    /// Both sockets of every connection forwarded since the last cut.
     ends: Mutex<Vec<TcpStream>>,
     is_blocked: AtomicBool,
 }
 
 impl Line {
-    /// Opens a line to a port on loopback. Its threads end with the process.
+    /// Starts forwarding to a loopback port. The threads run until the process exits.
     pub(crate) fn to(node: u16) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let (port, state) = (
@@ -41,7 +41,7 @@ impl Line {
         Self { port, state }
     }
 
-    /// Ends all connections, and lets no new one pass until [`Self::mend`].
+    /// Closes all connections and rejects new ones until [`Self::mend`] is called.
     pub(crate) fn cut(&self) {
         self.state.is_blocked.store(true, Ordering::SeqCst);
         for end in self.state.ends.lock().unwrap().drain(..) {
@@ -49,7 +49,7 @@ impl Line {
         }
     }
 
-    /// Lets new connections pass.
+    /// Accepts new connections again.
     pub(crate) fn mend(&self) {
         self.state.is_blocked.store(false, Ordering::SeqCst);
     }

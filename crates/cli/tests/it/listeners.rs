@@ -1,4 +1,4 @@
-//! Who only holds connections open keeps nobody from the node.
+//! Clients that hold connections open cannot lock others out.
 
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -11,7 +11,7 @@ use crate::town::{Town, free_port, service, wait_for};
 const PATIENCE: Option<Duration> = Some(crate::town::PATIENCE);
 
 #[test]
-fn requests_that_never_end_are_hung_up_on_and_others_are_answered() {
+fn stalled_requests_are_closed() {
     let mut town = Town::founded(1);
     let (port, node) = (free_port(), &mut town.nodes[0]);
     node.run(&["config", "set", "web.enabled", "true"]).ok();
@@ -51,7 +51,7 @@ fn requests_that_never_end_are_hung_up_on_and_others_are_answered() {
 }
 
 #[test]
-fn whoever_may_only_read_keeps_nobody_from_publishing() {
+fn readers_cannot_block_publishing() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     node.run(&["config", "set", "control.requests", "4"]).ok();
@@ -67,7 +67,7 @@ fn whoever_may_only_read_keeps_nobody_from_publishing() {
             )
             .unwrap();
     }
-    // All places of the reading socket are taken once somebody is told to come again.
+    // A 503 response shows that all request slots of the read socket are in use.
     wait_for("a busy answer", || {
         waiting.iter_mut().any(|stream| {
             stream

@@ -1,4 +1,4 @@
-//! Real nodes as processes of their own, on loopback, used as people use them.
+//! End-to-end tests that run real node processes on loopback and use them as a user would.
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,

@@ -10,7 +10,7 @@ use crate::town::{Node, Ran, Town, wait_for, wait_until};
 
 const MIRROR: &str = "uelzen/rufbus";
 
-/// The maker's own draft; it writes the repository differently.
+/// The maker's own draft, which spells the repository URL differently.
 const ORIGINAL: &str = r#"
 kind = "asset"
 title = "Rufbus"
@@ -46,7 +46,7 @@ impl Directory {
         self.0.join(format!("{name}.yml"))
     }
 
-    /// Writes the least that is mirrored, in Italian, and some more lines.
+    /// Writes a minimal Italian publiccode.yml, followed by the lines in `more`.
     fn put(&self, name: &str, more: &str) {
         let text = format!(
             "name: {name}\nurl: https://code.example/heide/{name}\ndescription:\n  it:\n    shortDescription: Prenotazioni\n{more}\n"
@@ -102,7 +102,7 @@ fn wait_assets(node: &Node, count: usize) {
 }
 
 #[test]
-fn a_mirror_is_marked_gives_way_to_the_maker_and_comes_back() {
+fn makers_entry_supersedes_marked_mirror() {
     let mut town = Town::of(3);
     let directory = Directory::with(&town, &["Rufbus", "Kitaplatz"]);
     let [uelzen, maker, reader] = &mut town.nodes[..] else {
@@ -192,7 +192,7 @@ fn mirror_returns_while_its_maker_is_silent() {
 }
 
 #[test]
-fn a_renewal_follows_the_source_and_keeps_what_a_person_wrote() {
+fn reimport_follows_source_and_keeps_edits() {
     let town = Town::of(2);
     let (uelzen, reader) = (&town.nodes[0], &town.nodes[1]);
     let directory = Directory::with(&town, &["Kitaplatz", "Abfall", "Bauhof"]);
@@ -242,7 +242,7 @@ fn a_renewal_follows_the_source_and_keeps_what_a_person_wrote() {
 }
 
 #[test]
-fn a_mirror_takes_no_other_slug_no_guess_and_no_person() {
+fn mirror_avoids_slug_clashes_and_bad_data() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let directory = Directory::with(&town, &["node", "vouch-03354"]);
@@ -277,7 +277,7 @@ fn a_mirror_takes_no_other_slug_no_guess_and_no_person() {
 }
 
 #[test]
-fn an_unchanged_mirror_gets_a_new_date_only_after_a_quarter() {
+fn unchanged_mirror_gets_new_date_quarterly() {
     let mut town = Town::founded(1);
     let directory = Directory::with(&town, &["Rufbus"]);
     let [first, second, third] = [0, 30, 100].map(|days| {
@@ -289,7 +289,8 @@ fn an_unchanged_mirror_gets_a_new_date_only_after_a_quarter() {
     assert_ne!(second, third);
 }
 
-/// The drafts are larger than any other request may be. `TEST_MIRRORED` sets their number.
+/// Together, the drafts exceed the size limit that applies to requests other than `publish`.
+/// `TEST_MIRRORED` sets the number of drafts.
 #[test]
 fn many_files_from_an_archive_are_found_on_another_node() {
     let count = std::env::var("TEST_MIRRORED").map_or(120, |count| count.parse().unwrap());

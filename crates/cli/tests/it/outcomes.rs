@@ -1,4 +1,4 @@
-//! What writing commands report if the node's response does not arrive, and what they offer as undo.
+//! How write commands report a lost response, and when they offer an undo command.
 
 use std::fs;
 use std::io::Read;
@@ -61,7 +61,7 @@ fn lost_connection_leaves_outcome_unknown() {
 }
 
 #[test]
-fn undo_is_offered_only_if_it_restores() {
+fn undo_is_offered_only_for_reversible_changes() {
     let town = Town::of(2);
     let uelzen = &town.nodes[0];
     let undo = |words: &[&str]| run(uelzen, words, &[]).ok().json()["data"]["undo"].take();

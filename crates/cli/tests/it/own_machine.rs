@@ -1,4 +1,4 @@
-//! What a node does with the files, the memory and the other programs of the machine it runs on.
+//! Interaction with the host's files, memory and other programs.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -10,7 +10,7 @@ use std::process::Command;
 use crate::prerequisites::require_root;
 use crate::town::{Node, Ran, Town, copy, free_port, service};
 
-/// Commands that only read, of which any may be given while no node runs.
+/// Read-only commands, all of which work while the node is stopped.
 const READING: [&[&str]; 11] = [
     &["status"],
     &["search", "Grillplatz"],
@@ -25,7 +25,7 @@ const READING: [&[&str]; 11] = [
     &["config", "show"],
 ];
 
-/// Runs a command that might never end.
+/// Runs a command that might hang, with a timeout.
 fn run_bounded(node: &Node, arguments: &[&str]) -> Ran {
     let command = node.command(arguments);
     let mut bounded = Command::new("timeout");
@@ -47,7 +47,7 @@ fn make_pipe(path: &Path) {
     assert!(Command::new("mkfifo").arg(path).status().unwrap().success());
 }
 
-/// Returns every file below a folder, relative to it.
+/// Recursively lists the files in `folder` as relative paths.
 pub(crate) fn files_below(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut waiting = vec![folder.to_owned()];
@@ -67,7 +67,7 @@ pub(crate) fn files_below(folder: &Path) -> Vec<PathBuf> {
 }
 
 #[test]
-fn a_pipe_in_the_place_of_a_file_is_refused_by_name_and_holds_no_command() {
+fn fifos_are_rejected_without_blocking() {
     let town = Town::founded(1);
     let node = &town.nodes[0];
     let pipe = town.folder().join("rohr.toml");
@@ -117,7 +117,7 @@ fn a_pipe_in_the_place_of_a_file_is_refused_by_name_and_holds_no_command() {
 }
 
 #[test]
-fn a_damaged_file_of_the_home_is_named_and_no_reading_command_panics() {
+fn damaged_files_are_named_without_panic() {
     let mut town = Town::of(1);
     let node = &mut town.nodes[0];
     node.draft("landraeume", &service("LandRäume"));
@@ -150,7 +150,7 @@ fn a_damaged_file_of_the_home_is_named_and_no_reading_command_panics() {
         check(file, "cut in half", &whole[..whole.len() / 2], &READING);
         check(file, "overwritten", &flipped, &READING);
     }
-    // Where a page of the store lies decides who stumbles over it.
+    // Damage each page in turn, since different pages are read by different code.
     let whole = fs::read(sound.join("store.redb")).unwrap();
     for page in 0..whole.len() / 4_096 {
         let mut damaged = whole.clone();
@@ -171,7 +171,7 @@ fn a_damaged_file_of_the_home_is_named_and_no_reading_command_panics() {
     }
 }
 
-/// Puts a backup together again whose settings somebody changed, with sums that fit.
+/// Repacks a backup with altered settings and matching checksums.
 fn forged(folder: &Path, backup: &str, signed: bool) -> PathBuf {
     let inside = folder.join(if signed { "signed" } else { "unsigned" });
     fs::create_dir(&inside).unwrap();
@@ -203,7 +203,7 @@ fn forged(folder: &Path, backup: &str, signed: bool) -> PathBuf {
 }
 
 #[test]
-fn a_backup_is_for_its_owner_alone_and_one_whose_settings_were_changed_is_not_restored() {
+fn backup_is_private_and_tamper_evident() {
     let town = Town::of(1);
     let node = &town.nodes[0];
     node.draft("landraeume", &service("LandRäume"));
@@ -239,7 +239,7 @@ fn a_backup_is_for_its_owner_alone_and_one_whose_settings_were_changed_is_not_re
             .arg("--json");
         Ran::from(command.output().unwrap())
     };
-    // Two backups of one second have one name.
+    // Backups created in the same second get the same name, so rename this one.
     let kept = folder.path().join("sicherung.tar");
     fs::rename(file, &kept).unwrap();
     for signed in [true, false] {
@@ -255,7 +255,7 @@ fn a_backup_is_for_its_owner_alone_and_one_whose_settings_were_changed_is_not_re
             "a person who takes it all the same is told"
         );
 
-        // A restored home without a key makes backups too, and says what they lack.
+        // A restored home without a key can still create backups, which are reported as unsigned.
         let mut command = Command::new(env!("CARGO_BIN_EXE_kreisnetz"));
         command
             .arg("--home")
@@ -268,7 +268,7 @@ fn a_backup_is_for_its_owner_alone_and_one_whose_settings_were_changed_is_not_re
 }
 
 #[test]
-fn a_backup_that_claims_a_name_of_two_gigabytes_is_refused_with_little_memory() {
+fn rejects_huge_tar_name_without_allocating() {
     let town = Town::founded(1);
     let node = &town.nodes[0];
     let path = town.folder().join("hohl.tar");
@@ -278,7 +278,7 @@ fn a_backup_that_claims_a_name_of_two_gigabytes_is_refused_with_little_memory() 
     header.set_size(2_000_000_000);
     header.set_cksum();
     fs::write(&path, header.as_bytes()).unwrap();
-    // Nothing of it is on the disk.
+    // The file is sparse, so it takes no disk space.
     fs::File::options()
         .write(true)
         .open(&path)
@@ -296,7 +296,7 @@ fn a_backup_that_claims_a_name_of_two_gigabytes_is_refused_with_little_memory() 
 }
 
 #[test]
-fn a_socket_takes_the_place_of_no_file_and_of_no_other_program() {
+fn socket_never_replaces_file_or_listener() {
     let town = Town::founded(1);
     let node = &town.nodes[0];
     let (letter, foreign) = (node.home.join("brief.txt"), node.home.join("fremd.sock"));
@@ -322,7 +322,7 @@ fn a_socket_takes_the_place_of_no_file_and_of_no_other_program() {
     );
 }
 
-/// Counts how often some bytes lie in the memory of a process.
+/// Counts the occurrences of `wanted` in the memory of a process.
 fn copies_in_memory(process: u32, wanted: &[u8]) -> usize {
     use std::os::unix::fs::FileExt;
     let memory = fs::File::open(format!("/proc/{process}/mem")).unwrap();
@@ -398,7 +398,7 @@ fn secret_keys_are_not_copied_in_memory() {
 }
 
 #[test]
-fn figures_are_not_for_a_page_that_leads_a_browser_here_under_its_own_name() {
+fn metrics_reject_dns_rebinding() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     let port = free_port();

@@ -1,4 +1,4 @@
-//! How a real node serves the pages for the staff, as curl sees it.
+//! HTTP behaviour of the staff pages on a real node, tested with curl.
 
 use std::fs::{self, Permissions};
 use std::io::{Read, Write};
@@ -32,7 +32,7 @@ impl Answer {
         str::from_utf8(&self.body).unwrap()
     }
 
-    /// Returns the first address in the page that contains a text.
+    /// Returns the first link in the page that contains `part`.
     #[track_caller]
     fn link(&self, part: &str) -> &str {
         self.text()
@@ -75,7 +75,7 @@ fn set(node: &Node, key: &str, value: &str) {
     node.run(&["config", "set", key, value]).ok();
 }
 
-/// Counties with a socket for their web server, which hold no files for others.
+/// Starts a town with `web.socket` set and stewardship disabled.
 fn town(count: usize) -> Town {
     let mut town = Town::founded(count);
     for node in &mut town.nodes {
@@ -88,7 +88,7 @@ fn town(count: usize) -> Town {
 }
 
 #[test]
-fn every_answer_restricts_the_browser_and_harvesters_never_get_a_page() {
+fn responses_have_security_headers_and_right_type() {
     let town = town(1);
     let uelzen = &town.nodes[0];
     let start = curl(uelzen, "/", &[]);
@@ -126,13 +126,13 @@ fn every_answer_restricts_the_browser_and_harvesters_never_get_a_page() {
 }
 
 #[test]
-fn answers_are_compressed_on_request_and_not_sent_twice() {
+fn supports_gzip_and_etags() {
     let town = town(1);
     let uelzen = &town.nodes[0];
     let start = curl(uelzen, "/", &["--compressed"]);
     assert_eq!(start.header("content-encoding"), "gzip");
     assert_eq!(start.header("vary"), "Accept-Language, Accept-Encoding");
-    // Unlike the pages, these two do not show the time.
+    // Unlike the pages, these two resources contain no timestamp.
     for (path, kept) in [
         (start.link("app.css"), "max-age=31536000"),
         ("/licences.txt", "no-cache"),
@@ -154,7 +154,7 @@ fn answers_are_compressed_on_request_and_not_sent_twice() {
 }
 
 #[test]
-fn a_hundred_readers_at_once_all_get_their_page() {
+fn serves_hundred_concurrent_readers() {
     let town = town(1);
     let mut readers: Vec<_> = (0..100)
         .map(|_| UnixStream::connect(town.nodes[0].home.join(SOCKET)).unwrap())
@@ -193,7 +193,7 @@ fn language_and_mailbox_change_without_a_restart() {
 }
 
 #[test]
-fn a_file_of_uelzen_is_fetched_on_a_click_or_a_page_says_why_not() {
+fn download_fetches_file_or_explains_failure() {
     let mut town = town(3);
     let [uelzen, reader, cramped] = &mut town.nodes[..] else {
         unreachable!()
@@ -257,7 +257,7 @@ fn a_file_of_uelzen_is_fetched_on_a_click_or_a_page_says_why_not() {
 }
 
 #[test]
-fn the_socket_needs_its_folder_and_takes_its_group() {
+fn socket_needs_folder_and_inherits_group() {
     let mut town = Town::founded(1);
     let uelzen = &mut town.nodes[0];
     set(uelzen, "web.socket", "web/page.sock");
@@ -265,7 +265,7 @@ fn the_socket_needs_its_folder_and_takes_its_group() {
     assert!(refused.to_string().contains("web.socket"), "{refused}");
     let folder = uelzen.home.join("web");
     fs::create_dir(&folder).unwrap();
-    // Only root can give it to the group of the web server.
+    // Changing to the web server's group only succeeds as root.
     let _ = chown(&folder, None, Some(33));
     fs::set_permissions(&folder, Permissions::from_mode(0o2770)).unwrap();
     uelzen.start();
@@ -278,7 +278,7 @@ fn the_socket_needs_its_folder_and_takes_its_group() {
 }
 
 #[test]
-fn the_command_opens_the_page_or_says_what_is_missing() {
+fn web_command_opens_page_or_explains() {
     let mut town = Town::of(1);
     let browser = town.folder().join("browser");
     fs::write(&browser, "#!/bin/sh\necho \"$1\" > \"$0.opened\"\n").unwrap();

@@ -1,4 +1,4 @@
-//! Counties that exist as signed bytes only: members without a node, for bundles of any size.
+//! Synthetic counties that consist only of a signed catalog, for building bundles of any size.
 
 use std::convert::Infallible;
 use std::path::Path;
@@ -41,7 +41,7 @@ pub(crate) fn address_of(node: &crate::town::Node) -> String {
     addresses.find(|it| it.contains(&own)).unwrap().clone()
 }
 
-/// Replaces the charter of a stopped node by another first version.
+/// Replaces the charter of a stopped node with an edited version 1.
 pub(crate) fn edit_charter(home: &Path, edit: impl FnOnce(&mut Terms)) {
     let mut terms = charter_of(home).terms().clone();
     edit(&mut terms);
@@ -63,7 +63,7 @@ pub(crate) fn forget_addresses(home: &Path, ports: &[u16]) {
     });
 }
 
-/// Makes so many counties with so many entries each, sorted by publisher.
+/// Generates `count` counties with `entries` entries each, sorted by publisher id.
 pub(crate) fn counties(network: NetworkId, count: usize, entries: usize) -> Vec<Paper> {
     let mut counties: Vec<_> = (0..count)
         .map(|number| Paper::new(network, number, entries))
@@ -72,13 +72,13 @@ pub(crate) fn counties(network: NetworkId, count: usize, entries: usize) -> Vec<
     counties
 }
 
-/// Makes the counties starting points in the charter of a stopped node.
+/// Makes the counties members by adding them as former trustees to the charter of a stopped node.
 pub(crate) fn found(home: &Path, counties: &[Paper]) {
     let ids = counties.iter().map(|county| county.identity.publisher());
     edit_charter(home, |terms| terms.former_trustees.extend(ids));
 }
 
-/// Writes the bundle of counties that are sorted.
+/// Writes a bundle. `counties` must be sorted by publisher id.
 pub(crate) fn bundle(path: &Path, network: NetworkId, counties: &[Paper]) -> Totals {
     let file = std::io::BufWriter::new(std::fs::File::create(path).unwrap());
     let mut writer = Writer::begin(file, network).unwrap();
@@ -113,7 +113,7 @@ impl Paper {
         Self::signed(Arc::new(signer.unwrap()), changes)
     }
 
-    /// Returns the county with another catalog under the same number.
+    /// Returns a fork: a different catalog with the same sequence number.
     pub(crate) fn otherwise(&self, title: &str) -> Self {
         Self::signed(Arc::clone(&self.signer), vec![put("anders", title)])
     }

@@ -1,5 +1,5 @@
-//! What others read over TCP on loopback: a monitoring its figures; catalogues software in the
-//! shape of the Developers Italia API, and the own catalog as RDF.
+//! Public HTTP endpoints: metrics, the software list in the format of the Developers Italia API,
+//! and the node's own catalog as RDF.
 
 use std::io::Write as _;
 use std::process::{Command, Stdio};
@@ -30,7 +30,7 @@ languages = ["de"]
 localisation_ready = true
 "#;
 
-/// What curl prints: status, media type, and body.
+/// Requests `path` with curl. Returns the status, media type and body.
 pub(crate) fn get(port: u16, path: &str, more: &[&str]) -> (u16, String, String) {
     let url = format!("http://127.0.0.1:{port}{path}");
     let written = "\n%{http_code}\n%{content_type}";
@@ -58,7 +58,7 @@ pub(crate) fn get(port: u16, path: &str, more: &[&str]) -> (u16, String, String)
 }
 
 #[test]
-fn metrics_need_the_token_and_show_failed_checks() {
+fn metrics_need_token_and_show_failures() {
     let mut town = Town::founded(1);
     let (port, node) = (free_port(), &mut town.nodes[0]);
     std::fs::write(node.home.join("token"), "geheim\n").unwrap();
@@ -152,7 +152,8 @@ pub(crate) fn with_portal(node: &mut Node) -> u16 {
         .ok();
     node.start();
     node.wait_ready();
-    // Until peers have said that they know no newer own catalog, a portal is told to come again.
+    // The node responds with 503 until peers have confirmed that they have no newer version of its
+    // catalog.
     wait_for("the first answer to a portal", || {
         match get(port, "/api/v1/software", &[]).0 {
             503 => false,
@@ -163,7 +164,7 @@ pub(crate) fn with_portal(node: &mut Node) -> u16 {
 }
 
 #[test]
-fn a_catalogue_of_software_and_a_data_portal_read_what_luechow_dannenberg_holds() {
+fn serves_software_api_and_dcat() {
     let mut town = Town::of(2);
     let uelzen = &town.nodes[0];
     uelzen.draft("kuubu", SOFTWARE);
@@ -194,7 +195,7 @@ fn a_catalogue_of_software_and_a_data_portal_read_what_luechow_dannenberg_holds(
     let publishers: Value = serde_json::from_str(&get(port, "/api/v1/publishers", &[]).2).unwrap();
     assert_eq!(publishers["data"][0]["alternativeId"], "03360");
 
-    // The same file by command, from the node and from its store.
+    // The `export` command produces the same file.
     let exported = town.nodes[1]
         .run(&["export", "publiccode", "uelzen/kuubu"])
         .ok()
@@ -245,7 +246,7 @@ fn a_catalogue_of_software_and_a_data_portal_read_what_luechow_dannenberg_holds(
         ),
         (404, 404)
     );
-    // To the proof its record refers; nobody has to believe the portal.
+    // The record refers to a proof, so clients need not trust the portal.
     let proof = town.folder().join("rufbus.proof");
     let url = format!("http://127.0.0.1:{port}/dcat/entry/rufbus.proof");
     assert!(
@@ -312,10 +313,9 @@ measures = [{ id = "m1", goals = ["z1"], title = "Rufbus in alle Dörfer", state
 "#;
 
 #[test]
-fn a_portal_fetches_a_file_where_the_record_says_and_it_has_the_size_and_digest_that_the_record_says()
- {
+fn download_matches_dcat_record() {
     let mut town = Town::founded(2);
-    // As a steward, Uelzen would fetch the list of the files.
+    // Disable stewardship, or Uelzen would fetch the manifest automatically.
     town.nodes[0].start_with(&[("KREISNETZ_ASSETS__STEWARD", "false")]);
     town.nodes[1].start();
     town.nodes.iter().for_each(Node::wait_ready);
@@ -387,7 +387,7 @@ fn a_portal_fetches_a_file_where_the_record_says_and_it_has_the_size_and_digest_
             "{missing}"
         );
     }
-    // What says who the publisher is has an address as well.
+    // The entries that describe the publisher have URLs too.
     for entry in ["county", "node"] {
         let (code, _, text) = get(port, &format!("/dcat/entry/{entry}.ttl"), &[]);
         assert!(

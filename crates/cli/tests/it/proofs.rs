@@ -1,5 +1,4 @@
-//! One file that anyone checks: written by one county's node, verified where there is neither node
-//! nor home.
+//! Proof files, written by a node and verified without a node or home.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -8,7 +7,7 @@ use crate::foreign::curl;
 use crate::prerequisites::python;
 use crate::town::{Node, Ran, Town, service, wait_for};
 
-/// Places of a proof at which one byte is flipped.
+/// Number of positions at which a proof is corrupted.
 const FLIPS: usize = 50;
 
 /// Runs `verify` without any home.
@@ -27,7 +26,7 @@ fn verify(folder: &Path, arguments: &[&str]) -> Ran {
         .into()
 }
 
-/// Two counties, of which the second published after it had seen the first.
+/// Starts two counties. The second witnesses the first by publishing after receiving its catalog.
 fn witnessed() -> Town {
     let town = Town::of(2);
     for node in &town.nodes {
@@ -54,7 +53,7 @@ fn proof(node: &Node, reference: &str, file: &Path) -> Ran {
 }
 
 #[test]
-fn a_proof_is_written_by_a_node_or_its_store_and_checked_by_anyone() {
+fn proof_verifies_without_home() {
     let mut town = witnessed();
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("kuubu.proof");
@@ -220,7 +219,8 @@ fn flip(bytes: &[u8], place: usize, bit: u32, folder: &Path) -> PathBuf {
     file
 }
 
-/// Returns places all over the file, always the same for one length (xorshift, Marsaglia 2003).
+/// Returns pseudorandom byte offsets and bits to flip, deterministic for a given length (xorshift,
+/// Marsaglia 2003).
 fn places(length: usize) -> std::collections::BTreeMap<usize, u32> {
     let mut state = 0x2026_1123_u64;
     let mut places = std::collections::BTreeMap::new();

@@ -1,4 +1,4 @@
-//! Staff propose entries by form, and somebody who may sign takes them.
+//! Staff propose entries through web forms, and a user who may sign turns them into drafts.
 
 use std::fs;
 use std::io::{Read, Write};
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::town::{Node, Town, service, wait_for};
 
-/// The headers of a form that came through the county's web server.
+/// Headers of a form submission forwarded by the county's web server.
 const BROWSER: &str = "Host: intranet.example\r\nOrigin: https://intranet.example\r\n\
     Sec-Fetch-Site: same-origin\r\nRemote-User: m.müller\r\n\
     Content-Type: application/x-www-form-urlencoded\r\n";
@@ -30,12 +30,12 @@ fn town_with_forms(count: usize) -> Town {
     town
 }
 
-/// Returns the status and the whole answer.
+/// Sends a request and returns the status and the raw response.
 fn send(node: &Node, socket: &str, line: &str, headers: &str, body: &str) -> (u16, String) {
     let mut stream = UnixStream::connect(node.home.join(socket)).unwrap();
     let length = body.len();
     let request = format!("{line} HTTP/1.0\r\n{headers}Content-Length: {length}\r\n\r\n{body}");
-    // A refusal may close the connection before everything is sent.
+    // The server may reject the request and close the connection before the write completes.
     let _ = stream.write_all(request.as_bytes());
     let mut answer = String::new();
     let _ = stream.read_to_string(&mut answer);
@@ -90,7 +90,7 @@ fn waiting(node: &Node) -> Vec<Value> {
 }
 
 #[test]
-fn a_proposal_is_published_only_after_it_was_taken_and_completed_and_without_its_author() {
+fn proposal_needs_review_and_omits_author() {
     let town = town_with_forms(1);
     let county = &town.nodes[0];
     for _double_click in 0..2 {
@@ -153,14 +153,14 @@ fn a_proposal_is_published_only_after_it_was_taken_and_completed_and_without_its
     );
     assert_eq!(entry["version"], Value::Null);
 
-    // Its slug stays taken even without the draft.
+    // A published slug stays reserved even after its draft is deleted.
     fs::remove_file(county.home.join("drafts/termine.toml")).unwrap();
     post(county, "asset", &asset("Termine"), 303);
     assert_eq!(waiting(county), ["termine-2"]);
 }
 
 #[test]
-fn a_use_and_a_request_can_be_published_as_they_were_proposed() {
+fn adoption_and_request_publish_as_proposed() {
     let town = town_with_forms(2);
     let (county, neighbour) = (&town.nodes[0], &town.nodes[1]);
     neighbour.draft("rufbus", &service("Rufbus"));
@@ -193,7 +193,7 @@ fn a_use_and_a_request_can_be_published_as_they_were_proposed() {
 }
 
 #[test]
-fn a_form_comes_back_with_what_was_typed_and_with_each_mistake_at_its_field() {
+fn form_keeps_input_and_marks_errors() {
     let town = town_with_forms(1);
     let county = &town.nodes[0];
     let wrong = asset("Termine")
@@ -220,7 +220,7 @@ fn a_form_comes_back_with_what_was_typed_and_with_each_mistake_at_its_field() {
 }
 
 #[test]
-fn only_a_signed_in_user_on_our_own_site_can_propose() {
+fn proposing_needs_login_and_same_origin() {
     let town = town_with_forms(1);
     let (county, line, body) = (&town.nodes[0], "POST /contribute/asset", &asset("Termine"));
     let status = |from, to| {
@@ -271,7 +271,7 @@ fn only_a_signed_in_user_on_our_own_site_can_propose() {
 }
 
 #[test]
-fn proposals_overwrite_nothing_and_at_most_a_hundred_wait_for_ninety_days() {
+fn proposals_are_unique_capped_and_expire() {
     let mut town = town_with_forms(1);
     let county = &town.nodes[0];
     for title in ["../County", "Proposals", "???", "!!!"] {
@@ -307,7 +307,7 @@ fn proposals_overwrite_nothing_and_at_most_a_hundred_wait_for_ninety_days() {
 }
 
 #[test]
-fn the_manual_shows_the_web_server_examples_as_they_are_shipped() {
+fn manual_matches_web_server_examples() {
     let read =
         |path| fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     for example in ["config/nginx.conf", "config/apache.conf"] {

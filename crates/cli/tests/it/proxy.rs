@@ -1,4 +1,4 @@
-//! A county behind a proxy that opens TLS is a full member.
+//! A county behind a TLS-intercepting proxy is a full member.
 
 use std::fs;
 use std::io::{Read, Write};
@@ -20,18 +20,20 @@ use tokio_util::compat::{FuturesAsyncReadCompatExt, TokioAsyncReadCompatExt};
 use crate::assets::write_asset;
 use crate::town::{Node, Town, free_port, wait_for};
 
-/// The open county's web address; only the proxy knows where it leads.
+/// Host name of the reachable county. Only the proxy can resolve it.
 pub(crate) const NAME: &str = "kreisnetz.landkreis-uelzen.de";
 /// `printf 'luechow:geheim' | base64`
 const PASSWORD: &str = "Basic bHVlY2hvdzpnZWhlaW0=";
 
-/// The proxy of a county. It opens the TLS of every connection with a certificate of its own, as
-/// BSI IT-Grundschutz NET.3.2.A21 asks for, and passes what is inside to the open county's node, as
-/// its web server would.
+/// A county's TLS-intercepting proxy, as required by BSI IT-Grundschutz NET.3.2.A21.
+///
+/// It terminates TLS with its own certificate and forwards the plaintext to the reachable county's
+/// node, standing in for that county's web server.
 struct Proxy {
     runtime: Runtime,
     address: SocketAddr,
-    /// Connections are cut after about so many bytes; 0 for never.
+    /// Approximate number of response bytes after which a connection is closed. 0 disables the
+    /// limit.
     cut_after: Arc<AtomicU64>,
 }
 
@@ -62,7 +64,7 @@ impl Proxy {
     }
 }
 
-/// Writes the certificate of an authority and returns what a web server of this name needs.
+/// Writes a CA certificate to `authority` and returns a TLS acceptor for `NAME` signed by that CA.
 pub(crate) fn tls(authority: &Path) -> TlsAcceptor {
     tls_with(
         authority,
@@ -126,7 +128,7 @@ async fn pass(mut client: TcpStream, node: SocketAddr, tls: TlsAcceptor, cut_aft
     }
 }
 
-/// Passes on the request whole, and only so many bytes of answers.
+/// Forwards the request in full, but only `limit` bytes of the response.
 async fn cut(client: impl AsyncRead + AsyncWrite, node: TcpStream, limit: u64) {
     let (mut from_client, mut to_client) = tokio::io::split(client);
     let (from_node, mut to_node) = node.into_split();
@@ -137,7 +139,7 @@ async fn cut(client: impl AsyncRead + AsyncWrite, node: TcpStream, limit: u64) {
     }
 }
 
-/// Returns how a county is connected to the only peer that it can reach.
+/// Returns the `peers` row of the node's only peer.
 fn peer(node: &Node) -> Value {
     let peers = node.run(&["peers", "--json"]).ok().json();
     peers["data"]["items"][0].clone()
@@ -148,7 +150,7 @@ fn set(node: &Node, key: &str, value: &str) {
 }
 
 #[test]
-fn a_county_behind_a_proxy_that_opens_tls_is_a_full_member() {
+fn works_behind_tls_intercepting_proxy() {
     let mut town = Town::founded(2);
     let authority = town.folder().join("authority.pem");
     let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
@@ -159,7 +161,7 @@ fn a_county_behind_a_proxy_that_opens_tls_is_a_full_member() {
     set(uelzen, "network.https_listen", &https.to_string());
     let address = crate::paper::address_of(uelzen);
     let peer_id = address.rsplit('/').next().unwrap();
-    // Without private ranges, the open county's addresses on loopback are not dialled.
+    // Without private ranges, Lüchow cannot dial Uelzen's loopback addresses directly.
     set(luechow, "network.private_ranges", "[]");
     set(luechow, "network.inbound", "false");
     let address = format!("/dns/{NAME}/tcp/443/https/p2p/{peer_id}");
@@ -198,7 +200,7 @@ fn a_county_behind_a_proxy_that_opens_tls_is_a_full_member() {
         !uelzen.finds("LandRäume").is_empty()
     });
 
-    // From now on no answer comes whole that is longer than this.
+    // Truncate long responses from here on.
     proxy.cut_after.store(100_000, Ordering::Relaxed);
     wait_for("kuubu at Lüchow", || !luechow.finds("kuubu").is_empty());
     luechow
@@ -207,7 +209,7 @@ fn a_county_behind_a_proxy_that_opens_tls_is_a_full_member() {
     drop(proxy.runtime);
 }
 
-/// Answers every request with a file, as a web server does.
+/// Starts an HTTP server that responds to every request with `file`.
 fn offer(file: Vec<u8>) -> SocketAddr {
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();
@@ -224,7 +226,7 @@ fn offer(file: Vec<u8>) -> SocketAddr {
 }
 
 #[test]
-fn catalogs_are_fetched_from_any_web_server_where_nothing_else_gets_through() {
+fn imports_bundle_from_url_through_proxy() {
     let mut town = Town::founded(2);
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);

@@ -1,5 +1,4 @@
-//! Where others reach a node stands in its published entry `node`, and is true without anybody
-//! publishing.
+//! A node's addresses are published in its `node` entry and kept up to date automatically.
 
 use std::fs;
 
@@ -9,7 +8,7 @@ use kreisnetz_entries::entry::Entry;
 use crate::foreign::curl;
 use crate::town::{Node, Town, free_port, service, wait_for};
 
-/// Gives a stopped node another port, and states it as the address that others dial.
+/// Moves a stopped node to a new port, sets that as its external address and returns the address.
 pub(crate) fn move_to_another_port(node: &mut Node) -> String {
     node.port = free_port();
     node.listen();
@@ -24,7 +23,7 @@ pub(crate) fn move_to_another_port(node: &mut Node) -> String {
     address
 }
 
-/// Returns the entry `node` of Uelzen as a county holds it.
+/// Returns Uelzen's `node` entry as stored on `node`.
 fn entry_at(node: &Node) -> Option<Entry> {
     let shown = node.run(&["show", "uelzen/node", "--json"]);
     let digest =
@@ -32,19 +31,18 @@ fn entry_at(node: &Node) -> Option<Entry> {
     Entry::parse(&curl(node, &format!("/v1/bytes/{digest}"))).ok()
 }
 
-/// Returns the peer id and the addresses of Uelzen's node as a county knows them.
+/// Returns Uelzen's peer id and addresses as known to `node`.
 pub(crate) fn known_at(node: &Node) -> Option<ThisNode> {
     ThisNode::named_by(&entry_at(node)?)
 }
 
-/// Returns its title; nothing in the moment between two versions.
+/// Returns the title of Uelzen's `node` entry. May briefly be `None` during an update.
 fn title_at(node: &Node) -> Option<String> {
     Some(entry_at(node)?.title()?.get("de")?.to_owned())
 }
 
 #[test]
-fn a_node_that_moved_tells_the_others_and_what_its_people_are_drafting_meanwhile_is_neither_published_nor_lost()
- {
+fn address_update_leaves_draft_untouched() {
     let mut town = Town::founded(3);
     let before = move_to_another_port(&mut town.nodes[0]);
     town.nodes.iter_mut().for_each(Node::start);
@@ -98,7 +96,7 @@ fn a_node_that_moved_tells_the_others_and_what_its_people_are_drafting_meanwhile
         "there is nothing left to say"
     );
 
-    // Turned off, the draft says where the node is reached, and this one does not say it.
+    // With automatic publishing off, the addresses come from the draft, which lists none.
     assert_eq!(uelzen.stop(), 0);
     uelzen
         .run(&["config", "set", "network.publish_addresses", "false"])

@@ -1,4 +1,4 @@
-//! A recall between real nodes: it reaches who uses the thing, and stops who would take it up.
+//! Recalls between real nodes: existing adopters are notified and new adoptions are refused.
 
 use crate::town::{Node, Town, service, wait_for};
 
@@ -15,7 +15,7 @@ fn messages(node: &Node) -> Vec<String> {
 }
 
 #[test]
-fn a_recall_is_in_the_inbox_of_every_adopter_and_stops_new_adoptions_unless_they_say_so() {
+fn recall_notifies_adopters_and_blocks_adoption() {
     let town = Town::of(4);
     let [publisher, adopter, other, latecomer] = &town.nodes[..] else {
         panic!("four nodes")
@@ -65,7 +65,7 @@ fn a_recall_is_in_the_inbox_of_every_adopter_and_stops_new_adoptions_unless_they
             "{adoptions}"
         );
     }
-    // Whoever recalls something has to reach those who use it.
+    // The publisher must still be able to list the adopters in order to contact them.
     wait_for("both adopters, still", || {
         let adopters = publisher
             .run(&["adopters", "landraeume", "--json"])
@@ -75,12 +75,11 @@ fn a_recall_is_in_the_inbox_of_every_adopter_and_stops_new_adoptions_unless_they
             .as_array()
             .is_some_and(|items| items.len() == 2)
     });
-    // Who never used it has no copy: it says why there is nothing to show.
+    // Nodes that never adopted the entry keep no copy, so `show` reports the withdrawal.
     wait_for("the recall at who never used it", || {
         latecomer.run(&["show", REF, "--json"]).code == 4
     });
-    // Its draft still lies there, and does not come back with the next publication of something
-    // else.
+    // The draft still exists, but publishing another entry must not revive it.
     publisher.draft("rufbus", &service("Rufbus"));
     publisher.publish();
     wait_for("the next entry", || {
@@ -103,7 +102,7 @@ fn a_recall_is_in_the_inbox_of_every_adopter_and_stops_new_adoptions_unless_they
     };
     adopt(&[]).fails(5, "recalled");
     adopt(&["--despite-recall"]).ok();
-    // Who uses it may end it without a word about the recall.
+    // Ending an existing adoption does not need `--despite-recall`.
     let end = [
         "adopt",
         REF,

@@ -1,4 +1,4 @@
-//! Runs the recipes of the manuals, so that they stay true.
+//! Runs the recipes in the manuals to keep them correct.
 
 use std::path::Path;
 

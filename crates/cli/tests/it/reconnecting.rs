@@ -1,4 +1,4 @@
-//! Nodes that lose each other find each other again, without a restart and without a person.
+//! Disconnected nodes reconnect without a restart or manual action.
 
 use std::collections::BTreeMap;
 use std::thread::sleep;
@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use crate::line::Line;
 use crate::town::{Node, Town, free_port, wait_for};
 
-/// Returns the connected peers with the moment since when they are.
+/// Maps each connected peer to the time it connected.
 fn connected(node: &Node) -> BTreeMap<String, String> {
     let answer = node.run(&["peers", "--json"]).json();
     let items = answer["data"]["items"]
@@ -20,8 +20,8 @@ fn connected(node: &Node) -> BTreeMap<String, String> {
         .collect()
 }
 
-/// Founds a network as `docs/founding.md` says, with one address for each node, and publishes the
-/// drafts that `init` made.
+/// Founds a network following `docs/founding.md`, with one address per node, and publishes the
+/// drafts created by `init`.
 fn found(town: &mut Town, address: impl Fn(usize, &Node) -> String) {
     town.found(address);
     for node in &mut town.nodes {
@@ -46,18 +46,18 @@ fn found(town: &mut Town, address: impl Fn(usize, &Node) -> String) {
                 == 0
         });
     }
-    // The address book is read a moment after a catalog is stored.
+    // The address book is refreshed shortly after a catalog is stored.
     sleep(Duration::from_secs(2));
 }
 
 #[test]
-fn founders_that_lose_all_connections_find_each_other_again() {
+fn founders_reconnect_after_outage() {
     let mut town = Town::unfounded(3);
     let lines: Vec<Line> = town.nodes.iter().map(|node| Line::to(node.port)).collect();
     found(&mut town, |place, _| {
         format!("/ip4/127.0.0.1/tcp/{}", lines[place].port)
     });
-    // A short cut, and one after which everybody waits for a while before the next dial.
+    // One brief outage, and one long enough for dial back-off to set in.
     for cut in [0, 20] {
         let before: Vec<_> = town.nodes.iter().map(connected).collect();
         lines.iter().for_each(Line::cut);
@@ -80,12 +80,12 @@ fn founders_that_lose_all_connections_find_each_other_again() {
     }
 }
 
-/// A stopped process answers nothing, and the system keeps its connections: as a machine looks that
-/// lost its power, or a firewall that forgot.
+/// A suspended process stops responding while its connections stay open. To peers, this looks like
+/// a power loss or a firewall that dropped its state.
 #[test]
-fn a_peer_that_does_not_answer_is_gone_within_a_minute_and_dialled_again_over_tcp_as_over_quic() {
+fn unresponsive_peer_is_dropped_and_redialled() {
     let mut town = Town::unfounded(3);
-    // The first node only dials, one peer over each transport.
+    // The first node is unreachable. It dials one peer over TCP and one over QUIC.
     found(&mut town, |place, node| match place {
         0 => format!("/ip4/127.0.0.1/tcp/{}", free_port()),
         1 => format!("/ip4/127.0.0.1/tcp/{}", node.port),

@@ -18,7 +18,7 @@ fn wait_epoch(node: &Node, epoch: &Value) {
 }
 
 #[test]
-fn deleted_home_recovers_from_the_sheet_alone() {
+fn deleted_home_recovers_from_sheet() {
     let mut town = Town::founded(3);
     let [uelzen, luechow, coesfeld] = &mut town.nodes[..] else {
         unreachable!()
@@ -63,7 +63,7 @@ fn deleted_home_recovers_from_the_sheet_alone() {
         "{published}"
     );
 
-    // A county that never saw the first epoch.
+    // Coesfeld never saw the first epoch.
     coesfeld.start();
     coesfeld.wait_ready();
     uelzen.publish_service("lotse", "Lotse");
@@ -74,7 +74,7 @@ fn deleted_home_recovers_from_the_sheet_alone() {
 }
 
 #[test]
-fn recovers_from_a_bundle_without_a_network() {
+fn recovers_offline_from_bundle() {
     let mut town = Town::of(1);
     let path = |name: &str| town.folder().join(name).display().to_string();
     let (bundle, network) = (path("kreise.bundle"), path("charter.cbor"));
@@ -113,7 +113,7 @@ fn recovers_from_a_bundle_without_a_network() {
 }
 
 #[test]
-fn thief_raises_the_alarm_and_recover_drops_the_changes() {
+fn key_theft_raises_alarm_and_recovery_reverts_it() {
     let mut town = Town::of(2);
     town.nodes[0].publish_service("raeume", "Räume");
     town.nodes[0].stop();
@@ -183,7 +183,7 @@ fn thief_raises_the_alarm_and_recover_drops_the_changes() {
 }
 
 #[test]
-fn erased_catalog_recovers_from_a_holders_export() {
+fn erased_catalog_recovers_from_export() {
     let mut town = Town::founded(2);
     let bundle = town.folder().join("uelzen.bundle").display().to_string();
     let [uelzen, holder] = &mut town.nodes[..] else {
@@ -196,7 +196,7 @@ fn erased_catalog_recovers_from_a_holders_export() {
     uelzen.publish_service("lotse", "Lotse");
     uelzen.publish_service("raeume", "Räume");
     holder.wait_title("uelzen/raeume", "Räume");
-    // A block deletes the catalog, and it is pulled again afterwards.
+    // Blocking deletes the catalog. It is pulled again once the block is lifted.
     holder.run(&["trust", "uelzen", "--block", "--yes"]).ok();
     wait_for("the deletion", || holder.log().contains("store_rewritten"));
     holder.run(&["trust", "uelzen", "--forget", "--yes"]).ok();
@@ -206,7 +206,7 @@ fn erased_catalog_recovers_from_a_holders_export() {
     let export = [&export[..], &["--before-erasure", "2020-01-01", "--json"]].concat();
     holder.run(&export).fails(4, "not_found");
 
-    // The thief has the machine.
+    // A thief controls Uelzen's machine from here on.
     for slug in ["lotse", "raeume"] {
         uelzen.withdraw(slug, "personal-data");
         let reference = format!("uelzen/{slug}");

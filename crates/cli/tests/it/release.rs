@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-/// Three maintainers and a stranger, and a release that Uelzen's maintainer has signed.
+/// Creates keys for three maintainers and an outsider, and a release signed by Uelzen's maintainer.
 const SETUP: &str = r#"
     for name in uelzen coesfeld loerrach stranger; do ssh-keygen -q -t ed25519 -N "" -f $name; done
     for name in uelzen coesfeld loerrach; do
@@ -15,7 +15,8 @@ const SETUP: &str = r#"
     sign uelzen
 "#;
 
-/// Runs shell commands after the setup, verifies, and returns the last line of a refusal.
+/// Runs the setup and `steps`, then verifies the release. On failure, returns the last line of
+/// stderr.
 fn verify_after(steps: &str) -> Result<(), String> {
     let folder = tempfile::tempdir().unwrap();
     let output = Command::new("bash")

@@ -1,9 +1,9 @@
-//! What one county publishes is on all others, and stays there.
+//! Published entries replicate to all nodes and persist there.
 
 use crate::town::{Town, service, wait_for};
 
 #[test]
-fn eight_counties_find_what_one_publishes_also_when_its_node_is_gone_and_all_restart() {
+fn entry_survives_publisher_loss_and_restart() {
     let mut town = Town::of(8);
     for node in &town.nodes {
         node.wait_peers(3);
@@ -59,7 +59,7 @@ fn eight_counties_find_what_one_publishes_also_when_its_node_is_gone_and_all_res
 }
 
 #[test]
-fn a_withdrawn_entry_leaves_every_search_and_says_why_it_went() {
+fn withdrawal_replicates_with_reason() {
     let town = Town::of(3);
     for node in &town.nodes {
         node.wait_peers(2);
@@ -94,7 +94,7 @@ fn a_withdrawn_entry_leaves_every_search_and_says_why_it_went() {
 }
 
 #[test]
-fn a_county_adopts_and_the_publisher_sees_who() {
+fn publisher_sees_adopters() {
     let town = Town::of(2);
     for node in &town.nodes {
         node.wait_peers(1);

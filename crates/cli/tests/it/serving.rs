@@ -1,5 +1,4 @@
-//! The node as a service of the machine: signals, settings that change, sockets that are deleted,
-//! and who may do what.
+//! The node as a system service: signals, reloading settings, deleted sockets and permissions.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt;
@@ -11,7 +10,7 @@ use crate::prerequisites::require_root;
 use crate::town::{Disk, NOBODY, Ran, Town, service, through, wait_for};
 
 #[test]
-fn a_hang_up_reads_the_settings_again_and_a_broken_file_changes_nothing() {
+fn sighup_reloads_only_valid_settings() {
     let mut town = Town::founded(1);
     let port = watched(&town.nodes[0]);
     let node = &mut town.nodes[0];
@@ -47,10 +46,10 @@ fn a_hang_up_reads_the_settings_again_and_a_broken_file_changes_nothing() {
 }
 
 #[test]
-fn whoever_closes_the_window_in_which_the_node_runs_ends_it() {
+fn closing_terminal_stops_node() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
-    // `script` gives it a terminal, and takes that away when it is killed.
+    // `script` provides a terminal, which closes when `script` is killed.
     node.start_through(
         &[
             "sh",
@@ -70,7 +69,7 @@ fn whoever_closes_the_window_in_which_the_node_runs_ends_it() {
 }
 
 #[test]
-fn sockets_that_somebody_deletes_are_made_again() {
+fn recreates_deleted_sockets() {
     let mut town = Town::founded(1);
     let port = watched(&town.nodes[0]);
     let node = &mut town.nodes[0];
@@ -102,7 +101,7 @@ fn sockets_that_somebody_deletes_are_made_again() {
     assert_eq!(node.stop(), 0);
 }
 
-/// Returns all files below a folder, with their owners and the times of their last change.
+/// Recursively lists the files in `folder` with their owner and ctime.
 fn state(folder: &Path) -> Vec<(String, u32, i64, i64)> {
     let mut files: Vec<_> = fs::read_dir(folder)
         .unwrap()
@@ -179,8 +178,8 @@ fn nobody_but_the_owner_runs_the_node_and_other_commands_of_root_become_the_owne
     assert_eq!(foreign, []);
 }
 
-/// The folders of a machine as systemd makes them, in a namespace of their own: nothing names home
-/// or socket.
+/// Recreates systemd's directory layout in a mount namespace, so that home and sockets are found at
+/// their default paths.
 #[test]
 #[ignore = "needs root and namespaces"]
 fn under_systemd_the_group_asks_the_node_and_only_its_owner_changes_something() {

@@ -59,7 +59,7 @@ fn settings_take_effect() {
 }
 
 #[test]
-fn connection_limits_hold() {
+fn connection_limits_are_enforced() {
     for settings in [
         [
             ("network.connections_out", "1"),
@@ -86,7 +86,7 @@ fn connection_limits_hold() {
 }
 
 #[test]
-fn head_is_renewed_at_the_configured_age() {
+fn head_renews_at_configured_age() {
     let mut town = Town::of(2);
     town.nodes[0].publish();
     for node in &mut town.nodes {
@@ -100,11 +100,11 @@ fn head_is_renewed_at_the_configured_age() {
     wait_for("the renewal", || node.log().contains("head_renewed"));
 }
 
-/// Loopback always counts as an own web server, so this needs a second address.
+/// Loopback is always trusted as a reverse proxy, so this test needs a second address.
 #[test]
 #[ignore = "needs user namespaces"]
 fn https_proxies_decides_whose_header_counts() {
-    // Holds more requests than one address may have, until the node logs the sender.
+    // Exceeds the per-address limit on concurrent requests until the node logs the sender.
     let script = r#"ip link set lo up && ip address add 10.9.0.1/32 dev lo || exit
         "$@" 2>"$LOG" & node=$!
         while kill -0 $node && ! grep -q https_requests_limited "$LOG"; do

@@ -1,4 +1,4 @@
-//! The recovery sheet: how `init` hands it out, and what `recover` accepts.
+//! The recovery sheet: how `init` issues it and which sheets `recover` accepts.
 
 use std::fs::{self, File};
 use std::os::unix::fs::PermissionsExt;
@@ -14,7 +14,7 @@ use crate::town::{Node, Ran, Town, through};
 
 const LEAVE_ALTERNATE_SCREEN: &str = "\u{1b}[?1049l";
 
-/// Returns a county without a home, and its `init` without the flags for the sheet.
+/// Returns an uninitialised county and its `init` command, without the sheet flags.
 fn county() -> (Town, Command) {
     let town = Town::unfounded(1);
     let network = town.folder().join("charter.cbor");
@@ -49,7 +49,7 @@ fn in_terminal(town: &Town, command: &Command) -> (Terminal, Child, PathBuf) {
     (terminal, child, path)
 }
 
-/// Asserts that no file contains the key: as text, as the seed of the root key, or as that in hex.
+/// Asserts that no file contains the recovery key, or the root key's seed in raw or hex form.
 fn assert_absent(key: &str, files: impl IntoIterator<Item = PathBuf>) {
     let seed = key.parse::<RecoveryKey>().unwrap().root_key().seed();
     let raw: String = seed.iter().map(|byte| format!("\\x{byte:02x}")).collect();
@@ -117,7 +117,7 @@ fn init_and_recover_in_a_terminal() {
 }
 
 #[test]
-fn ctrl_c_clears_the_key_from_the_screen() {
+fn ctrl_c_clears_key_from_screen() {
     let (town, init) = county();
     let (mut terminal, mut child, _) = in_terminal(&town, &init);
     terminal.until("Written down?");
@@ -128,7 +128,7 @@ fn ctrl_c_clears_the_key_from_the_screen() {
 }
 
 #[test]
-fn init_without_a_terminal_needs_a_sheet_file() {
+fn headless_init_needs_sheet_file() {
     let (town, init) = county();
     let refused = Ran::from(through(&["setsid", "--wait"], &init).output().unwrap());
     assert!(
@@ -168,7 +168,7 @@ fn mistyped_and_foreign_sheets_are_refused() {
 }
 
 #[test]
-fn two_of_three_html_sheets_recover_a_deleted_home() {
+fn two_of_three_sheets_recover_home() {
     let (town, mut init) = county();
     let node = &town.nodes[0];
     init.args(["--root-keys", "2/3", "--lang", "de", "--json", "--sheet"]);

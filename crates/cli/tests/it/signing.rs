@@ -6,8 +6,8 @@ use std::time::{Duration, Instant};
 
 use crate::town::{Node, Town, service, through, wait_for};
 
-/// Runs a command at a terminal of its own (script(1)) and answers its question; returns all that
-/// was to be seen.
+/// Runs a command in a terminal using script(1), answers its prompt and returns the terminal
+/// output.
 fn at_terminal(node: &Node, arguments: &[&str], answer: &str) -> String {
     let log = node.home.join("terminal.log");
     let mut command = through(
@@ -35,7 +35,7 @@ fn at_terminal(node: &Node, arguments: &[&str], answer: &str) -> String {
 }
 
 #[test]
-fn nothing_is_signed_before_a_person_has_seen_it_and_said_yes() {
+fn signing_needs_confirmation() {
     let town = Town::of(1);
     let uelzen = &town.nodes[0];
     let entries = || {
@@ -67,7 +67,7 @@ fn nothing_is_signed_before_a_person_has_seen_it_and_said_yes() {
 }
 
 #[test]
-fn what_changes_while_the_question_is_open_is_not_signed_by_the_answer() {
+fn change_during_prompt_aborts_signing() {
     let town = Town::of(2);
     let [uelzen, luechow] = &town.nodes[..] else {
         unreachable!()
@@ -115,8 +115,8 @@ fn what_changes_while_the_question_is_open_is_not_signed_by_the_answer() {
     uelzen.run(&["show", "uelzen/raeume", "--json"]).ok();
 }
 
-/// Starts a command at a terminal, lets somebody else do something while its question is open, and
-/// says yes; returns all that was to be seen.
+/// Runs a command in a terminal, calls `colleague` while the prompt is open, then confirms. Returns
+/// the terminal output.
 fn after_a_colleague(node: &Node, arguments: &[&str], colleague: impl FnOnce()) -> String {
     let log = node.home.join("colleague.log");
     let seen = || String::from_utf8_lossy(&std::fs::read(&log).unwrap_or_default()).into_owned();
@@ -147,7 +147,8 @@ fn after_a_colleague(node: &Node, arguments: &[&str], colleague: impl FnOnce()) 
 fn publishes_right_after_start_without_peers() {
     let mut town = Town::founded(2);
     let uelzen = &mut town.nodes[0];
-    // One fast start is enough: other tests may occupy the machine during the rest.
+    // One fast start is enough to pass, since tests running in parallel may slow down the other
+    // attempts.
     let is_fast = |round: u32| {
         uelzen.draft("raeume", &service(&format!("Räume {round}")));
         let began = Instant::now();
@@ -167,7 +168,7 @@ fn publishes_right_after_start_without_peers() {
 }
 
 #[test]
-fn publish_names_a_holder() {
+fn publish_reports_peer_with_new_head() {
     let town = Town::of(2);
     town.nodes[1].publish();
     let uelzen = &town.nodes[0];

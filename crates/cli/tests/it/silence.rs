@@ -112,13 +112,13 @@ fn entries_and_files_outlive_publisher_and_stewards() {
         node.stop();
     }
 
-    // From here on the publisher and its steward are off. At first, the only copy is behind a
-    // firewall; after 400 days that one is gone too.
+    // From here on, the publisher and its steward are offline. At first, the only copy of the files
+    // is on a node behind a firewall. After 400 days, that node goes offline too.
     set(&town.nodes[survivor], "assets.steward", "true");
     for (days, (ags, slug)) in [30, 368, 3_250].into_iter().zip(&COUNTIES[4..]) {
         town.pass_days(days);
         if days == 3_250 {
-            // No address in the charter answers any more.
+            // None of the charter's addresses is reachable any more.
             town.nodes[survivor].port = free_port();
             town.nodes[survivor].listen();
         }
@@ -170,7 +170,7 @@ fn entries_and_files_outlive_publisher_and_stewards() {
 #[test]
 #[ignore = "waits two minutes for stewards to be passed over"]
 fn substitutes_replace_unreachable_stewards() {
-    // Four of the seven candidates publish an address and never answer.
+    // Four of the seven candidates publish an address but never respond.
     let mut town = Town::founded(8);
     for (_, county) in COUNTIES {
         take_demo_content(&town.nodes[0], county);

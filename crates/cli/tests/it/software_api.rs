@@ -1,5 +1,4 @@
-//! The software that other catalogues read, held against what the Developers Italia API promises,
-//! by a validator of JSON schemas.
+//! Validates the software API against the JSON schemas of the Developers Italia API.
 
 use std::cell::RefCell;
 use std::io::Write;
@@ -11,10 +10,10 @@ use crate::portals::{SOFTWARE, get, with_portal};
 use crate::prerequisites::python;
 use crate::town::{Town, wait_for};
 
-/// The schemas of the API's answers, with their source.
+/// The API's response schemas, with a note on their source.
 const API: &str = include_str!("../data/software-api.json");
 
-/// Another node's software: what the catalogues of software show, and what they do not.
+/// Software of a second node, both listed and unlisted: slug, state and links.
 const OTHER: [(&str, &str, &str); 3] = [
     (
         "mitfahrbank",
@@ -33,13 +32,12 @@ const OTHER: [(&str, &str, &str); 3] = [
     ),
 ];
 
-/// A portal, asked as another catalogue would ask it, with all that it answered: path, name of the
-/// schema, and document.
+/// API client: the port, and a record of every response as path, schema name and document.
 struct Portal(u16, RefCell<Vec<(String, String, Value)>>);
 
 impl Portal {
-    /// Returns an answer that has the status, and notes that it has to keep the schema of that
-    /// name.
+    /// Requests `path`, asserts the status and records the response for validation against
+    /// `schema`.
     #[track_caller]
     fn answers(&self, path: &str, status: u16, schema: &str, more: &[&str]) -> Value {
         let (code, kind, body) = get(self.0, &format!("/api/v1{path}"), more);
@@ -61,7 +59,7 @@ impl Portal {
         self.answers(&format!("/software{query}"), 200, "SoftwareList", &[])
     }
 
-    /// The repositories of a page, sorted.
+    /// Returns the sorted repository URLs of one result page.
     #[track_caller]
     fn urls(&self, query: &str) -> Vec<String> {
         let page = self.software(query);
@@ -102,8 +100,8 @@ fn every_answer_about_software_keeps_the_schema_of_the_api_that_it_names() {
         "https://code.example/lk/altportal",
     ];
 
-    // What has no repository has no place there, and what is discontinued only where all is asked
-    // for.
+    // Software without a repository is never listed. Discontinued software is only listed with
+    // `all=true`.
     assert_eq!(portal.urls(""), [bank, kuubu]);
     assert_eq!(portal.urls("?all=true"), [old, bank, kuubu]);
     for (url, found) in [
@@ -175,7 +173,7 @@ fn every_answer_about_software_keeps_the_schema_of_the_api_that_it_names() {
     keeps_the_schema(&portal.1.borrow());
 }
 
-/// Has all answers judged by Python's jsonschema.
+/// Validates all responses with Python's jsonschema.
 fn keeps_the_schema(answers: &[(String, String, Value)]) {
     let python = python();
     assert!(answers.len() > 30, "{}", answers.len());

@@ -1,4 +1,5 @@
-//! The recipes of the manual for a merger and for a new identity, and the confirmation of entries.
+//! The manual's recipes for a merger and for a new identity, and confirming that entries are
+//! current.
 
 use std::cell::RefCell;
 use std::fs;
@@ -39,7 +40,7 @@ fn run(node: &Node, words: &[String]) -> crate::town::Ran {
     command.output().unwrap().into()
 }
 
-/// Asserts that the drafts, with their files, say exactly what is published.
+/// Asserts that the drafts and their files match what is published.
 #[track_caller]
 fn assert_editable(node: &Node, slug: &str) {
     assert_eq!(
@@ -122,7 +123,8 @@ fn one_county_absorbs_another() {
         "{watched}"
     );
 
-    // The adopter fetches the old version by the old name, and then takes the successor's next one.
+    // The adopter fetches the old version by its old reference, then updates to the successor's
+    // version.
     let draft = fs::read_to_string(successor.home.join("drafts/kuubu.toml")).unwrap();
     successor.draft("kuubu", &draft.replace("2.1.0", "3.0.0"));
     successor.publish();
@@ -158,7 +160,7 @@ fn one_county_absorbs_another() {
         "{warnings}"
     );
 
-    // The old sheet still withdraws an old entry.
+    // The old recovery sheet can still be used to withdraw an old entry.
     old.recover(&[]).ok();
     old.start();
     old.wait_answers();
@@ -169,7 +171,7 @@ fn one_county_absorbs_another() {
 }
 
 #[test]
-fn a_new_identity_takes_over() {
+fn new_identity_inherits_entries() {
     let mut town = Town::of(3);
     let vouch = |town: &Town, id: &str| {
         for node in &town.nodes[..3] {
@@ -203,7 +205,7 @@ fn a_new_identity_takes_over() {
     wait_for("the old catalog", || {
         new.title(&format!("{old_id}/vouch-03360")).is_some()
     });
-    // The asset is left for later, when the old identity is hidden.
+    // The asset is copied later, once the old identity is hidden.
     let recipe = Recipe::of(MANUAL, "The sheet is lost or stolen").replace("NEW_ID", &new_id);
     recipe.run(|county, mut words| {
         if county == "celle" {

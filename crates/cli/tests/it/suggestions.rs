@@ -1,4 +1,4 @@
-//! An incomplete or mistyped reference is answered with the entries that may have been meant.
+//! Incomplete or mistyped references produce suggestions.
 
 use serde_json::{Value, json};
 
@@ -10,7 +10,7 @@ fn suggested(node: &Node, line: &str) -> Value {
 }
 
 #[test]
-fn every_command_offers_the_entry_that_was_meant_until_it_is_withdrawn() {
+fn commands_suggest_live_entries() {
     let town = Town::of(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     uelzen.draft("kuubu", &service("kuubu"));

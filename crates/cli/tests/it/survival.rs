@@ -1,5 +1,5 @@
-//! Nodes are killed in the middle of what they write, again and again: each starts again, nothing
-//! that was acknowledged is lost, and no number of a head is used twice.
+//! Repeatedly kills nodes in the middle of writes. Every node must restart, keep all acknowledged
+//! data and never reuse a sequence number.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -19,31 +19,33 @@ use tokio::task::JoinHandle;
 
 use crate::town::{COUNTIES, Node, PATIENCE, Town, draw, service, wait_for};
 
-/// How many processes are killed: `TEST_KILLS=1000 cargo test -p kreisnetz --test it survival --
-/// --nocapture` is the long form.
+/// Default number of kills.
+///
+/// For a long run: `TEST_KILLS=1000 cargo test -p kreisnetz --test it survival -- --nocapture`.
 const KILLS: usize = 22;
-/// One node is killed while the previous one starts.
+/// Several nodes, so that one can be killed while the previous one restarts.
 const NODES: usize = 3;
-/// Entries that each county publishes, again and again.
+/// Number of entries that each county republishes.
 const ENTRIES: usize = 6;
 
-/// When a process is killed.
+/// Point at which a process is killed.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 enum Moment {
-    /// While it signs and stores a head of its own.
+    /// While signing and storing its own head.
     Publication,
-    /// While it commits the search index.
+    /// While committing the search index.
     IndexCommit,
-    /// While it stores what another county published.
+    /// While storing another county's update.
     Replication,
-    /// At any time after a publication was asked for.
+    /// At a random time after a publish request.
     Anytime,
-    /// While it starts.
+    /// During startup.
     Start,
 }
 
-/// Of eleven kills, four fall into a publication and four into a commit of the index. Eleven and
-/// three nodes have no common divisor, so that each node meets each moment.
+/// Kill schedule, weighted towards publications and index commits.
+///
+/// Its length is coprime to `NODES`, so every node is killed at every kind of moment.
 const MOMENTS: [Moment; 11] = {
     use Moment::{Anytime, IndexCommit, Publication, Replication, Start};
     [
@@ -62,7 +64,7 @@ const MOMENTS: [Moment; 11] = {
 };
 
 impl Moment {
-    /// The name of the write in `node/src/home/failpoint.rs`.
+    /// Name of the failpoint in `node/src/home/failpoint.rs`.
     fn failpoint(self) -> &'static str {
         match self {
             Self::Publication => "publication",
@@ -73,29 +75,29 @@ impl Moment {
     }
 }
 
-/// The nodes, and a record of what they acknowledged that they cannot reach.
+/// The nodes under test, and an external record of everything they acknowledged.
 struct Trial {
     town: Town,
     runtime: Runtime,
     chance: u64,
-    /// Publications that were asked for.
+    /// Number of publish requests sent.
     asked: usize,
-    /// Digest of each head that was acknowledged or is held anywhere, by county, epoch and number.
+    /// Digest of every head acknowledged or seen on any node, by county, epoch and sequence number.
     heads: BTreeMap<(usize, u64, u64), String>,
-    /// Number of the head with which an entry of a county was last acknowledged.
+    /// Last acknowledged sequence number, by county and entry.
     acknowledged: BTreeMap<(usize, usize), u64>,
-    /// Newest head of a county that a node was last seen to hold: epoch and number, by node and
-    /// county.
+    /// Epoch and sequence number of the newest head seen, by node and county.
     held: BTreeMap<(usize, usize), (u64, u64)>,
-    /// Microseconds after which a write is interrupted at most; follows how long such writes take.
+    /// Maximum delay in microseconds before a write is interrupted. It is adjusted to match how
+    /// long the writes take.
     delays: BTreeMap<Moment, usize>,
     kills: BTreeMap<Moment, usize>,
-    /// Nodes that were started and not looked at since.
+    /// Nodes that have not been checked since their last start.
     starting: BTreeSet<usize>,
 }
 
 #[test]
-fn kills_lose_nothing_acknowledged() {
+fn acknowledged_writes_survive_kills() {
     let wanted = std::env::var("TEST_KILLS")
         .ok()
         .and_then(|count| count.parse().ok())
@@ -145,8 +147,7 @@ impl Trial {
         }
     }
 
-    /// Kills a node's process at such a moment and starts it again. What came of it is looked at
-    /// when the node's next turn comes.
+    /// Kills a node at `moment` and restarts it. Its state is checked on its next turn.
     fn kill(&mut self, node: usize, moment: Moment) {
         self.settle(node);
         match moment {
@@ -175,8 +176,8 @@ impl Trial {
         self.town.nodes[node].kill();
     }
 
-    /// Publishes, and has a write of the node interrupted meanwhile. Says whether that killed the
-    /// process; else the write was over before.
+    /// Publishes with a failpoint armed. Returns `true` if the process was killed, or `false` if
+    /// the write finished first.
     fn is_killed_publishing(&mut self, node: usize, moment: Moment) -> bool {
         self.arm(node, moment);
         let (entry, publishing) = self.begin_publishing(node);
@@ -192,8 +193,8 @@ impl Trial {
         is_killed
     }
 
-    /// Starts a node after another county has published something, and has it interrupted while it
-    /// stores that. Says whether that killed the process.
+    /// Starts a node that is missing another county's update, with the replication failpoint armed.
+    /// Returns whether the process was killed.
     fn is_killed_catching_up(&mut self, node: usize) -> bool {
         self.town.nodes[node].kill();
         let author = (node + 1) % NODES;
@@ -216,7 +217,7 @@ impl Trial {
         is_killed
     }
 
-    /// Says whether a process ends within a time, which only SIGKILL may be the reason for.
+    /// Returns whether the process exits within `time`. Panics if the cause is not SIGKILL.
     fn is_killed_soon(&mut self, node: usize, time: Duration) -> bool {
         let node = &mut self.town.nodes[node];
         let Some(status) = node.ended_within(time) else {
@@ -231,7 +232,7 @@ impl Trial {
         true
     }
 
-    /// Has the next write of this kind interrupted.
+    /// Arms the failpoint for the next write of this kind.
     fn arm(&mut self, node: usize, moment: Moment) {
         let longest = *self.delays.entry(moment).or_insert(2_000);
         let delay = draw(&mut self.chance, longest.max(1));
@@ -242,7 +243,8 @@ impl Trial {
         .unwrap();
     }
 
-    /// Interrupts no write any more. Four in five writes are to be met, and as many late as early.
+    /// Disarms the failpoint and adjusts the maximum delay. The aim is to interrupt about four in
+    /// five writes, at points spread evenly over a write's duration.
     fn disarm(&mut self, node: usize, moment: Moment, was_met: bool) {
         fs::remove_file(failpoint(&self.town.nodes[node])).unwrap();
         self.delays.entry(moment).and_modify(|longest| {
@@ -254,8 +256,8 @@ impl Trial {
         });
     }
 
-    /// Publishes another version of an entry; the answer is none where the node was killed before
-    /// it gave one.
+    /// Starts publishing a new version of a random entry. The task yields `None` if the node is
+    /// killed before it responds.
     fn begin_publishing(&mut self, county: usize) -> (usize, JoinHandle<Option<PublishData>>) {
         self.asked += 1;
         let entry = draw(&mut self.chance, ENTRIES);
@@ -284,7 +286,7 @@ impl Trial {
         (entry, self.runtime.spawn(publishing))
     }
 
-    /// Notes what was acknowledged. Says whether anything was.
+    /// Waits for the publish request and records its result. Returns whether it was acknowledged.
     fn finish_publishing(
         &mut self,
         county: usize,
@@ -305,7 +307,7 @@ impl Trial {
         true
     }
 
-    /// Waits until a node that was started answers, and looks at what it holds.
+    /// Waits until a restarted node is ready, then checks its state.
     fn settle(&mut self, node: usize) {
         if !self.starting.remove(&node) {
             return;
@@ -336,8 +338,8 @@ impl Trial {
         self.look_at(node);
     }
 
-    /// Asserts that a node holds all that it acknowledged, and of others no less than before, and
-    /// that no county contradicted itself.
+    /// Asserts that the node has everything it acknowledged, that none of its catalogs went
+    /// backwards, and that no county forked.
     fn look_at(&mut self, node: usize) {
         for ((_, entry), seq) in self.acknowledged.range((node, 0)..(node + 1, 0)) {
             assert!(
@@ -358,7 +360,7 @@ impl Trial {
         }
     }
 
-    /// Returns the number of the head with which an entry last changed, as a node holds it.
+    /// Returns the sequence number at which an entry last changed, according to `node`.
     fn seq_of(&self, node: usize, county: usize, entry: usize) -> Option<u64> {
         let reference = format!("{}/{}", COUNTIES[county].1, slug(entry));
         let asked = client(&self.town.nodes[node]);
@@ -369,8 +371,8 @@ impl Trial {
         shown.ok().map(|shown| shown.data.entry.seq)
     }
 
-    /// Returns the newest head that a node holds of a county, after comparing all that it keeps
-    /// with those that others hold.
+    /// Returns the epoch and sequence number of the county's newest head on `node`. Also checks the
+    /// node's heads against those seen before.
     fn newest(&mut self, node: usize, county: usize) -> (u64, u64) {
         self.try_newest(node, county).expect("the node runs")
     }
@@ -382,7 +384,7 @@ impl Trial {
         };
         let known = match self.runtime.block_on(asked.ask(request)) {
             Ok(known) => known.data,
-            // Nobody has told it yet.
+            // The node has not received this county's catalog yet.
             Err(failure) if failure.slug() == ErrorCode::NotFound => return Some((0, 0)),
             Err(failure) if is_down(&failure) => return None,
             Err(failure) => panic!("{failure:?}"),
@@ -403,9 +405,9 @@ impl Trial {
         Some(newest.map_or((0, 0), |head| (head.epoch, head.seq)))
     }
 
-    /// Waits until every node holds everything, and finds all of it.
+    /// Waits until every node has stored and indexed all entries.
     fn compare_all(&mut self) {
-        // A restart resets the limit on the rate of heads, and reconciles at once.
+        // Restarting resets the rate limit for heads and triggers reconciliation.
         for node in 0..NODES {
             self.settle(node);
             self.town.nodes[node].kill();
@@ -415,7 +417,8 @@ impl Trial {
         (0..NODES).for_each(|node| self.settle(node));
         for (node, (_, name)) in COUNTIES.iter().enumerate().take(NODES) {
             wait_for(&format!("all catalogs at {name}"), || {
-                // A county signs by itself where it is reached, some seconds after a start.
+                // A node automatically publishes its addresses a few seconds after startup, so the
+                // newest head can still change.
                 (0..NODES).all(|county| self.newest(node, county) == self.newest(county, county))
             });
             for ((county, entry), seq) in &self.acknowledged {
@@ -440,7 +443,7 @@ impl Trial {
         }
     }
 
-    /// Returns how many services a node's index finds.
+    /// Returns the number of services in the node's index.
     fn found(&self, node: usize) -> u64 {
         let request = SearchRequest {
             kind: vec!["service".to_owned()],
@@ -490,7 +493,7 @@ fn client(node: &Node) -> Client {
     )
 }
 
-/// The file that tells a node in which write it is to be killed.
+/// Path of the file that selects the write during which the node is killed.
 fn failpoint(node: &Node) -> std::path::PathBuf {
     node.home.join("kill")
 }

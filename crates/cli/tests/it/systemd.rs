@@ -1,5 +1,5 @@
-//! The node as a service: what it tells systemd, its credential, the backups of the timer, and
-//! commands that run while it starts.
+//! systemd integration: notifications, credentials, scheduled backups and commands run during
+//! startup.
 
 use std::fs::{self, File};
 use std::os::linux::net::SocketAddrExt;
@@ -13,11 +13,11 @@ use serde_json::Value;
 
 use crate::town::{Node, Ran, Town, service, wait_for};
 
-/// The end of `NOTIFY_SOCKET` that systemd holds.
+/// The receiving end of `NOTIFY_SOCKET`.
 struct Systemd(UnixDatagram);
 
 impl Systemd {
-    /// Starts a node with a watchdog of 0.6 s, and with the file `failpoint` in its home.
+    /// Starts a node with a 0.6 s watchdog, using `failpoint` in its home as the failpoint file.
     fn start(node: &mut Node, name: &str) -> Self {
         let address = match name.strip_prefix('@') {
             Some(name) => SocketAddr::from_abstract_name(name),
@@ -58,7 +58,7 @@ fn failed_check(node: &Node, id: &str) -> Option<Value> {
 }
 
 #[test]
-fn uelzen_waits_for_a_slow_reader_and_tells_systemd_of_start_reload_and_stop() {
+fn notifies_start_reload_and_stop() {
     let mut town = Town::founded(1);
     let socket = town.folder().join("notify");
     let uelzen = &mut town.nodes[0];
@@ -76,7 +76,7 @@ fn uelzen_waits_for_a_slow_reader_and_tells_systemd_of_start_reload_and_stop() {
     systemd.hears("READY=1");
     assert_eq!(uelzen.run(&["status", "--json"]).json()["source"], "node");
     systemd.hears("uelzen, connected nodes: 0");
-    // A reload ends even if the settings are refused.
+    // The reload completes even if the settings are rejected.
     fs::write(uelzen.home.join("config.toml"), "[log").unwrap();
     uelzen.signal("-HUP");
     systemd.hears("RELOADING=1\nMONOTONIC_USEC=");
@@ -88,7 +88,7 @@ fn uelzen_waits_for_a_slow_reader_and_tells_systemd_of_start_reload_and_stop() {
 }
 
 #[test]
-fn the_watchdog_is_fed_while_a_part_is_busy_and_not_once_it_is_stuck() {
+fn watchdog_distinguishes_busy_from_stuck_node() {
     for (write, part) in [("publication", "storage"), ("index-commit", "index")] {
         let mut town = Town::founded(1);
         let uelzen = &mut town.nodes[0];
@@ -122,7 +122,7 @@ fn the_watchdog_is_fed_while_a_part_is_busy_and_not_once_it_is_stuck() {
 }
 
 #[test]
-fn why_the_node_does_not_start_is_an_error_in_the_journal() {
+fn startup_failure_has_error_priority() {
     let town = Town::founded(1);
     let (uelzen, path) = (&town.nodes[0], town.folder().join("journal"));
     fs::write(uelzen.home.join("config.toml"), "[log").unwrap();
@@ -139,7 +139,7 @@ fn why_the_node_does_not_start_is_an_error_in_the_journal() {
 }
 
 #[test]
-fn uelzen_signs_with_a_credential_and_is_told_when_to_renew_it() {
+fn signs_with_credential_and_detects_stale_one() {
     let mut town = Town::founded(1);
     let credential = town.folder().join("signing.key");
     let folder = town.folder().display().to_string();
@@ -179,7 +179,7 @@ fn uelzen_signs_with_a_credential_and_is_told_when_to_renew_it() {
 }
 
 #[test]
-fn status_warns_when_the_folder_for_backups_gets_none_for_a_week() {
+fn warns_about_old_backup() {
     let mut town = Town::of(1);
     let warns = |town: &Town| failed_check(&town.nodes[0], "backup_old").is_some();
     town.nodes[0].publish();
@@ -201,7 +201,7 @@ fn status_warns_when_the_folder_for_backups_gets_none_for_a_week() {
 }
 
 #[test]
-fn a_backup_that_is_whole_fails_the_rehearsal_if_no_node_would_start_from_it() {
+fn rehearsal_rejects_unstartable_backup() {
     let town = Town::of(1);
     let (uelzen, scratch) = (&town.nodes[0], town.folder().join("tmp"));
     fs::create_dir(&scratch).unwrap();

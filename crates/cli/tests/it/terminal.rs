@@ -1,5 +1,4 @@
-//! A person at a terminal: a command whose controlling terminal is a pseudo-terminal (pty(7)), and
-//! who answers it.
+//! Drives an interactive command through a pseudo-terminal (pty(7)).
 
 use std::fs::File;
 use std::io::{Read, Write};
@@ -10,14 +9,14 @@ use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 
 use crate::town::through;
 
-/// What a person sees, and types into.
+/// The master side of the pseudo-terminal.
 pub(crate) struct Terminal {
     screen: File,
     seen: String,
 }
 
 impl Terminal {
-    /// Starts a command at a terminal of its own; its stdout and stderr go where they are sent.
+    /// Spawns a command with a new controlling terminal and the given stdout and stderr.
     pub(crate) fn of(command: &Command, stdout: Stdio, stderr: Stdio) -> (Self, Child) {
         let screen =
             openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY | OpenptFlags::CLOEXEC).unwrap();
@@ -30,8 +29,8 @@ impl Terminal {
             Mode::empty(),
         )
         .unwrap();
-        // setsid(1) makes standard input the controlling terminal; an answer that never comes ends
-        // the command, and with it the test.
+        // setsid(1) makes stdin the controlling terminal. The timeout fails the test if a prompt is
+        // never answered.
         let mut command = through(
             &[
                 "setsid",
@@ -59,8 +58,8 @@ impl Terminal {
         )
     }
 
-    /// Reads until a text is on the screen, and returns what came before it. The end of the command
-    /// ends the wait.
+    /// Reads until `text` appears, and returns the output up to and including it. Panics if the
+    /// command exits first.
     pub(crate) fn until(&mut self, text: &str) -> String {
         let mut part = [0; 1024];
         loop {

@@ -1,4 +1,4 @@
-//! What happens to files when somebody else has published with the own key.
+//! Handling of files after a thief has published with a stolen key.
 
 use std::fs;
 
@@ -46,7 +46,7 @@ fn items(node: &Node, command: &str) -> Vec<Value> {
     answer["data"]["items"].as_array().unwrap().clone()
 }
 
-/// Returns reference and version of each message about unconfirmed files.
+/// Returns the reference and version of each inbox message about unconfirmed files.
 fn reported(node: &Node) -> Vec<[Value; 2]> {
     let items = items(node, "inbox").into_iter();
     items
@@ -56,7 +56,7 @@ fn reported(node: &Node) -> Vec<[Value; 2]> {
 }
 
 #[test]
-fn files_of_a_thief_are_reported_and_withheld() {
+fn reports_and_withholds_files_of_thief() {
     let [owner, adopter, reader, copier] = [0, 1, 2, 3];
     let mut town = Town::founded(4);
     for place in [owner, reader, copier] {
@@ -73,7 +73,7 @@ fn files_of_a_thief_are_reported_and_withheld() {
     adopt(&town.nodes[adopter], HONEST, &[]).ok();
     save(&town.nodes[reader], HONEST).ok();
 
-    // One version is adopted. The thief replaces it with another one, which is only downloaded.
+    // The thief publishes one version that is adopted, then a replacement that is only downloaded.
     town.nodes[owner].stop();
     let mut thief = town.clone_of(owner);
     thief.start();
@@ -88,8 +88,9 @@ fn files_of_a_thief_are_reported_and_withheld() {
     wait_for("the download", || save(&town.nodes[reader], LOOT).code == 0);
     thief.stop();
 
-    // No honest node asks for a replaced version. So a county that the adopter has blocked offers
-    // the same files and goes offline: the reader then asks the adopter for them, as their steward.
+    // Honest nodes never request a replaced version, so the test has to provoke such a request. A
+    // county that the adopter has blocked publishes the same files and goes offline. The reader
+    // then requests the files from their steward, which is the adopter.
     let copy = format!("{}/copy", town.nodes[copier].slug);
     let block = ["trust", town.nodes[copier].slug, "--block", "--yes"];
     town.nodes[copier].publish();
@@ -142,7 +143,7 @@ fn files_of_a_thief_are_reported_and_withheld() {
     wait_for("the end of the warning", || !is_failing());
 }
 
-/// Returns the digests of the manifests that a node keeps for a reason.
+/// Returns the digests of the manifests that the node retains for `reason`.
 fn kept_for(node: &Node, reason: Reason) -> Vec<String> {
     let store = BlobStore::open(&node.home.join("blobs"), Limits::default()).unwrap();
     let kept = store.kept().into_iter();
@@ -152,7 +153,7 @@ fn kept_for(node: &Node, reason: Reason) -> Vec<String> {
 }
 
 #[test]
-fn own_files_are_kept_until_the_alarm_is_acknowledged() {
+fn keeps_own_files_during_alarm() {
     let mut town = Town::founded(2);
     let mut thief = town.clone_of(0);
     let [owner, steward] = &mut town.nodes[..] else {

@@ -1,4 +1,4 @@
-//! A few counties' nodes: their homes, their processes, and their command line.
+//! Test harness. A `Town` is a small network of nodes, each with its own home and process.
 
 use std::io::{Read, Write};
 use std::net::{TcpListener, UdpSocket};
@@ -14,14 +14,14 @@ use kreisnetz_catalog::{Chain, Trustee};
 use serde_json::Value;
 use tempfile::TempDir;
 
-/// Maximum time without progress. Longer than the five minutes after which nodes reconcile.
+/// Maximum time without progress. Longer than the reconciliation interval of five minutes.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(400);
-/// The same in seconds, for `curl --speed-time`.
+/// `PATIENCE` in seconds, for `curl --speed-time`.
 pub(crate) const CURL_STALL: &str = "400";
-/// The user that owns nothing.
+/// The uid of `nobody`.
 pub(crate) const NOBODY: u32 = 65_534;
 pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_kreisnetz");
-/// AGS and slug of the counties, in the order in which towns take them.
+/// AGS and slug of the test counties, in the order that towns use them.
 pub(crate) const COUNTIES: [(&str, &str); 8] = [
     ("03360", "uelzen"),
     ("03354", "luechow-dannenberg"),
@@ -38,7 +38,7 @@ pub(crate) struct Town {
     folder: Folder,
 }
 
-/// The folder of the homes. A failed test keeps it, with the logs of its nodes.
+/// Temporary folder for the homes. Kept after a failed test, so that the logs can be inspected.
 struct Folder(TempDir);
 
 impl Folder {
@@ -67,12 +67,12 @@ pub(crate) struct Node {
     pub(crate) program: PathBuf,
     process: Option<Child>,
     ahead: u32,
-    /// Under which user its commands run; nothing for the one of the tests.
+    /// The uid to run commands as. `None` means the current user.
     pub(crate) user: Option<u32>,
     disk: Option<Disk>,
 }
 
-/// What a command printed, and how it ended.
+/// Output and exit code of a command.
 #[derive(Debug)]
 pub(crate) struct Ran {
     pub(crate) code: i32,
@@ -81,7 +81,7 @@ pub(crate) struct Ran {
 }
 
 impl Ran {
-    /// Returns the one JSON document on stdout.
+    /// Parses stdout as a single JSON document.
     pub(crate) fn json(&self) -> Value {
         serde_json::from_str(&self.out).unwrap_or_else(|error| panic!("{error}: {self:?}"))
     }
@@ -91,7 +91,7 @@ impl Ran {
         self
     }
 
-    /// Asserts exit code and slug of a failure in JSON.
+    /// Asserts the exit code and the slug of the JSON error, and returns the error document.
     pub(crate) fn fails(self, code: i32, slug: &str) -> Value {
         assert_eq!(self.code, code, "{self:?}");
         let document = self.json();
@@ -113,7 +113,7 @@ impl From<Output> for Ran {
 }
 
 impl Town {
-    /// Makes the homes of so many counties in one network, started and ready.
+    /// Creates a network of `count` nodes, starts them and waits until they are ready.
     pub(crate) fn of(count: usize) -> Self {
         let mut town = Self::founded(count);
         for node in &mut town.nodes {
@@ -125,19 +125,19 @@ impl Town {
         town
     }
 
-    /// Makes the homes of so many counties in one network; nothing runs.
+    /// Creates a network of `count` nodes without starting them.
     pub(crate) fn founded(count: usize) -> Self {
         Self::founded_by(PROGRAM.as_ref(), count)
     }
 
-    /// As [`Self::founded`], with another build of the program.
+    /// Like [`Self::founded`], but with another build of the program.
     pub(crate) fn founded_by(program: &Path, count: usize) -> Self {
         let folder = Folder::new();
         let file = folder.path().join("charter.cbor");
         let network = kreisnetz_identity::NetworkId::derive("testnet", &[1; 16]);
         let mut charter = Chain::unfounded(network, "testnet");
         let mut nodes = Vec::new();
-        // The first county is initialised last, so that its sheet has the others' addresses.
+        // The first county is initialised last, so that its sheet lists the others' addresses.
         for (ags, slug) in COUNTIES.into_iter().take(count).rev() {
             std::fs::write(&file, charter.encode()).unwrap();
             let mut node = Node::new(slug, folder.path().join(ags));
@@ -165,7 +165,7 @@ impl Town {
         Self { nodes, folder }
     }
 
-    /// Names so many counties whose homes are still to be made.
+    /// Creates `count` nodes without initialising their homes.
     pub(crate) fn unfounded(count: usize) -> Self {
         let folder = Folder::new();
         let counties = COUNTIES.into_iter().take(count);
@@ -176,8 +176,8 @@ impl Town {
         }
     }
 
-    /// Founds a network of these counties by `docs/founding.md`: each makes its identity, one puts
-    /// them together with an address for each.
+    /// Founds a network following `docs/founding.md`. Each county creates its identity, then the
+    /// first assembles the charter with one address per county.
     pub(crate) fn found(&mut self, address: impl Fn(usize, &Node) -> String) {
         let file = self.folder.path().join("charter.cbor");
         std::fs::write(
@@ -208,20 +208,20 @@ impl Town {
         }
     }
 
-    /// Lets so many days pass for all that is run or started from here on.
+    /// Advances the clock by `days` for all commands and nodes started from now on.
     pub(crate) fn pass_days(&mut self, days: u32) {
         for node in &mut self.nodes {
             node.ahead += days;
         }
     }
 
-    /// Returns the folder in which the homes lie.
+    /// Returns the parent folder of the homes.
     pub(crate) fn folder(&self) -> &Path {
         self.folder.path()
     }
 
-    /// Copies a node's home as it is, as an image of its machine, to run it elsewhere at the same
-    /// time.
+    /// Copies a node's home like a machine image. The clone gets its own port and can run alongside
+    /// the original.
     pub(crate) fn clone_of(&self, place: usize) -> Node {
         let node = &self.nodes[place];
         let home = node.home.with_extension("clone");
@@ -233,12 +233,12 @@ impl Town {
         clone
     }
 
-    /// Adds the node of a county that the charter does not name, started and answering.
+    /// Adds a county that is not in the charter, starts its node and waits until it is ready.
     pub(crate) fn join(&mut self, ags: &str, slug: &'static str) {
         self.join_after(ags, slug, |_| ());
     }
 
-    /// As [`Self::join`], once something was done to its home.
+    /// Like [`Self::join`], but calls `done` before starting the node.
     pub(crate) fn join_after(&mut self, ags: &str, slug: &'static str, done: impl FnOnce(&Node)) {
         let mut node = Node::new(slug, self.folder.path().join(ags));
         node.ahead = self.nodes[0].ahead;
@@ -272,7 +272,7 @@ impl Node {
         command.output().unwrap().into()
     }
 
-    /// Returns `init` without the flags that concern the sheet.
+    /// Returns the `init` command without the sheet flags.
     pub(crate) fn init_command(&self, ags: &str, network: &Path) -> Command {
         let contact = format!("digital@{}.example", self.slug);
         let mut command = self.command(&["init", "--county", ags, "--contact", &contact]);
@@ -347,13 +347,13 @@ impl Node {
             .ok();
     }
 
-    /// Publishes a service, and returns `data` of the answer.
+    /// Publishes a service, and returns `data` of the response.
     pub(crate) fn publish_service(&self, slug: &str, title: &str) -> Value {
         self.draft(slug, &service(title));
         self.publish()["data"].take()
     }
 
-    /// Lets it listen on its port and dial others on loopback.
+    /// Configures the node to listen on its port and allows it to dial loopback addresses.
     pub(crate) fn listen(&self) {
         let port = self.port;
         let listen =
@@ -399,8 +399,7 @@ impl Node {
         }
     }
 
-    /// Makes a user the owner of the home, and runs everything from now on as that user. For this
-    /// the tests have to run as root.
+    /// Transfers the home to `user` and runs all later commands as that user. Requires root.
     pub(crate) fn give_to(&mut self, user: u32) {
         let town = self.home.parent().unwrap();
         std::fs::set_permissions(town, std::fs::Permissions::from_mode(0o755)).unwrap();
@@ -416,7 +415,7 @@ impl Node {
         self.user = Some(user);
     }
 
-    /// Runs one command to its end.
+    /// Runs a command to completion.
     pub(crate) fn run(&self, arguments: &[&str]) -> Ran {
         self.command(arguments).output().unwrap().into()
     }
@@ -425,12 +424,12 @@ impl Node {
         self.start_with(&[]);
     }
 
-    /// Starts with variables of its own.
+    /// Starts the node with extra environment variables.
     pub(crate) fn start_with(&mut self, variables: &[(&str, &str)]) {
         self.start_words(&["run"], variables);
     }
 
-    /// Starts with words and variables of its own.
+    /// Starts the node with custom arguments and extra environment variables.
     pub(crate) fn start_words(&mut self, words: &[&str], variables: &[(&str, &str)]) {
         let log = std::fs::OpenOptions::new()
             .create(true)
@@ -445,7 +444,7 @@ impl Node {
         self.process = Some(command.spawn().unwrap());
     }
 
-    /// Starts through another program, whose last words the call of the node is.
+    /// Starts the node through a wrapper program, appending the node's command line to `wrapper`.
     pub(crate) fn start_through(&mut self, wrapper: &[&str], variables: &[(&str, &str)]) {
         let log = std::fs::OpenOptions::new()
             .create(true)
@@ -460,15 +459,14 @@ impl Node {
         self.process = Some(command.spawn().unwrap());
     }
 
-    /// Puts a folder of the home, or all of it, with what is in there on a disk of its own of so
-    /// many MiB. From now on only this node's commands see it.
+    /// Moves a folder of the home (the entire home if `None`) to a tmpfs of the given size, visible
+    /// only to this node's commands.
     pub(crate) fn put_on_disk(&mut self, folder: Option<&str>, mebibytes: u32) {
         let folder = folder.map_or_else(|| self.home.clone(), |folder| self.home.join(folder));
         self.disk = Some(Disk::under(&folder, mebibytes));
     }
 
-    /// Returns a path of the home as the node sees it whose home, or part of it, is on a disk of
-    /// its own.
+    /// Returns the path by which the test can access a file in the home after `put_on_disk`.
     pub(crate) fn on_disk(&self, path: &str) -> PathBuf {
         self.disk.as_ref().unwrap().seen(&self.home.join(path))
     }
@@ -486,7 +484,7 @@ impl Node {
         });
     }
 
-    /// Waits until the node answers, whatever it says.
+    /// Waits until the node responds, regardless of its state.
     pub(crate) fn wait_answers(&self) {
         wait_for(&format!("{} to answer", self.slug), || {
             let status = self.run(&["status", "--json"]);
@@ -494,7 +492,7 @@ impl Node {
         });
     }
 
-    /// Waits until the node has so many connections.
+    /// Waits until the node has at least `count` connected peers.
     pub(crate) fn wait_peers(&self, count: u64) {
         let connected =
             || self.run(&["status", "--json"]).json()["data"]["peers"]["connected"].as_u64();
@@ -505,7 +503,7 @@ impl Node {
         );
     }
 
-    /// Waits for the process to end by itself, and returns its exit code.
+    /// Waits for the process to exit on its own, and returns its exit code.
     pub(crate) fn wait_end(&mut self) -> Option<i32> {
         let mut process = self.process.take().unwrap();
         let mut ended = None;
@@ -516,7 +514,7 @@ impl Node {
         ended.and_then(|status| status.code())
     }
 
-    /// Sends the process a signal.
+    /// Sends a signal to the process. `name` is a `kill` flag such as `-HUP`.
     pub(crate) fn signal(&self, name: &str) {
         let id = self.process.as_ref().unwrap().id().to_string();
         assert!(
@@ -528,7 +526,7 @@ impl Node {
         );
     }
 
-    /// Returns the id of the process.
+    /// Returns the process id.
     pub(crate) fn id(&self) -> u32 {
         self.process.as_ref().unwrap().id()
     }
@@ -537,14 +535,14 @@ impl Node {
         std::fs::read_to_string(self.home.join("node.log")).unwrap_or_default()
     }
 
-    /// Ends the process at once, as a power cut does.
+    /// Kills the process with SIGKILL.
     pub(crate) fn kill(&mut self) {
         let mut process = self.process.take().unwrap();
         process.kill().unwrap();
         process.wait().unwrap();
     }
 
-    /// Waits so long for the process to end without our doing, and returns how it did.
+    /// Waits up to `time` for the process to exit on its own, and returns its status.
     pub(crate) fn ended_within(&mut self, time: Duration) -> Option<ExitStatus> {
         let end = Instant::now() + time;
         loop {
@@ -559,7 +557,7 @@ impl Node {
         }
     }
 
-    /// Ends the process in order, and returns its exit code.
+    /// Stops the process with SIGTERM, and returns its exit code.
     pub(crate) fn stop(&mut self) -> i32 {
         let mut process = self.process.take().unwrap();
         let id = process.id().to_string();
@@ -602,7 +600,7 @@ impl Node {
         self.run(&words).ok().json()
     }
 
-    /// Returns the references that a search finds.
+    /// Runs a search and returns the references of the hits.
     pub(crate) fn finds(&self, words: &str) -> Vec<String> {
         let answer = self.run(&["search", words, "--json"]).ok().json();
         answer["data"]["items"]
@@ -632,12 +630,12 @@ impl Drop for Node {
     }
 }
 
-/// A small disk in memory, which only those see who enter by the process that holds it.
+/// A small tmpfs in a private mount namespace, kept alive by a child process.
 #[derive(Debug)]
 pub(crate) struct Disk(Child);
 
 impl Disk {
-    /// Puts it under a folder, with all that is in there.
+    /// Mounts a tmpfs on `folder`, preserving its contents.
     fn under(folder: &Path, mebibytes: u32) -> Self {
         let script = format!(
             "set -e; mkdir -p \"$0\" \"$0.copy\"; cp -a \"$0/.\" \"$0.copy\"; mount -t tmpfs -o size={mebibytes}m,mode=700 tmpfs \"$0\"; \
@@ -657,7 +655,8 @@ impl Disk {
         )
     }
 
-    /// Runs `unshare` with these words and a folder, and waits for its first line.
+    /// Runs `unshare` with `words` and `folder` as arguments, and waits for its first line of
+    /// output.
     pub(crate) fn made_by(words: &[&str], folder: &Path) -> Self {
         let mut command = Command::new("unshare");
         let mut holder = command
@@ -672,7 +671,7 @@ impl Disk {
         Self(holder)
     }
 
-    /// Returns the words by which a program enters.
+    /// Returns the `nsenter` command prefix that enters the namespace.
     fn entrance(&self) -> [String; 6] {
         let holder = self.0.id().to_string();
         [
@@ -686,12 +685,12 @@ impl Disk {
         .map(str::to_owned)
     }
 
-    /// Returns the process that holds it.
+    /// Returns the id of the process that keeps the namespace alive.
     pub(crate) fn id(&self) -> u32 {
         self.0.id()
     }
 
-    /// Returns a path as those see it who entered.
+    /// Translates a path inside the namespace to one that is accessible from outside.
     pub(crate) fn seen(&self, path: &Path) -> PathBuf {
         Path::new(&format!("/proc/{}/root", self.0.id())).join(path.strip_prefix("/").unwrap())
     }
@@ -719,7 +718,7 @@ pub(crate) fn fill(path: &Path) {
     }
 }
 
-/// Returns a call that another program makes, with the same words and environment.
+/// Wraps `call` in another program, preserving its arguments and environment.
 pub(crate) fn through(wrapper: &[impl AsRef<std::ffi::OsStr>], call: &Command) -> Command {
     let (program, words) = wrapper.split_first().unwrap();
     let mut command = Command::new(program);
@@ -742,7 +741,7 @@ pub(crate) fn wait_for(what: &str, holds: impl FnMut() -> bool) {
     wait_until(what, holds, |holds| *holds);
 }
 
-/// Polls a growing figure until `is_done`. Fails after [`PATIENCE`] without a new maximum.
+/// Polls `progress` until `is_done`. Panics if the value reaches no new maximum for [`PATIENCE`].
 #[track_caller]
 pub(crate) fn wait_until<T: PartialOrd + std::fmt::Debug>(
     what: &str,
@@ -767,8 +766,8 @@ pub(crate) fn wait_until<T: PartialOrd + std::fmt::Debug>(
     }
 }
 
-/// The next draw of a small generator (xorshift64); the seed is the test's, so that a failure comes
-/// again.
+/// Returns a pseudorandom number less than `below` (xorshift64). The caller supplies the seed, so
+/// that failures are reproducible.
 pub(crate) fn draw(state: &mut u64, below: usize) -> usize {
     *state ^= *state << 13;
     *state ^= *state >> 7;
@@ -776,8 +775,8 @@ pub(crate) fn draw(state: &mut u64, below: usize) -> usize {
     usize::try_from(*state % below as u64).unwrap()
 }
 
-/// Copies a home, also that of a running node. The index may change meanwhile: what is missing of it
-/// is made anew.
+/// Copies a home, even while its node is running. Errors on index files are ignored, since a
+/// damaged index is rebuilt.
 pub(crate) fn copy(from: &Path, to: &Path) {
     let copied = Command::new("cp")
         .arg("-a")
@@ -789,9 +788,10 @@ pub(crate) fn copy(from: &Path, to: &Path) {
     assert!(complaints.lines().all(is_index), "{complaints}");
 }
 
-/// Returns a port that is free for TCP and UDP now, and stays so until its node starts, and between
-/// two starts of it: it lies below those that Linux gives to outgoing connections, and each test
-/// process begins at another place.
+/// Returns a port that is currently free for TCP and UDP.
+///
+/// To keep it free while its node is not running, the port is below Linux's ephemeral range, and
+/// each test process starts at a different offset.
 pub(crate) fn free_port() -> u16 {
     const FIRST: u32 = 20_000;
     const COUNT: u32 = 12_000;
@@ -810,7 +810,7 @@ pub(crate) fn free_port() -> u16 {
     }
 }
 
-/// A draft of a service that lints clean.
+/// Returns a service draft that passes `draft lint`.
 pub(crate) fn service(title: &str) -> String {
     format!(
         r#"kind = "service"

@@ -1,9 +1,9 @@
-//! The program understands what people type.
+//! Parsing of human input: labels, dates, amounts and common mistakes.
 
 use crate::town::{Town, service, wait_for};
 
 #[test]
-fn labels_dates_and_amounts_are_accepted_as_they_are_shown() {
+fn accepts_localised_labels_dates_and_amounts() {
     let town = Town::of(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     let german = service("Landräume")
@@ -41,7 +41,7 @@ fn labels_dates_and_amounts_are_accepted_as_they_are_shown() {
 }
 
 #[test]
-fn a_draft_is_told_where_quotes_are_missing_and_no_amount_is_guessed() {
+fn lint_explains_unquoted_and_ambiguous_values() {
     let town = Town::founded(1);
     let lint = |line: &str| {
         town.nodes[0].draft("kuubu", &format!("kind = \"Nachnutzung\"\n{line}\n"));
@@ -66,7 +66,7 @@ fn a_draft_is_told_where_quotes_are_missing_and_no_amount_is_guessed() {
 }
 
 #[test]
-fn a_slip_is_answered_with_what_to_change() {
+fn usage_errors_suggest_fix() {
     let town = Town::of(2);
     let uelzen = &town.nodes[0];
     uelzen.draft("raeume", &service("Landräume"));

@@ -1,4 +1,4 @@
-//! Upgrades, and going back after them.
+//! Upgrades and rollbacks.
 
 use std::fs;
 use std::path::PathBuf;
@@ -29,7 +29,7 @@ fn start(node: &mut Node) {
 }
 
 #[test]
-fn undo_restores_the_copy_and_peers_return_later_heads() {
+fn undo_restores_copy_and_catches_up() {
     let mut town = Town::of(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()
@@ -49,7 +49,8 @@ fn undo_restores_the_copy_and_peers_return_later_heads() {
     uelzen.run(&undo).fails(5, "home_in_use");
     uelzen.stop();
 
-    // With equal layouts no migration happened, and the store may have moved on.
+    // If the store and its copy have the same layout, no migration took place. The store may then
+    // contain newer data, so `--undo` must keep it.
     fs::write(&copy, &before).unwrap();
     uelzen.run(&undo).ok();
     assert!(uelzen.title("uelzen/zweiter").is_some() && !copy.exists());

@@ -1,4 +1,4 @@
-//! Output fits the window of the terminal.
+//! Output adapts to the terminal size.
 
 use std::process::Stdio;
 
@@ -6,7 +6,7 @@ use crate::terminal::Terminal;
 use crate::town::{Town, service, through};
 
 #[test]
-fn the_greeting_and_lists_fit_the_width_that_the_terminal_reports() {
+fn output_fits_terminal_width() {
     let town = Town::founded(1);
     let script = r#"stty cols 40 rows 24; "$@" >/dev/tty && echo END >/dev/tty"#;
     for (words, expected) in [(&[][..], "search"), (&["draft", "list"], "county profile")] {

@@ -1,15 +1,16 @@
-//! The files that both sides carry: bytes that repeat nowhere, made from their place alone.
+//! Generates the files to transfer. Their contents are deterministic, pseudorandom and do not
+//! repeat.
 
 use std::fs;
 use std::io::Write;
 use std::path::Path;
 
-/// Bytes written at once.
+/// Size of the write buffer, in bytes.
 const PIECE: usize = 1024 * 1024;
-/// Files of one folder.
+/// Maximum number of files per directory.
 const PER_FOLDER: usize = 100;
 
-/// Writes so many bytes in so many files, all of one size but for the last.
+/// Splits `bytes` bytes evenly across `files` files. The last file also gets the remainder.
 pub(crate) fn write(folder: &Path, bytes: u64, files: usize) -> anyhow::Result<()> {
     let each = bytes / files as u64;
     for number in 0..files {

@@ -1,5 +1,5 @@
-//! The same files as one collection of iroh-blobs, between two processes of this program: store on
-//! disk, direct address, no relay.
+//! Transfers the files between two child processes as one iroh-blobs collection. Uses on-disk
+//! stores and a direct connection without a relay.
 
 use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
@@ -19,10 +19,11 @@ use tokio::runtime::Runtime;
 use super::{Carried, Room, watched};
 use crate::beside::PROGRAM;
 
-/// Threads of the runtime, as a kreisnetz node has them; the blob store starts more of its own.
+/// Number of runtime threads, the same as in a kreisnetz node. The blob store spawns additional
+/// threads.
 const WORKERS: usize = 2;
 
-/// Gives out what lies in a folder.
+/// Serves the files in a directory.
 #[derive(Args, Debug)]
 pub(crate) struct Give {
     #[arg(long)]
@@ -31,7 +32,7 @@ pub(crate) struct Give {
     content: PathBuf,
 }
 
-/// Takes what another process gives out, once a line comes on stdin.
+/// Downloads a collection from another process after reading a line from stdin.
 #[derive(Args, Debug)]
 pub(crate) struct Take {
     #[arg(long)]
@@ -40,7 +41,7 @@ pub(crate) struct Take {
     ticket: BlobTicket,
 }
 
-/// Lets one process give and another take.
+/// Spawns a sender and a receiver and measures the transfer.
 pub(super) fn carry(room: &Room, content: &Path) -> anyhow::Result<Carried> {
     let folder = &room.folder;
     let mut giving = Side::start(
@@ -64,7 +65,7 @@ pub(super) fn carry(room: &Room, content: &Path) -> anyhow::Result<Carried> {
     Ok(carried)
 }
 
-/// One process, which ends when its input does.
+/// A child process controlled through stdin. Killed on drop.
 struct Side {
     child: Child,
     input: Option<ChildStdin>,
@@ -129,7 +130,8 @@ async fn endpoint() -> anyhow::Result<Endpoint> {
 }
 
 impl Give {
-    /// Takes all files into the store, tells the ticket, and serves until the input ends.
+    /// Imports all files into the store, prints the ticket, and serves until the next line or EOF
+    /// on stdin.
     pub(crate) fn run(self) -> anyhow::Result<()> {
         runtime()?.block_on(async {
             let store = FsStore::load(&self.store)
@@ -166,8 +168,8 @@ impl Give {
 }
 
 impl Take {
-    /// Fetches on the first line of the input, tells when everything is there, and ends with the
-    /// input.
+    /// Waits for a line on stdin, downloads the collection and reports completion. Exits on the
+    /// next line or EOF.
     pub(crate) fn run(self) -> anyhow::Result<()> {
         runtime()?.block_on(async {
             let store = FsStore::load(&self.store)
@@ -191,7 +193,7 @@ impl Take {
     }
 }
 
-/// Waits for a line, or the end.
+/// Waits for a line or EOF on stdin.
 async fn wait_for_input() -> anyhow::Result<()> {
     tokio::task::spawn_blocking(|| std::io::stdin().read_line(&mut String::new())).await??;
     Ok(())

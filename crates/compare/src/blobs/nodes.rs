@@ -1,5 +1,5 @@
-//! Two kreisnetz nodes as processes, of this program: Uelzen publishes an asset, Coesfeld adopts
-//! it.
+//! Transfers the files between two kreisnetz node processes. Uelzen publishes an asset, and
+//! Coesfeld adopts that asset.
 
 use std::fs;
 use std::path::Path;
@@ -11,7 +11,7 @@ use kreisnetz_identity::Identity;
 use super::{Carried, Room, watched};
 use crate::node::{Node, answer};
 
-/// The entry that names the files.
+/// Draft of the asset that references the files.
 const DRAFT: &str = r#"kind = "asset"
 title = "kuubu"
 summary = "Portal, über das Menschen im Landkreis Wissen und Fähigkeiten anbieten."
@@ -28,7 +28,8 @@ files = [{ path = "daten", role = "main" }]
 "#;
 const REFERENCE: &str = "uelzen/kuubu";
 
-/// Publishes what lies in a folder, which is moved away, and lets the other node adopt it.
+/// Moves `content` into the first node's drafts, publishes the asset, and measures its adoption by
+/// the second node.
 pub(super) fn carry(room: &Room, content: &Path) -> anyhow::Result<Carried> {
     let mut nodes = found(&room.folder)?;
     for node in &mut nodes {
@@ -59,7 +60,7 @@ pub(super) fn carry(room: &Room, content: &Path) -> anyhow::Result<Carried> {
     Ok(carried)
 }
 
-/// Makes both homes, founders of one network.
+/// Creates two homes whose counties are the trustees of a new network.
 fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
     fs::create_dir_all(folder)?;
     let file = folder.join("charter.cbor");
@@ -105,7 +106,7 @@ fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
         for (key, value) in [
             ("network.listen", listen.as_str()),
             ("network.private_ranges", "[\"127.0.0.0/8\"]"),
-            // Only what is adopted is fetched, as fast as it goes.
+            // Fetch only adopted files, without a rate limit.
             ("assets.steward", "false"),
             ("assets.upload_rate", "none"),
             ("assets.quota_per_publisher", "16GiB"),

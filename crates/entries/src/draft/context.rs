@@ -1,4 +1,4 @@
-//! Questions that resolving a draft asks of its caller, such as what a reference leads to.
+//! The lookups that a caller must provide to resolve a draft.
 
 use std::collections::BTreeSet;
 
@@ -11,35 +11,36 @@ use crate::path::SafePath;
 use crate::reference::Reference;
 use crate::{Slug, ThisNode};
 
-/// What only the caller knows.
+/// Supplies the external state needed to resolve a draft.
 pub trait Context {
-    /// Returns who writes.
+    /// Returns the publisher of the draft.
     fn author(&self) -> Writer;
 
-    /// Returns today (UTC).
+    /// Returns the current date in UTC.
     fn today(&self) -> Date;
 
-    /// Returns the version of the slug that is published now; nothing where there is none or it was
+    /// Returns the currently published entry for `slug`, or `None` if there is none or it was
     /// withdrawn.
     fn previous(&self, slug: &Slug) -> Option<Entry>;
 
-    /// Returns the entry that a reference means: one that is known, or a draft of the same run.
+    /// Resolves a reference to a known entry or to another draft of the same run.
     ///
-    /// `kinds` are the kinds it may have; any, where none is given. The part behind `#` belongs
-    /// into the result.
+    /// `kinds` lists the allowed kinds; an empty list allows any. The result must include the part
+    /// after `#`.
     ///
     /// # Errors
     ///
-    /// [`RefError`].
+    /// Returns [`RefError`] if the reference cannot be resolved.
     fn resolve_ref(&self, reference: &Reference, kinds: &[&str]) -> Result<EntryRef, RefError>;
 
-    /// Returns the lines of the manifest for a file, or for the files of a folder, of the entry
-    /// with this slug. The paths of the result begin with the path asked for. Below a folder stays
-    /// out what [`is_left_out`](super::is_left_out) names.
+    /// Lists the file or folder at `path` for the manifest of the entry `slug`.
+    ///
+    /// The returned paths start with `path`. Inside a folder, names that match
+    /// [`is_left_out`](super::is_left_out) are skipped.
     ///
     /// # Errors
     ///
-    /// [`FilesError`].
+    /// Returns [`FilesError`] if the files cannot be listed.
     fn files(&self, slug: &Slug, path: &SafePath) -> Result<Found, FilesError>;
 
     /// Returns the files and folders in the entry's folder that none of the `named` paths covers,
@@ -48,73 +49,75 @@ pub trait Context {
         Vec::new()
     }
 
-    /// Returns the keys of former counties that county entries declare, five digits each.
+    /// Returns the five-digit AGS of all former counties that county entries declare as
+    /// predecessors.
     fn predecessors(&self) -> &BTreeSet<Ags>;
 
-    /// Returns the node that publishes, where the program keeps its peer id and addresses: they
-    /// stand in the entry `node`, whatever the draft says of them.
+    /// Returns the local node, if the program manages its peer id and addresses. These override the
+    /// values in the draft of the `node` entry.
     fn this_node(&self) -> Option<&ThisNode> {
         None
     }
 }
 
-/// Why a reference leads nowhere.
+/// Error resolving a reference.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum RefError {
     /// The publisher has no such entry.
     #[error("no such entry")]
     NotFound,
-    /// There is no such entry, but this reference may have been meant.
+    /// There is no such entry. Contains a similar reference to suggest.
     #[error("no such entry, but a similar one")]
     Similar(String),
-    /// No publisher is called so.
+    /// No publisher has this name.
     #[error("no such publisher")]
     Publisher,
-    /// Several publishers are called so; their slugs.
+    /// Several publishers have this name. Contains their slugs.
     #[error("several publishers are called so")]
     Ambiguous(Vec<String>),
-    /// The entry is there, but not in the version asked for.
+    /// The entry exists, but not in the requested version.
     #[error("no such version")]
     Version,
     /// The entry was withdrawn.
     #[error("withdrawn")]
     Withdrawn,
-    /// The entry is of this other kind.
+    /// The entry has the wrong kind. Contains its actual kind.
     #[error("an entry of the kind {0}")]
     Kind(String),
     /// The entry has no such part.
     #[error("no such part")]
     Part,
-    /// It could not be looked up. Linting takes that for a note, publishing for an error.
+    /// The reference could not be looked up. This is a note when linting and an error when
+    /// publishing.
     #[error("not looked up")]
     Unchecked,
 }
 
-/// The files that a name in a draft stands for.
+/// The files found under a path given in a draft.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Found {
-    /// Their lines of the manifest.
+    /// The files to add to the manifest.
     pub files: Vec<ManifestFile>,
-    /// Paths of the files and folders that were left out.
+    /// Paths of skipped files and folders.
     pub left_out: Vec<String>,
 }
 
-/// Why files cannot be listed.
+/// Error listing the files of a draft.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum FilesError {
     /// There is no such file or folder.
     #[error("no such file or folder")]
     NotFound,
-    /// It cannot be read, or is neither file nor folder, or a name below it is not a safe path.
+    /// The path is unreadable, is neither a file nor a folder, or contains an unsafe name.
     #[error("cannot be read: {0}")]
     Unreadable(String),
-    /// The file at this path holds a private key or an access token.
+    /// The file at this path contains a private key or an access token.
     #[error("a secret: {0}")]
     Secret(String),
     /// The file at this path names a person.
     #[error("names a person: {0}")]
     Person(String),
-    /// It was not looked at. Linting takes that for a note, publishing for an error.
+    /// The files were not checked. This is a note when linting and an error when publishing.
     #[error("not looked at")]
     Unchecked,
 }

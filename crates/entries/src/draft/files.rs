@@ -11,12 +11,12 @@ use crate::path::SafePath;
 use crate::schema::{Fault, Level, Path, slug};
 use crate::tree::{Tree, TreeMap};
 
-/// Roles of files that are shown as pictures.
+/// File roles that are displayed as images.
 const IMAGES: &[&str] = &["screenshot", "logo"];
 
-/// Lists the files that the entry names and puts digest, size and number into its body.
+/// Builds the manifest and inserts its summary (digest, size, file count) into the body.
 ///
-/// Where that fails the body gets a stand-in, so that what is wrong is reported once.
+/// On failure, inserts a placeholder so that the schema check does not report the problem again.
 pub(super) fn add_manifest(
     root: &mut TreeMap,
     slug: &Slug,
@@ -74,7 +74,7 @@ fn list(
     let Some(file) = file.as_map() else {
         return Vec::new();
     };
-    // A path that is not safe is the check's to report.
+    // Unsafe paths are reported by the schema check.
     let Some(path) = file
         .text("path")
         .and_then(|path| path.parse::<SafePath>().ok())
@@ -132,7 +132,7 @@ fn list(
     Vec::new()
 }
 
-/// Tells which files of a folder do not come along: a person who wants one of them names it.
+/// Reports the files skipped in a folder. The author can include one by naming it explicitly.
 fn hidden(at: &Path, folder: &SafePath, left_out: &[String]) -> Option<Fault> {
     let args = [
         ("path", folder.to_string()),
@@ -157,7 +157,7 @@ fn build(listed: Vec<ManifestFile>, faults: &mut Vec<Fault>) -> Option<Manifest>
         |limit: u64, actual: u64| [("limit", limit.to_string()), ("actual", actual.to_string())];
     match Manifest::new(listed) {
         Ok(manifest) => return Some(manifest),
-        // Nothing listed: the reason is reported elsewhere.
+        // The reason for the empty list is reported elsewhere.
         Err(ManifestError::Empty) => {}
         Err(ManifestError::TooMany(count)) => faults.push(Fault::new(
             at,

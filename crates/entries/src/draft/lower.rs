@@ -1,8 +1,8 @@
 //! Converts the values of a draft into the tree of an entry.
 //!
-//! Only the form changes here: a bare text becomes a language map, labels become values, euros
-//! become cents, and references are resolved. The schema check judges the result. A value that
-//! cannot be converted is replaced by a placeholder, which the check skips.
+//! This step only changes the representation: plain text becomes a language map, labels become
+//! values, euros become cents, and references are resolved. The schema check validates the result.
+//! A value that cannot be converted is replaced by a placeholder, which the check skips.
 
 use super::context::RefError;
 use super::source::{Given, Source};
@@ -16,38 +16,38 @@ use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::Vocabulary;
 use crate::{text, typed};
 
-/// Looks a reference up: its place, itself, and the kinds it may lead to.
+/// Callback that resolves a reference, given its key path and the allowed kinds.
 pub(super) type Resolve<'r> =
     dyn FnMut(&Path, &Reference, &'static [&'static str]) -> Result<EntryRef, RefError> + 'r;
 
-/// A draft under way to its tree.
+/// State of an ongoing conversion.
 pub(super) struct Lowering<'r> {
     resolve: &'r mut Resolve<'r>,
-    /// Whether everything must be looked up.
+    /// Whether an unchecked reference is an error.
     strict: bool,
     faults: Vec<Fault>,
     failed: Vec<Path>,
     floating: Vec<Path>,
 }
 
-/// What a draft became.
+/// The result of converting a draft.
 pub(super) struct Lowered {
-    /// The entry, without what publishing sets.
+    /// The entry, without the fields that are set on publication.
     pub(super) root: TreeMap,
-    /// What could not be brought into form.
+    /// Conversion errors.
     pub(super) faults: Vec<Fault>,
-    /// Where that is.
+    /// Paths of the values that failed to convert.
     pub(super) failed: Vec<Path>,
-    /// References without a version, as places in the tree.
+    /// Paths of unpinned references in the encoded entry.
     pub(super) floating: Vec<Path>,
 }
 
-/// What one value became.
+/// The result of converting one value.
 enum Became {
     Tree(Tree),
-    /// An empty text, list or table, which the bytes never have.
+    /// An empty string, list or table. Entries never contain these.
     Empty,
-    /// Reported already.
+    /// The conversion failed and the error has been recorded.
     Failed,
 }
 
@@ -62,7 +62,6 @@ impl<'r> Lowering<'r> {
         }
     }
 
-    /// Lowers a whole draft.
     pub(super) fn entry(mut self, source: &Source, schema: &Schema) -> Lowered {
         let envelope = envelope(schema);
         let (mut root, mut body) = (TreeMap::default(), TreeMap::default());
@@ -73,7 +72,7 @@ impl<'r> Lowering<'r> {
             match (shared, own) {
                 (Some(field), _) => self.field(&mut root, &path, field, given),
                 (None, Some(field)) => self.field(&mut body, &path, field, given),
-                // The bytes have this key, a draft has not.
+                // `body` exists only in the encoded entry, not in drafts.
                 (None, None) if key == "body" => {
                     self.fault(path, slug::UNKNOWN_KEY, [("allowed", String::new())])
                 }
@@ -112,7 +111,7 @@ impl<'r> Lowering<'r> {
             Became::Tree(tree) => {
                 table.insert(field.name, tree);
             }
-            // Nothing given is nothing there: the check says `missing` where something is needed.
+            // Treat an empty value as absent. The check reports `missing` if the field is required.
             Became::Empty if field.need == Need::Required || needs_nothing(&field.shape) => {}
             Became::Empty => {
                 self.failed_with(path, slug::EMPTY, []);
@@ -179,7 +178,7 @@ impl<'r> Lowering<'r> {
             (Shape::Spdx, Given::Text(text)) => {
                 written(&licence::canonical(text.trim()).unwrap_or_else(|_| text.clone()))
             }
-            // A shell that completes the name of a folder ends it in a slash.
+            // Shell completion appends a slash to folder names.
             (Shape::FilePath, Given::Text(text)) => {
                 let path = text.trim().trim_start_matches("./");
                 written(
@@ -215,7 +214,7 @@ impl<'r> Lowering<'r> {
         }
     }
 
-    /// Decimals and euros are taken by their digits and never pass through a float.
+    /// Converts a decimal or euro amount from its digits, avoiding floating point.
     fn amount(&mut self, path: &Path, shape: &Shape, given: &Given) -> Became {
         let digits = match given {
             Given::Integer(number) => number.to_string(),
@@ -225,7 +224,7 @@ impl<'r> Lowering<'r> {
             other => return self.wrong_type(path, shape, other),
         };
         let (tree, bad) = match shape {
-            // An unquoted `3.500` is three and a half to TOML, and 3500 to a German.
+            // An unquoted `3.500` is ambiguous: 3.5 in TOML, but 3500 in German notation.
             Shape::Euro if matches!(given, Given::Float(_)) && typed::whole(&digits).is_some() => {
                 (None, slug::BAD_EURO)
             }
@@ -301,7 +300,7 @@ impl<'r> Lowering<'r> {
         if became.iter().all(|became| matches!(became, Became::Empty)) {
             return Became::Empty;
         }
-        // Every item keeps its place, so that places in the tree are places in the draft.
+        // Keep a placeholder for every failed item, so that indices match those in the draft.
         let items = became
             .into_iter()
             .enumerate()
@@ -395,18 +394,19 @@ impl<'r> Lowering<'r> {
     }
 }
 
-/// Stands where a value could not be brought into form, or where a key is unknown.
+/// Placeholder for a value that failed to convert or whose key is unknown.
 const MARK: Tree = Tree::Bool(false);
 
-/// The two ways to name an organisation.
+/// Fields of an organisation: a reference or a name.
 const ORG: &[Field] = crate::schema::value::ORGANISATION;
 
-/// Says whether all of a table may be unknown, so that an empty one says as much as none.
+/// Returns whether `shape` is a table with only optional fields, so that an empty table can be
+/// omitted.
 fn needs_nothing(shape: &Shape) -> bool {
     matches!(shape, Shape::Table(fields) if fields.iter().all(|field| field.need == Need::Optional))
 }
 
-/// Returns the value that a label means. Any other text stays, and the check reports it.
+/// Maps a label to its vocabulary value. Unknown text is passed through for the check to report.
 fn value_of<'t>(vocabulary: &Vocabulary, text: &'t str) -> &'t str {
     vocabulary.by_label(text).map_or(text, |term| term.value)
 }
@@ -435,7 +435,7 @@ fn some(map: TreeMap) -> Became {
     }
 }
 
-/// Returns the place in the bytes of what has this place in the draft.
+/// Maps a path in the draft to the corresponding path in the encoded entry.
 fn in_bytes(path: &Path, schema: &Schema) -> Path {
     let first = path.steps().first();
     let own = matches!(first, Some(PathStep::Key(key)) if schema.body.iter().any(|field| field.name == key));
@@ -450,7 +450,7 @@ fn in_bytes(path: &Path, schema: &Schema) -> Path {
     })
 }
 
-/// Returns what stands at a place of a tree.
+/// Returns the value at `path`.
 pub(super) fn at<'t>(tree: &'t Tree, path: &Path) -> Option<&'t Tree> {
     path.steps().iter().try_fold(tree, |tree, step| match step {
         PathStep::Key(key) => tree.as_map()?.get(key),
@@ -458,7 +458,7 @@ pub(super) fn at<'t>(tree: &'t Tree, path: &Path) -> Option<&'t Tree> {
     })
 }
 
-/// Returns what stands at a place of a tree, to be replaced.
+/// Returns a mutable reference to the value at `path`.
 pub(super) fn at_mut<'t>(tree: &'t mut Tree, path: &Path) -> Option<&'t mut Tree> {
     path.steps()
         .iter()

@@ -1,5 +1,5 @@
-//! Sorts drafts so that each entry exists before another one refers to it, because a reference
-//! contains the digest of its target.
+//! Sorts drafts topologically. A reference contains the digest of its target, so the target must be
+//! resolved first.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,23 +7,23 @@ use super::{Draft, Problem};
 use crate::Slug;
 use crate::schema::{Fault, Path, slug};
 
-/// Where a draft refers to another draft of the run.
+/// A reference to another draft of the same run.
 struct Edge {
     path: Path,
     to: usize,
-    /// The other is published already: where there is a circle, the reference can lead to that
-    /// version.
+    /// Whether the target is already published, so that a cycle can be broken by referring to the
+    /// published version.
     can_wait: bool,
 }
 
-/// Returns the places of the drafts in an order in which each stands behind those it refers to.
+/// Returns the indices of `drafts`, ordered so that each draft follows those it refers to.
 ///
-/// `is_own` says whether the part of a reference before `/` names the author's own catalog;
-/// `is_published` whether a slug is published now, in whatever version.
+/// `is_own` tests whether the part of a reference before `/` names the author's own catalog.
+/// `is_published` tests whether any version of a slug is currently published.
 ///
 /// # Errors
 ///
-/// Drafts that are not published yet and refer to each other in a circle, each with its place.
+/// If unpublished drafts form a reference cycle, returns one problem for each draft in it.
 pub fn order(
     drafts: &[Draft],
     is_own: impl Fn(&str) -> bool,
@@ -75,7 +75,7 @@ pub fn order(
     Ok(done)
 }
 
-/// Follows the references from a draft that waits until one comes back: that is the circle.
+/// Finds a cycle among the `waiting` drafts and reports each draft in it.
 fn circle(drafts: &[Draft], edges: &[Vec<Edge>], waiting: &BTreeSet<usize>) -> Vec<Problem> {
     let mut way: Vec<usize> = Vec::new();
     let mut here = waiting.first().copied();

@@ -7,31 +7,31 @@ use toml::de::{DeTable, DeValue};
 use super::{DRAFT_BYTES_MAX, Problem};
 use crate::schema::{Fault, Path, slug};
 
-/// A line and a column, both from 1.
+/// A line and a column, both starting at 1.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) struct SourcePosition {
     pub(super) line: usize,
     pub(super) column: usize,
 }
 
-/// A value as it was given.
+/// A TOML value as written in the draft.
 #[derive(Clone, Debug)]
 pub(super) enum Given {
     Text(String),
     Integer(i64),
-    /// A number with a point, by its digits.
+    /// A float, kept as its source text.
     Float(String),
     Bool(bool),
-    /// A day, `2026-03-01`.
+    /// A date, such as `2026-03-01`.
     Date(String),
-    /// A time, or a number that is none.
+    /// An unsupported value: a time or an out-of-range integer. Contains the type name.
     Other(&'static str),
     List(Vec<Self>),
     Table(Vec<(String, Self)>),
 }
 
 impl Given {
-    /// Returns what it is, in one word that the translations know.
+    /// Returns the type name used in translated messages.
     pub(super) const fn type_name(&self) -> &'static str {
         match self {
             Self::Text(_) => "text",
@@ -46,17 +46,17 @@ impl Given {
     }
 }
 
-/// A draft's text, read.
+/// The parsed TOML of a draft.
 #[derive(Clone, Debug)]
 pub(super) struct Source {
     file: String,
     keys: Vec<(String, Given)>,
-    /// Where each key and its value begin.
+    /// Start positions of each key and its value.
     places: BTreeMap<Path, (SourcePosition, SourcePosition)>,
 }
 
 impl Source {
-    /// Reads the text; what is no TOML is reported, all of it.
+    /// Parses `text` and collects all syntax errors.
     pub(super) fn parse(file: &str, text: &str) -> (Self, Vec<Problem>) {
         let mut source = Self {
             file: file.to_owned(),
@@ -72,8 +72,7 @@ impl Source {
             return (source, vec![problem]);
         }
         let lines = Lines::of(text);
-        // What stands where a character was lost. Nobody means it, so the file is in another
-        // encoding.
+        // U+FFFD marks a decoding failure, so the file was not UTF-8.
         if let Some(at) = text.find(char::REPLACEMENT_CHARACTER) {
             let mut problem = source.problem(&Fault::new(Path::default(), slug::NOT_UTF8, []));
             let SourcePosition { line, column } = lines.place(at);
@@ -88,7 +87,7 @@ impl Source {
             .iter()
             .map(|error| source.syntax(error, text, &lines))
             .collect();
-        // The parser may stumble several times over one value.
+        // The parser may report the same error several times.
         let mut seen = BTreeSet::new();
         problems.retain(|problem| seen.insert((problem.line, problem.slug, problem.args.clone())));
         (source, problems)
@@ -97,7 +96,8 @@ impl Source {
     fn syntax(&self, error: &toml::de::Error, text: &str, lines: &Lines<'_>) -> Problem {
         let SourcePosition { line, column } =
             lines.place(error.span().map_or(0, |span| span.start));
-        // What word processors and Windows write there, the parser names by what it had expected.
+        // The parser only reports which token it expected. Give specific messages for typographic
+        // quotes, Windows paths and missing quotes.
         let wrong = text.lines().nth(line.saturating_sub(1)).unwrap_or_default();
         let value = wrong
             .split_once('=')
@@ -129,12 +129,12 @@ impl Source {
         &self.file
     }
 
-    /// Returns the keys of the draft with their values, by letter.
+    /// Returns the top-level keys and their values in alphabetical order.
     pub(super) fn keys(&self) -> &[(String, Given)] {
         &self.keys
     }
 
-    /// Returns the text of a key, where it is one.
+    /// Returns the value of `key` if it is a string.
     pub(super) fn text(&self, key: &str) -> Option<&str> {
         self.keys.iter().find_map(|(name, given)| match given {
             Given::Text(text) if name == key => Some(text.trim()),
@@ -142,8 +142,7 @@ impl Source {
         })
     }
 
-    /// Returns the German text of a key in several languages, where it has one; plain text is
-    /// German.
+    /// Returns the German text of a multilingual field. A plain string counts as German.
     pub(super) fn german(&self, key: &str) -> Option<&str> {
         let of_table = || {
             let (_, given) = self.keys.iter().find(|(name, _)| name == key)?;
@@ -158,7 +157,8 @@ impl Source {
         self.text(key).or_else(of_table)
     }
 
-    /// Returns where something is: its value, or its key; what is not there is where its holder is.
+    /// Returns the position of the value at `path`, or of its key if `of_the_key` is set. Falls
+    /// back to the parent if the path does not exist.
     pub(super) fn place(&self, path: &Path, of_the_key: bool) -> SourcePosition {
         if let Some((key, value)) = self.places.get(path) {
             return if of_the_key { *key } else { *value };
@@ -219,7 +219,7 @@ impl Source {
     }
 }
 
-/// Returns the value before or at a column if it lacks the quotes that would make it TOML.
+/// Returns the value at or before `column` if it is a string that lacks quotes.
 fn unquoted(line: &str, column: usize) -> Option<&str> {
     let (sign, _) = line
         .char_indices()
@@ -237,7 +237,7 @@ fn unquoted(line: &str, column: usize) -> Option<&str> {
     (is_bare && DeValue::parse(value).is_err()).then_some(value)
 }
 
-/// Where the lines of a text begin.
+/// Maps byte offsets to lines and columns.
 struct Lines<'t> {
     text: &'t str,
     starts: Vec<usize>,

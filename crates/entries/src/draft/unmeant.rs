@@ -1,9 +1,9 @@
-//! Recognises files in a folder that nobody intends to publish: hidden files, leftovers of
-//! programs, and secrets.
+//! Detects files that are probably not meant to be published: hidden files, tool artifacts and
+//! secrets.
 
 use memchr::memmem;
 
-/// Names that systems and programs give to what they leave in folders, in small letters.
+/// Lowercase names of files and folders that operating systems and tools create.
 const LEFT_BEHIND: &[&str] = &[
     "thumbs.db",
     "ehthumbs.db",
@@ -16,7 +16,7 @@ const LEFT_BEHIND: &[&str] = &[
     "node_modules",
     "__pycache__",
 ];
-/// Names of files with passwords or keys, in small letters.
+/// Lowercase names of files that typically contain passwords or keys.
 const SECRETS: &[&str] = &[
     ".env",
     ".netrc",
@@ -37,7 +37,7 @@ const SECRETS: &[&str] = &[
     "kennwörter.txt",
     "zugangsdaten.txt",
 ];
-/// Endings of such files.
+/// Extensions of files that typically contain passwords or keys.
 const SECRET_ENDINGS: &[&str] = &[
     ".env",
     ".passphrase",
@@ -49,13 +49,15 @@ const SECRET_ENDINGS: &[&str] = &[
     ".jks",
     ".keystore",
 ];
-/// How private keys begin (RFC 7468) and access tokens that name their issuer.
+/// Prefixes of well-known access tokens.
 const SECRET_BEGINNINGS: &[&[u8]] = &[b"github_pat_", b"ghp_", b"glpat-", b"xoxb-"];
-/// Letters behind such a beginning that make it a token and no talk about one.
+/// Minimum number of characters after the prefix, to distinguish a real token from a mention of
+/// one.
 const TOKEN_LETTERS: usize = 16;
 
-/// Says of a file or folder below one that a draft names whether it is left out: hidden ones,
-/// version control, locks of office programs, and what systems put there.
+/// Returns whether a file or folder is skipped when its parent folder is published.
+///
+/// Covers hidden files, version control data, lock files of office programs, and system files.
 #[must_use]
 pub fn is_left_out(name: &str) -> bool {
     let name = name.to_lowercase();
@@ -66,14 +68,15 @@ pub fn is_left_out(name: &str) -> bool {
         || LEFT_BEHIND.contains(&name.as_str())
 }
 
-/// Says whether a file looks like a secret by its name.
+/// Returns whether a file name suggests that the file contains a secret.
 #[must_use]
 pub fn is_secret_name(name: &str) -> bool {
     let name = name.to_lowercase();
     SECRETS.contains(&name.as_str()) || SECRET_ENDINGS.iter().any(|ending| name.ends_with(ending))
 }
 
-/// Says whether the beginning of a file holds a private key or an access token.
+/// Returns whether `bytes`, the start of a file, contain a private key (RFC 7468) or an access
+/// token.
 #[must_use]
 pub fn holds_secret(bytes: &[u8]) -> bool {
     let has = |wanted: &[u8]| memmem::find(bytes, wanted).is_some();
@@ -95,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_nobody_sees_in_a_folder_is_left_out() {
+    fn skips_hidden_and_system_files() {
         for name in [
             ".git",
             ".env",
@@ -118,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_and_tokens_are_known_by_name_or_content_and_talk_about_them_is_not() {
+    fn detects_secrets_by_name_and_content() {
         assert!(
             is_secret_name("id_ed25519")
                 && is_secret_name("Server.PFX")

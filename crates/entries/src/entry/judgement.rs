@@ -12,15 +12,15 @@ use crate::vocabulary::CRITERION;
 #[derive(Clone, Copy, Debug)]
 pub struct EvaluationView<'a>(&'a TreeMap);
 
-/// A test, with numbers before and after.
+/// A trial with measurements before and after.
 #[derive(Clone, Copy, Debug)]
 pub struct PilotView<'a>(&'a TreeMap);
 
-/// What users of somebody's entry say, in sum; or a reply.
+/// Aggregated user feedback on another publisher's entry, or a reply.
 #[derive(Clone, Copy, Debug)]
 pub struct FeedbackView<'a>(&'a TreeMap);
 
-/// Something that was measured; numbers are decimal text.
+/// A measured quantity. Values are decimal strings.
 #[derive(Clone, Copy, Debug)]
 pub struct Metric<'a>(&'a TreeMap);
 
@@ -29,42 +29,42 @@ impl<'a> EvaluationView<'a> {
         body.get("limitations").map(|_| Self(body))
     }
 
-    /// Returns the type, of the vocabulary `evaluation-type`.
+    /// Returns the type (vocabulary `evaluation-type`).
     #[must_use]
     pub fn evaluation_type(&self) -> Option<&'a str> {
         self.0.text("type")
     }
 
-    /// Returns the entries that it is about.
+    /// Returns the evaluated entries.
     #[must_use]
     pub fn about(&self) -> Vec<EntryRef> {
         refs(self.0, "about")
     }
 
-    /// Returns who commissioned it, where that is an entry.
+    /// Returns the commissioning organisation, if given as a reference.
     #[must_use]
     pub fn commissioned_by(&self) -> Option<EntryRef> {
         EntryRef::of(self.0.map("commissioned_by")?.map("ref")?)
     }
 
-    /// Returns the name of who commissioned it, where no entry is named.
+    /// Returns the commissioning organisation, if given by name.
     #[must_use]
     pub fn commissioned_by_name(&self) -> Option<&'a str> {
         self.0.map("commissioned_by")?.text("name")
     }
 
-    /// Returns the period.
+    /// Returns the start date and the optional end date.
     #[must_use]
     pub fn period(&self) -> Option<(Date, Option<Date>)> {
         period(self.0)
     }
 
-    /// Returns the scores by criterion, 1 weak to 5 strong, in the order of the vocabulary.
+    /// Returns the score for each criterion, from 1 (weak) to 5 (strong), in vocabulary order.
     pub fn scores(&self) -> impl Iterator<Item = (&'static str, u64)> + use<'a> {
         scores(self.0.map("scores"))
     }
 
-    /// Returns what is to be learned.
+    /// Returns the lessons learned.
     #[must_use]
     pub fn lessons(&self) -> Vec<LangMap<'a>> {
         self.0
@@ -74,7 +74,7 @@ impl<'a> EvaluationView<'a> {
             .collect()
     }
 
-    /// Returns the limits of what it says.
+    /// Returns the limitations of the findings.
     #[must_use]
     pub fn limitations(&self) -> Option<LangMap<'a>> {
         self.0.get("limitations").and_then(LangMap::of)
@@ -86,37 +86,35 @@ impl<'a> PilotView<'a> {
         body.get("question").map(|_| Self(body))
     }
 
-    /// Returns the services and assets that are tested.
+    /// Returns the services and assets under test.
     #[must_use]
     pub fn about(&self) -> Vec<EntryRef> {
         refs(self.0, "about")
     }
 
-    /// Returns the period.
+    /// Returns the start date and the optional end date.
     #[must_use]
     pub fn period(&self) -> Option<(Date, Option<Date>)> {
         period(self.0)
     }
 
-    /// Returns the recommendation, of the vocabulary `recommendation`.
+    /// Returns the recommendation (vocabulary `recommendation`).
     #[must_use]
     pub fn recommendation(&self) -> Option<&'a str> {
         self.0.text("recommendation")
     }
 
-    /// Returns how it is done, of the vocabulary `method`.
+    /// Returns the methods used (vocabulary `method`).
     #[must_use]
     pub fn methods(&self) -> Vec<&'a str> {
         self.0.texts("methods").collect()
     }
 
-    /// Returns what was found.
     #[must_use]
     pub fn findings(&self) -> Option<LangMap<'a>> {
         self.0.get("findings").and_then(LangMap::of)
     }
 
-    /// Returns what is measured.
     pub fn metrics(&self) -> impl Iterator<Item = Metric<'a>> + use<'a> {
         self.0
             .items("metrics")
@@ -126,25 +124,23 @@ impl<'a> PilotView<'a> {
 }
 
 impl<'a> Metric<'a> {
-    /// Returns what is measured.
     #[must_use]
     pub fn name(&self) -> Option<LangMap<'a>> {
         self.0.get("name").and_then(LangMap::of)
     }
 
-    /// Returns the unit.
     #[must_use]
     pub fn unit(&self) -> Option<&'a str> {
         self.0.text("unit")
     }
 
-    /// Returns the number before.
+    /// Returns the value measured before the trial.
     #[must_use]
     pub fn baseline(&self) -> Option<&'a str> {
         self.0.text("baseline")
     }
 
-    /// Returns the number after.
+    /// Returns the value measured after the trial.
     #[must_use]
     pub fn actual(&self) -> Option<&'a str> {
         self.0.text("actual")
@@ -156,7 +152,7 @@ impl<'a> FeedbackView<'a> {
         (body.get("about").is_some() || body.get("reply_to").is_some()).then_some(Self(body))
     }
 
-    /// Returns the entry that users speak of; nothing in a reply.
+    /// Returns the entry that the feedback is about, or `None` for a reply.
     #[must_use]
     pub fn about(&self) -> Option<EntryRef> {
         EntryRef::of(self.0.map("about")?)
@@ -168,24 +164,24 @@ impl<'a> FeedbackView<'a> {
         EntryRef::of(self.0.map("reply_to")?)
     }
 
-    /// Returns who answered, of the vocabulary `audience`.
+    /// Returns the group of respondents (vocabulary `audience`).
     #[must_use]
     pub fn audience(&self) -> Option<&'a str> {
         self.0.text("audience")
     }
 
-    /// Returns how many answered.
+    /// Returns the number of responses.
     #[must_use]
     pub fn responses(&self) -> Option<u64> {
         self.0.uint("responses")
     }
 
-    /// Returns the ratings by criterion, 1 weak to 5 strong, in the order of the vocabulary.
+    /// Returns the rating for each criterion, from 1 (weak) to 5 (strong), in vocabulary order.
     pub fn ratings(&self) -> impl Iterator<Item = (&'static str, u64)> + use<'a> {
         scores(self.0.map("ratings"))
     }
 
-    /// Returns the summary, or the reply.
+    /// Returns the summary of the responses, or the text of the reply.
     #[must_use]
     pub fn text(&self) -> Option<LangMap<'a>> {
         self.0.get("text").and_then(LangMap::of)

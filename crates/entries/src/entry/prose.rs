@@ -1,11 +1,11 @@
-//! Collects the texts and names in an entry's own fields for the search index.
+//! Collects texts and names from an entry's body for the search index.
 
 use super::Entry;
 use crate::language::LangMap;
 use crate::schema::{self, Field, Shape};
 use crate::tree::{Tree, TreeMap};
 
-/// Fields whose texts name the items of a bill, not what the entry is about.
+/// Fields that are not indexed, because they label cost items rather than describe the entry.
 const BILLS: [&str; 2] = ["costs", "fees"];
 
 /// Texts and names found in a body.
@@ -16,15 +16,15 @@ struct Found<'a> {
 }
 
 impl Entry {
-    /// Returns the texts of the kind's own fields in their order: the need of a request, the goals
-    /// of a strategy. The features of an asset are not among them, see
-    /// [`super::AssetView::features`]; nor are the items of a bill.
+    /// Returns the texts in the body in schema order, such as the goals of a strategy.
+    ///
+    /// Excludes cost items and the features of an asset (see [`super::AssetView::features`]).
     #[must_use]
     pub fn body_texts(&self) -> Vec<LangMap<'_>> {
         self.found().texts
     }
 
-    /// Returns the names of organisations in the kind's own fields.
+    /// Returns the organisation names in the body.
     #[must_use]
     pub fn body_names(&self) -> Vec<&str> {
         self.found().names

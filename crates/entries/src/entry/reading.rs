@@ -1,4 +1,4 @@
-//! The reader's view of an entry. Authors are strict, readers are tolerant.
+//! Tolerant reading of received entries. Only authors apply the strict rules.
 
 use super::{Entry, Writer};
 use crate::schema::{self, Fault, Known, tolerant};
@@ -6,24 +6,26 @@ use crate::schema::{self, Fault, Known, tolerant};
 /// An entry reduced to what this version understands and may show.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Reading {
-    /// The entry without unknown and invalid fields. Its bytes and digest are unchanged. Terms,
-    /// languages and licences may be unknown, but are safe to show as text.
+    /// The entry with unknown and invalid fields removed. It keeps the original bytes and digest.
+    ///
+    /// It may still contain unknown terms, languages and licences, which are safe to display as
+    /// text.
     pub entry: Entry,
     /// Whether the entry is searched and counted.
     pub status: Status,
 }
 
-/// A reader's verdict on an entry. Entries are stored and relayed regardless of it.
+/// Whether a reader can use an entry. Entries are stored and relayed regardless of their status.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Status {
     /// Searched and counted, even if its kind is unknown.
     Readable {
-        /// Faults of the optional values that were removed.
+        /// Errors that caused optional values to be removed.
         hidden: Vec<Fault>,
     },
-    /// Left out: it has a later version, or `crit` names a field that is not understood.
+    /// Ignored, because the format version is newer or `crit` names an unknown field.
     NeedsUpgrade,
-    /// Left out: a required field is missing or invalid.
+    /// Ignored, because a required field is missing or invalid.
     Invalid(Vec<Fault>),
 }
 
@@ -34,7 +36,7 @@ impl Status {
         matches!(self, Self::Readable { .. })
     }
 
-    /// Returns the faults for which fields or the whole entry are left out.
+    /// Returns the errors that caused fields or the entire entry to be ignored.
     #[must_use]
     pub fn faults(&self) -> &[Fault] {
         match self {
@@ -45,7 +47,7 @@ impl Status {
 }
 
 impl Entry {
-    /// Whether readers of this version have to leave the entry out.
+    /// Whether the entry requires a newer version of this program.
     #[must_use]
     pub fn needs_upgrade(&self) -> bool {
         let schema = self.kind().map_or(&tolerant::ANY_KIND, schema::of);

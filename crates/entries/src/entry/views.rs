@@ -10,7 +10,7 @@ use crate::language::LangMap;
 use crate::scalar;
 use crate::tree::{Tree, TreeMap};
 
-/// Declares getters that return the text, number or list of texts under a key.
+/// Generates getters that read the field of the same name.
 macro_rules! getters {
     ($($(#[doc = $doc:literal])+ $name:ident: $get:ident;)*) => {
         $($(#[doc = $doc])+ #[must_use] pub fn $name(&self) -> getters!(@type $get) { getters!(@read self, $name, $get) })*
@@ -37,7 +37,7 @@ macro_rules! getters {
     (@read $self:ident, $name:ident, reference) => { EntryRef::of($self.0.map(stringify!($name))?) };
 }
 
-/// An office with its role mailbox.
+/// Contact details of an office.
 #[derive(Clone, Copy, Debug)]
 pub struct Contact<'a>(&'a TreeMap);
 
@@ -47,37 +47,37 @@ impl<'a> Contact<'a> {
     }
 
     getters! {
-        /// Returns the office.
+        /// Returns the name of the office.
         role: lang;
-        /// Returns the role mailbox.
+        /// Returns the office's email address.
         email: text;
-        /// Returns the telephone number, international.
+        /// Returns the phone number in international format.
         phone: text;
-        /// Returns the web page; never fetched.
+        /// Returns the URL of the web page. The node never fetches it.
         url: text;
     }
 }
 
-/// Where a mirrored asset came from.
+/// The origin of a mirrored asset.
 #[derive(Clone, Copy, Debug)]
 pub struct MirrorView<'a>(pub(super) &'a TreeMap);
 
 impl<'a> MirrorView<'a> {
     getters! {
-        /// Returns the name or address of the public directory.
+        /// Returns the name or URL of the public directory.
         source: text;
-        /// Returns the day on which the entry was compared with that directory.
+        /// Returns the date on which the entry was compared with the directory.
         as_of: date;
     }
 
-    /// Says whether the directory no longer lists the software.
+    /// Returns whether the software has been removed from the directory.
     #[must_use]
     pub fn is_delisted(&self) -> bool {
         self.0.get("delisted").and_then(Tree::as_bool) == Some(true)
     }
 }
 
-/// Where more is to be found; never fetched.
+/// A link to further information. The node never fetches it.
 #[derive(Clone, Copy, Debug)]
 pub struct Link<'a>(&'a TreeMap);
 
@@ -87,16 +87,16 @@ impl<'a> Link<'a> {
     }
 
     getters! {
-        /// Returns where it leads, of the vocabulary `rel`.
+        /// Returns the link relation (vocabulary `rel`).
         rel: text;
-        /// Returns the address.
+        /// Returns the URL.
         url: text;
         /// Returns the label.
         label: lang;
     }
 }
 
-/// What something costs.
+/// A cost item.
 #[derive(Clone, Copy, Debug)]
 pub struct Cost<'a>(&'a TreeMap);
 
@@ -106,24 +106,24 @@ impl<'a> Cost<'a> {
     }
 
     getters! {
-        /// Returns what for.
+        /// Returns the description of the item.
         what: lang;
-        /// Returns what it is counted by, of the vocabulary `cost-basis`.
+        /// Returns the billing basis (vocabulary `cost-basis`).
         basis: text;
         /// Returns the year.
         year: uint;
-        /// Returns how certain it is, of the vocabulary `cost-confidence`.
+        /// Returns the reliability of the amount (vocabulary `cost-confidence`).
         confidence: text;
     }
 
-    /// Returns the amount, gross, in cents of a euro.
+    /// Returns the gross amount in euro cents.
     #[must_use]
     pub fn cents(&self) -> Option<u64> {
         self.0.uint("eur")
     }
 }
 
-/// Who a publisher is.
+/// A publisher's profile.
 #[derive(Clone, Copy, Debug)]
 pub struct CountyView<'a>(&'a TreeMap);
 
@@ -133,29 +133,28 @@ impl<'a> CountyView<'a> {
     }
 
     getters! {
-        /// Returns the level, of the vocabulary `level`.
+        /// Returns the administrative level (vocabulary `level`).
         level: text;
-        /// Returns what people type.
+        /// Returns the publisher's short name, a slug.
         short_name: text;
-        /// Returns the area in km², decimal.
+        /// Returns the area in km², as a decimal string.
         area_km2: text;
         /// The day on which the publisher last confirmed that its entries are still accurate.
         confirmed_on: date;
     }
 
-    /// Returns the AGS; a partner has none.
+    /// Returns the AGS, or `None` for a partner.
     #[must_use]
     pub fn ags(&self) -> Option<Ags> {
         self.0.text("ags")?.parse().ok()
     }
 
-    /// Returns the NUTS 3 code.
     #[must_use]
     pub fn nuts3(&self) -> Option<&'a str> {
         self.0.map("nuts3")?.text("code")
     }
 
-    /// Returns the inhabitants with the day they were counted.
+    /// Returns the population and its reference date.
     #[must_use]
     pub fn population(&self) -> Option<(u64, Date)> {
         let population = self.0.map("population")?;
@@ -165,14 +164,14 @@ impl<'a> CountyView<'a> {
         ))
     }
 
-    /// Returns scheme and code of the type of rural area.
+    /// Returns the rural area classification as scheme and code.
     #[must_use]
     pub fn rural_type(&self) -> Option<(&'a str, &'a str)> {
         let rural = self.0.map("rural_type")?;
         Some((rural.text("scheme")?, rural.text("code")?))
     }
 
-    /// Returns the former keys of counties that were merged into this one.
+    /// Returns the AGS of the former counties that were merged into this one.
     pub fn predecessors(&self) -> impl Iterator<Item = Ags> {
         self.0
             .texts("predecessors")
@@ -196,7 +195,7 @@ impl<'a> CountyView<'a> {
     }
 }
 
-/// Where a publisher's nodes are reached.
+/// The list of a publisher's nodes and their addresses.
 #[derive(Clone, Copy, Debug)]
 pub struct NodeView<'a>(&'a TreeMap);
 
@@ -210,11 +209,10 @@ impl<'a> NodeView<'a> {
     }
 
     getters! {
-        /// Returns where exports are public.
+        /// Returns the URL of the public exports.
         export_url: text;
     }
 
-    /// Returns the nodes.
     pub fn nodes(&self) -> impl Iterator<Item = OnePeer<'a>> + use<'a> {
         self.0
             .items("nodes")
@@ -224,7 +222,7 @@ impl<'a> NodeView<'a> {
 }
 
 impl<'a> OnePeer<'a> {
-    /// Returns by what the node proves that it belongs to a publisher; see
+    /// Returns the node's signature proving that it belongs to the publisher. See
     /// [`ThisNode::statement`](crate::ThisNode::statement).
     #[must_use]
     pub fn proof(&self) -> Option<Signature> {
@@ -235,16 +233,16 @@ impl<'a> OnePeer<'a> {
     }
 
     getters! {
-        /// Returns the peer's id, base58.
+        /// Returns the peer id in base58.
         peer_id: text;
-        /// Returns its literal addresses; none means that it only dials.
+        /// Returns the node's addresses. Empty if the node only makes outbound connections.
         addresses: texts;
-        /// Returns the GiB pledged for others' files.
+        /// Returns the storage pledged for other publishers' files, in GiB.
         storage_gib: uint;
     }
 }
 
-/// Something people or offices can use today.
+/// A service available to residents or offices.
 #[derive(Clone, Copy, Debug)]
 pub struct ServiceView<'a>(&'a TreeMap);
 
@@ -254,23 +252,23 @@ impl<'a> ServiceView<'a> {
     }
 
     getters! {
-        /// Returns the day it became public.
+        /// Returns the launch date.
         since: date;
-        /// Returns its last day.
+        /// Returns the last day of operation.
         until: date;
-        /// Returns whom it is for, of the vocabulary `audience`.
+        /// Returns the target groups (vocabulary `audience`).
         audience: texts;
-        /// Returns who runs it, of the vocabulary `operating-model`.
+        /// Returns the operating model (vocabulary `operating-model`).
         operating_model: text;
         /// Returns the assets it uses.
         uses: refs;
-        /// Returns the keys of the area; none means the publisher's own.
+        /// Returns the AGS of the areas served. Empty means the publisher's own area.
         area: texts;
-        /// Returns what users pay.
+        /// Returns the fees charged to users.
         fees: costs;
-        /// Returns the days of processing.
+        /// Returns the processing time in days.
         processing_days: uint;
-        /// Returns how accessible it is, of the vocabulary `accessibility`.
+        /// Returns the accessibility level (vocabulary `accessibility`).
         accessibility: text;
         /// Returns the LeiKa keys.
         leika: texts;
@@ -278,7 +276,7 @@ impl<'a> ServiceView<'a> {
         ozg: texts;
     }
 
-    /// Returns the channels with their address: values of the vocabulary `channel`.
+    /// Returns the type (vocabulary `channel`) and optional URL of each channel.
     pub fn channels(&self) -> impl Iterator<Item = (&'a str, Option<&'a str>)> + use<'a> {
         self.0
             .items("channels")
@@ -287,15 +285,15 @@ impl<'a> ServiceView<'a> {
     }
 }
 
-/// Something another county can take over.
+/// Software, a document or another resource that other counties can reuse.
 #[derive(Clone, Copy, Debug)]
 pub struct AssetView<'a>(&'a TreeMap);
 
-/// A file or folder as the author named it.
+/// A file or folder listed by the author.
 #[derive(Clone, Copy, Debug)]
 pub struct FileView<'a>(&'a TreeMap);
 
-/// What the entry says of its files; the list itself is fetched by the digest.
+/// Digest, total size and file count of an asset. The manifest itself is fetched by its digest.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct ManifestSummary {
     digest: Digest,
@@ -308,7 +306,7 @@ impl<'a> AssetView<'a> {
         body.text("type").map(|_| Self(body))
     }
 
-    /// Returns the type, of the vocabulary `asset-type`.
+    /// Returns the type (vocabulary `asset-type`).
     #[must_use]
     pub fn asset_type(&self) -> Option<&'a str> {
         self.0.text("type")
@@ -317,13 +315,13 @@ impl<'a> AssetView<'a> {
     getters! {
         /// Returns the licence, an SPDX expression.
         licence: text;
-        /// Returns who holds the copyright.
+        /// Returns the copyright holder.
         copyright: text;
-        /// Returns the version; opaque, never ordered.
+        /// Returns the version. Versions are opaque and have no order.
         version: text;
-        /// Returns the day the version was released.
+        /// Returns the release date of this version.
         released: date;
-        /// Returns where the source code is.
+        /// Returns the URL of the source repository.
         repository: text;
         /// Returns the features.
         features: langs;
@@ -331,41 +329,41 @@ impl<'a> AssetView<'a> {
         standards: texts;
         /// Returns the LeiKa keys.
         leika: texts;
-        /// Returns what a county must bring.
+        /// Returns the prerequisites for adopting the asset.
         requirements: lang;
-        /// Returns who can run it, of the vocabulary `operating-model`.
+        /// Returns the supported operating models (vocabulary `operating-model`).
         operating_models: texts;
-        /// Returns how accessible it is, of the vocabulary `accessibility`.
+        /// Returns the accessibility level (vocabulary `accessibility`).
         accessibility: text;
-        /// Returns what adopters pay.
+        /// Returns the costs for adopters.
         costs: costs;
-        /// Returns what personal data it processes, of the vocabulary `privacy`.
+        /// Returns the category of personal data processed (vocabulary `privacy`).
         privacy: text;
-        /// Returns the days it takes to introduce it.
+        /// Returns the rollout effort in person-days.
         effort_days: uint;
-        /// Returns what follows it.
+        /// Returns the asset that replaces this one.
         successor: reference;
-        /// Returns the entries that describe the same; addresses among them are in
+        /// Returns the entries that describe the same asset. For URLs, see
         /// [`AssetView::same_as_urls`].
         same_as: refs;
-        /// Returns the entries it is based on; addresses among them are in
+        /// Returns the entries that this asset is based on. For URLs, see
         /// [`AssetView::based_on_urls`].
         based_on: refs;
     }
 
-    /// Returns the addresses that describe the same.
+    /// Returns the URLs that describe the same asset.
     #[must_use]
     pub fn same_as_urls(&self) -> Vec<&'a str> {
         self.0.texts("same_as").collect()
     }
 
-    /// Returns the addresses it is based on.
+    /// Returns the URLs of works that this asset is based on.
     #[must_use]
     pub fn based_on_urls(&self) -> Vec<&'a str> {
         self.0.texts("based_on").collect()
     }
 
-    /// Returns who keeps it up, of the vocabulary `maintenance`, and until when.
+    /// Returns the maintenance type (vocabulary `maintenance`) and its optional end date.
     #[must_use]
     pub fn maintenance(&self) -> Option<(&'a str, Option<Date>)> {
         let maintenance = self.0.map("maintenance")?;
@@ -375,13 +373,13 @@ impl<'a> AssetView<'a> {
         ))
     }
 
-    /// Returns who keeps it up, where that is an entry.
+    /// Returns the maintainer, if given as a reference.
     #[must_use]
     pub fn maintainer(&self) -> Option<EntryRef> {
         EntryRef::of(self.0.map("maintenance")?.map("by")?.map("ref")?)
     }
 
-    /// Returns the name of who keeps it up, where no entry is named.
+    /// Returns the maintainer, if given by name.
     #[must_use]
     pub fn maintainer_name(&self) -> Option<&'a str> {
         self.0.map("maintenance")?.map("by")?.text("name")
@@ -393,7 +391,7 @@ impl<'a> AssetView<'a> {
         self.0.map("software")
     }
 
-    /// Returns the files and folders as the author named them.
+    /// Returns the files and folders listed by the author.
     pub fn files(&self) -> impl Iterator<Item = FileView<'a>> + use<'a> {
         self.0
             .items("files")
@@ -401,7 +399,7 @@ impl<'a> AssetView<'a> {
             .filter_map(|item| item.as_map().map(FileView))
     }
 
-    /// Returns digest, size and number of the files.
+    /// Returns the manifest digest, total size and file count.
     #[must_use]
     pub fn manifest(&self) -> Option<ManifestSummary> {
         ManifestSummary::of(self.0)
@@ -410,9 +408,9 @@ impl<'a> AssetView<'a> {
 
 impl<'a> FileView<'a> {
     getters! {
-        /// Returns the path, of a file or of a folder.
+        /// Returns the path of the file or folder.
         path: text;
-        /// Returns what it is for, of the vocabulary `file-role`.
+        /// Returns the purpose of the file (vocabulary `file-role`).
         role: text;
         /// Returns the label.
         label: lang;
@@ -435,7 +433,7 @@ impl ManifestSummary {
         self.digest
     }
 
-    /// Returns the bytes of all files together.
+    /// Returns the total size of all files in bytes.
     #[must_use]
     pub const fn bytes(&self) -> u64 {
         self.bytes
@@ -448,7 +446,7 @@ impl ManifestSummary {
     }
 }
 
-/// "We use what they made."
+/// A publisher's statement that it uses another publisher's entry.
 #[derive(Clone, Debug)]
 pub struct AdoptionView<'a>(&'a TreeMap, EntryRef, &'a str);
 
@@ -461,19 +459,19 @@ impl<'a> AdoptionView<'a> {
         ))
     }
 
-    /// Returns what is adopted, pinned to the version that was adopted.
+    /// Returns the adopted entry, pinned to the adopted version.
     #[must_use]
     pub const fn about(&self) -> &EntryRef {
         &self.1
     }
 
-    /// Returns the stage, of the vocabulary `stage`.
+    /// Returns the current stage (vocabulary `stage`).
     #[must_use]
     pub const fn stage(&self) -> &'a str {
         self.2
     }
 
-    /// Returns the stages with their days, in the order of the vocabulary.
+    /// Returns the start date of each stage, in vocabulary order.
     pub fn dates(&self) -> impl Iterator<Item = (&'static str, Date)> + use<'a> {
         let dates = self.0.map("dates");
         crate::vocabulary::STAGE
@@ -482,27 +480,27 @@ impl<'a> AdoptionView<'a> {
     }
 
     getters! {
-        /// Returns the version in use; it may be another one than [`Self::about`] had.
+        /// Returns the version in use, which may differ from the one pinned by [`Self::about`].
         version: text;
-        /// Returns the day of the last confirmation.
+        /// Returns the date of the last confirmation.
         confirmed_on: date;
-        /// Returns who runs it, of the vocabulary `operating-model`.
+        /// Returns the operating model (vocabulary `operating-model`).
         operating_model: text;
-        /// Returns how it is connected, of the vocabulary `connection`.
+        /// Returns the type of integration with existing software (vocabulary `connection`).
         connection: text;
-        /// Returns why it ended, of the vocabulary `ended-reason`.
+        /// Returns the reason the adoption ended (vocabulary `ended-reason`).
         ended_reason: text;
-        /// Returns what took its place.
+        /// Returns the entry that replaced the adopted one.
         replaced_by: reference;
-        /// Returns what it costs.
+        /// Returns the adopter's costs.
         costs: costs;
-        /// Returns the days spent.
+        /// Returns the effort in person-days.
         effort_days: uint;
         /// Returns the note.
         note: lang;
-        /// Returns what was changed to fit.
+        /// Returns a description of local adaptations.
         adaptations: lang;
-        /// Returns what was learned.
+        /// Returns the lessons learned.
         lessons: lang;
     }
 }

@@ -1,16 +1,17 @@
-//! Finds names of persons in running text.
+//! Finds personal names in free text.
 //!
-//! German capitalises every noun, so a name is recognised only by what precedes it: a form of
-//! address, a role that introduces a person, or a common given name.
+//! German capitalises every noun, so a name is recognised only by the preceding word: an honorific,
+//! a role that introduces a person, or a common given name.
 
 use std::collections::HashSet;
 use std::sync::LazyLock;
 
 use super::role::is_organisation_word;
 
-/// Forms of address that are followed by a surname.
+/// Honorifics that precede a surname.
 const HONORIFICS: &str = "Herr Herrn Frau Hr. Fr. Dr Dr. Prof Prof. Mr Mr. Mrs Mrs. Ms Ms.";
-/// Words after which a form of address is an ordinary noun or a weekday (`jede Frau`, `bis Fr.`).
+/// Words indicating that the following honorific is really a noun or a weekday (`jede Frau`, `bis
+/// Fr.`).
 const NOT_BEFORE_HONORIFIC: &str =
     "eine einer jede jeder keine keiner als mo. di. mi. do. bis jeden am";
 /// Roles that are followed by a full name.
@@ -33,9 +34,9 @@ const GIVEN_NAMES: &str = "Ahmet Alexander Alexandra Ali Andrea Andreas Angelika
     Susanne Sven Tanja Thomas Thorsten Tim Tobias Torsten Ulrich Ulrike Ursula Ute Uwe Volker \
     Werner Wolfgang Yvonne";
 const PARTICLES: &str = "von van de zu";
-/// Endings of streets and institutions that are named after a person.
+/// Suffixes of streets and institutions that are named after a person.
 const NAMESAKES: &str = "straße str. allee platz schule gymnasium klinik haus preis";
-/// Maximum number of words of a name, after the word that introduces it.
+/// Maximum number of words in a name, excluding the word that introduces it.
 const WORDS_MAX: usize = 4;
 
 /// Fast pre-filter: every word of every received entry is looked up here.
@@ -44,7 +45,7 @@ static INTRODUCERS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
     lists.iter().flat_map(|list| list.split(' ')).collect()
 });
 
-/// Returns the first mention of a person in a text, with its form of address.
+/// Returns the first personal name in `text`, including its honorific.
 #[must_use]
 pub fn name_in_text(text: &str) -> Option<String> {
     text.lines().find_map(|line| {

@@ -1,10 +1,10 @@
-//! Recognises mail addresses in texts, and whether they belong to an office or a person.
+//! Finds email addresses in text and classifies them as office or personal addresses.
 
 use std::ops::Range;
 
 use super::role::is_office_in_mailbox;
 
-/// Providers of mailboxes that people use privately; an office has its own domain.
+/// Domains of consumer email providers. Offices use their own domain.
 const CONSUMER_DOMAINS: &[&str] = &[
     "1und1.de",
     "arcor.de",
@@ -37,23 +37,23 @@ const CONSUMER_DOMAINS: &[&str] = &[
     "ymail.com",
 ];
 
-/// Providers with many national endings, such as `gmx.at` or `yahoo.co.uk`.
+/// Consumer providers with many country domains, such as `gmx.at` or `yahoo.co.uk`.
 const CONSUMER_NAMES: &[&str] = &["aol", "gmx", "hotmail", "live", "outlook", "yahoo"];
 
-/// What the form of a mail address says of its owner.
+/// The likely owner of an email address.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Owner {
-    /// An office: a word for one stands in the mailbox.
+    /// An office: the local part contains an office keyword.
     Role,
-    /// A person, by a mailbox `first.last`.
+    /// A person: the local part has the form `first.last`.
     Person,
-    /// A person, by a provider of private mailboxes.
+    /// A person: the domain belongs to a consumer provider.
     Consumer,
-    /// Neither can be told, as of `muster@kreis.example`.
+    /// Cannot be determined, as for `muster@kreis.example`.
     Unclear,
 }
 
-/// Says whether a text is a mail address: `^[a-z0-9.+_-]{1,64}@([a-z0-9-]+\.)+[a-z]{2,24}$`.
+/// Returns whether `text` matches `^[a-z0-9.+_-]{1,64}@([a-z0-9-]+\.)+[a-z]{2,24}$`.
 #[must_use]
 pub fn is_email(text: &str) -> bool {
     let Some((local, domain)) = text.split_once('@') else {
@@ -74,7 +74,7 @@ pub fn is_email(text: &str) -> bool {
         && top.bytes().all(|b| b.is_ascii_lowercase())
 }
 
-/// Judges a mail address by its form.
+/// Guesses the owner of an email address.
 #[must_use]
 pub fn owner(address: &str) -> Owner {
     let address = address.to_lowercase();
@@ -88,7 +88,7 @@ pub fn owner(address: &str) -> Owner {
     {
         return Owner::Role;
     }
-    // `max.muster2` and `anna-lena_meyer`, but not `fd.32`.
+    // Matches `max.muster2` and `anna-lena_meyer`, but not `fd.32`.
     let names = local
         .split(['.', '_'])
         .filter(|part| part.chars().any(char::is_alphabetic))
@@ -116,8 +116,9 @@ fn is_consumer(domain: &str) -> bool {
             .is_some_and(|name| CONSUMER_NAMES.contains(&name))
 }
 
-/// Returns where mail addresses stand in a text, in order, also those written with `(at)` or
-/// `[at]`, and each in lower case with `@`.
+/// Finds the email addresses in `text`, including those written with `(at)` or `[at]`.
+///
+/// Returns the byte range of each address and its normalised form (lowercase, with `@`), in order.
 #[must_use]
 pub fn mail_addresses(text: &str) -> Vec<(Range<usize>, String)> {
     let is_domain = |c: char| c.is_alphanumeric() || matches!(c, '.' | '-');
@@ -144,7 +145,7 @@ pub fn mail_addresses(text: &str) -> Vec<(Range<usize>, String)> {
     found
 }
 
-/// Where `@` stands, or `(at)` and `[at]` with the spaces around them.
+/// Returns the ranges of `@`, `(at)` and `[at]`. The last two include adjacent spaces.
 fn at_signs(text: &str) -> impl Iterator<Item = Range<usize>> {
     text.match_indices(['@', '(', '['])
         .filter_map(|(start, sign)| {
@@ -167,7 +168,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_word_for_an_office_makes_a_role_mailbox() {
+    fn office_keyword_implies_role() {
         for address in [
             "digitalisierung@lk-uelzen.example",
             "poststelle@kreis.example",
@@ -190,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn persons_and_private_providers_are_told() {
+    fn detects_personal_addresses() {
         for address in [
             "max.muster@kreis.example",
             "m.muster2@kreis.example",
@@ -219,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_inside_a_text_is_found_in_every_spelling() {
+    fn finds_addresses_in_text() {
         let found = |text: &str| {
             mail_addresses(text)
                 .into_iter()
@@ -247,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn the_form_of_an_address_is_exact() {
+    fn rejects_malformed_addresses() {
         for text in [
             "", "a", "a@b", "a@b.d", "A@b.de", "a@.de", "a@b..de", "a@@b.de", "a@b.de1", "@b.de",
         ] {

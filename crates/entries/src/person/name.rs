@@ -1,20 +1,20 @@
-//! Guesses whether a name is that of a person or of an organisation.
+//! Guesses whether a name refers to a person or an organisation.
 //!
-//! It judges by the form and has no register of names. In doubt, a name counts as a person's.
+//! Uses only the form of the name, not a name list. Doubtful cases count as personal.
 
 use super::role::is_organisation_word;
 
-/// Forms of address and titles that mean a person.
+/// Honorifics and titles that indicate a person.
 const HONORIFICS: &[&str] = &["herr", "herrn", "frau", "dr", "prof", "mr", "mrs", "dott"];
 
-/// Returns the first word of a text that addresses a person, such as `Frau` or `Dr.`.
+/// Returns the first honorific in `text`, such as `Frau` or `Dr.`.
 pub(super) fn honorific(text: &str) -> Option<&str> {
     text.split(|c: char| !c.is_alphanumeric())
         .find(|word| HONORIFICS.contains(&word.to_lowercase().as_str()))
 }
 
-/// Says whether a name may be a person's: an honorific, or two to five words in capitals of which
-/// none is an organisation's or a role's.
+/// Returns whether `name` looks personal: it has an honorific, or consists of two to five
+/// capitalised words without an organisation or role keyword.
 #[must_use]
 pub fn is_person_name(name: &str) -> bool {
     let words = words(name);
@@ -24,7 +24,7 @@ pub fn is_person_name(name: &str) -> bool {
             && words.iter().all(|word| is_name_part(word))
 }
 
-/// Says whether a name carries a word of an organisation or a role.
+/// Returns whether `name` contains an organisation or role keyword.
 #[must_use]
 pub fn is_organisation(name: &str) -> bool {
     let lower = name.to_lowercase();
@@ -76,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_of_persons_are_told() {
+    fn detects_personal_names() {
         for name in [
             "Max Muster",
             "Dr. Muster",
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn names_of_organisations_are_no_persons() {
+    fn organisations_are_not_persons() {
         for name in [
             "Landkreis Uelzen",
             "Stadt Bad Belzig",

@@ -180,7 +180,7 @@ const ROLE_WORDS: &[&str] = &[
     "zulassung",
 ];
 
-/// Ends of compound words that name an office.
+/// Suffixes of compound words that name an office.
 const ROLE_ENDINGS: &[&str] = &[
     "amt",
     "behoerde",
@@ -197,7 +197,7 @@ const ROLE_ENDINGS: &[&str] = &[
     "verwaltung",
 ];
 
-/// Words, in lower case and without points, that stand in the names of organisations only.
+/// Words that indicate an organisation, in lowercase and without dots.
 const ORGANISATION_WORDS: &[&str] = &[
     "ab",
     "ag",
@@ -259,7 +259,7 @@ const ORGANISATION_WORDS: &[&str] = &[
     "ville",
 ];
 
-/// Parts of words that stand in the names of organisations only.
+/// Substrings that indicate an organisation.
 const ORGANISATION_STEMS: &[&str] = &[
     "agentur",
     "behörde",
@@ -283,15 +283,15 @@ const ORGANISATION_STEMS: &[&str] = &[
     "zentrale",
 ];
 
-/// Says whether a word, in lower case, names an office or a role.
+/// Returns whether the lowercase `word` names an office or a role.
 pub(super) fn is_role(word: &str) -> bool {
     ROLE_WORDS.contains(&word) || ROLE_ENDINGS.iter().any(|ending| word.ends_with(ending))
 }
 
-/// Says whether a part of a mailbox names an office, also within a compound: `digitalisierung`,
-/// `kreisentwicklung`.
+/// Returns whether a segment of an email's local part names an office. Also matches inside
+/// compounds, such as `kreisentwicklung`.
 ///
-/// In the name of somebody that would be too much: Stadtler is no town.
+/// Substring matching is too loose for personal names: `Stadtler` would match `stadt`.
 pub(super) fn is_office_in_mailbox(part: &str) -> bool {
     is_role(part)
         || ROLE_WORDS
@@ -299,7 +299,7 @@ pub(super) fn is_office_in_mailbox(part: &str) -> bool {
             .any(|word| word.len() > 4 && part.contains(word))
 }
 
-/// Says whether a word of a name, in lower case, is an organisation's or a role's.
+/// Returns whether the lowercase `word` indicates an organisation or a role.
 pub(super) fn is_organisation_word(word: &str) -> bool {
     ORGANISATION_WORDS.contains(&word)
         || ORGANISATION_STEMS.iter().any(|stem| word.contains(stem))

@@ -1,11 +1,11 @@
-//! Recognises telephone numbers in texts, and compares them whatever their spelling.
+//! Finds phone numbers in text and normalises them for comparison.
 
 use std::ops::Range;
 
-/// Digits that two spellings of one number share at least: fewer would match years and versions.
+/// Minimum number of significant digits. Shorter numbers would match years and versions.
 const DIGITS_MIN: usize = 6;
 
-/// Says whether a text is an international telephone number: `^\+[1-9]\d{6,14}$`.
+/// Returns whether `text` is an international phone number: `^\+[1-9]\d{6,14}$`.
 #[must_use]
 pub fn is_phone(text: &str) -> bool {
     text.strip_prefix('+').is_some_and(|digits| {
@@ -15,8 +15,8 @@ pub fn is_phone(text: &str) -> bool {
     })
 }
 
-/// Returns where something stands in a text that looks like a telephone number; a date, a key or an
-/// amount does not.
+/// Returns the byte ranges of likely phone numbers in `text`. Dates, official keys and amounts do
+/// not match.
 #[must_use]
 pub fn telephone_numbers(text: &str) -> Vec<Range<usize>> {
     let mut found = runs(text, |c| matches!(c, '+' | ' ' | '/' | '-' | '(' | ')'));
@@ -24,8 +24,8 @@ pub fn telephone_numbers(text: &str) -> Vec<Range<usize>> {
     found
 }
 
-/// Returns where digits stand in a text with nothing but separators between them, points among
-/// them.
+/// Returns the byte ranges of all digit sequences in `text`, allowing separators (including dots)
+/// between the digits.
 #[must_use]
 pub fn numbers(text: &str) -> Vec<Range<usize>> {
     runs(text, |c| {
@@ -33,8 +33,8 @@ pub fn numbers(text: &str) -> Vec<Range<usize>> {
     })
 }
 
-/// Returns the digits of a number without the prefix of the country and the leading zero, where
-/// enough are left to compare.
+/// Returns the digits of `number` without the country code and leading zeros, or `None` if too few
+/// remain.
 #[must_use]
 pub fn significant_digits(number: &str) -> Option<String> {
     let digits: String = number
@@ -55,8 +55,8 @@ pub fn significant_digits(number: &str) -> Option<String> {
     (national.len() >= DIGITS_MIN).then(|| national.to_owned())
 }
 
-/// The longest parts of a text that consist of digits and separators, from a digit, `+` or `(` to a
-/// digit.
+/// Returns the maximal runs of digits and separators that start with a digit, `+` or `(` and end
+/// with a digit.
 fn runs(text: &str, is_separator: fn(char) -> bool) -> Vec<Range<usize>> {
     let mut found: Vec<Range<usize>> = Vec::new();
     let mut run: Option<Range<usize>> = None;
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn a_telephone_number_is_told_from_other_numbers() {
+    fn distinguishes_phone_numbers() {
         for (text, number) in [
             ("Ruf: 0581 82-2500.", "0581 82-2500"),
             ("seit 2022 / +49 581 82 2500", "+49 581 82 2500"),
@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn one_number_in_several_spellings_is_one_number() {
+    fn normalises_spellings() {
         for text in [
             "+49 581 820-0123",
             "0049 581 8200123",
@@ -135,13 +135,13 @@ mod tests {
     }
 
     #[test]
-    fn numbers_are_found_within_a_text() {
+    fn finds_numbers_in_text() {
         let text = "Ruf 0581.820-0123 an, seit 2022.";
         assert_eq!(found(text, numbers(text)), ["0581.820-0123", "2022"]);
     }
 
     #[test]
-    fn the_form_of_a_number_is_exact() {
+    fn rejects_malformed_numbers() {
         assert!(is_phone("+4958182"), "7 digits");
         for text in [
             "+049581",

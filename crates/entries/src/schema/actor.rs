@@ -1,4 +1,4 @@
-//! `actor`: an organisation that takes part in a county; never a person.
+//! `actor`: an organisation active in a county. Never a person.
 
 use super::check::Check;
 use super::{Field, Need, Path, Schema, Shape, WITH_AGS, slug};

@@ -1,7 +1,8 @@
-//! `adoption`: "we use what they made", said by the adopter.
+//! `adoption`: a publisher's statement that it uses another publisher's entry.
 //!
-//! The author is the adopter; there is no field to name somebody else. An adoption has no title: it
-//! would quote the adopted entry, and outlive its erasure. Readers build one when they display it.
+//! The author is always the adopter; no field can name a third party. An adoption has no title,
+//! because the title would quote the adopted entry and survive its erasure. Readers derive a title
+//! for display.
 
 use super::check::Check;
 use super::envelope::COSTS_8;
@@ -10,7 +11,7 @@ use crate::kind::Kind;
 use crate::lifecycle;
 use crate::vocabulary::{CONNECTION, ENDED_REASON, OPERATING_MODEL, STAGE};
 
-/// Stages from the agreement on, in which somebody runs what was adopted.
+/// Stages that require an operating model.
 const AGREED_ON: &[&str] = &["agreed", "rollout", "operation"];
 
 pub(super) const ADOPTION: Schema = Schema {
@@ -144,8 +145,8 @@ fn stage_has_its_date(check: &mut Check<'_>, stage: &str) {
     }
 }
 
-/// The dates follow the way forward; the end is behind all, and the last confirmation not before
-/// the beginning of operation.
+/// Checks that the stage dates are in lifecycle order, and that the last confirmation does not
+/// precede the start of operation.
 fn dates_are_in_order(check: &mut Check<'_>, stage: &str) {
     let Some(dates) = check.body().map("dates") else {
         return;
@@ -195,7 +196,8 @@ fn dates_are_in_order(check: &mut Check<'_>, stage: &str) {
     }
 }
 
-/// What ended after it was agreed says how it was run; what ended before has nothing to say.
+/// An ended adoption must state its operating model if it had reached the `agreed` stage or a later
+/// one.
 fn ended_after_agreement(check: &mut Check<'_>, stage: &str) {
     let agreed = check
         .body()

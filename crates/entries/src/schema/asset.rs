@@ -1,4 +1,4 @@
-//! `asset`: something another county can take over.
+//! `asset`: software, a document or another resource that other counties can reuse.
 
 use super::check::Check;
 use super::envelope::COSTS_8;

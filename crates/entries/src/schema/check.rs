@@ -1,8 +1,8 @@
 //! Checks an entry against its schema.
 //!
-//! The check works on the tree of the entry, whether it was just made from a draft or received from
-//! a peer. Rules about the current date use the day on which the entry says it was last changed, so
-//! every reader gets the same result on every later day.
+//! The check works on the entry's tree, whether it comes from a draft or from a peer. Date rules
+//! use the entry's `modified` date instead of the clock, so all readers get the same result at any
+//! time.
 
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -14,8 +14,7 @@ use crate::scalar;
 use crate::tree::{Tree, TreeMap};
 use crate::writer::Writer;
 
-/// Returns everything that is wrong with an entry of this kind; its `v` and `kind` are known to be
-/// right.
+/// Returns all rule violations in an entry. The caller must have validated `v` and `kind`.
 pub(crate) fn check(schema: &Schema, root: &TreeMap, known: Known<'_>) -> Vec<Fault> {
     let none = TreeMap::default();
     let body = root.map("body").unwrap_or(&none);
@@ -36,7 +35,7 @@ pub(crate) fn check(schema: &Schema, root: &TreeMap, known: Known<'_>) -> Vec<Fa
     if mirror::is_mirrored(root) {
         mirror::adjust(body, &mut check.faults);
     }
-    // A name that is refused needs no warning as well.
+    // Drop the warning for a name that already caused an error.
     let refused = check
         .faults
         .iter()
@@ -49,7 +48,7 @@ pub(crate) fn check(schema: &Schema, root: &TreeMap, known: Known<'_>) -> Vec<Fa
     check.faults
 }
 
-/// A check under way: what is checked, where it stands and what it found.
+/// State of an ongoing check: the entry, the current path and the problems found so far.
 pub(crate) struct Check<'a> {
     root: &'a TreeMap,
     body: &'a TreeMap,
@@ -60,17 +59,16 @@ pub(crate) struct Check<'a> {
 }
 
 impl<'a> Check<'a> {
-    /// Returns the entry.
     pub(crate) const fn root(&self) -> &'a TreeMap {
         self.root
     }
 
-    /// Returns the kind's own fields.
+    /// Returns the kind-specific fields.
     pub(crate) const fn body(&self) -> &'a TreeMap {
         self.body
     }
 
-    /// Returns whose catalog it stands in, where that is known.
+    /// Returns the publisher of the entry, if known.
     pub(crate) const fn author(&self) -> Option<&'a Writer> {
         self.known.author
     }
@@ -80,7 +78,7 @@ impl<'a> Check<'a> {
         self.known.is_reader
     }
 
-    /// Notes a fault.
+    /// Records a problem at `path`.
     pub(crate) fn fault<const N: usize>(
         &mut self,
         path: Path,
@@ -90,7 +88,7 @@ impl<'a> Check<'a> {
         self.faults.push(Fault::new(path, slug, args));
     }
 
-    /// Notes a fault of the value under check.
+    /// Records a problem at the current path.
     pub(super) fn here<const N: usize>(
         &mut self,
         slug: &'static str,
@@ -99,16 +97,15 @@ impl<'a> Check<'a> {
         self.fault(self.path.clone(), slug, args);
     }
 
-    /// The day behind which no fact lies: tomorrow, seen from the day of the last change.
+    /// Returns the latest date allowed for a past event: one day after `modified`.
     pub(super) fn last_day_of_facts(&self) -> Option<Date> {
         self.today?.checked_add(1.day()).ok()
     }
 
-    /// Says whether an AGS lies in a county of the official list, or in one that was merged into
-    /// another.
+    /// Returns whether `ags` belongs to a county in the official list or to a declared predecessor.
     ///
-    /// Former keys are looked up when an entry is written, as references are. A reader believes
-    /// them: else its verdict would hang on whose catalogs it holds, and in which order they came.
+    /// Like references, predecessors are checked only when an entry is written. Readers accept any
+    /// AGS, because otherwise the result would depend on which catalogs they have received.
     pub(super) fn is_known_ags(&self, ags: Ags) -> bool {
         crate::county::by_ags(ags).is_some()
             || self
@@ -117,8 +114,8 @@ impl<'a> Check<'a> {
                 .is_none_or(|former| former.contains(&ags.county()))
     }
 
-    /// Checks that a reference names what it means in the entry: a file of an asset, a measure of a
-    /// strategy.
+    /// Checks that the reference under `key` includes a part, such as a file of an asset or a
+    /// measure of a strategy.
     pub(super) fn names_a_part(&mut self, key: &'static str) {
         if self
             .body
@@ -129,7 +126,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks something one step further on.
+    /// Calls `run` with the current path extended by `step`.
     pub(super) fn inside(&mut self, step: &PathStep, run: impl FnOnce(&mut Self)) {
         let before = self.path.clone();
         self.path = match step {
@@ -140,8 +137,8 @@ impl<'a> Check<'a> {
         self.path = before;
     }
 
-    /// Checks a table: no unknown key, nothing missing, every value of its shape. `more` are keys
-    /// that are checked elsewhere.
+    /// Checks a table for unknown keys, missing fields and invalid values. Keys in `more` are
+    /// checked elsewhere and skipped.
     pub(super) fn table(&mut self, table: &'a TreeMap, fields: &[Field], more: &[&str]) {
         for (key, value) in table.iter().filter(|(key, _)| !more.contains(key)) {
             let field = fields.iter().find(|field| field.name == key);
@@ -157,7 +154,7 @@ impl<'a> Check<'a> {
 
     fn unknown_key(&mut self, key: &str, fields: &[Field]) {
         let at_top = self.path.steps().len() == 1;
-        // Envelope and own keys stand side by side for an author, so both are offered.
+        // Drafts have envelope and body keys at the same level, so suggest both.
         let names: Vec<&str> = if at_top {
             self.keys_of_the_entry(fields)
         } else {
@@ -221,7 +218,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Returns whether a field must be there, whether it may be, and what that hangs on.
+    /// Evaluates `need`, returning `(required, allowed, condition)`.
     fn judge(&self, table: &TreeMap, need: Need) -> (bool, bool, Option<Condition>) {
         let holds = |condition: Condition| {
             self.look(table, condition.key)
@@ -243,7 +240,7 @@ impl<'a> Check<'a> {
             .or_else(|| self.root.text(key))
     }
 
-    /// The rules of the envelope as a whole.
+    /// Checks the cross-field rules of the envelope.
     fn whole(&mut self, schema: &Schema) {
         let (issued, modified) = (self.root.text("issued"), self.root.text("modified"));
         if issued
@@ -279,7 +276,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks that a list has no two equal items and not too many.
+    /// Checks a list for length and duplicates, and calls `each` on every item.
     pub(super) fn list(
         &mut self,
         items: &'a [Tree],

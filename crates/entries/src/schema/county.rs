@@ -1,4 +1,4 @@
-//! `county`: who the publisher is; the first entry of every catalog.
+//! `county`: the publisher's profile, and the first entry of every catalog.
 
 use kreisnetz_identity::{Ags, Class};
 
@@ -152,7 +152,7 @@ fn rules(check: &mut Check<'_>) {
     }
 }
 
-/// Level, digits of the key, official type and short name follow from each other.
+/// Checks that level, AGS length and short name agree with each other and with the official list.
 fn level_and_key(check: &mut Check<'_>) {
     let (Some(level), Some(ags)) = (check.body().text("level"), own_ags(check)) else {
         return;
@@ -197,7 +197,7 @@ fn level_and_key(check: &mut Check<'_>) {
     }
 }
 
-/// The entry says of its publisher what the inception claims.
+/// Checks that level and AGS match the publisher's inception.
 fn author(check: &mut Check<'_>) {
     let Some(author) = check.author() else { return };
     let levels: &[&str] = match author.class() {

@@ -1,16 +1,16 @@
-//! The fields that all kinds of entry share.
+//! The envelope: fields common to all kinds of entry.
 //!
-//! In an entry they are at the top, and the fields of its own kind under `body`. In a draft, all of
-//! them are at the same level.
+//! In an encoded entry they are at the top level, and kind-specific fields are under `body`. In a
+//! draft, all fields are at the top level.
 
 use super::{Field, Need, Schema, Shape};
 use crate::kind::Kind;
 use crate::vocabulary::{COST_BASIS, COST_CONFIDENCE, REL, TOPIC};
 
-/// The version of the entry format written here.
+/// Current version of the entry format.
 pub const VERSION: u64 = 1;
 
-/// A role with its mailbox.
+/// Contact details of an office.
 pub(super) const CONTACT: &[Field] = &[
     Field::required(
         "role",
@@ -67,14 +67,11 @@ const COST: Shape = Shape::Table(&[
     ),
 ]);
 
-/// A list of at most eight costs.
 pub(super) const COSTS_8: Shape = Shape::List { of: &COST, max: 8 };
-/// A list of at most four costs.
 pub(super) const COSTS_4: Shape = Shape::List { of: &COST, max: 4 };
-/// A list of at most six costs.
 pub(super) const COSTS_6: Shape = Shape::List { of: &COST, max: 6 };
 
-/// Returns the envelope's fields for a kind, in the order people read them; without `body`.
+/// Returns the envelope fields for a kind in display order, excluding `body`.
 #[must_use]
 pub fn envelope(schema: &Schema) -> Vec<Field> {
     let mut fields = vec![

@@ -1,7 +1,7 @@
 //! `evaluation`: findings about one or more entries.
 //!
-//! Whether it is independent is derived by the reader. `limitations` is required: findings without
-//! their limits are advertising.
+//! Readers determine for themselves whether an evaluation is independent. `limitations` is required
+//! so that findings cannot be presented without their caveats.
 
 use super::check::Check;
 use super::measured::{METRIC, PERIOD, metrics_have_numbers, period_is_in_order};

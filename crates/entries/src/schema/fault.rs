@@ -1,37 +1,38 @@
-//! A fault in an entry: where it is, and which rule is broken.
+//! Validation problems and their locations within an entry.
 
 use std::collections::BTreeMap;
 use std::fmt;
 
 use super::slugs::{self, Level, problem_args};
 
-/// One step of the way from an entry to a value in it.
+/// One segment of a path.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum PathStep {
-    /// To the value of a key.
+    /// A table key.
     Key(String),
-    /// To an item of a list, counted from 0.
+    /// A zero-based list index.
     Index(usize),
 }
 
-/// The way to a value as an author sees it: envelope and own keys side by side, `channels[0].url`.
+/// The location of a value in a draft, such as `channels[0].url`. Body fields have no `body`
+/// prefix.
 #[derive(Clone, Debug, Default, Eq, Ord, PartialEq, PartialOrd)]
 pub struct Path(Vec<PathStep>);
 
 impl Path {
-    /// Returns the way to a key of the entry.
+    /// Returns the path of a top-level key.
     #[must_use]
     pub fn of(key: &str) -> Self {
         Self::default().key(key)
     }
 
-    /// Returns this way, and on to a key.
+    /// Returns this path extended by `key`.
     #[must_use]
     pub fn key(&self, key: &str) -> Self {
         self.step(PathStep::Key(key.to_owned()))
     }
 
-    /// Returns this way, and on to an item.
+    /// Returns this path extended by `index`.
     #[must_use]
     pub fn index(&self, index: usize) -> Self {
         self.step(PathStep::Index(index))
@@ -43,19 +44,18 @@ impl Path {
         Self(steps)
     }
 
-    /// Returns the way to what holds this value; nothing for the entry itself.
+    /// Returns the parent path, or `None` for the root.
     #[must_use]
     pub fn parent(&self) -> Option<Self> {
         self.0.split_last().map(|(_, before)| Self(before.to_vec()))
     }
 
-    /// Returns the steps.
     #[must_use]
     pub fn steps(&self) -> &[PathStep] {
         &self.0
     }
 
-    /// Says whether this is the other way or leads on from it.
+    /// Returns whether this path starts with `other`.
     #[must_use]
     pub fn is_within(&self, other: &Self) -> bool {
         self.0.starts_with(&other.0)
@@ -75,8 +75,8 @@ impl fmt::Display for Path {
     }
 }
 
-/// One thing that is wrong: where, what, and the words a sentence about it needs. The sentence
-/// itself is the reader's language.
+/// A validation problem with its location and message arguments. The message is rendered later, in
+/// the user's language.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Fault {
     pub(crate) level: Level,
@@ -106,26 +106,26 @@ impl Fault {
         }
     }
 
-    /// Returns how much it matters.
+    /// Returns the severity.
     #[must_use]
     pub const fn level(&self) -> Level {
         self.level
     }
 
-    /// Returns where it is.
+    /// Returns the location of the problem.
     #[must_use]
     pub const fn path(&self) -> &Path {
         &self.path
     }
 
-    /// Returns which of [`super::PROBLEM_SLUGS`] it is.
+    /// Returns the problem identifier, one of [`super::PROBLEM_SLUGS`].
     #[must_use]
     pub const fn slug(&self) -> &'static str {
         self.slug
     }
 
-    /// Returns the words that a sentence about it needs; which, [`super::problem_args`] says. They
-    /// come from the entry: show them as text of others.
+    /// Returns the message arguments, as listed by [`super::problem_args`]. They come from the
+    /// entry and must be treated as untrusted text.
     #[must_use]
     pub const fn args(&self) -> &BTreeMap<&'static str, String> {
         &self.args

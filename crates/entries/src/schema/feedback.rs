@@ -1,16 +1,15 @@
-//! `feedback`: what users of somebody's entry say, in sum; or a reply to what was said.
+//! `feedback`: aggregated user feedback on another publisher's entry, or a reply.
 //!
-//! It speaks of an entry of another publisher. Of one's own entry one speaks only in reply, and
-//! without ratings.
+//! Publishers cannot rate their own entries. They can only reply to feedback or evaluations.
 
 use super::check::Check;
 use super::{EVERYONE, Field, Need, Path, Schema, Shape, slug};
 use crate::kind::Kind;
 use crate::vocabulary::{AUDIENCE, CRITERION};
 
-/// Responses that are summed at least: fewer would let single people be recognised.
+/// Minimum number of responses. With fewer, individuals could be identified.
 const RESPONSES_MIN: u64 = 5;
-/// What a sum of responses consists of, and a reply has not.
+/// Fields that are required in aggregated feedback and forbidden in a reply.
 const OF_A_SUM: [&str; 4] = ["about", "audience", "responses", "ratings"];
 
 pub(super) const FEEDBACK: Schema = Schema {

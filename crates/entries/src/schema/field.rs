@@ -4,119 +4,115 @@
 use crate::lifecycle::Life;
 use crate::vocabulary::Vocabulary;
 
-/// One field of an entry or of a table in it.
+/// A field of an entry or of a nested table.
 #[derive(Clone, Copy, Debug)]
 pub struct Field {
-    /// The key.
     pub name: &'static str,
-    /// What its value looks like.
+    /// Type of the value.
     pub shape: Shape,
-    /// Whether it must be there.
+    /// Whether the field is required.
     pub need: Need,
-    /// Who gives the value.
+    /// Source of the value.
     pub given_by: GivenBy,
-    /// What it says, in German: its name, and behind a comma, semicolon or colon what only its
-    /// author needs to know.
+    /// German label, optionally followed by a comma, semicolon or colon and a hint for authors.
     pub de: &'static str,
-    /// What it says, in English, as in German.
+    /// English label, in the same format as `de`.
     pub en: &'static str,
 }
 
-/// Whether a field must be there.
+/// Whether a field is required, optional or conditional.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Need {
-    /// Always.
     Required,
-    /// Never.
     Optional,
-    /// Where the condition holds; elsewhere it may be there.
+    /// Required if the condition is true, otherwise optional.
     RequiredWhen(Condition),
-    /// It may be there only where the condition holds.
+    /// Optional if the condition is true, otherwise forbidden.
     OnlyWhen(Condition),
-    /// It is there exactly where the condition holds.
+    /// Required if the condition is true, otherwise forbidden.
     ExactlyWhen(Condition),
 }
 
-/// Another field having one of some values. The other field is looked for beside the field, then in
-/// the entry.
+/// A condition on the value of another field. That field is looked up in the same table first, then
+/// in the body and the envelope.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Condition {
-    /// The other field.
+    /// Name of the field to test.
     pub key: &'static str,
-    /// Its values for which the condition holds.
+    /// Values that satisfy the condition.
     pub any_of: &'static [&'static str],
 }
 
-/// Who gives a value.
+/// The source of a field's value.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum GivenBy {
-    /// The author, in the draft.
+    /// Written by the author in the draft.
     Author,
-    /// Publishing; in a draft the key is an error.
+    /// Set automatically on publication. Drafts must not contain the field.
     Publish,
 }
 
-/// What a value looks like. The names of the format's description are given in parentheses.
+/// The type of a value. Parentheses give the notation used in the format specification.
 #[derive(Clone, Copy, Debug)]
 pub enum Shape {
     /// One line of text (`s(max)`).
     Line {
-        /// Grapheme clusters at most.
+        /// Maximum length in grapheme clusters.
         max: usize,
     },
-    /// One line, in several languages (`l(min..max)`).
+    /// One line of multilingual text (`l(min..max)`).
     LangLine {
-        /// Grapheme clusters at least.
+        /// Minimum length in grapheme clusters.
         min: usize,
-        /// Grapheme clusters at most.
+        /// Maximum length in grapheme clusters.
         max: usize,
     },
-    /// Paragraphs and lists, in several languages (`m(min..max)`).
+    /// Multilingual text with paragraphs and lists (`m(min..max)`).
     LangText {
-        /// Grapheme clusters at least.
+        /// Minimum length in grapheme clusters.
         min: usize,
-        /// Grapheme clusters at most.
+        /// Maximum length in grapheme clusters.
         max: usize,
     },
-    /// The name of an office, in several languages; never a person (`l(max)` under R6).
+    /// The multilingual name of an office, never of a person (`l(max)`, subject to rule R6).
     Role {
-        /// Grapheme clusters at most.
+        /// Maximum length in grapheme clusters.
         max: usize,
     },
-    /// A whole number (`u(max)`).
+    /// An unsigned integer (`u(max)`).
     Uint {
-        /// At least.
+        /// Inclusive lower bound.
         min: u64,
-        /// At most.
+        /// Inclusive upper bound.
         max: u64,
     },
     /// A decimal number, as text without trailing zeros (`dec`).
     Decimal,
-    /// Euros, gross; cents in the bytes (`eur`).
+    /// A gross amount in euros, encoded as cents (`eur`).
     Euro,
-    /// A day (`date`).
+    /// A calendar date (`date`).
     Date,
-    /// The day of a fact: not later than the day after the entry was written.
+    /// The date of a past event, no later than one day after the entry was written.
     FactDate,
-    /// Yes or no.
     Bool,
-    /// A value of a vocabulary.
+    /// A term from a vocabulary.
     Term(&'static Vocabulary),
-    /// A state of the kind's life.
+    /// A lifecycle state.
     State(&'static Life),
-    /// An entry of one of some kinds; of any, where none is given (`ref(k)`).
+    /// A reference to an entry of one of the listed kinds (`ref(k)`). An empty list allows any
+    /// kind.
     Ref(&'static [&'static str]),
-    /// Such an entry, or an address elsewhere.
+    /// Like `Ref`, but also accepts a URL.
     RefOrUrl(&'static [&'static str]),
-    /// An organisation: an entry of kind actor or county, or a name (`org`).
+    /// An organisation, given by name or as a reference to an actor or county entry (`org`).
     Org,
-    /// A county's or municipality's key (`ags`).
+    /// The AGS of a county or municipality (`ags`).
     Ags,
-    /// The five digits of a county, which need not be in the official list of this version.
+    /// A five-digit county AGS, which need not be in the official list.
     CountyAgs,
-    /// The two digits of a Land, the first of an AGS.
+    /// The two-digit code of a Land, which starts every AGS in it.
     Land,
-    /// A NUTS 3 code of Germany.
+    /// A German NUTS 3 code.
     Nuts3,
     /// A LeiKa key.
     Leika,
@@ -124,43 +120,39 @@ pub enum Shape {
     Ozg,
     /// An SPDX licence expression.
     Spdx,
-    /// A slug.
     Slug,
-    /// A version.
     Version,
-    /// An http or https address, never fetched.
+    /// An HTTP or HTTPS URL. The node never fetches it.
     Url,
-    /// The mail address of an office.
+    /// The email address of an office.
     Email,
     /// An international telephone number.
     Phone,
-    /// A file path below the draft's folder.
+    /// A file path relative to the draft's folder.
     FilePath,
-    /// The id of a peer.
     PeerId,
-    /// A literal address of a peer.
+    /// The multiaddress of a peer.
     Address,
-    /// SHA-256 of something, 32 bytes.
+    /// A 32-byte SHA-256 digest.
     Digest,
     /// An Ed25519 signature, 64 bytes.
     Signature,
-    /// A list without equal items (`[T;max]`).
+    /// A list without duplicates (`[T;max]`).
     List {
-        /// What the items look like.
+        /// Type of the items.
         of: &'static Shape,
-        /// Items at most.
+        /// Maximum number of items.
         max: usize,
     },
-    /// A table.
+    /// A nested table with the given fields.
     Table(&'static [Field]),
-    /// A table of days of facts, keyed by the values of a vocabulary.
+    /// A map from vocabulary terms to dates of past events.
     DateOf(&'static Vocabulary),
-    /// A table of scores from 1 to 5, keyed by the values of a vocabulary; at least one.
+    /// A non-empty map from vocabulary terms to scores from 1 to 5.
     ScoreOf(&'static Vocabulary),
 }
 
 impl Field {
-    /// Returns a required field.
     pub(crate) const fn required(
         name: &'static str,
         shape: Shape,
@@ -177,7 +169,6 @@ impl Field {
         }
     }
 
-    /// Returns an optional field.
     pub(crate) const fn optional(
         name: &'static str,
         shape: Shape,
@@ -190,24 +181,24 @@ impl Field {
         }
     }
 
-    /// Returns what the field is called in German, for readers.
+    /// Returns the German label without the hint for authors.
     #[must_use]
     pub fn label_de(&self) -> &'static str {
         label(self.de)
     }
 
-    /// Returns what the field is called in English, for readers.
+    /// Returns the English label without the hint for authors.
     #[must_use]
     pub fn label_en(&self) -> &'static str {
         label(self.en)
     }
 
-    /// Returns the field with another need.
+    /// Overrides when the field is required.
     pub(crate) const fn needed(self, need: Need) -> Self {
         Self { need, ..self }
     }
 
-    /// Returns the field as one that publishing sets.
+    /// Marks the field as set automatically on publication.
     pub(crate) const fn by_publish(self) -> Self {
         Self {
             given_by: GivenBy::Publish,
@@ -221,17 +212,17 @@ fn label(told: &'static str) -> &'static str {
 }
 
 impl Need {
-    /// Returns the need of a field that must be there where another has one of some values.
+    /// Requires the field if `key` has one of the given values.
     pub(crate) const fn required_when(key: &'static str, any_of: &'static [&'static str]) -> Self {
         Self::RequiredWhen(Condition { key, any_of })
     }
 
-    /// Returns the need of a field that may be there only where another has one of some values.
+    /// Allows the field only if `key` has one of the given values.
     pub(crate) const fn only_when(key: &'static str, any_of: &'static [&'static str]) -> Self {
         Self::OnlyWhen(Condition { key, any_of })
     }
 
-    /// Returns the need of a field that is there exactly where another has one of some values.
+    /// Requires the field if `key` has one of the given values, and forbids it otherwise.
     pub(crate) const fn exactly_when(key: &'static str, any_of: &'static [&'static str]) -> Self {
         Self::ExactlyWhen(Condition { key, any_of })
     }

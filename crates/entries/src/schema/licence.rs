@@ -2,26 +2,26 @@
 
 use spdx::{Expression, ParseMode, identifiers};
 
-/// Bytes of an expression at most.
+/// Maximum length of an expression in bytes.
 pub const LICENCE_BYTES_MAX: usize = 300;
 
-/// What a licence permits, roughly; a facet of search.
+/// A coarse licence category, used as a search facet.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Family {
-    /// Free, without conditions on what is built with it.
+    /// Free, with no conditions on derived works.
     Permissive,
-    /// Free, and what is built with it stays so.
+    /// Free, and derived works must remain free.
     Copyleft,
-    /// No rights kept.
+    /// No rights reserved.
     PublicDomain,
-    /// Made for data and texts, free.
+    /// A free licence for data and text.
     OpenData,
-    /// None of these.
+    /// Any other licence.
     NotOpen,
 }
 
 impl Family {
-    /// Returns what stands in filters and JSON.
+    /// Returns the identifier used in filters and JSON.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -34,27 +34,26 @@ impl Family {
     }
 }
 
-/// A text that is no SPDX expression, with the licence that is written most like it.
+/// Error parsing an SPDX expression.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("no SPDX licence expression")]
 pub struct LicenceError {
-    /// The id nearest to it.
+    /// The most similar licence id, if any is close.
     pub nearest: Option<&'static str>,
 }
 
-/// Licences withdrawn from the list in favour of clearer names stay valid: published files have
-/// them.
+/// Deprecated licence ids are accepted because published files still use them.
 const MODE: ParseMode = ParseMode {
     allow_deprecated: true,
     allow_postfix_plus_on_gpl: true,
     ..ParseMode::STRICT
 };
 
-/// Returns the expression in canonical case and spacing, whatever the case given.
+/// Normalises the case and spacing of an SPDX expression.
 ///
 /// # Errors
 ///
-/// [`LicenceError`], where it is no expression or names no licence of the list.
+/// Returns [`LicenceError`] if the expression is malformed or names an unknown licence.
 pub fn canonical(text: &str) -> Result<String, LicenceError> {
     let error = || LicenceError {
         nearest: nearest(text),
@@ -87,8 +86,7 @@ fn canonical_word(word: &str) -> String {
     }
 }
 
-/// Returns the licence that is meant most likely: the newest whose name begins so, else the one
-/// written most alike.
+/// Suggests a licence id: the newest version that starts with `text`, or else the most similar id.
 fn nearest(text: &str) -> Option<&'static str> {
     let wanted = text.trim().to_ascii_lowercase();
     let names = || {
@@ -106,17 +104,17 @@ fn nearest(text: &str) -> Option<&'static str> {
         .or_else(|| crate::vocabulary::nearest(&wanted, names()))
 }
 
-/// Says whether the expression names a licence that is on no list, so that its text must come with
-/// it.
+/// Returns whether the expression contains a custom licence, whose text must be shipped with the
+/// asset.
 #[must_use]
 pub fn has_own_licence(expression: &str) -> bool {
     expression.contains("LicenseRef-")
 }
 
-/// Returns the family of an expression: of several licences the strictest; of alternatives the
-/// freest.
+/// Classifies an expression, taking the strictest operand of `AND` and the most permissive operand
+/// of `OR`.
 ///
-/// Nothing is guessed: what is no expression is [`Family::NotOpen`].
+/// Returns [`Family::NotOpen`] if the expression is invalid.
 #[must_use]
 pub fn family(expression: &str) -> Family {
     let Ok(expression) = Expression::parse_mode(expression, MODE) else {
@@ -176,7 +174,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn expressions_get_their_canonical_case() {
+    fn canonicalises_case_and_spacing() {
         for (given, canonical_form) in [
             ("eupl-1.2", "EUPL-1.2"),
             ("mit or  apache-2.0", "MIT OR Apache-2.0"),
@@ -198,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_licence_gets_the_nearest() {
+    fn suggests_nearest_licence() {
         assert_eq!(
             canonical("EUPL"),
             Err(LicenceError {
@@ -219,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn families_are_told_apart() {
+    fn classifies_families() {
         for (expression, expected) in [
             ("MIT", Family::Permissive),
             ("EUPL-1.2", Family::Copyleft),

@@ -1,17 +1,16 @@
-//! Fields that pilots, evaluations and other kinds with a period share: the period, and numbers
-//! before and after.
+//! Periods and metrics, shared by pilots, evaluations and other kinds.
 
 use super::check::Check;
 use super::{Field, Path, Shape, slug};
 use crate::tree::TreeMap;
 
-/// From a day, until a day or still going on.
+/// A date range. Without `until`, it is still ongoing.
 pub(super) const PERIOD: Shape = Shape::Table(&[
     Field::required("from", Shape::Date, "von", "from"),
     Field::optional("until", Shape::Date, "bis", "until"),
 ]);
 
-/// Something that is measured.
+/// A measured quantity with its baseline, target and actual values.
 pub(super) const METRIC: Shape = Shape::Table(&[
     Field::required(
         "name",
@@ -26,18 +25,17 @@ pub(super) const METRIC: Shape = Shape::Table(&[
     Field::optional("as_of", Shape::Date, "Stand", "as of"),
 ]);
 
-/// The period ends no earlier than it begins.
+/// Checks that the entry's period does not end before it starts.
 pub(super) fn period_is_in_order(check: &mut Check<'_>) {
     period_of_is_in_order(check, check.body(), &Path::default());
 }
 
-/// The same for the period of a part of the entry.
+/// Like `period_is_in_order`, for a nested table.
 pub(super) fn period_of_is_in_order(check: &mut Check<'_>, table: &TreeMap, at: &Path) {
     let Some(period) = table.map("period") else {
         return;
     };
-    // Dates are text of one length, most significant first: the order of the letters is that of the
-    // days.
+    // ISO dates sort lexicographically.
     if period
         .text("from")
         .zip(period.text("until"))
@@ -52,12 +50,12 @@ pub(super) fn period_of_is_in_order(check: &mut Check<'_>, table: &TreeMap, at: 
     }
 }
 
-/// Every metric of a list has at least one number.
+/// Checks that every metric under `key` has at least one value.
 pub(super) fn metrics_have_numbers(check: &mut Check<'_>, key: &'static str) {
     metrics_have_numbers_in(check, check.body(), &Path::default(), key);
 }
 
-/// The same for a list in a part of the entry.
+/// Like `metrics_have_numbers`, for a nested table.
 pub(super) fn metrics_have_numbers_in(
     check: &mut Check<'_>,
     table: &TreeMap,

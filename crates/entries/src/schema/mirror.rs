@@ -1,15 +1,15 @@
-//! The field `mirror` of an asset, and the rules that it changes.
+//! The `mirror` field of an asset, and the rules that it relaxes.
 //!
-//! A mirrored asset repeats what a public file says about somebody else's software. Its publisher
-//! cannot know what the file leaves out, so it may be incomplete. All upper limits and the rules
-//! on personal data apply as they do everywhere.
+//! A mirrored asset copies a public description of third-party software. It may be incomplete,
+//! because its publisher knows only that description. Size limits and the rules on personal data
+//! still apply.
 
 use super::{Fault, Field, Path, Shape, slug};
 use crate::tree::TreeMap;
 
 /// Name of the field.
 pub const KEY: &str = "mirror";
-/// Characters of the name of a source at most.
+/// Maximum length of a source name in characters.
 pub const SOURCE_CHARS_MAX: usize = 100;
 
 pub(super) const FIELD: Field = Field::optional(
@@ -35,7 +35,7 @@ pub(super) const FIELD: Field = Field::optional(
     "mirrored; set by draft import --source",
 );
 
-/// Fields that other assets must fill, and a mirrored one need not.
+/// Fields that are required in regular assets but optional in mirrored ones.
 const OPTIONAL: [&str; 10] = [
     "summary",
     "description",
@@ -49,12 +49,11 @@ const OPTIONAL: [&str; 10] = [
     "software",
 ];
 
-/// Says whether this is the tree of a mirrored entry.
 pub(crate) fn is_mirrored(root: &TreeMap) -> bool {
     root.map("body").is_some_and(|body| body.map(KEY).is_some())
 }
 
-/// Turns the faults of an ordinary asset into those of a mirrored one.
+/// Adjusts the result of the regular check to the rules for mirrored assets.
 pub(super) fn adjust(body: &TreeMap, faults: &mut Vec<Fault>) {
     let is_optional = |path: &Path| OPTIONAL.iter().any(|key| path.is_within(&Path::of(key)));
     faults.retain(|fault| match fault.slug() {
@@ -62,7 +61,7 @@ pub(super) fn adjust(body: &TreeMap, faults: &mut Vec<Fault>) {
         slug::MISSING | slug::MISSING_WHEN | slug::TEXT_TOO_SHORT => !is_optional(fault.path()),
         _ => true,
     });
-    // The maker's own entry is recognised by it.
+    // The repository is needed to match the mirror with the maintainer's own entry.
     if body.get("repository").is_none() {
         faults.push(Fault::new(Path::of("repository"), slug::MISSING, []));
     }

@@ -1,10 +1,10 @@
-//! `node`: where the publisher's nodes are reached and what they pledge.
+//! `node`: addresses and storage pledges of the publisher's nodes.
 
 use super::check::Check;
 use super::{EVERYONE, Field, Need, Path, Schema, Shape, slug};
 use crate::kind::Kind;
 
-/// Addresses of one node at most.
+/// Maximum number of addresses per node.
 pub(crate) const ADDRESSES_MAX: usize = 8;
 
 pub(super) const NODE: Schema = Schema {

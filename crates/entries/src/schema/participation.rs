@@ -1,4 +1,4 @@
-//! `participation`: a question asked, the answers, and what came of them.
+//! `participation`: a public consultation with its results and outcome.
 
 use super::check::Check;
 use super::measured::{PERIOD, period_is_in_order};
@@ -7,10 +7,10 @@ use crate::kind::Kind;
 use crate::lifecycle;
 use crate::vocabulary::{AUDIENCE, METHOD};
 
-/// Participants that are told of at least: fewer would let single people be recognised, so fewer
-/// are given as so many.
+/// Minimum reported number of participants. Authors round smaller counts up so that individuals
+/// cannot be identified.
 const PARTICIPANTS_MIN: u64 = 5;
-/// States in which the answers are in.
+/// States in which all responses have been collected.
 const CLOSED: &[&str] = &["closed", "answered"];
 
 pub(super) const PARTICIPATION: Schema = Schema {

@@ -1,6 +1,6 @@
-//! `pilot`: a test, with numbers before and after.
+//! `pilot`: a trial with measurements before and after.
 //!
-//! A failure is worth as much as a success: what was aborted says what was found, too.
+//! Aborted pilots must also report their findings, since failures are as useful as successes.
 
 use super::check::Check;
 use super::envelope::COSTS_8;
@@ -116,7 +116,7 @@ fn every_metric_was_measured(check: &mut Check<'_>) {
     if check.root().text("state") != Some("completed") {
         return;
     }
-    // One without any number is told of already.
+    // Metrics without any value have already been reported.
     let is_unmeasured = |metric: &TreeMap| {
         metric.get("actual").is_none()
             && (metric.get("baseline").is_some() || metric.get("target").is_some())

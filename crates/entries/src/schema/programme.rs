@@ -1,6 +1,6 @@
 //! `programme`: a funding scheme and its terms.
 //!
-//! An unknown amount stays absent; it is never given as 0. What a programme says informs, and gates
+//! Unknown amounts are omitted, never given as 0. Programmes are purely informational and restrict
 //! nothing.
 
 use kreisnetz_identity::Class;

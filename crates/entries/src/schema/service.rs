@@ -1,4 +1,4 @@
-//! `service`: something people or offices can use today.
+//! `service`: a service available to residents or offices.
 
 use super::check::Check;
 use super::envelope::COSTS_6;
@@ -111,8 +111,7 @@ const CHANNEL_TABLE: Shape = Shape::Table(&[
 
 fn rules(check: &mut Check<'_>) {
     let (since, until) = (check.body().text("since"), check.body().text("until"));
-    // Dates are text of one length, most significant first: the order of the letters is that of the
-    // days.
+    // ISO dates sort lexicographically.
     if since.zip(until).is_some_and(|(since, until)| since > until) {
         check.fault(
             Path::of("until"),

@@ -1,19 +1,19 @@
-//! The names of all faults, with their severity and the arguments of their messages.
+//! Identifiers of all validation problems, with their severity and message arguments.
 //!
-//! The names are stable: translations are found by them, and they appear in JSON.
+//! The identifiers are stable, because they are translation keys and appear in JSON output.
 
 macro_rules! problems {
     ($($(#[$level:ident])? $name:ident = $slug:literal [$($arg:literal),*] $doc:literal;)*) => {
-        /// The names as constants.
+        /// Problem identifiers as constants.
         pub(crate) mod slug {
             $(#[doc = $doc] pub(crate) const $name: &str = $slug;)*
         }
 
-        /// The names of all problems; each has a sentence in every language.
+        /// All problem identifiers. Each has a message in every language.
         pub const PROBLEM_SLUGS: &[&str] = &[$($slug),*];
 
-        /// Returns the words that a sentence about a problem may use beside its place; nothing for
-        /// a name that is no problem.
+        /// Returns the names of a problem's message arguments, not counting its location. Returns
+        /// `None` for an unknown identifier.
         #[must_use]
         pub fn problem_args(slug: &str) -> Option<&'static [&'static str]> {
             match slug {
@@ -32,7 +32,7 @@ macro_rules! problems {
 }
 
 problems! {
-    // The draft as a file.
+    // The draft file.
     TOML_SYNTAX = "toml_syntax" ["detail"] "The file is not TOML.";
     TOML_QUOTES = "toml_quotes" [] "The quotes of a word processor.";
     TOML_UNQUOTED = "toml_unquoted" ["actual"] "A word, German date or amount without quotes.";
@@ -43,7 +43,7 @@ problems! {
     SET_BY_PUBLISH = "set_by_publish" [] "The key is set when the entry is published.";
     SET_BY_FILE_NAME = "set_by_file_name" [] "The key is taken from the file's name.";
 
-    // Keys and needs.
+    // Unknown, missing and mistyped fields.
     UNKNOWN_KEY = "unknown_key" ["allowed"] "No such key here.";
     UNKNOWN_KEY_NEAREST = "unknown_key_nearest" ["nearest"] "No such key here, but one that is written almost so.";
     MISSING = "missing" [] "A required field is missing.";
@@ -66,7 +66,7 @@ problems! {
     NO_GERMAN = "no_german" [] "A publisher with an AGS gives every text in German.";
     UNKNOWN_LANGUAGE = "unknown_language" ["allowed"] "A language the format does not have.";
 
-    // Persons.
+    // Personal data.
     PERSON_MAILBOX = "person_mailbox" ["actual"] "A mailbox that looks like a person's.";
     PERSON_DOMAIN = "person_domain" ["actual"] "A mailbox at a provider of private ones.";
     PERSON_ROLE = "person_role" ["actual"] "A role that names a person.";
@@ -91,7 +91,7 @@ problems! {
     UNKNOWN_VALUE_NEAREST = "unknown_value_nearest" ["nearest", "actual"] "A value that is written almost like one of the vocabulary.";
     UNKNOWN_VALUE_LABEL = "unknown_value_label" ["nearest", "actual"] "A label in place of its value.";
 
-    // Forms.
+    // Value formats.
     BAD_SLUG = "bad_slug" ["actual"] "No slug.";
     BAD_VERSION = "bad_version" ["actual"] "No version.";
     BAD_URL = "bad_url" ["actual"] "No plain http(s) address.";
@@ -130,7 +130,7 @@ problems! {
     #[Note]
     REF_UNCHECKED = "ref_unchecked" ["actual"] "The reference could not be looked up here.";
 
-    // Kind, slug, life.
+    // Kind, slug and lifecycle.
     UNKNOWN_KIND = "unknown_kind" ["allowed", "actual"] "No such kind.";
     UNKNOWN_KIND_NEAREST = "unknown_kind_nearest" ["nearest", "actual"] "No such kind, but one is written almost so.";
     KIND_CHANGED = "kind_changed" ["before"] "The slug was published as another kind.";
@@ -141,7 +141,7 @@ problems! {
     ENTRY_TOO_LARGE = "entry_too_large" ["limit", "actual", "largest"] "More bytes than an entry may have.";
     ISSUED_AFTER_MODIFIED = "issued_after_modified" [] "First published after its last change.";
 
-    // Rules of single kinds.
+    // Kind-specific rules.
     LEVEL_MISMATCH = "level_mismatch" ["expected"] "Another level than the publisher has.";
     AGS_MISMATCH = "ags_mismatch" ["expected"] "Another AGS than the publisher has.";
     AGS_LENGTH = "ags_length" ["expected"] "An AGS with the wrong number of digits for the level.";
@@ -182,19 +182,19 @@ problems! {
     NO_STAGE_DATE = "no_stage_date" ["expected"] "The current stage has no date.";
 }
 
-/// How much a fault matters.
+/// The severity of a problem.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Level {
-    /// Breaks a rule: an author cannot publish, a reader does not search.
+    /// A rule violation, which prevents publishing. Readers may hide the field or the entry.
     Error,
-    /// Probably not meant, but allowed.
+    /// Allowed, but probably unintended.
     Warning,
-    /// Worth knowing.
+    /// For information only.
     Note,
 }
 
 impl Level {
-    /// Returns what stands in JSON and in lines for machines.
+    /// Returns the identifier used in JSON and other machine-readable output.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -212,7 +212,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_problem_is_named_once() {
+    fn problem_slugs_are_unique() {
         let unique: BTreeSet<_> = PROBLEM_SLUGS.iter().collect();
         assert_eq!(unique.len(), PROBLEM_SLUGS.len());
         assert!(

@@ -1,7 +1,6 @@
 //! `strategy`: goals and measures, with their state.
 //!
-//! A measure is named by its id, which never changes meaning: once published it stays, at the end
-//! as `dropped`.
+//! Measure ids are permanent. A published measure cannot be removed, only marked as `dropped`.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +14,7 @@ use crate::lifecycle;
 use crate::tree::TreeMap;
 use crate::vocabulary::{MEASURE_STATE, TOPIC};
 
-/// States in which a body has approved it.
+/// States that require a formal approval.
 const APPROVED: &[&str] = &["approved", "updated"];
 
 pub(super) const STRATEGY: Schema = Schema {
@@ -188,7 +187,8 @@ fn rules(check: &mut Check<'_>) {
     }
 }
 
-/// A goal and a measure may not share an id either: both are parts of the strategy, named by `#id`.
+/// Checks that ids are unique. Goals and measures share one namespace, because references address
+/// both as `#id`.
 fn every_id_is_there_once(check: &mut Check<'_>, list: &'static str) {
     let mut seen: BTreeSet<&str> = if list == "measures" {
         ids(check.body(), "goals")
@@ -206,8 +206,8 @@ fn every_id_is_there_once(check: &mut Check<'_>, list: &'static str) {
     }
 }
 
-/// Returns a fault for each measure of the version before that is gone: its id stands for it in
-/// references of others.
+/// Reports each measure of the previous version that is now missing. Other entries may refer to it
+/// by id.
 pub(crate) fn measures_stay(body: Option<&TreeMap>, before: Option<&TreeMap>) -> Vec<Fault> {
     let now = body.map(|body| ids(body, "measures")).unwrap_or_default();
     let before = before

@@ -1,7 +1,7 @@
-//! `support-offer` and `support-request`: help that is given, and help that is looked for.
+//! `support-offer` and `support-request`: support that is offered or sought.
 //!
-//! Both leave search on a day they name themselves, at most 12 months ahead: nobody rings up an
-//! offer of three years ago.
+//! Both state an expiry date up to 12 months ahead, so that stale entries drop out of search
+//! results.
 
 use jiff::ToSpan as _;
 
@@ -11,9 +11,9 @@ use crate::kind::Kind;
 use crate::vocabulary::{SUPPORT_COST, SUPPORT_FORM};
 use crate::{lifecycle, scalar};
 
-/// Months for which one is valid at most.
+/// Maximum validity period in months.
 const MONTHS_MAX: i64 = 12;
-/// States of a request that name who helps.
+/// States in which a request must name the matching offer.
 const MATCHED: &[&str] = &["agreed", "fulfilled"];
 
 const ABOUT: Field = Field::optional(
@@ -114,8 +114,8 @@ pub(super) const REQUEST: Schema = Schema {
     rules: |check| ends_within_a_year(check, "deadline", &["open"]),
 };
 
-/// The last day lies at most a year behind the last change; while somebody may still answer, not
-/// before it.
+/// Checks that the date under `key` is no more than a year after `modified`. If the entry's state
+/// is listed in `lively`, the date also must not precede `modified`.
 fn ends_within_a_year(check: &mut Check<'_>, key: &'static str, lively: &[&str]) {
     let Some((end, today)) = check
         .body()

@@ -1,8 +1,8 @@
 //! Reduces a received entry to the parts that this version understands and may show.
 //!
 //! Unknown fields are dropped first. Then each value that fails the reader's check is removed,
-//! together with any table that requires it, until the check passes or a required field of the entry
-//! itself is gone.
+//! together with any table that requires it. This repeats until the check passes or a required
+//! top-level field is gone.
 
 use super::value::{ORGANISATION, REF_KEYS};
 use super::{
@@ -30,8 +30,8 @@ pub(crate) const ANY_KIND: Schema = Schema {
     ..service::SERVICE
 };
 
-/// Rules that bind authors only. They depend on tables and heuristics that change between versions,
-/// or demand something that a later version may express in another field.
+/// Rules that readers do not enforce. Some depend on tables and heuristics that change between
+/// versions. Others require information that a later version may move to a different field.
 const AUTHORS_ONLY: &[&str] = &[
     slug::PERSON_MAILBOX,
     slug::PERSON_DOMAIN,
@@ -54,8 +54,8 @@ fn errors(schema: &Schema, root: &TreeMap, known: Known<'_>) -> Vec<Fault> {
     faults
 }
 
-/// Whether every field that `crit` names is known, and has a value that an author of this version
-/// could have written (compare RFC 9052 §3.1).
+/// Returns whether this version understands every field listed in `crit`: the field must be known
+/// and its value must be valid in this version (compare RFC 9052 §3.1).
 pub(crate) fn understands_critical_fields(schema: &Schema, root: &TreeMap) -> bool {
     let Some(crit) = root.get("crit") else {
         return true;
@@ -70,8 +70,8 @@ pub(crate) fn understands_critical_fields(schema: &Schema, root: &TreeMap) -> bo
     matches!(crit, Tree::List(names) if names.iter().all(|name| name.as_text().is_some_and(is_understood)))
 }
 
-/// Removes unknown and invalid values. Returns the faults of the invalid ones: as `Err` if the entry
-/// lacks a required field afterwards.
+/// Removes unknown and invalid values, and returns the errors that made values invalid. The result
+/// is `Err` if a required field is missing afterwards.
 pub(crate) fn prune(
     schema: &Schema,
     root: &mut TreeMap,
@@ -93,7 +93,7 @@ pub(crate) fn prune(
         }
         let faults = errors(schema, root, known);
         let mut paths: Vec<Path> = faults.iter().filter_map(culprit).collect();
-        // From the back, so that removing an item does not shift the others.
+        // Remove in reverse order to keep list indices valid.
         paths.sort_unstable_by(|a, b| b.cmp(a));
         paths.dedup();
         let removed = paths.iter().filter(|path| remove(root, path)).count();
@@ -106,7 +106,7 @@ pub(crate) fn prune(
     }
 }
 
-/// Returns the path of the value to remove for a fault.
+/// Returns the path of the value to remove because of `fault`.
 fn culprit(fault: &Fault) -> Option<Path> {
     if fault.slug() == slug::MISSING {
         fault.path().parent()
@@ -122,7 +122,7 @@ fn keep_known(table: &mut TreeMap, fields: &[Field]) {
     });
 }
 
-/// Returns whether anything is left of the value.
+/// Removes unknown fields from `value` recursively. Returns `false` if it becomes empty.
 fn keep_known_in(value: &mut Tree, shape: &Shape) -> bool {
     match (shape, &mut *value) {
         (Shape::Table(fields), Tree::Map(table)) => keep_known(table, fields),

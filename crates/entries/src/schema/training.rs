@@ -1,4 +1,4 @@
-//! `training`: a course, and the material to hold it again.
+//! `training`: a course and the material needed to repeat it.
 
 use super::check::Check;
 use super::envelope::COSTS_4;
@@ -124,8 +124,7 @@ fn rules(check: &mut Check<'_>) {
         .iter()
         .filter_map(|date| date.as_map()?.text("on"))
         .max();
-    // Dates are text of one length, most significant first: the order of the letters is that of the
-    // days.
+    // ISO dates sort lexicographically.
     if let Some((last, today)) = last
         .zip(check.root().text("modified"))
         .filter(|(last, today)| last < today)

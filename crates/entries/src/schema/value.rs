@@ -14,10 +14,10 @@ use crate::vocabulary::{Term, Vocabulary};
 /// The keys of a resolved reference.
 pub(super) const REF_KEYS: &[&str] = &["publisher", "ags", "slug", "seq", "digest", "part"];
 
-/// One score: 1 weak to 5 strong.
+/// A score from 1 (weak) to 5 (strong).
 pub(crate) const SCORE: &Shape = &Shape::Uint { min: 1, max: 5 };
 
-/// The two ways to name an organisation.
+/// Fields of an organisation. Exactly one of them must be set.
 pub(crate) const ORGANISATION: &[Field] = &[
     Field::optional("ref", Shape::Ref(&["actor", "county"]), "Eintrag", "entry"),
     Field::optional(
@@ -99,7 +99,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Texts that have their form or do not.
+    /// Checks string types that need only a syntax check.
     fn form(&mut self, value: &str, shape: &Shape) {
         let (ok, bad) = match shape {
             Shape::Decimal => (
@@ -170,7 +170,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// A text for people: what it consists of, how long it is, and that it names nobody.
+    /// Checks the characters and length of free text. For authors, also checks for personal data.
     fn prose(&mut self, value: &str, min: usize, max: usize, form: Form) {
         if let Err(error) = text::check(value, form) {
             self.text_error(error);
@@ -237,7 +237,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Notes that a text elsewhere names somebody.
+    /// Records that the value at `path` identifies a person.
     pub(super) fn person_at(&mut self, path: Path, found: PersonFound) {
         let steps = path.steps().to_vec();
         let Some(PathStep::Key(key)) = steps.first() else {
@@ -303,7 +303,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// A table with the values of a vocabulary as its keys.
+    /// Checks a table whose keys are terms of `vocabulary`.
     fn keyed(&mut self, map: &'a TreeMap, vocabulary: &Vocabulary, of: &Shape) {
         for (key, value) in map.iter() {
             self.inside(&PathStep::Key(key.to_owned()), |check| match value {
@@ -363,7 +363,8 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// A resolved reference. What it leads to is not looked up: a reader may not have it.
+    /// Checks the structure of a resolved reference. The target is not looked up, since a reader
+    /// may not have it.
     fn reference(&mut self, map: &'a TreeMap) {
         if let Some((key, _)) = map.iter().find(|(key, _)| !REF_KEYS.contains(key)) {
             self.inside(&PathStep::Key(key.to_owned()), |check| {
@@ -389,7 +390,7 @@ impl<'a> Check<'a> {
     }
 }
 
-/// Says whether values of this shape are text in the bytes.
+/// Returns whether values of this shape are encoded as text.
 const fn is_text(shape: &Shape) -> bool {
     !matches!(
         shape,
@@ -410,7 +411,7 @@ const fn is_text(shape: &Shape) -> bool {
     )
 }
 
-/// Returns what a value of a shape is in a draft, in one word that the translations know.
+/// Returns the TOML type name of a shape, as used in translated messages.
 pub(crate) const fn type_name(shape: &Shape) -> &'static str {
     match shape {
         Shape::Uint { .. } => "integer",

@@ -1,4 +1,4 @@
-//! `vouch`: the statement that another publisher is who it claims to be. The catalog crate decides
+//! `vouch`: an attestation that another publisher's identity is genuine. The catalog crate decides
 //! which vouches count.
 
 use kreisnetz_identity::{Ags, Class};

@@ -1,6 +1,6 @@
-//! Further words that are accepted for a value: how sentences and people say it.
+//! Alternative wordings that are accepted for vocabulary values.
 
-/// Name of the vocabulary, value, and the words that mean it.
+/// Tuples of vocabulary name, value and synonyms.
 #[rustfmt::skip]
 pub(super) const SYNONYMS: &[(&str, &str, &[&str])] = &[
     ("accessibility", "full", &["barrierefrei", "fully accessible"]),

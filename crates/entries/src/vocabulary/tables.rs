@@ -6,7 +6,7 @@ const fn term(value: &'static str, de: &'static str, en: &'static str) -> Term {
     Term { value, de, en }
 }
 
-/// Fields of action; the four of the programme Smarte.Land.Regionen first.
+/// Subject areas. The first four are those of the Smarte.Land.Regionen programme.
 pub const TOPIC: Vocabulary = Vocabulary {
     name: "topic",
     terms: &[
@@ -75,7 +75,7 @@ pub const TOPIC: Vocabulary = Vocabulary {
     ],
 };
 
-/// The level of a publisher.
+/// Administrative levels of publishers.
 pub const LEVEL: Vocabulary = Vocabulary {
     name: "level",
     terms: &[
@@ -86,7 +86,7 @@ pub const LEVEL: Vocabulary = Vocabulary {
     ],
 };
 
-/// Types of rural areas, of both schemes.
+/// Types of rural area in the Thünen and BBSR schemes.
 pub const RURAL_TYPE: Vocabulary = Vocabulary {
     name: "rural-type",
     terms: &[
@@ -126,7 +126,6 @@ pub const RURAL_TYPE: Vocabulary = Vocabulary {
     ],
 };
 
-/// What an asset is.
 pub const ASSET_TYPE: Vocabulary = Vocabulary {
     name: "asset-type",
     terms: &[
@@ -141,7 +140,7 @@ pub const ASSET_TYPE: Vocabulary = Vocabulary {
     ],
 };
 
-/// What a file of an asset is for.
+/// Purposes of an asset's files.
 pub const FILE_ROLE: Vocabulary = Vocabulary {
     name: "file-role",
     terms: &[
@@ -157,7 +156,7 @@ pub const FILE_ROLE: Vocabulary = Vocabulary {
     ],
 };
 
-/// Where a link leads.
+/// Link relations.
 pub const REL: Vocabulary = Vocabulary {
     name: "rel",
     terms: &[
@@ -178,7 +177,7 @@ pub const REL: Vocabulary = Vocabulary {
     ],
 };
 
-/// Who runs a solution.
+/// Hosting options for a solution.
 pub const OPERATING_MODEL: Vocabulary = Vocabulary {
     name: "operating-model",
     terms: &[
@@ -199,7 +198,7 @@ pub const OPERATING_MODEL: Vocabulary = Vocabulary {
     ],
 };
 
-/// How it is connected with specialist software.
+/// Types of integration with existing administrative software.
 pub const CONNECTION: Vocabulary = Vocabulary {
     name: "connection",
     terms: &[
@@ -213,7 +212,7 @@ pub const CONNECTION: Vocabulary = Vocabulary {
     ],
 };
 
-/// What a cost is counted by.
+/// Billing bases of cost items.
 pub const COST_BASIS: Vocabulary = Vocabulary {
     name: "cost-basis",
     terms: &[
@@ -229,7 +228,7 @@ pub const COST_BASIS: Vocabulary = Vocabulary {
     ],
 };
 
-/// How certain a cost is.
+/// Reliability of a stated cost.
 pub const COST_CONFIDENCE: Vocabulary = Vocabulary {
     name: "cost-confidence",
     terms: &[
@@ -239,7 +238,7 @@ pub const COST_CONFIDENCE: Vocabulary = Vocabulary {
     ],
 };
 
-/// Personal data processed.
+/// Categories of personal data processed.
 pub const PRIVACY: Vocabulary = Vocabulary {
     name: "privacy",
     terms: &[
@@ -254,7 +253,7 @@ pub const PRIVACY: Vocabulary = Vocabulary {
     ],
 };
 
-/// Accessibility by BITV 2.0 and EN 301 549.
+/// Accessibility levels according to BITV 2.0 and EN 301 549.
 pub const ACCESSIBILITY: Vocabulary = Vocabulary {
     name: "accessibility",
     terms: &[
@@ -265,7 +264,7 @@ pub const ACCESSIBILITY: Vocabulary = Vocabulary {
     ],
 };
 
-/// Whom something is for.
+/// Target groups.
 pub const AUDIENCE: Vocabulary = Vocabulary {
     name: "audience",
     terms: &[
@@ -288,7 +287,7 @@ pub const AUDIENCE: Vocabulary = Vocabulary {
     ],
 };
 
-/// How a service is reached.
+/// Channels through which a service is offered.
 pub const CHANNEL: Vocabulary = Vocabulary {
     name: "channel",
     terms: &[
@@ -302,7 +301,6 @@ pub const CHANNEL: Vocabulary = Vocabulary {
     ],
 };
 
-/// What an actor is.
 pub const ACTOR_TYPE: Vocabulary = Vocabulary {
     name: "actor-type",
     terms: &[
@@ -317,7 +315,7 @@ pub const ACTOR_TYPE: Vocabulary = Vocabulary {
     ],
 };
 
-/// How something was asked or measured.
+/// Survey and measurement methods.
 pub const METHOD: Vocabulary = Vocabulary {
     name: "method",
     terms: &[
@@ -333,7 +331,7 @@ pub const METHOD: Vocabulary = Vocabulary {
     ],
 };
 
-/// What is rated from 1 (weak) to 5 (strong).
+/// Criteria that are rated from 1 (weak) to 5 (strong).
 pub const CRITERION: Vocabulary = Vocabulary {
     name: "criterion",
     terms: &[
@@ -346,7 +344,7 @@ pub const CRITERION: Vocabulary = Vocabulary {
     ],
 };
 
-/// What follows from a pilot.
+/// Recommendations resulting from a pilot.
 pub const RECOMMENDATION: Vocabulary = Vocabulary {
     name: "recommendation",
     terms: &[
@@ -356,7 +354,6 @@ pub const RECOMMENDATION: Vocabulary = Vocabulary {
     ],
 };
 
-/// What kind of evaluation it is.
 pub const EVALUATION_TYPE: Vocabulary = Vocabulary {
     name: "evaluation-type",
     terms: &[
@@ -367,7 +364,7 @@ pub const EVALUATION_TYPE: Vocabulary = Vocabulary {
     ],
 };
 
-/// How far an adoption is.
+/// Stages of an adoption.
 pub const STAGE: Vocabulary = Vocabulary {
     name: "stage",
     terms: &[
@@ -380,7 +377,7 @@ pub const STAGE: Vocabulary = Vocabulary {
     ],
 };
 
-/// Why an adoption ended.
+/// Reasons for ending an adoption.
 pub const ENDED_REASON: Vocabulary = Vocabulary {
     name: "ended-reason",
     terms: &[
@@ -394,7 +391,6 @@ pub const ENDED_REASON: Vocabulary = Vocabulary {
     ],
 };
 
-/// How support is given.
 pub const SUPPORT_FORM: Vocabulary = Vocabulary {
     name: "support-form",
     terms: &[
@@ -407,7 +403,7 @@ pub const SUPPORT_FORM: Vocabulary = Vocabulary {
     ],
 };
 
-/// What support costs.
+/// Pricing of a support offer.
 pub const SUPPORT_COST: Vocabulary = Vocabulary {
     name: "support-cost",
     terms: &[
@@ -417,7 +413,6 @@ pub const SUPPORT_COST: Vocabulary = Vocabulary {
     ],
 };
 
-/// How advanced a course is.
 pub const COURSE_LEVEL: Vocabulary = Vocabulary {
     name: "course-level",
     terms: &[
@@ -427,7 +422,6 @@ pub const COURSE_LEVEL: Vocabulary = Vocabulary {
     ],
 };
 
-/// How a course is held.
 pub const COURSE_FORMAT: Vocabulary = Vocabulary {
     name: "course-format",
     terms: &[
@@ -438,7 +432,7 @@ pub const COURSE_FORMAT: Vocabulary = Vocabulary {
     ],
 };
 
-/// The areas of DigComp.
+/// The competence areas of the DigComp framework.
 pub const COMPETENCE: Vocabulary = Vocabulary {
     name: "competence",
     terms: &[
@@ -450,7 +444,7 @@ pub const COMPETENCE: Vocabulary = Vocabulary {
     ],
 };
 
-/// Who funds.
+/// Types of funder.
 pub const FUNDER_LEVEL: Vocabulary = Vocabulary {
     name: "funder-level",
     terms: &[
@@ -461,7 +455,7 @@ pub const FUNDER_LEVEL: Vocabulary = Vocabulary {
     ],
 };
 
-/// How far something is a duty.
+/// Degrees of obligation in a funding programme.
 pub const DUTY: Vocabulary = Vocabulary {
     name: "duty",
     terms: &[
@@ -472,7 +466,7 @@ pub const DUTY: Vocabulary = Vocabulary {
     ],
 };
 
-/// How a county takes part in a programme.
+/// Roles of a county in a programme.
 pub const PROGRAMME_ROLE: Vocabulary = Vocabulary {
     name: "role",
     terms: &[
@@ -482,7 +476,7 @@ pub const PROGRAMME_ROLE: Vocabulary = Vocabulary {
     ],
 };
 
-/// Whether the funder speaks.
+/// Whether a programme entry comes from the funder or from a third party.
 pub const AUTHORITY: Vocabulary = Vocabulary {
     name: "authority",
     terms: &[
@@ -491,7 +485,7 @@ pub const AUTHORITY: Vocabulary = Vocabulary {
     ],
 };
 
-/// Whom a programme is for.
+/// Types of eligible applicant for a programme.
 pub const TARGET: Vocabulary = Vocabulary {
     name: "target",
     terms: &[
@@ -503,7 +497,7 @@ pub const TARGET: Vocabulary = Vocabulary {
     ],
 };
 
-/// How an identity was checked.
+/// Methods of verifying an identity.
 pub const VOUCH_METHOD: Vocabulary = Vocabulary {
     name: "vouch-method",
     terms: &[
@@ -513,7 +507,7 @@ pub const VOUCH_METHOD: Vocabulary = Vocabulary {
     ],
 };
 
-/// Why an entry was withdrawn.
+/// Reasons for withdrawing an entry.
 pub const WITHDRAW_REASON: Vocabulary = Vocabulary {
     name: "withdraw-reason",
     terms: &[
@@ -526,7 +520,7 @@ pub const WITHDRAW_REASON: Vocabulary = Vocabulary {
     ],
 };
 
-/// Every state of every kind; which belong to a kind is in its life.
+/// The states of all kinds. Each kind's lifecycle selects a subset.
 pub const STATE: Vocabulary = Vocabulary {
     name: "state",
     terms: &[
@@ -567,7 +561,7 @@ pub const STATE: Vocabulary = Vocabulary {
     ],
 };
 
-/// How far a measure of a strategy is.
+/// States of a measure in a strategy.
 pub const MEASURE_STATE: Vocabulary = Vocabulary {
     name: "measure-state",
     terms: &[
@@ -578,7 +572,7 @@ pub const MEASURE_STATE: Vocabulary = Vocabulary {
     ],
 };
 
-/// Who made a classification of rural areas.
+/// Classification schemes for rural areas.
 pub const RURAL_SCHEME: Vocabulary = Vocabulary {
     name: "rural-scheme",
     terms: &[
@@ -587,7 +581,7 @@ pub const RURAL_SCHEME: Vocabulary = Vocabulary {
     ],
 };
 
-/// Who keeps an asset up.
+/// Maintenance arrangements for an asset.
 pub const MAINTENANCE: Vocabulary = Vocabulary {
     name: "maintenance",
     terms: &[
@@ -634,7 +628,6 @@ pub const SOFTWARE_TYPE: Vocabulary = Vocabulary {
     ],
 };
 
-/// Every vocabulary of the format.
 pub const ALL: &[&Vocabulary] = &[
     &TOPIC,
     &LEVEL,

@@ -1,6 +1,6 @@
-//! The vocabulary of topics, with the names that other catalogues use for them.
+//! Maps topics to the vocabularies of other catalogs.
 
-/// What a topic is called by the EU data themes and in `publiccode.yml`.
+/// The equivalents of a topic among the EU data themes and in `publiccode.yml`.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct TopicMapping {
     /// The value of the vocabulary `topic`.
@@ -17,7 +17,7 @@ pub fn mapping(topic: &str) -> Option<&'static TopicMapping> {
     MAPPINGS.iter().find(|mapping| mapping.topic == topic)
 }
 
-/// Returns the topic that a scope of `publiccode.yml` is imported as.
+/// Returns the topic to use when importing a `publiccode.yml` scope.
 #[must_use]
 pub fn of_scope(scope: &str) -> Option<&'static str> {
     MAPPINGS
@@ -77,7 +77,7 @@ mod tests {
     use crate::vocabulary::TOPIC;
 
     #[test]
-    fn every_topic_has_a_theme_and_scopes_are_unique() {
+    fn mappings_are_complete_and_unambiguous() {
         let topics: Vec<_> = MAPPINGS.iter().map(|mapping| mapping.topic).collect();
         assert_eq!(topics, TOPIC.values().collect::<Vec<_>>());
         let mut scopes: Vec<_> = MAPPINGS.iter().flat_map(|mapping| mapping.scopes).collect();

@@ -1,4 +1,4 @@
-//! Every bound at n and n + 1, counted in what a reader sees, and at four bytes each.
+//! Tests each limit at n and n + 1. Text limits are tested in both grapheme clusters and bytes.
 
 use crate::blocks::{
     ADOPTION, ASSET, COUNTY, EVALUATION, FEEDBACK, NODE, OFFER, PARTICIPATION, PILOT, PROGRAMME,
@@ -6,7 +6,7 @@ use crate::blocks::{
 };
 use crate::support::{add, county, edit};
 
-/// Asserts that a text field of a draft takes n characters of each sort and not one more.
+/// Asserts that a text field accepts `n` grapheme clusters of various widths and rejects `n + 1`.
 #[track_caller]
 fn bounded(draft: (&str, &str, &str), key: &str, n: usize, write: impl Fn(&str) -> String) {
     let (author, slug, toml) = draft;
@@ -24,7 +24,7 @@ fn bounded(draft: (&str, &str, &str), key: &str, n: usize, write: impl Fn(&str) 
             "{key}: {longer:?}"
         );
     }
-    // One cluster of six bytes: with it the text has its characters, but more than four bytes each.
+    // One oversized cluster keeps the text within the cluster limit but exceeds the byte limit.
     let heavy = format!("{}{}", "x\u{321}\u{321}\u{321}", "👪".repeat(n - 1));
     let many = problems(&heavy);
     assert!(
@@ -33,7 +33,8 @@ fn bounded(draft: (&str, &str, &str), key: &str, n: usize, write: impl Fn(&str) 
     );
 }
 
-/// A draft whose line for `key` is `start`, the text, `end`; without a line for it one is added.
+/// Returns a function that sets `key` to a quoted text between `start` and `end`, adding the line
+/// if needed.
 fn set(
     toml: &'static str,
     key: &'static str,
@@ -54,7 +55,7 @@ fn set(
 }
 
 #[test]
-fn texts_of_the_envelope_are_bounded() {
+fn envelope_text_limits() {
     let draft = ("uelzen", "kuubu", ASSET);
     bounded(draft, "title", 100, set(ASSET, "title", "", ""));
     bounded(draft, "summary", 150, set(ASSET, "summary", "", ""));
@@ -84,7 +85,7 @@ fn texts_of_the_envelope_are_bounded() {
 }
 
 #[test]
-fn texts_of_the_kinds_are_bounded() {
+fn body_text_limits() {
     let asset = ("uelzen", "kuubu", ASSET);
     bounded(asset, "copyright", 150, set(ASSET, "copyright", "", ""));
     bounded(asset, "features", 100, set(ASSET, "features", "[", "]"));
@@ -204,7 +205,7 @@ fn texts_of_the_kinds_are_bounded() {
 const WITTLICH: &str = "bernkastel-wittlich";
 
 #[test]
-fn texts_of_plans_courses_questions_and_help_are_bounded() {
+fn programme_kinds_text_limits() {
     let strategy = ("uelzen", "strategie", STRATEGY);
     bounded(strategy, "vision", 1500, set(STRATEGY, "vision", "", ""));
     bounded(
@@ -295,7 +296,7 @@ fn texts_of_plans_courses_questions_and_help_are_bounded() {
 }
 
 #[test]
-fn a_description_takes_10000_characters() {
+fn description_limit() {
     let author = county("uelzen");
     let with = |n: usize| {
         edit(
@@ -309,7 +310,7 @@ fn a_description_takes_10000_characters() {
 }
 
 #[test]
-fn a_text_that_is_too_short_is_refused() {
+fn rejects_short_text() {
     let author = county("uelzen");
     for (key, n) in [("summary", 20), ("description", 150)] {
         let with = |n: usize| edit(ASSET, key, Some(&format!("\"{}\"", "ä".repeat(n))));
@@ -323,7 +324,7 @@ fn a_text_that_is_too_short_is_refused() {
     }
 }
 
-/// Asserts that a list takes n different items and not one more.
+/// Asserts that a list accepts `n` distinct items and rejects `n + 1`.
 #[track_caller]
 fn listed(
     draft: (&str, &str, &'static str),
@@ -386,7 +387,7 @@ fn lists_are_bounded() {
 }
 
 #[test]
-fn lists_of_plans_courses_questions_and_help_are_bounded() {
+fn programme_kinds_list_limits() {
     let entry = |n: usize| format!("\"coesfeld/a{n}\"");
     let strategy = ("uelzen", "strategie", STRATEGY);
     let goal = |n: usize| {
@@ -421,7 +422,7 @@ fn lists_of_plans_courses_questions_and_help_are_bounded() {
     let land = |n: usize| format!("\"{:02}\"", n + 1);
     let offer = (WITTLICH, "hospitation-landraeume", OFFER);
     listed(offer, "about", 8, entry);
-    // There are sixteen Länder: one more is none.
+    // There are only 16 Länder, so a 17th is invalid.
     let author = county(WITTLICH);
     let with = |n: usize| {
         add(
@@ -443,7 +444,7 @@ fn lists_of_plans_courses_questions_and_help_are_bounded() {
 }
 
 #[test]
-fn nothing_is_listed_twice() {
+fn rejects_duplicate_items() {
     let author = county("uelzen");
     author.refuses(
         "kuubu",
@@ -460,7 +461,7 @@ fn nothing_is_listed_twice() {
 }
 
 #[test]
-fn numbers_are_bounded_at_both_ends() {
+fn number_limits() {
     let author = county("uelzen");
     assert_eq!(
         author.problems("kuubu", &add(ASSET, "effort_days = 5000")),
@@ -519,7 +520,7 @@ fn numbers_are_bounded_at_both_ends() {
 }
 
 #[test]
-fn numbers_of_courses_questions_and_help_are_bounded_at_both_ends() {
+fn programme_kinds_number_limits() {
     let coesfeld = county("coesfeld");
     let course = |hours: u64| {
         edit(
@@ -602,7 +603,7 @@ fn numbers_of_courses_questions_and_help_are_bounded_at_both_ends() {
 }
 
 #[test]
-fn amounts_are_taken_by_their_digits() {
+fn amounts_are_exact() {
     let author = county("uelzen");
     let cost = |eur: &str| {
         edit(
@@ -643,7 +644,7 @@ fn amounts_are_taken_by_their_digits() {
     author.refuses("county", &area("0.0"), "not_positive", "area_km2");
 }
 
-/// Asserts that of four values the first is taken and the others are refused.
+/// Asserts that the first of four values is accepted and the others are rejected.
 #[track_caller]
 fn formed(
     draft: (&str, &str, &'static str),
@@ -684,7 +685,7 @@ fn formed(
 }
 
 #[test]
-fn every_form_takes_one_value_and_refuses_three() {
+fn validates_value_formats() {
     let asset = ("uelzen", "kuubu", ASSET);
     let service = ("bernkastel-wittlich", "landraeume", SERVICE);
     let county = ("uelzen", "county", COUNTY);

@@ -1,4 +1,4 @@
-//! From drafts to entries: places, life, rules between fields, what publishing sets.
+//! Tests for resolving drafts: error positions, lifecycles, cross-field rules and generated fields.
 
 use jiff::civil::date;
 use kreisnetz_entries::draft::{Draft, order};
@@ -13,7 +13,7 @@ use crate::blocks::{ADOPTION, ASSET, COUNTY, EVALUATION, FEEDBACK, NODE, PILOT, 
 use crate::support::{add, county, edit, municipality, partner};
 
 #[test]
-fn one_run_reports_every_problem_with_its_place() {
+fn reports_all_problems_with_positions() {
     let toml = "kind = \"asset\"\ntitel = \"x\"\nstate = \"Betreib\"\nlicence = \"EUPL\"\n  effort_days = \"drei\"\ntopics = [\"mobility\", \"mobilty\"]\n";
     let problems = county("uelzen").try_publish("kuubu", toml).unwrap_err();
     let found: Vec<_> = problems
@@ -54,7 +54,7 @@ fn one_run_reports_every_problem_with_its_place() {
 }
 
 #[test]
-fn every_syntax_error_is_reported() {
+fn reports_all_syntax_errors() {
     let problems =
         Draft::parse("drafts/a.toml", "kind = \ntitle = \"x\nstate = 1 2\n").unwrap_err();
     assert!(
@@ -79,7 +79,7 @@ fn every_syntax_error_is_reported() {
 }
 
 #[test]
-fn what_publishing_sets_is_refused_in_a_draft() {
+fn rejects_generated_fields() {
     for (key, value) in [
         ("v", "1"),
         ("issued", "2026-01-01"),
@@ -103,7 +103,7 @@ fn what_publishing_sets_is_refused_in_a_draft() {
 }
 
 #[test]
-fn unknown_kinds_are_told_and_the_nearest_one_named() {
+fn reports_unknown_kind() {
     let uelzen = county("uelzen");
     uelzen.refuses("a", "kind = \"aset\"", "unknown_kind_nearest", "kind");
     uelzen.refuses("a", "kind = \"xyz\"", "unknown_kind", "kind");
@@ -111,7 +111,7 @@ fn unknown_kinds_are_told_and_the_nearest_one_named() {
 }
 
 #[test]
-fn a_draft_is_normalised_and_trimmed() {
+fn normalises_and_trims_text() {
     let entry = county("uelzen")
         .publish("kuubu", &edit(ASSET, "title", Some("\"  Ka\u{308}se  \"")))
         .entry()
@@ -138,7 +138,7 @@ fn a_draft_is_normalised_and_trimmed() {
 }
 
 #[test]
-fn german_is_needed_where_there_is_an_ags() {
+fn publishers_with_ags_need_german() {
     let english = edit(ASSET, "title", Some("{ en = \"kuubu\" }"));
     county("uelzen").refuses("kuubu", &english, "no_german", "title");
     assert_eq!(partner().problems("kuubu", &english), []);
@@ -151,7 +151,7 @@ fn german_is_needed_where_there_is_an_ags() {
 }
 
 #[test]
-fn an_unchanged_draft_gives_the_bytes_of_the_version_before() {
+fn unchanged_draft_keeps_bytes() {
     let mut uelzen = county("uelzen");
     let first = uelzen.keep("kuubu", ASSET);
     assert_eq!(first.issued(), Some(date(2026, 11, 23)));
@@ -182,7 +182,7 @@ fn an_unchanged_draft_gives_the_bytes_of_the_version_before() {
 }
 
 #[test]
-fn every_transition_of_the_life_passes_and_all_others_fail() {
+fn enforces_state_transitions() {
     let lives = [
         (
             &lifecycle::SERVICE,
@@ -222,7 +222,7 @@ fn every_transition_of_the_life_passes_and_all_others_fail() {
 }
 
 #[test]
-fn an_adoption_goes_back_to_interest_only_after_its_end() {
+fn adoption_restarts_only_after_ending() {
     let ended = edit(
         &edit(ADOPTION, "stage", Some("\"ended\"")),
         "dates",
@@ -243,7 +243,7 @@ fn an_adoption_goes_back_to_interest_only_after_its_end() {
 }
 
 #[test]
-fn a_slug_keeps_its_kind_and_two_kinds_have_theirs() {
+fn enforces_slug_and_kind_rules() {
     let mut wittlich = county("bernkastel-wittlich");
     wittlich.keep("landraeume", SERVICE);
     wittlich.refuses("landraeume", ASSET, "kind_changed", "kind");
@@ -253,7 +253,7 @@ fn a_slug_keeps_its_kind_and_two_kinds_have_theirs() {
 }
 
 #[test]
-fn a_class_writes_only_its_kinds() {
+fn class_restricts_kinds() {
     partner().refuses("landraeume", SERVICE, "kind_not_for_class", "kind");
     partner().refuses("nachnutzung-kuubu", ADOPTION, "kind_not_for_class", "kind");
     assert_eq!(partner().problems("kuubu", ASSET), []);
@@ -261,7 +261,7 @@ fn a_class_writes_only_its_kinds() {
 }
 
 #[test]
-fn the_county_entry_says_what_the_official_list_and_the_inception_say() {
+fn county_matches_list_and_inception() {
     let uelzen = county("uelzen");
     uelzen.refuses(
         "county",
@@ -329,7 +329,7 @@ fn the_county_entry_says_what_the_official_list_and_the_inception_say() {
 }
 
 #[test]
-fn a_merged_county_is_known_by_its_former_key() {
+fn accepts_former_ags() {
     let mut wittlich = county("bernkastel-wittlich");
     let draft = add(SERVICE, "area = [\"16056\"]");
     wittlich.refuses("landraeume", &draft, "unknown_ags", "area[0]");
@@ -344,7 +344,7 @@ fn a_merged_county_is_known_by_its_former_key() {
 }
 
 #[test]
-fn node_addresses_are_literal_and_ids_unique() {
+fn validates_node_addresses_and_ids() {
     let coesfeld = county("coesfeld");
     coesfeld.refuses(
         "node",
@@ -365,7 +365,7 @@ fn node_addresses_are_literal_and_ids_unique() {
 }
 
 #[test]
-fn a_service_has_the_dates_of_its_state() {
+fn service_date_rules() {
     let wittlich = county("bernkastel-wittlich");
     let ended = edit(SERVICE, "state", Some("\"discontinued\""));
     wittlich.refuses("landraeume", &ended, "missing_when", "until");
@@ -393,7 +393,7 @@ fn a_service_has_the_dates_of_its_state() {
 }
 
 #[test]
-fn an_asset_keeps_the_rules_between_its_fields() {
+fn asset_cross_field_rules() {
     let uelzen = county("uelzen");
     let bare = edit(&edit(ASSET, "files", None), "repository", None);
     uelzen.refuses("kuubu", &bare, "no_source", "state");
@@ -463,7 +463,7 @@ fn an_asset_keeps_the_rules_between_its_fields() {
 }
 
 #[test]
-fn files_that_are_missing_or_too_large_are_named() {
+fn reports_missing_and_oversized_files() {
     let mut uelzen = county("uelzen");
     let file = |path: &str, role: &str| {
         edit(
@@ -503,7 +503,7 @@ fn files_that_are_missing_or_too_large_are_named() {
 }
 
 #[test]
-fn an_adoption_keeps_the_rules_between_its_fields() {
+fn adoption_cross_field_rules() {
     let luechow = county("luechow-dannenberg");
     let slug = "nachnutzung-kuubu";
     county("uelzen").refuses(slug, ADOPTION, "own_entry", "about");
@@ -610,8 +610,8 @@ fn an_adoption_keeps_the_rules_between_its_fields() {
 }
 
 #[test]
-fn an_entry_over_32_kib_names_its_largest_fields() {
-    // Texts in several languages: each within its own bound, together too much.
+fn oversized_entry_lists_largest_fields() {
+    // Each translation is within its limit, but together they exceed the entry size.
     let description = "ä".repeat(4000);
     let toml = edit(
         ASSET,
@@ -648,7 +648,7 @@ fn an_entry_over_32_kib_names_its_largest_fields() {
 }
 
 #[test]
-fn without_anything_to_look_up_linting_says_so_and_publishing_refuses() {
+fn unchecked_lookups_only_block_publishing() {
     let mut uelzen = county("uelzen");
     uelzen.connected = false;
     let draft = Draft::parse("drafts/kuubu.toml", ASSET).unwrap();
@@ -674,7 +674,7 @@ fn without_anything_to_look_up_linting_says_so_and_publishing_refuses() {
 }
 
 #[test]
-fn hidden_files_of_a_folder_are_left_out_which_is_told_and_a_secret_is_refused() {
+fn skips_hidden_files_and_rejects_secrets() {
     let toml = edit(
         ASSET,
         "files",
@@ -713,7 +713,7 @@ fn hidden_files_of_a_folder_are_left_out_which_is_told_and_a_secret_is_refused()
 }
 
 #[test]
-fn drafts_stand_behind_what_they_refer_to() {
+fn orders_drafts_by_reference() {
     let draft = |slug: &str, to: &str| {
         Draft::parse(
             &format!("{slug}.toml"),
@@ -747,7 +747,7 @@ fn drafts_stand_behind_what_they_refer_to() {
 }
 
 #[test]
-fn a_fresh_template_names_every_required_field_and_nothing_else_but_what_it_left_open() {
+fn empty_template_reports_required_fields() {
     for kind in Kind::ALL {
         let slug = kind.fixed_slug().unwrap_or("neu");
         let toml = Template::new(*kind).render(&slug.parse().unwrap());
@@ -766,7 +766,8 @@ fn a_fresh_template_names_every_required_field_and_nothing_else_but_what_it_left
                 field.name
             );
         }
-        // What a kind needs unless it is a reply stands as a comment and is asked for all the same.
+        // Feedback fields that are required except in replies are commented out, but still reported
+        // as missing.
         let allowed = [
             "missing",
             "missing_when",
@@ -785,7 +786,7 @@ fn a_fresh_template_names_every_required_field_and_nothing_else_but_what_it_left
 
 proptest! {
     #[test]
-    fn arbitrary_text_is_a_draft_or_has_problems_that_are_listed(text in "(kind = \"(asset|county|node|service|feedback|pilot|evaluation|adoption)\"\n)?([a-z_]{1,10} = (\"[^\"\n]{0,10}\"|[0-9-]{1,10}|\\[\\]|\\{ a = 1 \\}|true)\n){0,8}.{0,20}") {
+    fn arbitrary_text_yields_known_problems(text in "(kind = \"(asset|county|node|service|feedback|pilot|evaluation|adoption)\"\n)?([a-z_]{1,10} = (\"[^\"\n]{0,10}\"|[0-9-]{1,10}|\\[\\]|\\{ a = 1 \\}|true)\n){0,8}.{0,20}") {
         let uelzen = county("uelzen");
         let problems = match Draft::parse("a.toml", &text) {
             Ok(draft) => draft.lint(&uelzen),
@@ -798,7 +799,7 @@ proptest! {
     }
 
     #[test]
-    fn any_value_under_any_key_ends_in_a_verdict(
+    fn resolved_entries_always_conform(
         key in prop::sample::select(vec!["title", "topics", "files", "software", "costs", "same_as", "maintenance", "licence", "released", "effort_days", "contact", "links"]),
         value in prop::sample::select(vec!["1", "-1", "1.5", "true", "\"\"", "\"x\"", "[]", "{}", "[1]", "[[]]", "[{}]", "{ de = 1 }", "{ a = { b = [1] } }", "2026-01-01", "2026-01-01T00:00:00Z", "nan", "0x7fffffffffffffff"]),
     ) {
@@ -810,7 +811,7 @@ proptest! {
 }
 
 #[test]
-fn feedback_is_about_others_and_a_reply_has_no_ratings() {
+fn feedback_and_reply_rules() {
     let slug = "rueckmeldung-kuubu";
     let luechow = county("luechow-dannenberg");
     county("uelzen").refuses(slug, FEEDBACK, "own_feedback", "about");
@@ -855,7 +856,7 @@ fn feedback_is_about_others_and_a_reply_has_no_ratings() {
 }
 
 #[test]
-fn a_pilot_that_is_completed_has_measured_and_one_that_runs_need_not() {
+fn completed_pilot_needs_measurements() {
     let slug = "planbar-fahrbar-erprobung";
     let wittlich = county("bernkastel-wittlich");
     let unmeasured = edit(
@@ -908,7 +909,7 @@ fn a_pilot_that_is_completed_has_measured_and_one_that_runs_need_not() {
 }
 
 #[test]
-fn a_final_evaluation_has_scores_and_a_report_and_none_is_without_its_limits() {
+fn evaluation_required_fields() {
     let slug = "kuubu-zwischenbericht";
     let coesfeld = county("coesfeld");
     coesfeld.refuses(

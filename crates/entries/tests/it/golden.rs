@@ -1,4 +1,4 @@
-//! The bytes of one entry of each kind and of a manifest, committed: they must never change.
+//! Golden test vectors for entries and manifests. These encodings must never change.
 
 use kreisnetz_entries::entry::{Conformance, Entry};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
@@ -6,8 +6,7 @@ use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use crate::blocks::{ADOPTION, ASSET, COUNTY, EVALUATION, FEEDBACK, NODE, PILOT, SERVICE, VOUCH};
 use crate::support::{county, partner};
 
-/// Compares bytes with the committed vector of this name. With `UPDATE_GOLDEN` set the vector is
-/// written instead.
+/// Compares `bytes` with the golden file `name`, or overwrites that file if `UPDATE_GOLDEN` is set.
 #[track_caller]
 fn assert_golden(name: &str, bytes: &[u8]) {
     let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -32,7 +31,7 @@ fn assert_golden(name: &str, bytes: &[u8]) {
 }
 
 #[test]
-fn the_bytes_of_every_kind_are_as_committed() {
+fn entries_match_golden_files() {
     for (author, slug, toml, name) in [
         ("uelzen", "county", COUNTY, "county"),
         ("coesfeld", "node", NODE, "node"),
@@ -73,7 +72,7 @@ fn the_bytes_of_every_kind_are_as_committed() {
 }
 
 #[test]
-fn the_bytes_of_a_manifest_are_as_committed() {
+fn manifest_matches_golden_file() {
     let file = |path: &str, size, byte: u8| {
         ManifestFile::new(path.parse().unwrap(), size, [byte; 32], [byte + 1; 32])
     };

@@ -1,4 +1,4 @@
-//! What can be said in an entry, tried on the format's own examples.
+//! Integration tests based on the examples in the format specification.
 #![allow(clippy::unwrap_used)]
 
 mod blocks;

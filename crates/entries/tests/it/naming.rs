@@ -1,4 +1,4 @@
-//! Names and slugs of publishers cannot be borrowed.
+//! Tests that publishers cannot impersonate each other by name or slug.
 
 use kreisnetz_entries::county;
 use kreisnetz_entries::naming::Claim;
@@ -29,7 +29,7 @@ fn county_name_comes_from_ags() {
 }
 
 #[test]
-fn others_are_named_with_class_and_county() {
+fn names_include_class_and_county() {
     for (ags, name, shown) in [
         (
             "03360023",
@@ -57,7 +57,7 @@ fn namesakes_get_different_slugs() {
     assert_eq!(slug("03354001"), "gemeinde-neustadt-03354001");
     assert_eq!(slug(""), "partner-neustadt-abababab");
     assert_eq!(claim("", "Уезд").slug(&ID), "partner-abababab");
-    // Leaves space for the suffix of a disputed publisher.
+    // The slug must be short enough to append the suffix that marks a disputed publisher.
     assert!(claim("03360001", &"w".repeat(200)).slug(&ID).len() + 9 <= PUBLISHER_CHARS_MAX);
 }
 

@@ -1,4 +1,4 @@
-//! No person, neither in a contact nor inside a text.
+//! Tests for detecting personal data in contacts and free text.
 
 use kreisnetz_entries::person::name_in_text;
 
@@ -62,7 +62,7 @@ fn persons_are_refused() {
 }
 
 #[test]
-fn an_address_inside_a_text_obeys_the_same_rule() {
+fn checks_addresses_in_text() {
     let uelzen = county("uelzen");
     let text = |address: &str| add(ASSET, &format!("requirements = \"Fragen an {address}.\""));
     assert_eq!(

@@ -1,4 +1,4 @@
-//! Rules of the kinds that a county shares its plans, courses, questions and help with.
+//! Tests for the rules of strategies, trainings, actors, participations, support and programmes.
 
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema;
@@ -10,7 +10,7 @@ use crate::blocks::{
 };
 use crate::support::{Author, add, county, edit, partner};
 
-/// Sets a line, or adds it where there is none.
+/// Sets `key` in a draft, adding the line if needed.
 fn set(toml: &str, key: &str, value: &str) -> String {
     if toml
         .lines()
@@ -22,7 +22,7 @@ fn set(toml: &str, key: &str, value: &str) -> String {
     }
 }
 
-/// Makes the author one who published this entry in another state before.
+/// Records a previously published version of the entry that is in `state`.
 fn published_as(author: &mut Author, slug: &str, toml: &str, key: &str, state: &str) {
     let entry = author.publish(slug, toml).entry().clone();
     let mut root: TreeMap = entry.root().clone();
@@ -40,7 +40,7 @@ fn published_as(author: &mut Author, slug: &str, toml: &str, key: &str, state: &
 }
 
 #[test]
-fn every_permitted_transition_works_and_every_other_is_refused_with_what_is_allowed() {
+fn enforces_transitions_for_all_kinds() {
     let kinds = [
         ("landraeume", SERVICE),
         ("kuubu", ASSET),
@@ -100,7 +100,7 @@ fn every_permitted_transition_works_and_every_other_is_refused_with_what_is_allo
 }
 
 #[test]
-fn a_state_requires_what_belongs_to_it() {
+fn state_dependent_fields() {
     let coesfeld = county("coesfeld");
     coesfeld.refuses(
         "digital-fit",
@@ -154,7 +154,7 @@ fn a_state_requires_what_belongs_to_it() {
 }
 
 #[test]
-fn a_measure_serves_goals_that_there_are_and_keeps_its_id() {
+fn validates_measure_goals_and_ids() {
     let mut author = county("vorpommern-greifswald");
     let measures = |text: &str| edit(STRATEGY, "measures", Some(text));
     let measure = |id: &str, goal: &str| {
@@ -198,7 +198,7 @@ fn a_measure_serves_goals_that_there_are_and_keeps_its_id() {
 }
 
 #[test]
-fn an_approved_strategy_names_the_file_that_was_approved() {
+fn strategy_document_and_date_rules() {
     let author = county("vorpommern-greifswald");
     let whole = edit(STRATEGY, "document", Some("\"strategie-dokumente\""));
     author.refuses("digitalstrategie", &whole, "no_part", "document");
@@ -223,7 +223,7 @@ fn an_approved_strategy_names_the_file_that_was_approved() {
 }
 
 #[test]
-fn a_programme_of_which_no_term_is_known_is_told_all_the_same() {
+fn programme_terms_are_optional() {
     for unknown in [
         edit(PROGRAMME, "terms", None),
         edit(PROGRAMME, "terms", Some("{  }")),
@@ -240,7 +240,7 @@ fn a_programme_of_which_no_term_is_known_is_told_all_the_same() {
 }
 
 #[test]
-fn what_a_reference_means_in_an_entry_is_named() {
+fn references_require_part() {
     let wittlich = county("bernkastel-wittlich");
     for (key, whole, part) in [
         ("measure", "digitalstrategie", "m1"),
@@ -275,7 +275,7 @@ fn what_a_reference_means_in_an_entry_is_named() {
 }
 
 #[test]
-fn an_open_training_has_a_date_ahead() {
+fn open_training_needs_future_date() {
     let author = county("coesfeld");
     author.refuses(
         "digital-fit",
@@ -308,7 +308,7 @@ fn an_open_training_has_a_date_ahead() {
 }
 
 #[test]
-fn support_is_offered_and_looked_for_a_year_ahead_at_most_and_never_behind() {
+fn validates_support_dates_and_laender() {
     let until = |toml: &str, key: &str, day: &str| edit(toml, key, Some(day));
     for (slug, toml, key) in [
         ("hospitation-landraeume", OFFER, "valid_until"),
@@ -343,7 +343,7 @@ fn support_is_offered_and_looked_for_a_year_ahead_at_most_and_never_behind() {
 }
 
 #[test]
-fn fewer_than_five_participants_are_given_as_five() {
+fn requires_five_participants() {
     let author = county("bernkastel-wittlich");
     author.refuses(
         "buergerbus-umfrage",
@@ -361,7 +361,7 @@ fn fewer_than_five_participants_are_given_as_five() {
 }
 
 #[test]
-fn only_a_partner_speaks_as_the_funder_and_a_funder_is_no_person() {
+fn programme_funder_rules() {
     let own_word = edit(PROGRAMME, "authority", Some("\"funder\""));
     county("uelzen").refuses(
         "slr-modellregion",
@@ -400,7 +400,7 @@ fn only_a_partner_speaks_as_the_funder_and_a_funder_is_no_person() {
 }
 
 #[test]
-fn an_actor_with_a_catalog_of_its_own_is_named_by_its_id_and_is_somebody_else() {
+fn validates_actor_publisher_id() {
     let author = county("coesfeld");
     let with = |id: &str| add(ACTOR, &format!("publisher = \"{id}\""));
     assert_eq!(
@@ -435,7 +435,7 @@ fn an_actor_with_a_catalog_of_its_own_is_named_by_its_id_and_is_somebody_else() 
 }
 
 #[test]
-fn a_partner_writes_no_strategy_and_a_county_may() {
+fn partner_cannot_write_strategy() {
     let problems = partner().problems("digitalstrategie", STRATEGY);
     assert!(
         problems

@@ -1,4 +1,4 @@
-//! What a reader makes of bytes from others.
+//! Tests for reading entries received from other publishers.
 
 use jiff::civil::date;
 use kreisnetz_entries::ENTRY_BYTES_MAX;
@@ -23,7 +23,8 @@ fn entries() -> Vec<Entry> {
     ]
 }
 
-/// Returns the entry with some of its fields changed, as a stranger's program may write it.
+/// Returns a modified copy of `entry` without validating it, as another implementation might
+/// produce.
 fn forged(entry: &Entry, change: impl FnOnce(&mut TreeMap)) -> Entry {
     let mut root = entry.root().clone();
     change(&mut root);
@@ -48,7 +49,7 @@ fn reasons(entry: &Entry) -> Vec<(&'static str, String)> {
 }
 
 #[test]
-fn an_unknown_kind_and_a_newer_version_are_kept_but_not_judged() {
+fn skips_unknown_kinds_and_versions() {
     let [entry, ..] = &entries()[..] else {
         unreachable!()
     };
@@ -71,7 +72,7 @@ fn an_unknown_kind_and_a_newer_version_are_kept_but_not_judged() {
 }
 
 #[test]
-fn a_broken_rule_keeps_the_entry_and_names_the_rule() {
+fn reports_violated_rules() {
     let all = entries();
     let unknown = forged(&all[0], |root| drop(root.insert("titel", Tree::from("x"))));
     assert_eq!(
@@ -137,7 +138,7 @@ fn a_broken_rule_keeps_the_entry_and_names_the_rule() {
 }
 
 #[test]
-fn the_verdict_does_not_depend_on_the_day_it_is_asked() {
+fn conformance_ignores_current_date() {
     let mut author = county("luechow-dannenberg");
     author.today = date(2090, 1, 1);
     let toml = ADOPTION.replace("2026-11-20", "2090-01-02");
@@ -159,7 +160,7 @@ fn the_verdict_does_not_depend_on_the_day_it_is_asked() {
 }
 
 #[test]
-fn whose_catalog_it_stands_in_counts_where_it_is_known() {
+fn conformance_depends_on_known_author() {
     let all = entries();
     let broken = |entry: &Entry, writer: &Writer| match entry
         .conformance_given(Known::default().with_author(writer))
@@ -191,7 +192,7 @@ fn whose_catalog_it_stands_in_counts_where_it_is_known() {
 }
 
 #[test]
-fn what_is_no_entry_is_refused_with_its_reason() {
+fn rejects_malformed_entries() {
     let entry = &entries()[0];
     let tree = |change: &dyn Fn(&mut TreeMap)| {
         let mut root = entry.root().clone();
@@ -250,7 +251,7 @@ fn hidden(reading: &Reading) -> Vec<String> {
 #[test]
 fn unknown_fields_are_dropped() {
     let reading = asset_with(|root| {
-        // Each is known in the other half of the entry.
+        // A body key in the envelope, and an envelope key in the body.
         root.insert("licence", Tree::Uint(1));
         body(root).insert("title", Tree::Uint(1));
         let Some(Tree::Map(maintenance)) = body(root).get_mut("maintenance") else {
@@ -265,14 +266,15 @@ fn unknown_fields_are_dropped() {
 #[test]
 fn unknown_fields_may_have_any_value() {
     let entry = &entries()[3];
-    // {0: [], -1: 1("")}, sorted before all text keys.
+    // Prepend the pairs `0: []` and `-1: 1("")` to the CBOR map. Integer keys sort before text
+    // keys.
     let pairs = [entry.bytes()[0] + 2, 0x00, 0x80, 0x20, 0xc1, 0x60];
     let bytes = [&pairs[..], &entry.bytes()[1..]].concat();
     assert_eq!(Entry::parse(&bytes).unwrap().root(), entry.root());
 }
 
 #[test]
-fn unknown_terms_languages_and_licences_are_kept() {
+fn keeps_unknown_terms_languages_and_licences() {
     let reading = asset_with(|root| {
         root.insert("title", table([("tlh", "qaStaH".into())]));
         root.insert("topics", list(["space"]));
@@ -306,7 +308,7 @@ fn bad_optional_value_hides_only_itself() {
 }
 
 #[test]
-fn bad_required_value_leaves_the_entry_out() {
+fn bad_required_value_invalidates_entry() {
     let unsafe_title = table([("de", "a\u{202e}b".into())]);
     let reading = asset_with(|root| drop(root.insert("title", unsafe_title)));
     assert!(matches!(reading.status, Status::Invalid(_)));
@@ -318,7 +320,7 @@ fn bad_required_value_leaves_the_entry_out() {
 }
 
 #[test]
-fn persons_and_the_county_table_bind_authors_only() {
+fn readers_skip_author_only_rules() {
     let entry = forged(&entries()[0], |root| {
         let role = table([("de", "Herr Dr. Max Mustermann".into())]);
         let email = "max.mustermann@gmail.com".into();
@@ -339,7 +341,7 @@ fn unknown_kind_keeps_the_shared_fields() {
 }
 
 #[test]
-fn crit_and_later_versions_leave_the_entry_out() {
+fn crit_and_later_versions_need_upgrade() {
     for (key, value, is_left_out) in [
         ("crit", list(["licence", "title"]), false),
         ("crit", list(["licence", "new"]), true),
@@ -363,7 +365,7 @@ fn crit_and_later_versions_leave_the_entry_out() {
 
 proptest! {
     #[test]
-    fn reading_leaves_nothing_to_hide(which in 0_usize..4, at in any::<prop::sample::Index>(), with in 0_u8..128) {
+    fn reading_is_idempotent(which in 0_usize..4, at in any::<prop::sample::Index>(), with in 0_u8..128) {
         let mut bytes = entries()[which].bytes().to_vec();
         let at = at.index(bytes.len());
         bytes[at] = with;
@@ -374,7 +376,7 @@ proptest! {
     }
 
     #[test]
-    fn one_changed_byte_ends_in_a_verdict(which in 0_usize..5, at in any::<prop::sample::Index>(), with in any::<u8>()) {
+    fn mutated_bytes_do_not_panic(which in 0_usize..5, at in any::<prop::sample::Index>(), with in any::<u8>()) {
         let entry = &entries()[which];
         let mut bytes = entry.bytes().to_vec();
         let at = at.index(bytes.len());
@@ -387,7 +389,7 @@ proptest! {
     }
 
     #[test]
-    fn cut_or_longer_bytes_are_refused(which in 0_usize..5, at in any::<prop::sample::Index>()) {
+    fn rejects_truncated_or_extended_bytes(which in 0_usize..5, at in any::<prop::sample::Index>()) {
         let bytes = entries()[which].bytes().to_vec();
         prop_assert!(Entry::parse(&bytes[..at.index(bytes.len())]).is_err());
         prop_assert!(Entry::parse(&[&bytes[..], &[0]].concat()).is_err());

@@ -1,4 +1,4 @@
-//! `docs/entries.md`: every kind of entry with its fields, written from the schemas.
+//! Generates `docs/entries.md` from the schemas and checks that it is up to date.
 
 use std::fmt::Write;
 
@@ -6,7 +6,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Condition, Field, GivenBy, Need, Shape};
 use kreisnetz_entries::vocabulary::Vocabulary;
 
-/// Writes the page where it is set.
+/// Environment variable that makes the test rewrite the page.
 const UPDATE: &str = "UPDATE_TEXTS";
 
 const HEAD: &str = "\
@@ -24,7 +24,7 @@ Drafts also take values as the program shows them, in quotes: labels such as `Ba
 ";
 
 #[test]
-fn the_page_of_kinds_and_fields_says_what_the_schemas_say() {
+fn entries_doc_is_up_to_date() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/entries.md");
     if std::env::var_os(UPDATE).is_some() {
         std::fs::write(file, page()).unwrap();

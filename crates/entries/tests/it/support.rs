@@ -1,5 +1,4 @@
-//! The surroundings of an author in these tests: publishers, known entries and files that need not
-//! exist.
+//! A fake draft context with test publishers, references and files.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,22 +11,22 @@ use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::{Slug, ThisNode};
 use kreisnetz_identity::{Ags, Class, Digest, PublisherId};
 
-/// The day all examples are published on.
+/// Publication date of all examples.
 pub(crate) const TODAY: Date = date(2026, 11, 23);
 
-/// An author for whom every reference of another county resolves and every file is there.
+/// A fake context in which references resolve and files exist, apart from a few special names.
 pub(crate) struct Author {
     pub(crate) writer: Writer,
     pub(crate) today: Date,
     pub(crate) published: BTreeMap<String, Entry>,
     pub(crate) predecessors: BTreeSet<Ags>,
-    /// Bytes of every file.
+    /// Size reported for every file, in bytes.
     pub(crate) file_size: u64,
-    /// `seq` that references without a version lead to.
+    /// The `seq` that unpinned references resolve to.
     pub(crate) newest_seq: u64,
-    /// Whether references and files can be looked up at all.
+    /// Whether references and files can be looked up.
     pub(crate) connected: bool,
-    /// The node whose peer id and addresses the program keeps.
+    /// The local node, if any.
     pub(crate) node: Option<ThisNode>,
 }
 
@@ -35,18 +34,18 @@ pub(crate) fn id_of(name: &str) -> PublisherId {
     PublisherId::from(Digest::of(name.as_bytes()))
 }
 
-/// A county of the official list as author.
+/// Returns an author for a county in the official list.
 pub(crate) fn county(slug: &str) -> Author {
     let ags = kreisnetz_entries::county::find(slug).unwrap().ags();
     author(Writer::new(id_of(slug), Class::County, Some(ags)))
 }
 
-/// An invented research institute as author.
+/// Returns an author for a fictional research institute.
 pub(crate) fn partner() -> Author {
     author(Writer::new(id_of("begleitforschung"), Class::Partner, None))
 }
 
-/// A municipality of the county Uelzen as author.
+/// Returns an author for a municipality in the county of Uelzen.
 pub(crate) fn municipality() -> Author {
     author(Writer::new(
         id_of("bad-bevensen"),
@@ -143,7 +142,7 @@ impl Context for Author {
 }
 
 impl Author {
-    /// Resolves a draft that must be right.
+    /// Resolves a draft, panicking on errors.
     pub(crate) fn publish(&self, slug: &str, toml: &str) -> Resolved {
         match self.try_publish(slug, toml) {
             Ok(resolved) => resolved,
@@ -151,19 +150,18 @@ impl Author {
         }
     }
 
-    /// Resolves a draft.
     pub(crate) fn try_publish(&self, slug: &str, toml: &str) -> Result<Resolved, Vec<Problem>> {
         Draft::parse(&format!("drafts/{slug}.toml"), toml)?.resolve(self)
     }
 
-    /// Publishes a draft and remembers it, so that the next one is its successor.
+    /// Publishes a draft and stores it as the previous version for later calls.
     pub(crate) fn keep(&mut self, slug: &str, toml: &str) -> Entry {
         let entry = self.publish(slug, toml).entry().clone();
         self.published.insert(slug.to_owned(), entry.clone());
         entry
     }
 
-    /// Returns slug and key of everything that is wrong.
+    /// Returns the identifier and key of each error and warning.
     pub(crate) fn problems(&self, slug: &str, toml: &str) -> Vec<(&'static str, String)> {
         let problems = match self.try_publish(slug, toml) {
             Ok(resolved) => resolved.warnings().to_vec(),
@@ -193,7 +191,7 @@ fn problem_name(name: &str) -> &'static str {
         .unwrap()
 }
 
-/// Replaces one line of a draft: the one that sets `key`. Without a value the line goes.
+/// Replaces the line that sets `key`, or removes it if `value` is `None`.
 #[track_caller]
 pub(crate) fn edit(toml: &str, key: &str, value: Option<&str>) -> String {
     let start = format!("{key} = ");
@@ -211,7 +209,7 @@ pub(crate) fn edit(toml: &str, key: &str, value: Option<&str>) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// Adds a line in front of everything.
+/// Prepends a line to a draft.
 pub(crate) fn add(toml: &str, line: &str) -> String {
     format!("{line}\n{toml}")
 }

@@ -1,4 +1,4 @@
-//! What a program knows of its own node stands in the entry `node`, whatever the draft says.
+//! Tests that the local node's peer id and addresses override those in the `node` draft.
 
 use kreisnetz_entries::ThisNode;
 use kreisnetz_entries::entry::Entry;
@@ -39,7 +39,7 @@ fn nodes(entry: &Entry) -> Vec<(String, Vec<String>, Option<u64>)> {
 }
 
 #[test]
-fn a_draft_need_not_say_which_node_publishes_it() {
+fn fills_in_local_node() {
     let entry = coesfeld(&moved())
         .publish("node", "kind = \"node\"\ntitle = \"Knoten\"\n")
         .entry()
@@ -49,7 +49,7 @@ fn a_draft_need_not_say_which_node_publishes_it() {
 }
 
 #[test]
-fn a_draft_of_before_a_move_publishes_the_present_id_and_addresses_and_all_else_as_written() {
+fn overrides_stale_id_and_addresses() {
     let draft = format!("{NODE}storage_gib = 100\n[[nodes]]\npeer_id = \"{SECOND}\"\n");
     let resolved = coesfeld(&moved()).publish("node", &draft);
     let second = (SECOND.to_owned(), Vec::new(), None);
@@ -67,7 +67,7 @@ fn a_draft_of_before_a_move_publishes_the_present_id_and_addresses_and_all_else_
         [("kept_addresses", "nodes[0].addresses", 6)],
         "who wrote addresses learns that they are not used"
     );
-    // A node that only dials has none.
+    // An outbound-only node has no addresses.
     let hidden = ThisNode {
         addresses: Vec::new(),
         ..moved()
@@ -79,7 +79,7 @@ fn a_draft_of_before_a_move_publishes_the_present_id_and_addresses_and_all_else_
 }
 
 #[test]
-fn a_published_entry_is_corrected_in_nothing_else_and_then_its_draft_says_nothing_new() {
+fn correction_changes_only_node_details() {
     let mut before = county("coesfeld");
     let entry = before.keep(
         "node",

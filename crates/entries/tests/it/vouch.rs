@@ -1,4 +1,4 @@
-//! Vouches as entries: what they must say, who may write them, and what admission reads of them.
+//! Tests for vouch entries: required fields, allowed authors and the fields used for admission.
 
 use kreisnetz_entries::Vouch;
 use kreisnetz_entries::entry::Entry;
@@ -55,7 +55,7 @@ fn ignores_all_other_fields() {
 }
 
 #[test]
-fn judges_ags_by_form() {
+fn checks_only_ags_syntax() {
     let read = |ags: &str| Vouch::of(&with("ags", Tree::from(ags), true));
     assert_eq!(read("03999").unwrap().ags(), "03999".parse().ok());
     assert_eq!(read("17000"), None);
@@ -79,7 +79,7 @@ fn ags_must_fit_class() {
 }
 
 #[test]
-fn another_kind_is_no_vouch() {
+fn other_kinds_are_not_vouches() {
     let service = county("bernkastel-wittlich").publish("landraeume", SERVICE);
     assert_eq!(Vouch::of(service.entry()), None);
     assert_eq!(Vouch::of(&with("kind", Tree::from("other"), false)), None);

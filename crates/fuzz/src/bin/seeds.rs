@@ -1,4 +1,4 @@
-//! Writes valid inputs for every fuzz target into `corpus/TARGET`, beside this crate's manifest.
+//! Writes valid inputs for every fuzz target to `corpus/TARGET` in this crate's directory.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -15,14 +15,14 @@ use kreisnetz_identity::{Identity, Verified};
 use kreisnetz_node::backup::{BackupRequest, perform};
 use kreisnetz_node::config::{HomeLocation, Sources, load};
 use kreisnetz_protocol::{Announcement, DeltaFrames, Hello, Request, Response, SmallDelta};
-// Built with the targets, and so with their instrumentation, whose runtime this is.
+// This binary is instrumented like the fuzz targets, so the instrumentation runtime must be linked.
 use libfuzzer_sys as _;
 
 type Put = (String, String, Vec<u8>);
 
 const RECOVERY_KEY: &str = include_str!("../../../identity/tests/golden/recovery-key.txt");
 
-/// A file with something of every section.
+/// A `publiccode.yml` file that covers every section.
 const PUBLICCODE: &str = r#"publiccodeYmlVersion: "0.5.0"
 name: KUUBU
 applicationSuite: Digitale Dörfer
@@ -161,7 +161,7 @@ fn main() -> Result<()> {
     )
 }
 
-/// The folder of all corpora.
+/// Root directory of all corpora.
 struct Corpus(PathBuf);
 
 impl Corpus {

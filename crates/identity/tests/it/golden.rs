@@ -1,7 +1,6 @@
-//! Bytes that must never change: whoever changes them cuts every county off from what it signed
-//! before.
+//! Golden encodings. Changing them would invalidate everything that counties have already signed.
 //!
-//! `UPDATE_GOLDEN=1` writes the files anew, for a new version of the format only.
+//! `UPDATE_GOLDEN=1` regenerates the files. Use it only for a new format version.
 
 use std::path::PathBuf;
 
@@ -47,10 +46,10 @@ fn recovery_key_derives_its_golden_root_key() {
     );
 }
 
-/// The file was made with Python from the formulas of RFC 8032. libsodium agrees with it; OpenSSL
-/// takes the points of small order.
+/// The vectors were generated in Python from the formulas in RFC 8032. libsodium agrees with them,
+/// while OpenSSL accepts the small-order points.
 #[test]
-fn signatures_hold_where_the_vectors_say_so() {
+fn verification_matches_vectors() {
     let vectors: serde_json::Value =
         serde_json::from_str(include_str!("../golden/signatures.json")).unwrap();
     for vector in vectors.as_array().unwrap() {

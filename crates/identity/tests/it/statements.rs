@@ -86,7 +86,7 @@ fn rejects_another_network() {
 }
 
 #[test]
-fn delegation_needs_exactly_the_threshold_and_the_signing_key() {
+fn delegation_needs_exact_signer_set() {
     let signer = uelzen(&[1, 2, 3], 2);
     for seeds in [[1, 2, SIGNING], [1, 3, SIGNING], [2, 3, SIGNING]] {
         assert_eq!(resigned(&signer, &seeds), Ok(()));

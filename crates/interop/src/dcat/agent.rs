@@ -1,4 +1,4 @@
-//! Describes the publisher as an organisation, with its place.
+//! Describes the publisher as an organisation with a location.
 
 use kreisnetz_identity::Class;
 
@@ -6,10 +6,10 @@ use super::Catalogue;
 use super::graph::Graph;
 use super::names::{self, cv, dct, foaf, skos};
 
-/// A county, a city or a municipality, in the words of ADMS.
+/// ADMS publisher type for counties, cities and municipalities.
 const LOCAL_AUTHORITY: &str = "http://purl.org/adms/publishertype/LocalAuthority";
 
-/// Says who publishes.
+/// Adds the publisher to the graph.
 pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>) {
     let agent = names::agent(catalogue);
     graph.a(&agent, foaf::AGENT);
@@ -21,7 +21,7 @@ pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>) {
         .ags
         .map_or_else(|| catalogue.id.to_string(), |ags| ags.to_string());
     graph.text(&agent, dct::IDENTIFIER, &identifier);
-    // A partner may be a university, an association or a company; its identity does not say which.
+    // A partner may be a university, an association or a company, so its type is unknown.
     if catalogue.class != Class::Partner {
         graph.link(&agent, dct::TYPE, LOCAL_AUTHORITY);
         graph.concept(LOCAL_AUTHORITY, "Local Authority", "en");
@@ -33,8 +33,8 @@ pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>) {
     }
 }
 
-/// Returns the IRIs of the publisher's place: its official key, and its NUTS code where it states
-/// one. A partner works everywhere.
+/// Returns the publisher's location IRIs, from its AGS and NUTS code. Defaults to Germany if it has
+/// neither.
 pub(super) fn places(catalogue: &Catalogue<'_>) -> Vec<String> {
     let nuts3 = catalogue.county.and_then(|entry| entry.county()?.nuts3());
     let key = catalogue.ags.map(names::place);
@@ -47,8 +47,7 @@ pub(super) fn places(catalogue: &Catalogue<'_>) -> Vec<String> {
     }
 }
 
-/// Declares a language and returns its IRI; those that the authority table names otherwise are left
-/// out.
+/// Adds a language to the graph and returns its IRI, or `None` if the tag is not supported.
 pub(super) fn language(graph: &mut Graph, tag: &str) -> Option<String> {
     let code = match tag {
         "de" | "de-simple" => "DEU",
@@ -74,7 +73,7 @@ mod tests {
     use crate::dcat::{Format, Profile, export};
 
     #[test]
-    fn a_county_is_a_local_authority_and_a_partner_is_called_nothing_that_nobody_said() {
+    fn partners_have_no_publisher_type() {
         let of = |class| {
             let (id, name) = (PublisherId::from_bytes([7; 32]), "Wirtschaftsförderung");
             let catalogue = Catalogue {

@@ -1,5 +1,5 @@
-//! Describes assets as datasets for data portals, and likewise strategies, evaluations and
-//! trainings that have a file.
+//! Exports assets as DCAT datasets, along with strategies, evaluations and trainings that reference
+//! a file.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,7 @@ use super::names::{
 };
 use super::{Catalogue, Document, Item, Profile, agent, licence};
 
-/// Something that can be fetched.
+/// A `dcat:Distribution`: a file or a source repository.
 struct Distribution {
     iri: String,
     title: Option<String>,
@@ -26,15 +26,15 @@ struct Distribution {
 }
 
 impl Distribution {
-    /// Says whether anybody can get there: a publisher without an address of its own has only names
-    /// for its files.
+    /// Whether the access IRI is an HTTP(S) URL. It is a URN if the publisher has no export URL.
     fn is_reachable(&self) -> bool {
         self.access.starts_with("https://") || self.access.starts_with("http://")
     }
 }
 
-/// Says the catalogue and its datasets. An entry that nothing can be fetched of is no dataset for a
-/// portal; whoever asks for everything is told of such an asset too.
+/// Adds the catalog and its datasets.
+///
+/// Entries without distributions are skipped, except for assets in the `Full` profile.
 pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>, profile: Profile) {
     let iri = names::catalog(catalogue);
     let is_said = |item: &Item<'_>, found: &[Distribution]| {
@@ -88,7 +88,7 @@ pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>, profile: Profile
     }
 }
 
-/// The export itself is a service that a portal may ask.
+/// Describes the export endpoint as a `dcat:DataService`.
 fn interface(
     graph: &mut Graph,
     catalogue: &Catalogue<'_>,
@@ -133,7 +133,7 @@ fn dataset(
 ) {
     let iri = names::of(catalogue, entry.slug().as_str());
     graph.a(&iri, dcat::DATASET);
-    // The German shape of CatalogRecord asks for it.
+    // Required by the German SHACL shape for `CatalogRecord`.
     graph.a(&iri, dcat::RESOURCE);
     if let Some(title) = entry.title() {
         graph.all_words(&iri, dct::TITLE, title);
@@ -213,7 +213,7 @@ fn contact_and_area(graph: &mut Graph, catalogue: &Catalogue<'_>, iri: &str, ent
     }
 }
 
-/// Says that the publisher only mirrors an entry.
+/// Adds a provenance statement for a mirrored entry.
 fn provenance(graph: &mut Graph, iri: &str, source: &str) {
     let statement = format!("{iri}#provenance");
     graph.link(iri, dct::PROVENANCE, &statement);
@@ -234,7 +234,7 @@ fn keywords(graph: &mut Graph, iri: &str, entry: &Entry) {
     }
 }
 
-/// An office with its mailbox; entries have no persons.
+/// Adds a contact point. Contacts are always offices, never individuals.
 fn point(graph: &mut Graph, iri: &str, contact: &Contact<'_>) {
     let point = format!("{iri}#contact");
     graph.link(iri, dcat::CONTACT_POINT, &point);
@@ -310,7 +310,7 @@ fn add_distribution(
     }
 }
 
-/// Returns the code of the EU's tables of states, of datasets and of distributions.
+/// Maps the entry's state to a code from the EU dataset and distribution status tables.
 fn state_of(entry: &Entry) -> Option<&'static str> {
     Some(match entry.state() {
         None if entry.mirror().is_some() => return None,
@@ -327,19 +327,19 @@ fn status(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry) {
     }
     let iri = names::of(catalogue, entry.slug().as_str());
     graph.a(&iri, adms::ASSET);
-    // ADMS has a list of its own, which the German shapes call out of date.
+    // ADMS has its own status list, but the German shapes flag it as deprecated.
     let Some(state) = state_of(entry) else { return };
     let status = authority("dataset-status", state);
     graph.link(&iri, adms::STATUS, &status);
     graph.concept(&status, state, "en");
 }
 
-/// Says whether anything can be fetched of an entry.
+/// Whether the entry has a reachable distribution.
 pub(super) fn is_dataset(catalogue: &Catalogue<'_>, item: &Item<'_>) -> bool {
     !distributions(catalogue, item).is_empty()
 }
 
-/// Returns how many files of an entry nobody could fetch, for their publisher names no address.
+/// Counts the entry's files that are unreachable because their publisher has no export URL.
 pub(super) fn unreachable(catalogue: &Catalogue<'_>, item: &Item<'_>) -> usize {
     named(catalogue, item)
         .iter()
@@ -365,21 +365,22 @@ pub(super) fn note_omissions(graph: &mut Graph, catalogue: &Catalogue<'_>, files
     graph.words(&iri, rdfs::COMMENT, &english, "en");
 }
 
-/// Returns what can be fetched of an entry.
+/// Returns the entry's reachable distributions.
 fn distributions(catalogue: &Catalogue<'_>, item: &Item<'_>) -> Vec<Distribution> {
     let mut found = named(catalogue, item);
     found.retain(Distribution::is_reachable);
     found
 }
 
-/// Returns what an entry names: its files and the source code, or files of assets.
+/// Returns all distributions, reachable or not: an asset's files and repository, or the asset files
+/// that another kind of entry references.
 fn named(catalogue: &Catalogue<'_>, item: &Item<'_>) -> Vec<Distribution> {
     let entry = item.entry;
     let iri = names::of(catalogue, entry.slug().as_str());
     if let Some(asset) = entry.asset() {
         let licence = asset.licence().map(str::to_owned);
-        // What the entry names, not all that lies in a folder that it names: a portal shows each of
-        // them as a way to get the data.
+        // Folders are not expanded, because a portal would list every file as a separate
+        // distribution.
         let file = |named: FileView<'_>| {
             let path = named.path()?;
             let label = named
@@ -418,7 +419,7 @@ fn named(catalogue: &Catalogue<'_>, item: &Item<'_>) -> Vec<Distribution> {
         .collect()
 }
 
-/// Returns the file of an asset that another entry names.
+/// Builds the distribution for a referenced asset file.
 fn of_asset(iri: &str, document: &Document) -> Option<Distribution> {
     let (slug, part) = (document.to.slug(), document.to.part()?);
     let asset = names::entry(
@@ -428,7 +429,7 @@ fn of_asset(iri: &str, document: &Document) -> Option<Distribution> {
     );
     let file = of_list(document.list.as_ref(), part);
     Some(Distribution {
-        // Two assets may have a file of the same name.
+        // Include the slug, since two assets may contain the same path.
         iri: names::file(iri, &format!("{slug}/{part}")),
         title: Some(part.to_owned()),
         download: document
@@ -443,7 +444,7 @@ fn of_asset(iri: &str, document: &Document) -> Option<Distribution> {
     })
 }
 
-/// Returns size and SHA-256 of a file; nothing where the list is not at hand, and of a folder.
+/// Returns a file's size and SHA-256, or `None` if the manifest is missing or `path` is a folder.
 fn of_list(list: Option<&Manifest>, path: &str) -> Option<(u64, String)> {
     let file = list?
         .files()
@@ -458,7 +459,7 @@ fn of_list(list: Option<&Manifest>, path: &str) -> Option<(u64, String)> {
     ))
 }
 
-/// Returns the code of the EU's table of file types, by the end of the name.
+/// Maps the file extension to a code from the EU file type table.
 fn format_of(path: &str) -> Option<&'static str> {
     let (_, end) = path.rsplit_once('.')?;
     Some(match end.to_ascii_lowercase().as_str() {

@@ -1,4 +1,4 @@
-//! A list of triples without duplicates, in the order in which they were added.
+//! An insertion-ordered set of triples.
 
 use std::collections::HashSet;
 
@@ -7,7 +7,6 @@ use oxrdf::{Literal, NamedNode, Triple};
 
 use super::names::{rdf, skos, xsd};
 
-/// Triples under way.
 #[derive(Debug, Default)]
 pub(super) struct Graph {
     triples: Vec<Triple>,
@@ -19,45 +18,46 @@ impl Graph {
         &self.triples
     }
 
-    /// Says that a thing is of a class.
+    /// Adds an `rdf:type` triple.
     pub(super) fn a(&mut self, subject: &str, class: &str) {
         self.link(subject, rdf::TYPE, class);
     }
 
-    /// Declares a concept of a vocabulary: shapes look for it beside what refers to it.
+    /// Declares a SKOS concept. The SHACL shapes expect referenced concepts to be in the same
+    /// graph.
     pub(super) fn concept(&mut self, iri: &str, label: &str, language: &str) {
         self.a(iri, skos::CONCEPT);
         self.words(iri, skos::PREF_LABEL, label, language);
     }
 
-    /// Links two things. An address that is no IRI is left out: entries allow more in a URL than
-    /// RFC 3987 does.
+    /// Adds a triple with an IRI object. Invalid IRIs are skipped, since entries accept URLs that
+    /// RFC 3987 does not.
     pub(super) fn link(&mut self, subject: &str, predicate: &str, object: &str) {
         if let Ok(object) = NamedNode::new(object) {
             self.add(subject, predicate, object.into());
         }
     }
 
-    /// Says a text that has no language.
+    /// Adds a literal without a language tag.
     pub(super) fn text(&mut self, subject: &str, predicate: &str, text: &str) {
         self.add(subject, predicate, Literal::new_simple_literal(text).into());
     }
 
-    /// Says a text in a language.
+    /// Adds a language-tagged literal.
     pub(super) fn words(&mut self, subject: &str, predicate: &str, text: &str, language: &str) {
         if let Ok(literal) = Literal::new_language_tagged_literal(text, language) {
             self.add(subject, predicate, literal.into());
         }
     }
 
-    /// Says a text in all its languages.
+    /// Adds one literal per language.
     pub(super) fn all_words(&mut self, subject: &str, predicate: &str, text: LangMap<'_>) {
         for (language, words) in text.iter() {
             self.words(subject, predicate, words, language);
         }
     }
 
-    /// Says a value of a type of XML Schema.
+    /// Adds a literal with an XML Schema datatype.
     pub(super) fn typed(&mut self, subject: &str, predicate: &str, value: &str, datatype: &str) {
         if let Ok(datatype) = NamedNode::new(datatype) {
             self.add(
@@ -68,7 +68,7 @@ impl Graph {
         }
     }
 
-    /// Says a day.
+    /// Adds an `xsd:date` literal.
     pub(super) fn day(&mut self, subject: &str, predicate: &str, day: Option<jiff::civil::Date>) {
         if let Some(day) = day {
             self.typed(subject, predicate, &day.to_string(), xsd::DATE);

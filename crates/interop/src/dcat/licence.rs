@@ -1,9 +1,9 @@
-//! Maps SPDX expressions to the German list of licences. That list is shorter, so the expression
-//! itself is exported as `dct:rights` too.
+//! Maps SPDX expressions to the DCAT-AP.de licence list. The mapping is lossy, so the original
+//! expression is also exported as `dct:rights`.
 
 use kreisnetz_entries::schema::licence::{Family, family};
 
-/// Returns the licence of the list that comes closest, and whether it asks for attribution.
+/// Returns the IRI of the closest DCAT-AP.de licence, and whether it requires attribution.
 pub(super) fn german(spdx: &str) -> (String, bool) {
     let (name, by) = match spdx {
         "CC-BY-4.0" => ("cc-by/4.0", true),
@@ -25,7 +25,7 @@ pub(super) fn german(spdx: &str) -> (String, bool) {
     (format!("http://dcat-ap.de/def/licenses/{name}"), by)
 }
 
-/// What the list has no name for is open or not, as in the facet of search.
+/// Fallback for unlisted licences, using the same classification as the search facet.
 const fn of_family(family: Family) -> (&'static str, bool) {
     match family {
         Family::Permissive | Family::Copyleft | Family::PublicDomain => ("other-opensource", false),
@@ -48,7 +48,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_german_list_lacks_is_open_or_closed() {
+    fn unlisted_licences_map_by_family() {
         assert_eq!(name("EUPL-1.2"), "other-opensource");
         assert_eq!(name("MIT OR Apache-2.0"), "other-opensource");
         assert_eq!(name("CC-BY-3.0"), "other-open");
@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn free_software_is_free_under_an_older_name_a_choice_and_beside_a_licence_for_texts() {
+    fn handles_deprecated_ids_and_compound_expressions() {
         for spdx in [
             "AGPL-3.0",
             "LGPL-2.1+",

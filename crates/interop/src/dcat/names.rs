@@ -1,4 +1,4 @@
-//! Namespaces, and the rule by which exported resources get their IRIs.
+//! Namespaces and IRIs of exported resources.
 
 use kreisnetz_identity::{Ags, PublisherId};
 
@@ -7,7 +7,7 @@ use super::Catalogue;
 /// Declares vocabularies as modules of constants.
 macro_rules! vocabulary {
     ($($module:ident = $base:literal { $($name:ident = $local:literal),* $(,)? })*) => {
-        $(#[allow(missing_docs)] pub(crate) mod $module { $(pub(crate) const $name: &str = concat!($base, $local);)* })*
+        $(pub(crate) mod $module { $(pub(crate) const $name: &str = concat!($base, $local);)* })*
 
         /// Prefixes with their namespaces, for Turtle, RDF/XML and JSON-LD.
         pub const PREFIXES: &[(&str, &str)] = &[$((stringify!($module), $base)),*];
@@ -63,19 +63,18 @@ vocabulary! {
     }
 }
 
-/// The authority tables of the EU's Publications Office.
+/// Returns an IRI from an authority table of the EU Publications Office.
 pub(super) fn authority(table: &str, code: &str) -> String {
     format!("http://publications.europa.eu/resource/authority/{table}/{code}")
 }
 
-/// Returns what portals know a record by, the same from every node that exports it.
+/// Returns an entry's `dct:identifier`, which is independent of the exporting node.
 #[must_use]
 pub fn identifier(publisher: &PublisherId, slug: &str) -> String {
     format!("kreisnetz:{publisher}/{slug}")
 }
 
-/// Returns the IRI of an entry, the same from every node: below the publisher's own address, or a
-/// name where it has none.
+/// Returns an entry's IRI: a URL under the publisher's export URL, or a URN if it has none.
 #[must_use]
 pub fn entry(publisher: &PublisherId, export_url: Option<&str>, slug: &str) -> String {
     match export_url {
@@ -107,12 +106,12 @@ pub(super) fn file(asset: &str, path: &str) -> String {
     format!("{asset}#{}", escaped(path))
 }
 
-/// Returns where a file of an asset can be fetched, below the asset's own address.
+/// Returns the download URL of an asset file.
 pub(super) fn download(asset: &str, path: &str) -> String {
     format!("{asset}/files/{}", escaped(path))
 }
 
-/// The key of a place in the German register of political geography.
+/// Returns the DCAT-AP.de political geocoding IRI for an AGS.
 pub(crate) fn place(ags: Ags) -> String {
     let table = if ags.is_municipality() {
         "municipalityKey"

@@ -1,4 +1,4 @@
-//! Describes all other kinds of entry in a vocabulary of our own. Portals do not see them.
+//! Exports the remaining entry kinds in the kreisnetz vocabulary. Used only by the `Full` profile.
 
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::kind::Kind;
@@ -8,7 +8,7 @@ use super::Catalogue;
 use super::graph::Graph;
 use super::names::{self, dct, kn};
 
-/// Says the entries that no profile of a portal knows.
+/// Adds the entries that no standard profile covers.
 pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>) {
     for item in &catalogue.entries {
         let entry = item.entry;
@@ -47,7 +47,7 @@ pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>) {
     }
 }
 
-/// Returns what it is about, one entry or several.
+/// Returns the references in the `about` field, which may be a single value or a list.
 fn about(body: &TreeMap) -> Vec<EntryRef> {
     let one = body.map("about").and_then(EntryRef::of);
     one.into_iter()

@@ -4,25 +4,24 @@ use super::graph::Graph;
 use super::names::{hydra, xsd};
 use super::{Catalogue, ExportError, Format, Item, Profile, asset, left_out, one, service, write};
 
-/// Entries of one page.
+/// Maximum number of entries per page.
 pub const PAGE_ENTRIES: usize = 100;
 
-/// One page of a catalogue, with the way to the others.
+/// One page of a catalog, with links to the other pages.
 ///
-/// A page is named by the slug that it follows, not by a number: where an entry is withdrawn while
-/// a portal reads, numbers would skip another one, and what a portal does not find it takes for
-/// deleted.
+/// Pages use the preceding slug as a cursor. With page numbers, withdrawing an entry during a
+/// harvest would make the portal skip another entry and treat it as deleted.
 #[derive(Clone, Debug)]
 pub struct Page<'a> {
-    /// The catalogue, with the entries of this page alone.
+    /// The catalog, restricted to this page's entries.
     pub catalogue: Catalogue<'a>,
     profile: Profile,
     links: Option<PageLinks>,
-    /// Files that are omitted from the whole catalog.
+    /// Number of files omitted across all pages.
     omitted: usize,
 }
 
-/// Where a page stands among others: the slugs that they follow, empty for the first.
+/// Pagination cursors. Each is the slug preceding the page, or empty for the first page.
 #[derive(Clone, Debug)]
 struct PageLinks {
     this: String,
@@ -33,11 +32,11 @@ struct PageLinks {
 }
 
 impl<'a> Page<'a> {
-    /// Returns the page that follows a slug, the first one for an empty text, of a catalogue whose
-    /// entries are sorted by slug.
+    /// Returns the page following the slug `after`, or the first page if `after` is empty. The
+    /// entries must be sorted by slug.
     ///
-    /// A publisher without an address of its own, or a profile without a document, cannot say where
-    /// the next page is: its first page holds everything.
+    /// Page links need an export URL and a profile with a document name. If either is missing, the
+    /// first page contains all entries.
     #[must_use]
     pub fn behind(after: &str, mut catalogue: Catalogue<'a>, profile: Profile) -> Self {
         let omitted = left_out(std::slice::from_ref(&catalogue), profile);
@@ -74,11 +73,11 @@ impl<'a> Page<'a> {
         }
     }
 
-    /// Writes the page.
+    /// Serializes the page.
     ///
     /// # Errors
     ///
-    /// As [`super::export`].
+    /// See [`super::export`].
     pub fn write(&self, format: Format) -> Result<Vec<u8>, ExportError> {
         let mut graph = Graph::default();
         one(&mut graph, &self.catalogue, self.profile);
@@ -133,8 +132,7 @@ fn view(graph: &mut Graph, document: &str, links: &PageLinks) {
     }
     if let Some(next) = &links.next {
         graph.link(&view, hydra::NEXT, &address(next));
-        // The words of Hydra's drafts, by which ckanext-dcat found the next page until
-        // September 2024.
+        // Draft Hydra terms, which ckanext-dcat used for pagination until September 2024.
         graph.a(&view, hydra::PAGED_COLLECTION);
         graph.link(&view, hydra::NEXT_PAGE, &address(next));
     }

@@ -8,7 +8,7 @@ use super::graph::Graph;
 use super::names::{self, adms, authority, cpsv, cv, dcat, dct, foaf, kn, skos, xsd};
 use super::{Catalogue, agent};
 
-/// Says the services of a catalogue.
+/// Adds the catalog's services to the graph.
 pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>) {
     for item in catalogue
         .entries
@@ -19,7 +19,6 @@ pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>) {
     }
 }
 
-/// Says whether an entry is a public service.
 pub(super) fn is_service(entry: &Entry) -> bool {
     entry.service().is_some()
 }
@@ -80,7 +79,8 @@ fn one(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry) {
     contact(graph, catalogue, entry, &iri);
 }
 
-/// The EU's table cannot distinguish all states of a service, so the exact one is added.
+/// Adds the service's status. The EU status table cannot distinguish all service states, so the
+/// exact state is also exported in the kreisnetz vocabulary.
 fn status(graph: &mut Graph, entry: &Entry, iri: &str) {
     let Some(state) = entry.state() else { return };
     let code = match state {
@@ -95,7 +95,7 @@ fn status(graph: &mut Graph, entry: &Entry, iri: &str) {
     graph.text(iri, kn::STATE, state);
 }
 
-/// Where it is offered: in the places that it names, else in its publisher's.
+/// Adds the service area, defaulting to the publisher's location.
 fn area(graph: &mut Graph, catalogue: &Catalogue<'_>, service: &ServiceView<'_>, iri: &str) {
     let named: Vec<Ags> = service
         .area()
@@ -188,7 +188,7 @@ fn contact(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry, iri: &st
     if let Some(phone) = contact.and_then(|contact| contact.phone()) {
         graph.text(&point, cv::TELEPHONE, phone);
     }
-    // A channel has no place for its address in CPSV-AP 3.2.
+    // CPSV-AP 3.2 channels have no URL property, so export the URLs as contact pages.
     for page in pages {
         graph.link(&point, cv::CONTACT_PAGE, page);
         graph.a(page, foaf::DOCUMENT);

@@ -10,7 +10,7 @@ use oxttl::TurtleSerializer;
 use super::Format;
 use super::names::PREFIXES;
 
-/// Writes the triples in their order.
+/// Serializes the triples in order.
 pub(super) fn write(triples: &[Triple], format: Format) -> io::Result<Vec<u8>> {
     let bad = |error: oxrdf::IriParseError| io::Error::new(io::ErrorKind::InvalidInput, error);
     match format {

@@ -1,4 +1,4 @@
-//! Checks whether an entry still agrees with the publiccode.yml that it was imported from.
+//! Checks whether an entry still matches the publiccode.yml it was imported from.
 
 use kreisnetz_entries::entry::{AssetView, Entry, Link};
 use kreisnetz_entries::language::LangMap;
@@ -11,12 +11,10 @@ use super::origin::{Context, Origin};
 use super::persons::Persons;
 use super::reader::Reader;
 
-/// Says whether a file may stand for an entry as it is: the entry says everything that was taken
-/// from the file when it came in.
+/// Returns whether the entry still contains every value imported from `file`.
 ///
-/// What the file leaves open the entry may say besides, such as a German text. Fields of action and
-/// keywords are not compared: they sort the entry here, and the file has no such words. A file that
-/// cannot be read agrees with nothing.
+/// The entry may have additional values, such as a German translation. Topics and keywords are
+/// ignored, since publiccode.yml has no equivalent. Returns `false` if the file cannot be parsed.
 #[must_use]
 pub fn still_says(entry: &Entry, file: &[u8]) -> bool {
     let (Ok((root, _)), Some(asset)) = (Node::parse(file), entry.asset()) else {
@@ -49,7 +47,7 @@ fn says_texts(entry: &Entry, said: &Draft) -> bool {
             .all(|(said, feature)| says(Some(feature), said))
 }
 
-/// Where a person was, the copy that others get has another mark than the draft.
+/// Compares texts, ignoring that redacted files and drafts use different redaction markers.
 fn says(text: Option<LangMap<'_>>, said: &Words) -> bool {
     let marked = |text: &str| text.replace("[…]", "…");
     said.iter().all(|(language, said)| {
@@ -106,7 +104,7 @@ fn says_software(asset: &AssetView<'_>, said: &Software) -> bool {
         })
 }
 
-/// Says whether an entry kept a value, where the file has one.
+/// Whether the file's value is absent or equals the entry's value.
 fn keeps<T: PartialEq>(said: Option<T>, value: Option<T>) -> bool {
     said.is_none() || said == value
 }

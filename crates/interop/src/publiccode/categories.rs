@@ -110,7 +110,7 @@ const CATEGORIES: &[&str] = &[
     "other",
 ];
 
-/// Types of software.
+/// Valid values of `softwareType`.
 pub(crate) const SOFTWARE_TYPES: &[&str] = &[
     "standalone/mobile",
     "standalone/iot",
@@ -123,7 +123,7 @@ pub(crate) const SOFTWARE_TYPES: &[&str] = &[
     "configurationFiles",
 ];
 
-/// Scopes of publiccode.yml, and the topic of an entry for each.
+/// Maps publiccode.yml scopes to entry topics.
 const SCOPES: &[(&str, &str)] = &[
     ("agriculture", "agriculture"),
     ("culture", "culture-tourism"),
@@ -149,17 +149,17 @@ const SCOPES: &[(&str, &str)] = &[
     ("welfare", "social"),
 ];
 
-/// Returns the category in the spelling of the list.
+/// Returns the canonical spelling of a category.
 pub(crate) fn category(text: &str) -> Option<&'static str> {
     find(CATEGORIES, text)
 }
 
-/// Returns the type of software in the spelling of the list.
+/// Returns the canonical spelling of a software type.
 pub(crate) fn software_type(text: &str) -> Option<&'static str> {
     find(SOFTWARE_TYPES, text)
 }
 
-/// Returns a scope of a topic: the one that says most, where there are several.
+/// Returns the scope that best matches a topic.
 pub(crate) fn scope(topic: &str) -> Option<&'static str> {
     let chosen = match topic {
         "administration" => Some("local-authorities"),
@@ -196,7 +196,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_are_found_in_any_case_and_invented_ones_are_not() {
+    fn lookup_ignores_case_and_rejects_unknown() {
         assert_eq!(category("IT-Security "), Some("it-security"));
         assert_eq!(category("angular"), None);
         assert_eq!(

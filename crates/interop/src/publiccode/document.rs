@@ -1,8 +1,7 @@
-//! Parses YAML into a tree in which every value knows its position in the file.
+//! Parses YAML into a tree that records source positions.
 //!
-//! Scalars keep their spelling, so `1.10` stays `1.10`, and the tree records whether a text was
-//! quoted. The parser accepts one document without anchors, ignores tags, and limits size and
-//! depth.
+//! Scalars keep their source text (`1.10` stays `1.10`) and quoting style. The parser accepts a
+//! single document without anchors, ignores tags, and limits size and nesting depth.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -11,17 +10,15 @@ use granit_parser::{ErrorKind, Event, Marker, Parser, ScalarStyle, ScanError, Sp
 
 use super::refusal::{BYTES_MAX, DEPTH_MAX, Mark, Reason, Refused};
 
-/// One value with its place.
+/// A YAML value and its source position.
 #[derive(Clone, Debug)]
 pub struct Node {
     pub(crate) at: Mark,
-    /// Where the value stands in the source, quotes included; of a block scalar the lines without
-    /// their header.
+    /// Byte range in the source, including quotes but excluding a block scalar's header.
     pub(crate) bytes: Range<usize>,
     pub(crate) value: Value,
 }
 
-/// What stands there.
 #[derive(Clone, Debug)]
 pub(crate) enum Value {
     Scalar { text: String, style: Style },
@@ -29,31 +26,31 @@ pub(crate) enum Value {
     Map(Vec<Pair>),
 }
 
-/// How a scalar is written.
+/// YAML scalar style.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Style {
     Plain,
     Quoted,
-    /// Literal or folded lines below a `|` or `>`.
+    /// Literal (`|`) or folded (`>`) block scalar.
     Block,
 }
 
-/// A key and its value.
+/// A key-value pair of a mapping.
 #[derive(Clone, Debug)]
 pub(crate) struct Pair {
     pub(crate) key: Node,
     pub(crate) value: Node,
-    /// An equal key stands before it: the first one wins.
+    /// Whether this duplicates an earlier key. The first occurrence wins.
     pub(crate) repeated: bool,
 }
 
 impl Node {
-    /// Reads a whole file.
+    /// Parses a file, returning the root node and the source text.
     ///
     /// # Errors
     ///
-    /// When the file is larger or deeper than allowed, is not UTF-8 or not YAML, has anchors or
-    /// several documents, or is no mapping.
+    /// Fails if the file exceeds the size or depth limit, is not valid UTF-8 or YAML, contains
+    /// anchors or multiple documents, or is not a mapping.
     pub fn parse(bytes: &[u8]) -> Result<(Self, &str), Refused> {
         if bytes.len() > BYTES_MAX {
             return Err(Refused::at(
@@ -72,7 +69,7 @@ impl Node {
         }
     }
 
-    /// The text of a scalar that is not null.
+    /// Returns the text of a non-null scalar.
     pub(crate) fn text(&self) -> Option<&str> {
         match &self.value {
             Value::Scalar { text, style } if !(*style == Style::Plain && is_null(text)) => {
@@ -94,7 +91,7 @@ impl Node {
         }
     }
 
-    /// The value of a key, the first of equal ones.
+    /// Returns the value of the first key called `name`.
     pub(crate) fn child(&self, name: &str) -> Option<&Self> {
         self.pairs()
             .iter()
@@ -102,7 +99,7 @@ impl Node {
             .map(|pair| &pair.value)
     }
 
-    /// Visits every node below this one and itself, keys included.
+    /// Visits this node and all descendants, including keys.
     pub(crate) fn walk<'a>(&'a self, visit: &mut impl FnMut(&'a Self)) {
         visit(self);
         match &self.value {
@@ -141,12 +138,12 @@ fn place(marker: &Marker) -> Mark {
     mark(marker.line(), marker.col() + 1)
 }
 
-/// A collection that is not closed yet.
+/// A collection that is still being parsed.
 struct Open {
     at: Mark,
     start: usize,
     value: Value,
-    /// The key that waits for its value.
+    /// Mapping key whose value has not been parsed yet.
     key: Option<Node>,
 }
 
@@ -289,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_keeps_its_spelling_and_its_place() {
+    fn preserves_spelling_and_position() {
         let (root, _) = Node::parse("name: kuubu\nsoftwareVersion: 1.10\n".as_bytes()).unwrap();
         let version = root.child("softwareVersion").unwrap();
         assert_eq!(version.text(), Some("1.10"));
@@ -303,14 +300,14 @@ mod tests {
     }
 
     #[test]
-    fn the_first_of_two_equal_keys_wins() {
+    fn first_duplicate_key_wins() {
         let (root, _) = Node::parse(b"name: Uelzen\nname: Coesfeld\n").unwrap();
         assert_eq!(root.child("name").and_then(Node::text), Some("Uelzen"));
         assert!(root.pairs()[1].repeated);
     }
 
     #[test]
-    fn null_in_every_spelling_is_no_text_unless_quoted() {
+    fn only_unquoted_null_is_null() {
         for spelling in ["", "~", "null", "Null", "NULL"] {
             let (root, _) = Node::parse(format!("a: {spelling}\n").as_bytes()).unwrap();
             assert!(root.child("a").unwrap().is_null(), "{spelling:?}");
@@ -323,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_of_the_largest_size_is_read_and_one_byte_more_is_not() {
+    fn enforces_size_limit() {
         let mut file = b"name: ".to_vec();
         file.resize(BYTES_MAX, b'x');
         assert!(Node::parse(&file).is_ok());
@@ -337,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn depth_is_bounded_over_both_notations_together() {
+    fn depth_limit_spans_flow_and_block() {
         let nested = |flow: usize| {
             format!(
                 "a:\n  b:\n    c: {}1{}\n",
@@ -361,7 +358,7 @@ mod tests {
     }
 
     #[test]
-    fn anchors_and_aliases_are_refused_where_they_stand() {
+    fn rejects_anchors_and_aliases() {
         assert_eq!(
             refused(b"name: x\na: &a [1]\nb: *a\n").reason,
             Reason::Alias
@@ -378,7 +375,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_mapping_is_refused() {
+    fn requires_single_mapping() {
         for file in [&b""[..], b"# only a comment\n", b"- a\n- b\n", b"text\n"] {
             assert_eq!(refused(file).reason, Reason::NotMapping, "{file:?}");
         }
@@ -393,7 +390,7 @@ mod tests {
     }
 
     #[test]
-    fn bytes_that_are_no_utf8_are_refused_at_the_first_of_them() {
+    fn reports_position_of_invalid_utf8() {
         assert_eq!(
             refused(b"name: a\nurl: \xff\n"),
             Refused {
@@ -416,7 +413,7 @@ mod tests {
     }
 
     #[test]
-    fn broken_indentation_is_refused_with_its_line() {
+    fn reports_line_of_bad_indentation() {
         let refused = refused(b"description:\n  en:\n    longDescription: |\n      One line.\n     Two.\n    features: []\n");
         assert!(matches!(refused.reason, Reason::NotYaml(_)), "{refused:?}");
         assert_eq!(refused.line, 5, "{refused:?}");

@@ -1,8 +1,8 @@
-//! The fields of an asset that can be filled from a publiccode.yml, within their limits.
+//! The asset fields that can be imported from a publiccode.yml.
 
 use super::language::Words;
 
-/// What is known of the asset; what is empty or absent is missing.
+/// Imported asset fields. Missing values are empty or `None`.
 #[derive(Debug, Default)]
 pub(crate) struct Draft {
     pub(crate) title: Words,
@@ -41,7 +41,7 @@ pub(crate) struct Maintenance {
     pub(crate) by: Option<String>,
 }
 
-/// A file beside the publiccode.yml; `beside` tells whether it was seen there.
+/// A file referenced by the publiccode.yml. `beside` is true if it is available for copying.
 #[derive(Debug, Eq, PartialEq)]
 pub(crate) struct File {
     pub(crate) path: String,

@@ -1,11 +1,11 @@
-//! Writes an asset as publiccode.yml of version 0.5, with every key that the standard requires.
+//! Exports an asset as publiccode.yml version 0.5, with all required keys.
 //!
-//! [`import`](super::import()) reads the result back to the same values. Whatever the standard has
-//! no key for is left out. So are dependencies, because an entry does not say which of them are
-//! open.
+//! The output round-trips through [`import`](super::import()). Fields without an equivalent in the
+//! standard are omitted. So are dependencies, because entries do not record which ones are open
+//! source.
 //!
-//! A file that was imported is exported unchanged as long as the entry [still says the
-//! same](super::still_says()), and does not pass through here.
+//! This module is not used while an imported file [still matches](super::still_says()) its entry.
+//! In that case the original file is exported.
 
 use std::collections::BTreeMap;
 
@@ -15,62 +15,62 @@ use serde::Serialize;
 
 use super::{categories, formats};
 
-/// The version of the standard that is written.
+/// Version of the standard used for exports.
 const VERSION: &str = "0.5";
-/// Names of users at most.
+/// Maximum length of the `usedBy` list.
 const USED_BY_MAX: usize = 100;
 
-/// Who publishes the software, and who is known to use it.
+/// Export data that is not part of the entry: its publisher, users and contractor.
 #[derive(Clone, Copy, Debug)]
 pub struct Around<'a> {
-    /// Its publisher.
     pub id: PublisherId,
-    /// Its official key; none for a partner.
+    /// `None` for partners.
     pub ags: Option<Ags>,
     /// The publisher's name.
     pub name: &'a str,
-    /// The office that answers where the entry names none.
+    /// Fallback contact for entries without their own.
     pub contact: Option<Contact<'a>>,
-    /// Names of those who confirmed that they use it.
+    /// Names of the organisations that confirmed using the software.
     pub used_by: &'a [String],
-    /// The name of the entry that keeps it up by contract, where the asset refers to one.
+    /// Name of the maintenance contractor, if the asset references it as another entry.
     pub contractor: Option<&'a str>,
 }
 
-/// Why an entry cannot be said in publiccode.yml.
+/// Error exporting an entry as publiccode.yml.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum NoPubliccode {
-    /// It is no asset of the type software.
+    /// The entry is not a software asset.
     #[error("only software has a publiccode.yml")]
     NoSoftware,
-    /// It is mirrored: a file written from it would name its publisher as the maker.
+    /// The entry is a mirror. An export would wrongly name its publisher as the author.
     #[error("it is mirrored; the maker's file lies in its repository")]
     Mirrored,
-    /// It names no repository; the standard demands one.
+    /// The entry has no repository, which the standard requires.
     #[error("it names no repository")]
     NoRepository,
-    /// Whoever keeps it up by contract is to be named with the end of the contract.
+    /// Contract maintenance lacks the contractor or the end date.
     #[error("its maintenance by contract names no organisation, or no end")]
     NoContractor,
-    /// No office is named that answers.
+    /// No contact is available.
     #[error("no office is named that answers")]
     NoContact,
-    /// None of the languages that it names is a language tag.
+    /// None of the listed languages is a valid language tag.
     #[error("its languages are no language tags")]
     NoLanguage,
 }
 
-/// Returns the file.
+/// Serializes an entry as publiccode.yml.
 ///
 /// # Errors
 ///
-/// [`NoPubliccode`] where a mandatory key of the standard would stay empty.
+/// Returns [`NoPubliccode`] if the entry is a mirror, is not software, or lacks a value for a
+/// required key.
 pub fn export(entry: &Entry, around: &Around<'_>) -> Result<String, NoPubliccode> {
     if entry.mirror().is_some() {
         return Err(NoPubliccode::Mirrored);
     }
     let file = file(entry, around)?;
-    // The types hold nothing that YAML could not.
+    // Not expected to fail, since all fields are representable in YAML.
     serde_saphyr::to_string(&file).map_err(|_| NoPubliccode::NoSoftware)
 }
 
@@ -160,7 +160,7 @@ struct Contractor<'a> {
     until: String,
 }
 
-/// An office, where the standard thinks of a person.
+/// A maintenance contact. The standard expects a person, but we export an office.
 #[derive(Serialize)]
 struct Office<'a> {
     name: &'a str,
@@ -242,8 +242,7 @@ fn file<'a>(entry: &'a Entry, around: &Around<'a>) -> Result<File<'a>, NoPublicc
     })
 }
 
-/// A place of the German register of political geography, else the name under which the network
-/// knows a partner.
+/// Returns the organisation URI: the DCAT-AP.de geocoding IRI, or a kreisnetz URN for partners.
 fn organisation(around: &Around<'_>) -> String {
     match around.ags {
         Some(ags) => crate::dcat::names::place(ags),
@@ -261,7 +260,7 @@ fn status(state: Option<&str>) -> &'static str {
     }
 }
 
-/// Returns the paths of files in a format that the standard allows for their role.
+/// Returns the paths of files with the given role and one of the given extensions.
 fn files_of<'a>(
     entry: &'a Entry,
     role: &'static str,
@@ -274,8 +273,8 @@ fn files_of<'a>(
         .filter(|path| formats::ends_in(path, endings))
 }
 
-/// Every language in which the entry has both texts; the standard knows no half ones. German alone
-/// falls back to what there is.
+/// Returns a section for each language that has both a summary and a description. The standard does
+/// not allow partial sections.
 fn descriptions<'a>(entry: &'a Entry, name: &'a str) -> BTreeMap<&'a str, Description<'a>> {
     let (summary, description) = (entry.summary(), entry.description());
     let links = |rel: &'static str| {
@@ -302,7 +301,8 @@ fn descriptions<'a>(entry: &'a Entry, name: &'a str) -> BTreeMap<&'a str, Descri
             long_description: long,
             documentation: links("documentation").next(),
             api_documentation: links("api").next(),
-            // The standard demands one; an import leaves out what only repeats the summary.
+            // The standard requires at least one feature, so fall back to the summary. The importer
+            // recognizes this filler and drops it.
             features: if features.is_empty() {
                 vec![short]
             } else {

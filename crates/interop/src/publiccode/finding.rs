@@ -1,47 +1,47 @@
-//! Findings of an import: a name, arguments and a position. The caller words them for people.
+//! Diagnostics from import and lint. The caller turns them into localized messages.
 
 use std::collections::BTreeMap;
 
 use super::refusal::Mark;
 
-/// Findings of one import at most; what is beyond is counted in one last `findings_more`.
+/// Maximum number of findings per file. Any excess is counted in a final `findings_more`.
 pub const FINDINGS_MAX: usize = 500;
 
-/// How much a finding matters.
+/// Severity of a finding.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Level {
-    /// Worth knowing; nothing to do.
+    /// Informational. No action is needed.
     Note,
-    /// Something was dropped, changed or is doubtful: look at the draft.
+    /// A value was dropped, changed or is doubtful. The draft should be reviewed.
     Warning,
-    /// Against the standard. The lenient import has none: it is for strict linting.
+    /// A violation of the standard. Only reported by strict linting, never by imports.
     Error,
 }
 
-/// One remark about one place of the file.
+/// A diagnostic for one position in the file.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Finding {
-    /// Line, from 1.
+    /// 1-based line.
     pub line: u32,
-    /// Column in characters, from 1.
+    /// 1-based column, in characters.
     pub column: u32,
-    /// How much it matters.
     pub level: Level,
     /// Path of the key, such as `description.de.features[2]`.
     pub key: String,
     /// One of [`FINDING_SLUGS`].
     pub slug: &'static str,
-    /// Values to be put into the sentence, cleaned, at most 80 characters each and without persons.
+    /// Message arguments. Values from the file are limited to 80 characters. Imports also sanitize
+    /// and redact them.
     pub args: BTreeMap<&'static str, String>,
 }
 
 macro_rules! slugs {
     ($($(#[$doc:meta])* $name:ident = $text:literal,)*) => {
-        /// The slugs, with the arguments of each.
+        /// Finding slugs, each documented with its level and arguments.
         pub mod slug {
             $($(#[$doc])* pub const $name: &str = $text;)*
         }
-        /// All slugs of findings; a translation needs a sentence for each.
+        /// All finding slugs. Each needs a message in every locale.
         pub const FINDING_SLUGS: &[&str] = &[$($text),*];
     };
 }
@@ -49,177 +49,177 @@ macro_rules! slugs {
 slugs! {
     /// Note: the key has no value.
     EMPTY_VALUE = "empty_value",
-    /// Warning, an error for the strict reading: a text was expected.
+    /// Warning (error in strict mode): expected a string.
     NOT_TEXT = "not_text",
-    /// Warning, an error for the strict reading: a list was expected.
+    /// Warning (error in strict mode): expected a list.
     NOT_LIST = "not_list",
-    /// Warning, an error for the strict reading: a mapping was expected.
+    /// Warning (error in strict mode): expected a mapping.
     NOT_MAPPING = "not_mapping",
-    /// Warning: yes or no was expected; `value`.
+    /// Warning: expected a boolean. Args: `value`.
     NOT_BOOLEAN = "not_boolean",
-    /// Warning: a placeholder such as `...` or `sample`, dropped; `value`.
+    /// Warning: dropped a placeholder such as `...` or `sample`. Args: `value`.
     PLACEHOLDER = "placeholder",
-    /// Warning: the key stands there a second time, the first one counts.
+    /// Warning: duplicate key. The first occurrence wins.
     KEY_REPEATED = "key_repeated",
-    /// Warning: a key that is no text.
+    /// Warning: the key is not a string.
     KEY_NOT_TEXT = "key_not_text",
-    /// Warning: a key of the standard or an extension that an asset has no field for; it stays in
-    /// the bytes.
+    /// Warning: a standard or extension key has no asset field and remains only in the file.
     KEY_KEPT = "key_kept",
-    /// Warning: an unknown key; it stays in the bytes; `nearest`, a known key or empty.
+    /// Warning: an unknown key remains only in the file. Args: `nearest` (a similar key, or empty).
     KEY_UNKNOWN = "key_unknown",
     /// Warning: `publiccodeYmlVersion` is missing.
     VERSION_MISSING = "version_missing",
-    /// Warning: a newer version of the standard than known here; `value`, `known`.
+    /// Warning: the standard version is newer than supported. Args: `value`, `known`.
     VERSION_NEWER = "version_newer",
-    /// Warning: no version of the standard; `value`.
+    /// Warning: unrecognized standard version. Args: `value`.
     VERSION_UNKNOWN = "version_unknown",
     /// Warning: the software has no name.
     NAME_MISSING = "name_missing",
-    /// Warning: the file names no repository.
+    /// Warning: the repository URL is missing.
     URL_MISSING = "url_missing",
-    /// Warning: no absolute http(s) address, dropped; `value`.
+    /// Warning: dropped a value that is not an absolute HTTP(S) URL. Args: `value`.
     URL_INVALID = "url_invalid",
-    /// Note: the file lies elsewhere than it says: a technical fork; `url`, `place`.
+    /// Note: the file came from a repository other than its `url` (a technical fork). Args: `url`,
+    /// `place`.
     FORK = "fork",
-    /// Note: a variant of other software; `count` of what it is based on.
+    /// Note: the software is a variant of other software. Args: `count` (of `isBasedOn` URLs).
     VARIANT = "variant",
-    /// Warning: no date, dropped; `value`.
+    /// Warning: dropped an invalid date. Args: `value`.
     DATE_INVALID = "date_invalid",
-    /// Warning: no version of software, dropped; `value`.
+    /// Warning: dropped an invalid software version. Args: `value`.
     RELEASE_INVALID = "release_invalid",
-    /// Warning: unknown state of development; `value`, `used`.
+    /// Warning: unknown development status. Args: `value`, `used`.
     STATE_UNKNOWN = "state_unknown",
-    /// Warning: unknown type of software, left open; `value`.
+    /// Warning: dropped an unknown software type. Args: `value`.
     SOFTWARE_TYPE_UNKNOWN = "software_type_unknown",
-    /// Note: a category outside the list became a keyword; `value`.
+    /// Note: an unknown category was imported as a keyword. Args: `value`.
     CATEGORY_TO_KEYWORD = "category_to_keyword",
-    /// Note: a scope without a topic; `value`.
+    /// Note: the scope has no matching topic. Args: `value`.
     SCOPE_UNKNOWN = "scope_unknown",
-    /// Note: a language that entries do not have; its texts stay in the bytes; `language`.
+    /// Note: texts in an unsupported language remain only in the file. Args: `language`.
     LANGUAGE_KEPT = "language_kept",
-    /// Warning: no name of a language, dropped; `value`.
+    /// Warning: dropped an invalid language tag. Args: `value`.
     LANGUAGE_INVALID = "language_invalid",
-    /// Warning: a second text for one language, such as `de` and `de-CH`; the exact one, else the
-    /// first, counts; `language`.
+    /// Warning: two sections have the same language, such as `de` and `de-CH`. An exact tag wins,
+    /// otherwise the first. Args: `language`.
     LANGUAGE_REPEATED = "language_repeated",
-    /// Warning: the languages list different numbers of features; only `language` was taken.
+    /// Warning: the feature lists differ in length, so only one language was imported. Args:
+    /// `language`.
     FEATURES_UNPAIRED = "features_unpaired",
     /// Note: no features.
     FEATURES_MISSING = "features_missing",
-    /// Warning: a text was cut; `limit` and `length` in characters.
+    /// Warning: a text was truncated. Args: `limit`, `length` (in characters).
     TEXT_CUT = "text_cut",
-    /// Warning: a text is too short, it stays in the draft; `limit` and `length` in characters.
+    /// Warning: a text is too short but was kept. Args: `limit`, `length` (in characters).
     TEXT_SHORT = "text_short",
-    /// Warning: invisible or control characters were removed; `count`.
+    /// Warning: removed invisible or control characters. Args: `count`.
     CHARACTERS_REMOVED = "characters_removed",
     /// Warning: HTML or images were removed from a text.
     MARKUP_REMOVED = "markup_removed",
-    /// Warning: a list was cut; `limit`, `count`.
+    /// Warning: a list was truncated. Args: `limit`, `count`.
     LIST_CUT = "list_cut",
-    /// Warning: a name, address or number of a person was replaced in a text; `count`.
+    /// Warning: redacted a personal name, email address or phone number. Args: `count`.
     PERSON_REMOVED = "person_removed",
-    /// Note: contacts are not taken over, the publisher's role mailbox stands in; `count`.
+    /// Note: contacts were replaced by the publisher's role mailbox. Args: `count`.
     CONTACTS_DROPPED = "contacts_dropped",
-    /// Warning: the owner may be a person and was left out.
+    /// Warning: dropped an owner that may be an individual.
     OWNER_UNCLEAR = "owner_unclear",
-    /// Warning: the contractor may be a person and was left out, or shortened to the organisation.
+    /// Warning: the contractor may be an individual and was dropped or reduced to the organisation.
     CONTRACTOR_UNCLEAR = "contractor_unclear",
     /// Warning: a contract without contractors.
     CONTRACTORS_MISSING = "contractors_missing",
     /// Warning: a contractor without `until`.
     CONTRACTOR_UNTIL_MISSING = "contractor_until_missing",
-    /// Warning: another word for a type of maintenance; `value`, `used`.
+    /// Warning: a synonym of a maintenance type was normalized. Args: `value`, `used`.
     MAINTENANCE_RENAMED = "maintenance_renamed",
-    /// Warning: unknown type of maintenance; `value`, `used`.
+    /// Warning: unknown maintenance type. Args: `value`, `used`.
     MAINTENANCE_UNKNOWN = "maintenance_unknown",
-    /// Note: another spelling of a licence; `value`, `used`.
+    /// Note: a licence name was normalized. Args: `value`, `used`.
     LICENCE_ALIAS = "licence_alias",
-    /// Warning: a licence without its version, to be confirmed; `value`, `used`.
+    /// Warning: the licence version was guessed and needs confirmation. Args: `value`, `used`.
     LICENCE_CONFIRM = "licence_confirm",
-    /// Warning: an outdated identifier that leaves open whether later versions count; `value`.
+    /// Warning: a deprecated SPDX identifier is ambiguous about later versions. Args: `value`.
     LICENCE_DEPRECATED = "licence_deprecated",
-    /// Warning: a licence of one's own needs a file of role `licence`; `value`.
+    /// Warning: a custom licence requires a file with the role `licence`. Args: `value`.
     LICENCE_FILE_NEEDED = "licence_file_needed",
-    /// Warning: no licence, left open; `value`.
+    /// Warning: dropped an unrecognized licence. Args: `value`.
     LICENCE_UNKNOWN = "licence_unknown",
     /// Note: the organisation is the publisher.
     ORGANISATION_AGREES = "organisation_agrees",
     /// Note: the file names no organisation.
     ORGANISATION_SILENT = "organisation_silent",
-    /// Warning: the file names another organisation; `value`, `ags`.
+    /// Warning: the organisation is not the publisher. Args: `value`, `ags`.
     ORGANISATION_CONTRADICTS = "organisation_contradicts",
     /// Warning: an organisation without `uri`.
     ORGANISATION_URI_MISSING = "organisation_uri_missing",
-    /// Note: what the file says about use is no adoption; `count`.
+    /// Note: `usedBy` items do not count as adoptions. Args: `count`.
     USED_BY = "used_by",
-    /// Note: what the file says about funding stays in the bytes; `count`.
+    /// Note: `fundedBy` items remain only in the file. Args: `count`.
     FUNDED_BY = "funded_by",
-    /// Warning: a logo or screenshot on the web is not fetched; `value`.
+    /// Warning: a remote logo or screenshot was not fetched. Args: `value`.
     FILE_NOT_FETCHED = "file_not_fetched",
-    /// Warning: a file that does not lie beside the publiccode.yml; `value`.
+    /// Warning: a referenced file was not found next to the publiccode.yml. Args: `value`.
     FILE_NOT_BESIDE = "file_not_beside",
-    /// Warning: a file beside the publiccode.yml that whoever imports it does not give out, such as
-    /// one that is no image; `value`.
+    /// Warning: the caller excluded a referenced file, e.g. because it is not an image. Args:
+    /// `value`.
     FILE_NOT_TAKEN = "file_not_taken",
-    /// Warning: no path that a manifest accepts; `value`.
+    /// Warning: the path is not valid in a manifest. Args: `value`.
     FILE_PATH_INVALID = "file_path_invalid",
-    /// Warning: the identifier of a standard is too long for an entry, dropped; `value`, `limit` in
-    /// characters.
+    /// Warning: dropped a `supports` identifier that is too long. Args: `value`, `limit` (in
+    /// characters).
     STANDARD_TOO_LONG = "standard_too_long",
-    /// Warning: no LeiKa key of 14 digits, dropped; `value`.
+    /// Warning: dropped a LeiKa key that is not 14 digits. Args: `value`.
     LEIKA_INVALID = "leika_invalid",
-    /// Warning: a LeiKa key that does not begin with 99; `value`.
+    /// Warning: a LeiKa key does not start with 99. Args: `value`.
     LEIKA_PREFIX = "leika_prefix",
-    /// Warning: persons were found; the copy that replicates has role mailboxes instead.
+    /// Warning: personal data was replaced by role mailboxes in the replicated copy.
     COPY_REDACTED = "copy_redacted",
-    /// Warning: persons were found and could not be taken out; the file does not replicate.
+    /// Warning: the file is not replicated, because redaction failed or the import is a mirror.
     COPY_WITHHELD = "copy_withheld",
-    /// Error: a key that the standard demands is missing or empty.
+    /// Error: a required key is missing or empty.
     MANDATORY_MISSING = "mandatory_missing",
-    /// Error: a value outside of the standard's list; `value`, `allowed`.
+    /// Error: the standard does not allow this value. Args: `value`, `allowed`.
     VALUE_NOT_LISTED = "value_not_listed",
-    /// Error: the version of the standard without quotes; `value`.
+    /// Error: `publiccodeYmlVersion` is not quoted. Args: `value`.
     VERSION_UNQUOTED = "version_unquoted",
-    /// Error: a text too short or too long; `length`, `least` and `limit` in grapheme clusters.
+    /// Error: a text is too short or too long. Args: `length`, `least`, `limit` (in grapheme
+    /// clusters).
     TEXT_LENGTH = "text_length",
-    /// Error: no date of ISO 8601; `value`.
+    /// Error: not an ISO 8601 date. Args: `value`.
     DATE_NOT_ISO = "date_not_iso",
-    /// Error: no absolute address; `value`.
+    /// Error: not an absolute URL. Args: `value`.
     URL_NOT_ABSOLUTE = "url_not_absolute",
-    /// Error: no URI; `value`.
+    /// Error: invalid URI. Args: `value`.
     IDENTIFIER_INVALID = "identifier_invalid",
-    /// Error: a file that is named neither by a relative path nor by an http(s) address; `value`.
+    /// Error: a file reference is neither a relative path nor an HTTP(S) URL. Args: `value`.
     FILE_NOT_RELATIVE = "file_not_relative",
-    /// Error: a file of another format; `value`, `allowed`.
+    /// Error: unsupported file format. Args: `value`, `allowed`.
     FILE_FORMAT = "file_format",
-    /// Error: no media type; `value`.
+    /// Error: invalid media type. Args: `value`.
     MEDIA_TYPE_INVALID = "media_type_invalid",
-    /// Error: no mail address. It may be a person's, so it is not repeated.
+    /// Error: invalid email address. The value is omitted because it may be personal data.
     EMAIL_INVALID = "email_invalid",
-    /// Error: a telephone number without quotes, which is a number to YAML.
+    /// Error: an unquoted phone number, which YAML parses as a number.
     PHONE_UNQUOTED = "phone_unquoted",
-    /// Error: no SPDX expression; `value`.
+    /// Error: invalid SPDX expression. Args: `value`.
     LICENCE_INVALID = "licence_invalid",
-    /// Warning: a key that the file's version of the standard no longer wants; `since`.
+    /// Warning: the key is deprecated in the declared version. Args: `since`.
     KEY_DEPRECATED = "key_deprecated",
-    /// Error: a key that came with a later version of the standard than the file names; `since`.
+    /// Error: the key is newer than the declared version. Args: `since`.
     KEY_NEWER = "key_newer",
-    /// Warning: a key outside of the standard; the strict reading alone has it.
+    /// Warning (strict mode only): the key is an extension to the standard.
     KEY_EXTENSION = "key_extension",
-    /// Error: a key that counts only under a condition that the file does not meet; `condition`.
+    /// Error: the key is only allowed under a condition that is not met. Args: `condition`.
     KEY_UNWANTED = "key_unwanted",
-    /// Error: a value that came with a later version of the standard than the file names; `value`,
-    /// `since`.
+    /// Error: the value is newer than the declared version. Args: `value`, `since`.
     VALUE_NEWER = "value_newer",
-    /// Warning: a spelling that the file's version of the standard no longer wants; `value`,
-    /// `used`.
+    /// Warning: the spelling is deprecated in the declared version. Args: `value`, `used`.
     VALUE_DEPRECATED = "value_deprecated",
-    /// Warning: more findings than are listed; `count`.
+    /// Warning: further findings were omitted. Args: `count`.
     FINDINGS_MORE = "findings_more",
 }
 
-/// Collects findings up to the bound.
+/// Collects up to `FINDINGS_MAX` findings and counts the rest.
 #[derive(Debug, Default)]
 pub(crate) struct Findings {
     list: Vec<Finding>,
@@ -250,7 +250,7 @@ impl Findings {
         });
     }
 
-    /// All findings in the order of the file.
+    /// Returns the findings sorted by position.
     pub(crate) fn sorted(mut self) -> Vec<Finding> {
         self.list
             .sort_by(|a, b| (a.line, a.column, a.slug).cmp(&(b.line, b.column, b.slug)));
@@ -277,7 +277,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn slugs_are_snake_case_and_no_two_are_equal() {
+    fn slugs_are_unique_snake_case() {
         let distinct: BTreeSet<_> = FINDING_SLUGS.iter().collect();
         assert_eq!(distinct.len(), FINDING_SLUGS.len());
         for slug in FINDING_SLUGS {
@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn a_flood_of_findings_ends_in_one_that_counts_the_rest() {
+    fn counts_findings_beyond_limit() {
         let mut findings = Findings::default();
         for _ in 0..FINDINGS_MAX + 3 {
             findings.push(Mark::START, Level::Note, "usedBy", slug::EMPTY_VALUE, &[]);

@@ -1,17 +1,16 @@
-//! Checks the formats of single values in a publiccode.yml: addresses, identifiers, languages,
-//! media types, mail addresses and files.
+//! Syntax checks for scalar values: URLs, URIs, language tags, media types, email addresses and
+//! file references.
 //!
-//! Source: the document `schema.core.rst` of the standard and the RFCs that it names. Nothing is
-//! fetched.
+//! Based on `schema.core.rst` of the publiccode.yml standard and the RFCs it cites.
 
 use email_address::{EmailAddress, Options};
 use kreisnetz_entries::path::SafePath;
 use language_tags::LanguageTag;
 use oxrdf::NamedNode;
 
-/// Endings of a logo: SVG, SVGZ and PNG.
+/// Allowed logo file extensions.
 pub(super) const LOGO: &[&str] = &[".svg", ".svgz", ".png"];
-/// Endings of a screenshot: PNG and JPG.
+/// Allowed screenshot file extensions.
 pub(super) const SCREENSHOT: &[&str] = &[".png", ".jpg", ".jpeg"];
 
 /// Top-level media types (<https://www.iana.org/assignments/top-level-media-types/>).
@@ -28,16 +27,16 @@ const MEDIA: &[&str] = &[
     "text",
     "video",
 ];
-/// Characters of a part of a media type at most (RFC 6838, section 4.2).
+/// Maximum length of a media type or subtype name (RFC 6838, section 4.2).
 const MEDIA_NAME_MAX: usize = 127;
 
-/// Whether a text is an absolute http(s) address.
+/// Whether `text` is an absolute HTTP(S) URL.
 pub(super) fn is_web_address(text: &str) -> bool {
     matches!(scheme(text), Some("http" | "https" | "HTTP" | "HTTPS")) && is_address(text)
 }
 
-/// Whether a text is an absolute address with a public host. Repositories have other schemes than
-/// http(s), too: `git`, `ssh`, `svn`.
+/// Whether `text` is an absolute URL whose host is a dotted name or an IP address. Accepts any
+/// scheme, since repositories also use `git`, `ssh` or `svn`.
 pub(super) fn is_address(text: &str) -> bool {
     let Some((_, rest)) = text.split_once("://").filter(|_| scheme(text).is_some()) else {
         return false;
@@ -53,8 +52,8 @@ pub(super) fn is_address(text: &str) -> bool {
     (named || host.starts_with('[')) && !rest.contains(char::is_whitespace)
 }
 
-/// Whether a text is a URI (RFC 3986): an IRI that names its scheme, in ASCII; one of http(s) has a
-/// host, and a URN a name (RFC 8141).
+/// Whether `text` is a URI (RFC 3986). HTTP(S) URIs must have a host, and URNs a namespace and a
+/// name (RFC 8141).
 pub(super) fn is_identifier(text: &str) -> bool {
     let specific = match scheme(text).map(str::to_ascii_lowercase).as_deref() {
         Some("http" | "https") => is_web_address(text),
@@ -70,20 +69,21 @@ pub(super) fn is_identifier(text: &str) -> bool {
     specific && text.is_ascii() && NamedNode::new(text).is_ok()
 }
 
-/// Whether a text is a language tag whose subtags are registered (BCP 47). The standard demands a
-/// primary language: `x-kreis` has none.
+/// Whether `text` is a BCP 47 language tag with registered subtags. The standard requires a primary
+/// language, so `x-kreis` is rejected.
 pub(super) fn is_language(text: &str) -> bool {
     let Ok(tag) = LanguageTag::parse(text) else {
         return false;
     };
-    // `validate` takes whatever sorts between `qaa` and `qtz` for a language of private use, `qq`
-    // too.
+    // `validate` checks the private-use range `qaa..qtz` lexicographically, so it wrongly accepts
+    // two-letter tags such as `qq`.
     let primary = tag.primary_language();
     let private = primary.starts_with('q') && primary != "qu";
     tag.validate().is_ok() && !tag.as_str().starts_with("x-") && (primary.len() == 3 || !private)
 }
 
-/// Whether a text is a media type without parameters (RFC 6838, section 4.2), registered or not.
+/// Whether `text` is a media type without parameters (RFC 6838, section 4.2). The subtype need not
+/// be registered.
 pub(super) fn is_media_type(text: &str) -> bool {
     let is_name = |name: &str| {
         name.len() <= MEDIA_NAME_MAX
@@ -97,7 +97,7 @@ pub(super) fn is_media_type(text: &str) -> bool {
     })
 }
 
-/// Whether a text is a mail address (RFC 5322, `addr-spec`) at a domain with a dot.
+/// Whether `text` is an email address (RFC 5322 `addr-spec`) with a dotted domain.
 pub(super) fn is_email(text: &str) -> bool {
     let options = Options::default()
         .with_required_tld()
@@ -106,8 +106,7 @@ pub(super) fn is_email(text: &str) -> bool {
     EmailAddress::parse_with_options(text, options).is_ok()
 }
 
-/// Whether a text names a file as the standard wants it: by a path that stays in the repository, or
-/// by an http(s) address.
+/// Whether `text` is a path inside the repository or an HTTP(S) URL.
 pub(super) fn is_file(text: &str) -> bool {
     if scheme(text).is_some() {
         is_web_address(text)
@@ -116,8 +115,7 @@ pub(super) fn is_file(text: &str) -> bool {
     }
 }
 
-/// Whether the name of a file has one of the endings, in any case; the query of an address does not
-/// count.
+/// Whether a path or URL has one of the extensions, ignoring case, query and fragment.
 pub(super) fn ends_in(text: &str, endings: &[&str]) -> bool {
     let path = if scheme(text).is_some() {
         text.split(['?', '#']).next().unwrap_or_default()
@@ -128,7 +126,7 @@ pub(super) fn ends_in(text: &str, endings: &[&str]) -> bool {
     endings.iter().any(|ending| path.ends_with(ending))
 }
 
-/// The scheme before the first colon (RFC 3986, section 3.1).
+/// Returns the URI scheme (RFC 3986, section 3.1).
 fn scheme(text: &str) -> Option<&str> {
     let (scheme, _) = text.split_once(':')?;
     let shaped = scheme

@@ -1,4 +1,4 @@
-//! Reads a publiccode.yml leniently into one draft.
+//! Lenient import of a publiccode.yml as a draft.
 
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::Digest;
@@ -16,36 +16,36 @@ use super::redact::{self, Replica};
 use super::refusal::{Mark, Refused};
 use super::render::{self, Missing};
 
-/// Everything that one file gave.
+/// Result of importing a file.
 #[derive(Clone, Debug)]
 pub struct Imported {
     /// Slug of the draft: `drafts/<slug>.toml`.
     pub slug: String,
-    /// One draft of an asset, TOML; where it is from, with the digest of the file, and what is
-    /// missing stand in it as comments.
+    /// The asset draft as TOML. Comments in it record the source, the file digest and missing
+    /// fields.
     pub draft: String,
-    /// Required fields that the file could not fill, in the order of the draft.
+    /// Required fields that could not be imported, in draft order.
     pub missing: Vec<Missing>,
-    /// What there is to say, in the order of the file.
+    /// Diagnostics, sorted by position.
     pub findings: Vec<Finding>,
-    /// The bytes as they were read.
+    /// The original file.
     pub verbatim: Vec<u8>,
-    /// Users that the file names, to be shown as the provider's claim; never an adoption.
+    /// Number of `usedBy` items. These are the provider's claim and do not count as adoptions.
     pub used_by_count: usize,
-    /// What may replicate as `publiccode.yml` in the folder of the draft.
+    /// The copy to store as `publiccode.yml` in the draft folder for replication.
     pub replica: Replica,
-    /// Files to be copied from beside the publiccode.yml, under the same paths.
+    /// Referenced files to copy into the draft folder, keeping their relative paths.
     pub beside: Vec<Beside>,
-    /// What the file says of the organisation.
+    /// Whether the file's organisation matches the publisher.
     pub organisation: Organisation,
-    /// How the file stands to the place it came from.
+    /// Whether the software is an original, a fork or a variant.
     pub kinship: Kinship,
-    /// Where it came from, as told.
+    /// The origin passed by the caller.
     pub origin: Origin,
 }
 
 impl Imported {
-    /// Returns the bytes that may replicate, nothing where the file must stay at home.
+    /// Returns the bytes to replicate, or `None` if the file is withheld.
     #[must_use]
     pub fn replicated(&self) -> Option<&[u8]> {
         match &self.replica {
@@ -56,12 +56,12 @@ impl Imported {
     }
 }
 
-/// Reads a publiccode.yml of version 0 or 0.2 to 0.7.
+/// Imports a publiccode.yml of version 0 or 0.2 to 0.7.
 ///
 /// # Errors
 ///
-/// When the file is no YAML mapping in UTF-8, has more than 256 KiB or a depth over 16, or uses
-/// anchors. Whatever else is wrong with it is a finding.
+/// Fails if the file is not a UTF-8 YAML mapping, exceeds 256 KiB or 16 nesting levels, or uses
+/// anchors. All other problems are reported as findings.
 pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Imported, Refused> {
     let (root, source) = Node::parse(bytes)?;
     let persons = Persons::find(&root, context.mailbox.as_ref());
@@ -112,7 +112,7 @@ pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Import
     })
 }
 
-/// Removes the values that a person would have to confirm.
+/// Removes guessed values that would need manual confirmation.
 fn drop_guesses(draft: &mut Draft, findings: &[Finding]) {
     for finding in findings {
         match finding.slug {
@@ -131,7 +131,8 @@ fn beside(file: &File) -> Beside {
     }
 }
 
-/// The suggested slug, else one from the name, the repository, the name of the file.
+/// Returns the suggested slug if it is valid. Otherwise derives a slug from the software name, the
+/// repository or the file name, in that order of preference.
 fn slug_of(mapped: &Mapped, origin: &Origin, context: &Context) -> String {
     let suggested = context.slug.as_deref().and_then(|slug| slug.parse().ok());
     let repository = mapped

@@ -1,60 +1,59 @@
-//! The keys of publiccode.yml: in which versions each exists, is required or is deprecated, and the
-//! type of its value.
+//! The publiccode.yml keys, their types, and the versions in which they are available, required or
+//! deprecated.
 //!
-//! The sources are those of [`super::standard`]. Of the sections for single countries, the standard
-//! defines only the Italian one.
+//! See [`super::standard`] for sources. The standard defines only one country section, for Italy.
 
 use super::categories::SOFTWARE_TYPES;
 use super::{formats, standard};
 
-/// A key of the standard. Versions are minor numbers; a key within a table is as old as the table
-/// where nothing else is said.
+/// A key of the standard. Versions are given by their minor number, so 5 means 0.5. By default, a
+/// nested key is available whenever its parent is.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Key {
     pub(super) name: &'static str,
     pub(super) form: Form,
-    /// The first version that has it.
+    /// Version that introduced the key.
     pub(super) since: u32,
-    /// The last version that demands it, where its table is there.
+    /// Last version that requires the key if its parent is present.
     demanded_until: Option<u32>,
-    /// The first version that no longer wants it.
+    /// Version that deprecated the key.
     outdated_since: Option<u32>,
 }
 
-/// What stands behind a key.
+/// Expected structure of a value.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Form {
     One(Text),
     List(Text),
-    /// One text, or a list of them.
+    /// A scalar or a list of scalars.
     OneOrList(Text),
     Table(&'static [Key]),
     /// A list of tables.
     Tables(&'static [Key]),
-    /// A table a language.
+    /// A map from language tags to tables.
     Languages(&'static [Key]),
 }
 
-/// What a text says, as far as it can be judged without the rest of the file.
+/// Expected format of a scalar.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Text {
     Any,
     /// `true` or `false`.
     Truth,
     Date,
-    /// The address of a repository.
+    /// A repository URL.
     Repository,
-    /// An http(s) address.
+    /// An HTTP(S) URL.
     Web,
-    /// A file in the repository; with endings, of one of these formats.
+    /// A file reference with one of these extensions, or any extension if the list is empty.
     File(&'static [&'static str]),
     MediaType,
     Email,
-    /// Any text, but no number.
+    /// Any string that YAML does not parse as a number.
     Phone,
     /// A URI.
     Identifier,
-    /// A URI, or an alias of the standard's list.
+    /// A URI or a predefined alias.
     Standard,
     Language,
     Country,
@@ -67,12 +66,12 @@ pub(super) enum Text {
 use Form::{Languages, List, One, OneOrList, Table, Tables};
 
 impl Key {
-    /// Whether a version demands the key.
+    /// Whether the key is required in version `minor`.
     pub(super) fn is_demanded(&self, minor: u32) -> bool {
         self.demanded_until.is_some_and(|last| minor <= last)
     }
 
-    /// The version that began not to want the key any more, where `minor` is one of those.
+    /// If the key is deprecated in version `minor`, returns the version that deprecated it.
     pub(super) fn outdated(&self, minor: u32) -> Option<u32> {
         self.outdated_since.filter(|since| minor >= *since)
     }
@@ -110,7 +109,7 @@ const fn key(name: &'static str, form: Form) -> Key {
     }
 }
 
-/// The keys at the top of a file.
+/// Top-level keys.
 pub(super) const TOP: &[Key] = &[
     key("publiccodeYmlVersion", One(Text::Any)).demanded(),
     key("name", One(Text::Any)).demanded(),
@@ -161,7 +160,7 @@ const AUDIENCE: &[Key] = &[
     key("unsupportedCountries", List(Text::Country)),
 ];
 
-/// Long description and features are demanded as well, but one language with them is enough.
+/// `longDescription` and `features` are also required, but only in one language.
 const DESCRIPTION: &[Key] = &[
     key("localisedName", One(Text::Any)),
     key("genericName", One(Text::Any))

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use kreisnetz_entries::language::MIRRORED_LANGUAGES;
 
-/// Codes in the order in which a draft shows them.
+/// Language codes, in the order used in drafts.
 const CODES: &[&str] = &[
     "de",
     "en",
@@ -20,21 +20,21 @@ const CODES: &[&str] = &[
     "pl",
 ];
 
-/// A language that an entry may speak.
+/// A language supported in entries.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) struct Language(usize);
 
 /// A text in several languages.
 pub(crate) type Words = BTreeMap<Language, String>;
 
-/// What a language tag of a file comes to.
+/// Result of parsing a language tag.
 #[derive(Debug, Eq, PartialEq)]
 pub(crate) enum Tag {
-    /// The language, and whether the tag says nothing beyond it: `de`, not `de-CH`.
+    /// A supported language, and whether the tag matches exactly (`de` as opposed to `de-CH`).
     Known(Language, bool),
-    /// A language that entries do not have.
+    /// A well-formed tag for an unsupported language.
     Foreign,
-    /// No language tag.
+    /// A malformed tag.
     Invalid,
 }
 
@@ -47,7 +47,7 @@ impl Language {
             .unwrap_or_else(|| &MIRRORED_LANGUAGES[self.0 - CODES.len()])
     }
 
-    /// Reads the tag of a language that only mirrored entries may use.
+    /// Parses the tag of a language that is only allowed in mirrored entries.
     pub(crate) fn mirrored(tag: &str) -> Option<Self> {
         let primary = tag.trim().split(['-', '_']).next()?;
         let place = MIRRORED_LANGUAGES
@@ -57,7 +57,8 @@ impl Language {
     }
 }
 
-/// Reads a tag by BCP 47, in any case, with `_` for `-` too; a region is dropped: `de-CH` is `de`.
+/// Parses a BCP 47 tag, ignoring case and accepting `_` for `-`. The region is dropped, so `de-CH`
+/// maps to `de`.
 pub(crate) fn tag(text: &str) -> Tag {
     let text = text.trim().to_lowercase().replace('_', "-");
     if let Some(known) = known(&text) {
@@ -85,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_region_is_dropped_and_remembered() {
+    fn regional_tags_match_inexactly() {
         assert_eq!(tag("de"), Tag::Known(Language::GERMAN, true));
         for text in ["de-CH", "de_AT", "DE-ch"] {
             assert_eq!(tag(text), Tag::Known(Language::GERMAN, false), "{text}");
@@ -96,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn other_languages_and_other_words_are_told_apart() {
+    fn distinguishes_foreign_from_invalid_tags() {
         assert_eq!(tag("it"), Tag::Foreign);
         assert_eq!(tag("sv-SE"), Tag::Foreign);
         for text in ["", "deutsch", "d", "de-", "en fr"] {

@@ -1,26 +1,26 @@
-//! Turns licences as people write them into SPDX expressions.
+//! Normalizes free-form licence names to SPDX expressions.
 
 use kreisnetz_entries::schema::licence;
 
-/// What a text comes to.
+/// Result of parsing a licence.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) enum Licence {
     /// An expression in canonical case.
     Spdx(String),
-    /// An expression whose identifiers are outdated, such as `AGPL-3.0`: later versions are left
-    /// open.
+    /// An expression with a deprecated identifier such as `AGPL-3.0`, which is ambiguous about
+    /// later versions.
     Deprecated(String),
-    /// Another spelling of one licence only.
+    /// An unambiguous alternative name.
     Alias(String),
-    /// A licence without its version or its range: the likely one, to be confirmed.
+    /// A best guess for an ambiguous name. Needs confirmation.
     Confirm(String),
-    /// `LicenseRef-…`, which needs its text beside it.
+    /// A custom licence (`LicenseRef-…`), whose text must be supplied as a file.
     Own(String),
-    /// Nothing to be made of it, such as `other`.
+    /// Unrecognized input, such as `other`.
     Unknown,
 }
 
-/// Spellings, in lower case and without punctuation, of exactly one licence.
+/// Unambiguous licence names, lowercased and without punctuation.
 const ALIASES: &[(&str, &str)] = &[
     ("apache 2", "Apache-2.0"),
     ("apache 2 0", "Apache-2.0"),
@@ -41,7 +41,7 @@ const ALIASES: &[(&str, &str)] = &[
     ("the mit license", "MIT"),
 ];
 
-/// Spellings that leave something open, and what they likely mean.
+/// Ambiguous licence names and their most likely meaning.
 const LIKELY: &[(&str, &str)] = &[
     ("agpl", "AGPL-3.0-or-later"),
     ("agplv3", "AGPL-3.0-only"),
@@ -63,7 +63,7 @@ const LIKELY: &[(&str, &str)] = &[
     ("mpl", "MPL-2.0"),
 ];
 
-/// Reads a licence: an SPDX expression in any case, then the known spellings.
+/// Parses a case-insensitive SPDX expression, falling back to known licence names.
 pub(crate) fn read(text: &str) -> Licence {
     let text = text.trim();
     let named = |list: &[(&str, &'static str)]| {
@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn an_expression_is_read_in_any_case() {
+    fn parsing_ignores_case() {
         assert_eq!(read("mit"), spdx("MIT"));
         assert_eq!(read(" eupl-1.2 "), spdx("EUPL-1.2"));
         assert_eq!(read("agpl-3.0-OR-later"), spdx("AGPL-3.0-or-later"));
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn spellings_of_one_licence_are_aliases() {
+    fn resolves_aliases() {
         assert_eq!(
             read("Apache License, Version 2.0"),
             Licence::Alias("Apache-2.0".to_owned())
@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn what_leaves_the_version_open_is_to_be_confirmed() {
+    fn ambiguous_versions_need_confirmation() {
         assert_eq!(read("EUPL"), Licence::Confirm("EUPL-1.2".to_owned()));
         assert_eq!(read("GPLv3"), Licence::Confirm("GPL-3.0-only".to_owned()));
         assert_eq!(read("agpl-3.0"), Licence::Deprecated("AGPL-3.0".to_owned()));
@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn a_licence_of_ones_own_is_kept_and_anything_else_is_left_open() {
+    fn keeps_custom_and_rejects_unknown_licences() {
         assert_eq!(
             read("LicenseRef-Kreis"),
             Licence::Own("LicenseRef-Kreis".to_owned())
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn every_alias_names_a_licence() {
+    fn aliases_map_to_valid_spdx() {
         for (_, licence) in ALIASES.iter().chain(LIKELY) {
             assert!(spdx::Expression::parse(licence).is_ok(), "{licence}");
         }

@@ -1,4 +1,4 @@
-//! Copies the keys of the file into the draft. Each submodule handles one subject.
+//! Maps publiccode.yml keys to draft fields.
 
 pub(crate) mod audience;
 pub(crate) mod description;
@@ -24,7 +24,7 @@ use super::refusal::Mark;
 const KEYWORDS_MAX: usize = 12;
 const KEYWORD: Bound = Bound::most(40);
 
-/// Keys of the standard at the top of a file; country sections aside.
+/// Top-level keys of the standard, excluding country sections.
 const KEYS: &[&str] = &[
     "publiccodeYmlVersion",
     "name",
@@ -56,7 +56,7 @@ const KEYS: &[&str] = &[
     "supports",
 ];
 
-/// What a file says beside the fields of an asset.
+/// The draft plus additional information from the file.
 #[derive(Debug)]
 pub(crate) struct Mapped {
     pub(crate) draft: Draft,
@@ -66,7 +66,7 @@ pub(crate) struct Mapped {
     pub(crate) kinship: Kinship,
 }
 
-/// Reads all keys of a file.
+/// Maps all keys of a file.
 pub(crate) fn map(
     reader: &mut Reader<'_>,
     root: &Node,
@@ -136,7 +136,7 @@ pub(crate) fn map(
     }
 }
 
-/// Adds one line as a keyword.
+/// Adds a scalar value as a keyword.
 pub(crate) fn keyword(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     if let Some(word) = reader.line(entry, KEYWORD) {
         draft.keywords.push(word);
@@ -155,13 +155,13 @@ fn finish_keywords(reader: &mut Reader<'_>, draft: &mut Draft, whole: &Entry<'_>
     reader.limit(&entry, &mut draft.keywords, KEYWORDS_MAX);
 }
 
-/// Drops later ones of equal texts, whatever their case.
+/// Removes case-insensitive duplicates, keeping the first occurrence.
 pub(crate) fn unique(list: &mut Vec<String>) {
     let mut seen = std::collections::BTreeSet::new();
     list.retain(|text| seen.insert(text.to_lowercase()));
 }
 
-/// A finding about something that is not there, at the start of the file.
+/// Reports a missing key, positioned at the start of the file.
 pub(crate) fn absent(reader: &mut Reader<'_>, level: Level, key: &str, slug: &'static str) {
     reader.findings.push(Mark::START, level, key, slug, &[]);
 }
@@ -170,7 +170,7 @@ fn is_country(name: &str) -> bool {
     name.len() == 2 && name.bytes().all(|byte| byte.is_ascii_alphabetic())
 }
 
-/// A finding where `used` stands for an unknown `value`.
+/// Reports that `value` was replaced by `used`.
 pub(crate) fn used_instead(
     reader: &mut Reader<'_>,
     entry: &Entry<'_>,

@@ -1,14 +1,13 @@
-//! Removes images and HTML from descriptions and keeps all other Markdown.
+//! Strips images and HTML from descriptions, preserving other Markdown.
 //!
-//! This is no Markdown parser: it looks for `![text](target)` and for tags, so `a < b` stays as it
-//! is. Whatever still looks like an image or a tag afterwards is escaped, because
-//! [`kreisnetz_entries::text::check`] refuses it.
+//! This is a simple scan for `![text](target)` and tags rather than a Markdown parser, and leaves
+//! `a < b` unchanged. Any remaining text that resembles an image or a tag is escaped, because
+//! [`kreisnetz_entries::text::check`] would reject it.
 
-/// Bytes in which an image or a tag must end: looking further from each beginning would take the
-/// square of the length.
+/// Maximum lookahead in bytes for the end of an image or tag. Avoids quadratic run time.
 const SPAN_MAX: usize = 1_000;
 
-/// Elements that are removed without a trace.
+/// Elements whose tags are removed without inserting a space.
 const INLINE: [&str; 18] = [
     "a", "abbr", "b", "big", "cite", "code", "em", "font", "i", "kbd", "mark", "small", "span",
     "strong", "sub", "tt", "u", "var",
@@ -45,14 +44,14 @@ const SEPARATING: [&str; 28] = [
     "ul",
 ];
 
-/// Returns the text without images and HTML tags, nothing where there were none.
+/// Strips images and HTML tags. Returns `None` if there were none.
 pub(crate) fn without(text: &str) -> Option<String> {
     let plain = without_tags(&without_images(text));
     (plain != text).then_some(plain)
 }
 
-/// Returns the text with nothing in it that looks like the beginning of an image or a tag:
-/// `<https://…>` loses its brackets, `a<b` gets a space.
+/// Escapes anything that resembles the start of an image or tag: `<https://…>` loses its brackets,
+/// and `a<b` becomes `a< b`.
 pub(crate) fn plain(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     let mut rest = text;
@@ -165,7 +164,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn images_and_tags_go() {
+    fn strips_images_and_tags() {
         let text =
             "Ein <b>Portal</b>.<br/>\n![Logo](img/logo.svg)\n<!-- weg --><img src=\"x\">Ende";
         assert_eq!(without(text).as_deref(), Some("Ein Portal.\nLogo\nEnde"));
@@ -178,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn addresses_comparisons_and_links_stay() {
+    fn keeps_autolinks_comparisons_and_links() {
         for text in [
             "<https://kreis.example>",
             "<info@kreis.example>",
@@ -195,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn what_only_begins_like_an_image_or_a_tag_becomes_none() {
+    fn escapes_incomplete_markup() {
         for (text, expected) in [
             ("![offen", "!\\[offen"),
             ("a<b und 1 < 2", "a< b und 1 < 2"),

@@ -1,4 +1,4 @@
-//! Where a file came from, and for whom it is imported.
+//! Import parameters: the origin of the file and the importing publisher.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -17,28 +17,27 @@ pub struct Origin {
     is_mirrored: bool,
 }
 
-/// A file that the publiccode.yml names and that lies beside it: to be copied into the folder of
-/// the draft, under the same path.
+/// A local file referenced by the publiccode.yml, to be copied into the draft folder.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Beside {
-    /// Path relative to the publiccode.yml, in NFC, fit for a manifest.
+    /// Path relative to the publiccode.yml, NFC-normalized and valid in a manifest.
     pub path: String,
     /// `logo` or `screenshot`.
     pub role: &'static str,
 }
 
-/// For whom the file is read.
+/// Publisher-specific import settings.
 #[derive(Clone, Debug, Default)]
 pub struct Context {
-    /// AGS of the publisher, five or eight digits; nothing for a partner or where it is not known.
+    /// The publisher's AGS (5 or 8 digits). `None` for partners or if unknown.
     pub ags: Option<String>,
-    /// Slug of the draft; taken from the name of the software where it is absent or no slug.
+    /// Suggested slug for the draft. If absent or invalid, it is derived from the software name.
     pub slug: Option<String>,
-    /// The publisher's role mailbox, which stands in for persons in the copy that replicates.
+    /// The publisher's role mailbox, which replaces personal contacts in the replicated copy.
     pub mailbox: Option<Mailbox>,
 }
 
-/// A role and its address.
+/// A role name and its email address.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Mailbox {
     role: String,
@@ -46,7 +45,7 @@ pub struct Mailbox {
 }
 
 impl Origin {
-    /// Names the file, such as `publiccode.yml` or `-`.
+    /// Creates an origin with a file name such as `publiccode.yml` or `-`.
     #[must_use]
     pub fn labelled(label: &str) -> Self {
         Self {
@@ -55,17 +54,16 @@ impl Origin {
         }
     }
 
-    /// Adds the repository that the file lies in, which tells originals, forks and variants apart:
-    /// an address as git knows it, without the name and password that it may hold. One that leads
-    /// to no host says nothing.
+    /// Sets the Git remote the file came from, used to distinguish originals, forks and variants.
+    ///
+    /// Credentials are stripped. Remotes without a public host name are ignored.
     #[must_use]
     pub fn in_repository(mut self, place: &str) -> Self {
         self.place = web::of_remote(place);
         self
     }
 
-    /// Adds the paths of files beside the publiccode.yml, relative to it and with `/`: only those
-    /// can become files of the draft.
+    /// Adds the files available for import, as `/`-separated paths relative to the publiccode.yml.
     #[must_use]
     pub fn with_files_beside(mut self, paths: impl IntoIterator<Item = String>) -> Self {
         self.beside.extend(
@@ -76,16 +74,16 @@ impl Origin {
         self
     }
 
-    /// Takes files out of those beside the publiccode.yml, under the paths that [`Beside`] names:
-    /// the caller does not give them out.
+    /// Excludes files from the import. Paths must have the form used in [`Beside`].
     #[must_use]
     pub fn without_files(mut self, paths: impl IntoIterator<Item = String>) -> Self {
         self.refused.extend(paths);
         self
     }
 
-    /// Says that the file describes somebody else's software and nobody will finish the draft. It
-    /// then has no guessed values and no files, and any language of Europe will do.
+    /// Marks the import as a mirror of third-party software, which nobody will edit by hand.
+    ///
+    /// The draft then contains no guessed values and no files, and may use any European language.
     #[must_use]
     pub const fn mirrored(mut self) -> Self {
         self.is_mirrored = true;
@@ -122,7 +120,8 @@ impl fmt::Display for Origin {
 }
 
 impl Mailbox {
-    /// Makes a mailbox; both texts are the publisher's own and were checked where it wrote them.
+    /// Creates a mailbox. The values come from the publisher's own data and must already be
+    /// validated.
     #[must_use]
     pub fn new(role: &str, email: &str) -> Self {
         Self {

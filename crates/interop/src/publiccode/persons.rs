@@ -1,7 +1,8 @@
-//! Finds the persons that a file names, and removes them from its texts.
+//! Detects and redacts personal data.
 //!
-//! The file names persons under contacts, contractors and authors. Their names, addresses and
-//! numbers are removed from every text, and so is every other address that looks like a person's.
+//! Names, email addresses and phone numbers are collected from keys such as `contacts`,
+//! `contractors` and `authors`, then removed from all texts. Any other email address that looks
+//! personal is removed too.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -11,7 +12,7 @@ use kreisnetz_entries::person::{self, Owner};
 use super::document::{Node, Value};
 use super::origin::Mailbox;
 
-/// Keys below which people are listed, in any part of a file.
+/// Keys that list individuals, at any depth in the file.
 const PEOPLE_KEYS: &[&str] = &[
     "contacts",
     "contact",
@@ -27,23 +28,23 @@ const PEOPLE_KEYS: &[&str] = &[
     "person",
 ];
 
-/// Among them the one that lists companies, so that a single word is a company's name there.
+/// Under this key, a single-word name is treated as a company rather than a surname.
 const CONTRACTORS: &str = "contractors";
 
-/// Words of a name at most, as looked for in texts.
+/// Maximum number of words in a name when searching texts.
 const NAME_WORDS_MAX: usize = 5;
 
-/// What is known of the persons in one file.
+/// Personal data found in one file.
 #[derive(Debug, Default)]
 pub(crate) struct Persons {
     names: BTreeSet<String>,
     mails: BTreeSet<String>,
     phones: BTreeSet<String>,
-    /// Values to be written instead, by the place where the old ones begin.
+    /// Replacement values, keyed by the byte offset of the original value.
     replaced: BTreeMap<usize, String>,
 }
 
-/// A text without persons.
+/// A redacted text and the number of redactions.
 #[derive(Debug, Eq, PartialEq)]
 pub(crate) struct Scrubbed {
     pub(crate) text: String,
@@ -51,8 +52,8 @@ pub(crate) struct Scrubbed {
 }
 
 impl Persons {
-    /// Finds everybody named in a file; in its copy a contact's name and address give way to the
-    /// role mailbox.
+    /// Collects the personal data in a file. Personal contacts are marked for replacement by
+    /// `mailbox`.
     pub(crate) fn find(root: &Node, mailbox: Option<&Mailbox>) -> Self {
         let mut persons = Self::default();
         root.walk(&mut |node| {
@@ -68,12 +69,12 @@ impl Persons {
         persons
     }
 
-    /// What stands in the copy instead of the value that begins here.
+    /// Returns the replacement for the value at byte offset `start`.
     pub(crate) fn replacement(&self, start: usize) -> Option<&str> {
         self.replaced.get(&start).map(String::as_str)
     }
 
-    /// Takes persons out of a text; `mark` takes their place.
+    /// Replaces personal data in `text` with `mark`.
     pub(crate) fn scrub(&self, text: &str, mark: &str) -> Scrubbed {
         let mut removed = 0;
         let mut text = text.to_owned();
@@ -85,8 +86,7 @@ impl Persons {
         Scrubbed { text, removed }
     }
 
-    /// Like [`Self::scrub`], and without any telephone number: the text of an entry has none,
-    /// whoever's it is.
+    /// Like [`Self::scrub`], but removes all phone numbers, since entry texts must not contain any.
     pub(crate) fn scrub_for_entry(&self, text: &str, mark: &str) -> Scrubbed {
         let scrubbed = self.scrub(text, mark);
         let numbers = person::telephone_numbers(&scrubbed.text);
@@ -122,8 +122,8 @@ impl Persons {
         }
     }
 
-    /// One contact or contractor: a person's name or address makes all but the organisation a
-    /// person's.
+    /// Inspects one contact or contractor. If its name or email address is personal, all fields
+    /// except those describing the organisation are redacted.
     fn contact(&mut self, node: &Node, company: bool, mailbox: Option<&Mailbox>) {
         let text = |name: &str| {
             node.child(name)
@@ -174,8 +174,8 @@ impl Persons {
         }
     }
 
-    /// An owner who may be a person gives way too; the name is not looked for in texts, since it
-    /// may be an organisation's.
+    /// Redacts an owner that may be an individual. The name is not removed from the rest of the
+    /// file, since it might be the name of an organisation.
     fn owner(&mut self, node: &Node) {
         if node
             .text()
@@ -223,7 +223,7 @@ impl Persons {
     }
 }
 
-/// Returns the parts of a name that are an organisation's, nothing where none is left.
+/// Strips personal names from `name` and returns the remaining organisation name, if any.
 pub(crate) fn organisation(name: &str) -> Option<String> {
     let name = name.trim();
     if name.is_empty() || person::is_person_name(name) {
@@ -238,7 +238,7 @@ pub(crate) fn organisation(name: &str) -> Option<String> {
     (!kept.is_empty()).then(|| kept.join(", "))
 }
 
-/// The persons in a name; all of it where nothing of it is an organisation's.
+/// Returns the personal names within `name`, plus `name` itself if `whole` is set.
 fn names_in(name: &str, whole: bool) -> Vec<String> {
     let parts = parts(name).filter(|part| person::is_person_name(part));
     parts
@@ -247,15 +247,15 @@ fn names_in(name: &str, whole: bool) -> Vec<String> {
         .collect()
 }
 
-/// A single word, such as a surname, under `name` of a contact.
+/// Whether a contact name is a single word that could be a surname.
 fn is_lone_name(name: &str) -> bool {
     !name.contains(char::is_whitespace)
         && name.chars().all(char::is_alphabetic)
         && !person::is_organisation(name)
 }
 
-/// A name as it is looked for in texts, without honorifics; a single word would take too much with
-/// it.
+/// Normalizes a name for text search, dropping honorifics. Returns `None` for a single word, which
+/// would cause too many false positives.
 fn full_name(name: &str) -> Option<String> {
     let words = words(name)
         .into_iter()
@@ -321,7 +321,7 @@ fn mail_ranges(persons: &Persons, text: &str) -> Vec<Range<usize>> {
         .collect()
 }
 
-/// Replaces ranges that are in order and do not overlap.
+/// Replaces each range with `mark`. The ranges must be sorted and disjoint.
 fn replaced(text: &str, ranges: &[Range<usize>], mark: &str) -> String {
     let mut result = String::with_capacity(text.len());
     let mut done = 0;
@@ -348,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn a_contact_is_taken_out_of_every_text() {
+    fn redacts_contact_in_free_text() {
         let persons = persons(
             "maintenance:\n  contacts:\n    - {name: Erika Muster, email: muster@kreis.example, phone: +49 581 8200123}\n",
         );
@@ -366,7 +366,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_that_is_a_persons_by_its_form_goes_and_a_role_mailbox_stays() {
+    fn redacts_personal_email_but_not_role_mailbox() {
         let nobody = Persons::default();
         assert_eq!(
             scrub(
@@ -383,7 +383,7 @@ mod tests {
     }
 
     #[test]
-    fn a_contractor_keeps_the_organisation_only() {
+    fn contractor_keeps_only_organisation() {
         assert_eq!(
             organisation("Max Muster - Beispiel GmbH").as_deref(),
             Some("Beispiel GmbH")
@@ -398,7 +398,7 @@ mod tests {
     }
 
     #[test]
-    fn a_single_word_is_a_company_among_contractors_and_a_surname_among_contacts() {
+    fn single_word_name_depends_on_key() {
         assert!(
             persons("contractors: [{name: Dataport, email: muster@dataport.example}]")
                 .replacement(21)
@@ -411,7 +411,7 @@ mod tests {
     }
 
     #[test]
-    fn a_role_mailbox_with_a_role_name_is_left_as_it_is() {
+    fn keeps_role_contact() {
         let persons = persons(
             "contacts:\n  - {name: Team Digitales, email: digitalisierung@kreis.example}\n",
         );
@@ -419,7 +419,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_of_addresses_in_one_line_is_scrubbed_in_one_pass() {
+    fn redacts_many_addresses_in_one_line() {
         let text = "max.muster@kreis.example ".repeat(5_000);
         assert_eq!(Persons::default().scrub(&text, "…").removed, 5_000);
     }

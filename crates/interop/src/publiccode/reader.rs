@@ -1,5 +1,5 @@
-//! Reads values leniently: values that do not fit are dropped with a finding, the others are
-//! cleaned, freed of persons and shortened.
+//! Lenient reading of YAML values. Invalid values are dropped with a finding. Valid ones are
+//! sanitized, redacted and truncated.
 
 use kreisnetz_entries::text;
 
@@ -9,26 +9,27 @@ use super::persons::Persons;
 use super::refusal::Mark;
 use super::web;
 
-/// Characters of a value shown in a finding, and of a key in its path.
+/// Maximum length in characters of a value or key shown in a finding.
 const SHOWN_MAX: usize = 80;
 
-/// Passes after which a text is given up that still changes: nobody writes one by accident.
+/// Maximum number of redaction passes. A text that is still changing by then is assumed to be
+/// malicious and discarded.
 const PASSES_MAX: usize = 8;
 
-/// What stands where a person was.
+/// Marker that replaces personal data.
 const REMOVED: &str = "[…]";
 
-/// A key, or an item of a list, with its value and the path to it.
+/// A mapping entry or list item, with its key path.
 #[derive(Clone, Debug)]
 pub(crate) struct Entry<'a> {
     pub(crate) path: String,
     pub(crate) name: &'a str,
-    /// Where the key stands; for an item, where the value stands.
+    /// Position of the key, or of the value for a list item.
     pub(crate) key_at: Mark,
     pub(crate) node: &'a Node,
 }
 
-/// Bounds of a text in grapheme clusters.
+/// Length limits in grapheme clusters.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Bound {
     pub(crate) least: usize,
@@ -41,7 +42,7 @@ impl Bound {
     }
 }
 
-/// Holds what is known of the file as a whole while its keys are read.
+/// State shared while reading one file.
 pub(crate) struct Reader<'a> {
     pub(crate) persons: &'a Persons,
     pub(crate) findings: Findings,
@@ -74,7 +75,7 @@ impl Reader<'_> {
         self.warn(entry, slug, &[("value", value)]);
     }
 
-    /// A value as a finding may show it.
+    /// Sanitizes, redacts and truncates a value for display in a finding.
     pub(crate) fn shown(&self, value: &str) -> String {
         text::shorten(
             &text::clean_line(
@@ -88,7 +89,7 @@ impl Reader<'_> {
         )
     }
 
-    /// The keys of a mapping; equal ones but the first are dropped.
+    /// Returns the entries of a mapping, skipping duplicate keys.
     pub(crate) fn section<'n>(&mut self, entry: &Entry<'n>) -> Vec<Entry<'n>> {
         let Value::Map(pairs) = &entry.node.value else {
             if entry.node.is_null() {
@@ -136,7 +137,7 @@ impl Reader<'_> {
         entries
     }
 
-    /// The items of a list; a single value counts as a list of one.
+    /// Returns the items of a list. A single value is treated as a one-item list, with a warning.
     pub(crate) fn items<'n>(&mut self, entry: &Entry<'n>) -> Vec<Entry<'n>> {
         let item = |(index, node): (usize, &'n Node)| Entry {
             path: format!("{}[{index}]", entry.path),
@@ -154,7 +155,7 @@ impl Reader<'_> {
         }
     }
 
-    /// Like [`Self::items`], where the standard allows a single value.
+    /// Like [`Self::items`], but accepts a scalar without a warning.
     pub(crate) fn one_or_more<'n>(&mut self, entry: &Entry<'n>) -> Vec<Entry<'n>> {
         match entry.node.value {
             Value::Scalar { .. } if !entry.node.is_null() => vec![entry.clone()],
@@ -162,7 +163,7 @@ impl Reader<'_> {
         }
     }
 
-    /// The raw text of a scalar that says something.
+    /// Returns a scalar's trimmed text, unless it is empty or a placeholder.
     pub(crate) fn raw<'n>(&mut self, entry: &Entry<'n>) -> Option<&'n str> {
         if !matches!(entry.node.value, Value::Scalar { .. }) {
             self.warn(entry, slug::NOT_TEXT, &[]);
@@ -176,13 +177,13 @@ impl Reader<'_> {
         None
     }
 
-    /// One line of text within the bound.
+    /// Reads single-line text, truncated to `bound`.
     pub(crate) fn line(&mut self, entry: &Entry<'_>, bound: Bound) -> Option<String> {
         let raw = self.raw(entry)?;
         self.line_of(entry, raw, bound)
     }
 
-    /// One line of what is left of the entry's text.
+    /// Like `line`, but uses `text` instead of the entry's value.
     pub(crate) fn line_of(
         &mut self,
         entry: &Entry<'_>,
@@ -192,7 +193,7 @@ impl Reader<'_> {
         self.bounded(entry, text::clean_line(text), bound, text::clean_line)
     }
 
-    /// Paragraphs within the bound, without HTML and images.
+    /// Reads multi-line text, stripped of HTML and images and truncated to `bound`.
     pub(crate) fn block(&mut self, entry: &Entry<'_>, bound: Bound) -> Option<String> {
         let raw = self.raw(entry)?;
         let mut clean = text::clean_paragraphs(raw);
@@ -231,7 +232,7 @@ impl Reader<'_> {
         let args = |limit: usize| [("limit", limit.to_string()), ("length", length.to_string())];
         if !text::fits(&text, bound.most) {
             self.warn(entry, slug::TEXT_CUT, &args(bound.most));
-            // What is left of an address may be another one.
+            // Redact again, since truncating an email address can produce a different one.
             return Some(
                 self.without_persons(text::shorten(&text, bound.most), again)
                     .0,
@@ -243,8 +244,8 @@ impl Reader<'_> {
         (!text.is_empty()).then_some(text)
     }
 
-    /// What cleaning joins may name somebody again, and what goes may leave white space: both are
-    /// done until nothing changes.
+    /// Alternates redaction and cleaning until the text is stable. Cleaning can join fragments into
+    /// new personal data, and redaction can leave stray whitespace.
     fn without_persons(
         &self,
         mut text: String,
@@ -263,7 +264,7 @@ impl Reader<'_> {
         (String::new(), removed)
     }
 
-    /// An absolute http(s) address without a person in it.
+    /// Reads an absolute HTTP(S) URL, rejecting URLs that contain personal data.
     pub(crate) fn url(&mut self, entry: &Entry<'_>) -> Option<String> {
         let raw = self.raw(entry)?;
         match web::url(raw) {
@@ -279,7 +280,7 @@ impl Reader<'_> {
         }
     }
 
-    /// Yes or no, in the spellings of YAML 1.1 and 1.2.
+    /// Reads a boolean, accepting both YAML 1.1 and 1.2 spellings.
     pub(crate) fn boolean(&mut self, entry: &Entry<'_>) -> Option<bool> {
         let raw = self.raw(entry)?;
         match raw.to_lowercase().as_str() {
@@ -292,7 +293,7 @@ impl Reader<'_> {
         }
     }
 
-    /// A key that an asset has no field for.
+    /// Reports a key that has no corresponding asset field.
     pub(crate) fn kept(&mut self, entry: &Entry<'_>) {
         self.findings.push(
             entry.key_at,
@@ -303,7 +304,7 @@ impl Reader<'_> {
         );
     }
 
-    /// A key that the standard does not have, with the nearest one that it has.
+    /// Reports an unknown key and suggests the most similar known one.
     pub(crate) fn unknown(&mut self, entry: &Entry<'_>, known: &[&str]) {
         if entry.name.starts_with("x-") {
             self.kept(entry);
@@ -327,7 +328,7 @@ impl Reader<'_> {
         );
     }
 
-    /// Shortens a list to its bound.
+    /// Truncates a list to `limit` items, with a warning.
     pub(crate) fn limit<T>(&mut self, entry: &Entry<'_>, list: &mut Vec<T>, limit: usize) {
         if list.len() > limit {
             self.warn(
@@ -343,7 +344,7 @@ impl Reader<'_> {
     }
 }
 
-/// Words that people leave in where a value should stand.
+/// Whether `text` is a placeholder such as `...` or `tbd`.
 pub(crate) fn is_placeholder(text: &str) -> bool {
     let text = text.trim().to_lowercase();
     let dots = !text.is_empty()

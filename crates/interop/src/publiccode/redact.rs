@@ -1,15 +1,15 @@
-//! Makes a copy of the file that may be published: role mailboxes replace persons.
+//! Creates a publishable copy of the file in which role mailboxes replace personal contacts.
 //!
-//! Only values that name a person are replaced. Known persons are removed from comments too. The
-//! result is parsed and checked once more before it is used.
+//! Only values containing personal data are rewritten. Comments are redacted too. The result is
+//! parsed and checked again before use.
 
 use super::document::{Node, Style, Value};
 use super::persons::Persons;
 
-/// What stands where a person was: a plain text of YAML in every place.
+/// Redaction marker. Valid as a plain YAML scalar in any position.
 const MARK: &str = "…";
 
-/// Makes the copy.
+/// Redacts the file, or withholds it if redaction fails.
 pub(crate) fn replica(root: &Node, source: &str, persons: &Persons) -> Replica {
     let copy = rewritten(root, source, persons);
     if copy == source {
@@ -37,8 +37,8 @@ fn rewritten(root: &Node, source: &str, persons: &Persons) -> String {
             Style::Plain | Style::Quoted => instead(node, text, persons).map(|text| quoted(&text)),
         };
         match instead {
-            // The end of a block, and of a plain text over several lines, holds the line end that
-            // the next key needs.
+            // Block scalars and multi-line plain scalars include their trailing newline, which the
+            // next key needs.
             Some(instead) => {
                 copy.push_str(&instead);
                 copy.push_str(&old[old.trim_end().len()..]);
@@ -55,7 +55,7 @@ fn rewritten(root: &Node, source: &str, persons: &Persons) -> String {
     copy
 }
 
-/// The text to be written instead, nothing where it may stay.
+/// Returns the redacted value, or `None` if it needs no change.
 fn instead(node: &Node, text: &str, persons: &Persons) -> Option<String> {
     if let Some(instead) = persons.replacement(node.bytes.start) {
         return (instead != text).then(|| instead.to_owned());
@@ -64,8 +64,7 @@ fn instead(node: &Node, text: &str, persons: &Persons) -> Option<String> {
     (scrubbed.removed > 0).then_some(scrubbed.text)
 }
 
-/// The lines of a block to be written instead: their indentation is kept by changing only what lies
-/// within them.
+/// Redacts a block scalar in its source form, to preserve the indentation.
 fn block(node: &Node, lines: &str, persons: &Persons) -> Option<String> {
     if let Some(instead) = persons.replacement(node.bytes.start) {
         return Some(instead.split_whitespace().collect::<Vec<_>>().join(" "));
@@ -74,7 +73,7 @@ fn block(node: &Node, lines: &str, persons: &Persons) -> Option<String> {
     (scrubbed.removed > 0).then_some(scrubbed.text)
 }
 
-/// Reads the copy and looks for persons in every value and in the raw text.
+/// Checks that the copy parses and has no personal data in its values or raw text.
 fn is_clean(copy: &str, persons: &Persons) -> bool {
     let Ok((root, _)) = Node::parse(copy.as_bytes()) else {
         return false;
@@ -88,7 +87,7 @@ fn is_clean(copy: &str, persons: &Persons) -> bool {
     clean && persons.scrub(copy, MARK).removed == 0
 }
 
-/// A double-quoted scalar of YAML.
+/// Encodes `text` as a double-quoted YAML scalar.
 fn quoted(text: &str) -> String {
     let mut result = String::from("\"");
     for character in text.chars() {
@@ -108,14 +107,14 @@ fn quoted(text: &str) -> String {
     result
 }
 
-/// The copy of the file that may replicate: none that names persons.
+/// The version of the file that is safe to replicate.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Replica {
-    /// The verbatim bytes: nobody is named.
+    /// The original file, which contains no personal data.
     Verbatim,
-    /// Other bytes: role mailboxes stand where persons were.
+    /// A copy with personal contacts replaced by role mailboxes.
     Redacted(Vec<u8>),
-    /// None: persons were found and could not be taken out.
+    /// The file is not replicated, because redaction failed or the import is a mirror.
     Withheld,
 }
 
@@ -142,20 +141,20 @@ mod tests {
     }
 
     #[test]
-    fn a_file_without_persons_is_copied_byte_for_byte() {
+    fn clean_file_is_copied_verbatim() {
         let file = "name: kuubu\nmaintenance:\n  contacts:\n    - name: Team Digitales\n      email: poststelle@kreis.example\n";
         assert_eq!(copy(file), Replica::Verbatim);
     }
 
     #[test]
-    fn a_contact_gives_way_to_the_role_mailbox_and_all_else_stays() {
+    fn replaces_contact_with_role_mailbox() {
         let file = "# Pflege: Erika Muster\nname: kuubu\nmaintenance:\n  type: internal\n  contacts:\n    - name: Erika Muster # seit 2020\n      email: 'erika.muster@kreis.example'\n      phone: +49 581 8200123\n      affiliation: Kreis\n";
         let expected = "# Pflege: …\nname: kuubu\nmaintenance:\n  type: internal\n  contacts:\n    - name: \"Stabsstelle Digitalisierung\" # seit 2020\n      email: \"digitalisierung@lk-uelzen.example\"\n      phone: \"\"\n      affiliation: Kreis\n";
         assert_eq!(redacted(file), expected);
     }
 
     #[test]
-    fn block_texts_with_a_person_stay_one_value_of_the_right_key() {
+    fn preserves_block_scalar_structure() {
         let file = "description:\n  de:\n    longDescription: |\n      Fragen an\n      max.muster@kreis.example.\n    features:\n      - >-\n        Schreib an m.muster@kreis.example\n\nname: kuubu\n";
         let copy = redacted(file);
         let (root, _) = Node::parse(copy.as_bytes()).unwrap();
@@ -169,19 +168,19 @@ mod tests {
     }
 
     #[test]
-    fn an_address_hidden_by_an_escape_is_found() {
+    fn finds_escaped_email_address() {
         assert!(!redacted("a: \"max.muster\\x40kreis.example\"\n").contains("muster"));
     }
 
     #[test]
-    fn repeated_keys_and_keys_themselves_are_freed_too() {
+    fn redacts_keys_and_duplicates() {
         let copy =
             redacted("a: 1\na: max.muster@kreis.example\n? erika.muster@kreis.example\n: 2\n");
         assert!(!copy.contains("muster"), "{copy}");
     }
 
     #[test]
-    fn a_contractor_keeps_the_organisation() {
+    fn contractor_keeps_organisation() {
         assert!(
             redacted("contractors:\n  - name: 'Max Muster - Beispiel GmbH'\n")
                 .contains("name: \"Beispiel GmbH\"")

@@ -1,23 +1,22 @@
-//! Reasons why a file cannot be read at all, and the limits on its size and depth.
+//! Fatal parse errors and input limits.
 
-/// Bytes of a file at most.
+/// Maximum file size in bytes.
 pub const BYTES_MAX: usize = 256 * 1024;
-/// Lists and mappings within each other at most.
+/// Maximum nesting depth of lists and mappings.
 pub const DEPTH_MAX: usize = 16;
 
-/// A file that cannot be read, with the place where reading ended.
+/// A fatal parse error and its position.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("line {line}, column {column}: {reason}")]
 pub struct Refused {
-    /// Line, from 1.
+    /// 1-based line.
     pub line: u32,
-    /// Column in characters, from 1.
+    /// 1-based column, in characters.
     pub column: u32,
-    /// What was wrong there.
     pub reason: Reason,
 }
 
-/// What makes a file unreadable.
+/// Cause of a parse error.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Reason {
     /// More than [`BYTES_MAX`] bytes.
@@ -26,28 +25,26 @@ pub enum Reason {
         /// Size of the file.
         bytes: usize,
     },
-    /// Bytes that are no UTF-8.
     #[error("the file is not UTF-8")]
     NotUtf8,
     /// Lists and mappings deeper than [`DEPTH_MAX`].
     #[error("lists and mappings are nested deeper than {DEPTH_MAX}")]
     TooDeep,
-    /// An anchor (`&x`) or alias (`*x`): a few bytes of them can stand for gigabytes.
+    /// An anchor (`&x`) or alias (`*x`). Rejected because a few bytes can expand to gigabytes.
     #[error("anchors and aliases are not accepted")]
     Alias,
-    /// No YAML; the parser's own words, in English.
+    /// Invalid YAML, with the parser's English error message.
     #[error("not YAML: {0}")]
     NotYaml(String),
-    /// A second document in the same file.
     #[error("more than one document")]
     SeveralDocuments,
-    /// An empty file, or one whose outermost value is a list or a text.
+    /// The file is empty, or its root is a list or a scalar.
     #[error("not a mapping")]
     NotMapping,
 }
 
 impl Reason {
-    /// Returns the stable name under which the node words this reason.
+    /// Returns the stable identifier used to look up the localized message.
     #[must_use]
     pub const fn slug(&self) -> &'static str {
         match self {
@@ -72,12 +69,10 @@ impl Refused {
     }
 }
 
-/// A place in the file, both numbers from 1, the column in characters.
+/// A 1-based position in the file. Columns count characters.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub struct Mark {
-    /// Line.
     pub line: u32,
-    /// Column.
     pub column: u32,
 }
 

@@ -1,7 +1,7 @@
-//! Writes a draft as TOML in the order of the schema, with missing fields as comments.
+//! Renders a draft as TOML, in schema order.
 //!
-//! Missing fields are commented out with their permitted values, so `lint` can name them and
-//! nothing invented is published.
+//! Missing fields are written as comments listing the allowed values. This lets `lint` report them,
+//! and avoids publishing made-up defaults.
 
 use kreisnetz_entries::text;
 use toml_edit::{Array, Formatted, InlineTable, Value};
@@ -9,12 +9,12 @@ use toml_edit::{Array, Formatted, InlineTable, Value};
 use super::draft::{Draft, File, Link, Maintenance, Software};
 use super::language::{Language, Words};
 
-/// A required field that the file could not fill.
+/// A required field that could not be imported.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Missing {
     /// Path of the field, such as `privacy` or `software.type`.
     pub key: &'static str,
-    /// The language that lacks, where the field is there in others.
+    /// The missing language, if the field is present in other languages.
     pub language: Option<&'static str>,
 }
 
@@ -26,7 +26,7 @@ const OPERATING_MODELS: &str = "self-hosted, it-provider, joint, saas, efa, none
 const MAINTENANCE: &str = "internal, contract, community, none";
 const SOFTWARE: &str = "platforms, type, languages, localisation_ready";
 
-/// Writes the draft, below a line that says where it is from, and lists what is missing in it.
+/// Renders the draft with `source` as a header comment. Also returns the missing fields.
 pub(crate) fn render(draft: &Draft, source: &str, with_copy: bool) -> (String, Vec<Missing>) {
     let mut page = Page {
         text: format!("# {}\n", text::clean_line(source).text),
@@ -70,7 +70,7 @@ impl Page {
         self.set_with(key, value, "");
     }
 
-    /// A field followed by a comment, which begins with `  # ` where there is one.
+    /// Writes a field with a trailing comment. `comment` must be empty or start with `  # `.
     fn set_with(&mut self, key: &str, value: Value, comment: &str) {
         self.text.push_str(&format!(
             "{key} = {value}{comment}\n",
@@ -134,7 +134,7 @@ impl Page {
         self.missing.push(Missing { key, language });
     }
 
-    /// A text in several languages; the German one is required.
+    /// Writes a multilingual text. German is required.
     fn words(&mut self, key: &'static str, words: &Words) {
         if words.is_empty() {
             self.lacks(key, None);
@@ -172,7 +172,7 @@ impl Page {
         }
     }
 
-    /// Required in operation.
+    /// The version is required in the states `operation` and `piloted`.
     fn version(&mut self, draft: &Draft) {
         let required = matches!(draft.state, Some("operation" | "piloted"));
         match &draft.version {
@@ -181,7 +181,7 @@ impl Page {
         }
     }
 
-    /// A date is a TOML date, without quotes; it was parsed before.
+    /// Writes an already validated date as an unquoted TOML date.
     fn date(&mut self, key: &str, date: Option<&str>) {
         if let Some(date) = date {
             self.text.push_str(&format!("{key} = {date}\n"));
@@ -215,8 +215,7 @@ impl Page {
         );
     }
 
-    /// The publiccode.yml itself, then what lies beside it; a file that was not seen there stands
-    /// commented out.
+    /// Lists the publiccode.yml and the files it references. Unavailable files are commented out.
     fn files(&mut self, files: &[File], with_copy: bool) {
         let own = File {
             path: "publiccode.yml".to_owned(),
@@ -292,7 +291,7 @@ fn software_key(name: &str) -> &'static str {
     }
 }
 
-/// A bare text where there is German only.
+/// Returns a plain string for German-only text, otherwise a table keyed by language.
 fn word_value(words: &Words) -> Value {
     match words.get(&Language::GERMAN) {
         Some(german) if words.len() == 1 => german.as_str().into(),

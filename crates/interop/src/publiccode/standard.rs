@@ -5,33 +5,33 @@
 //! `schema.core.rst`, `country.rst`, `categories-list.rst`, `scope-list.rst` and
 //! `aliases-list.rst`. A version is named by its minor number: 5 is 0.5.
 
-/// Minor versions of the standard that are known: 0.2 to 0.7.
+/// Known minor versions of the standard (0.2 to 0.7).
 pub(super) const VERSIONS: std::ops::RangeInclusive<u32> = 2..=7;
-/// The version whose YAML is 1.2, in which `yes` is a text and no truth value.
+/// First version based on YAML 1.2, where `yes` is a string rather than a boolean.
 pub(super) const YAML_1_2: u32 = 3;
-/// The version that wants the codes of countries in capitals, as ISO 3166-1 has them.
+/// First version with uppercase country codes, as in ISO 3166-1.
 pub(super) const CAPITALS: u32 = 5;
-/// The version in which contractors without a contract are a fault.
+/// First version that allows `contractors` only for the maintenance type `contract`.
 pub(super) const CONTRACTORS_ONLY_BY_CONTRACT: u32 = 5;
 
-/// Grapheme clusters of a short description at most.
+/// Maximum length of `shortDescription`, in grapheme clusters.
 pub(super) const SHORT_MAX: usize = 150;
-/// Grapheme clusters of a long description at most.
+/// Maximum length of `longDescription`, in grapheme clusters.
 pub(super) const LONG_MAX: usize = 10_000;
-/// Grapheme clusters of a generic name at most.
+/// Maximum length of `genericName`, in grapheme clusters.
 pub(super) const GENERIC_MAX: usize = 35;
 
-/// Grapheme clusters of a long description at least.
+/// Minimum length of `longDescription`, in grapheme clusters.
 pub(super) fn long_min(minor: u32) -> usize {
     if minor == 2 { 500 } else { 150 }
 }
 
-/// Grapheme clusters of one feature at most; 0.3 lifted the bound.
+/// Maximum length of a feature, in grapheme clusters. Version 0.3 removed the limit.
 pub(super) fn feature_max(minor: u32) -> Option<usize> {
     (minor == 2).then_some(100)
 }
 
-/// Categories that came after 0.2, with their version.
+/// Categories added after 0.2, with the version that introduced them.
 const LATER_CATEGORIES: &[(&str, u32)] = &[
     ("educational-content", 3),
     ("whistleblowing", 3),
@@ -42,7 +42,7 @@ const LATER_CATEGORIES: &[(&str, u32)] = &[
     ("other", 5),
 ];
 
-/// The version that first has a category of the list.
+/// Returns the version that introduced a known category.
 pub(super) fn category_since(category: &str) -> u32 {
     LATER_CATEGORIES
         .iter()
@@ -78,7 +78,7 @@ pub(super) const SCOPES: &[&str] = &[
     "welfare",
 ];
 
-/// Names that `supports` may use behind `alias:`, with what they stand for.
+/// Valid `alias:` names in `supports`, with their URLs.
 pub(super) const ALIASES: &[(&str, &str)] = &[
     ("gdpr", "https://eur-lex.europa.eu/eli/reg/2016/679/oj"),
     ("eidas", "https://eur-lex.europa.eu/eli/reg/2014/910/oj"),
@@ -100,7 +100,7 @@ const COUNTRIES: &str = "\
     PN PR PS PT PW PY QA RE RO RS RU RW SA SB SC SD SE SG SH SI SJ SK SL SM SN SO SR SS ST SV SX SY SZ TC TD TF TG TH TJ TK TL TM TN TO TR \
     TT TV TW TZ UA UG UM US UY UZ VA VC VE VG VI VN VU WF WS YE YT ZA ZM ZW";
 
-/// Whether a code in capitals is that of a country.
+/// Whether `capitals` is an uppercase ISO 3166-1 alpha-2 code.
 pub(super) fn is_country(capitals: &str) -> bool {
     COUNTRIES.split(' ').any(|country| country == capitals)
 }
@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn a_later_category_is_one_of_the_list() {
+    fn later_categories_are_known() {
         for (category, _) in LATER_CATEGORIES {
             assert!(
                 super::super::categories::category(category).is_some(),

@@ -1,9 +1,7 @@
-//! Checks a file against the version of the standard that it names, without changing or forgiving
-//! anything.
+//! Strict validation of a file against its declared version of the standard.
 //!
-//! The rules of each version are in [`super::keys`] and [`super::standard`]. This module applies
-//! them key by key, followed by the few rules that concern several keys. It does not check whether
-//! an address answers or a file exists.
+//! Applies the per-key rules from [`super::keys`] and [`super::standard`], then a few cross-key
+//! rules. Does not check that URLs are reachable or that files exist.
 
 use kreisnetz_entries::scalar;
 use kreisnetz_entries::text::clusters;
@@ -15,13 +13,14 @@ use super::licence::{self, Licence};
 use super::refusal::Refused;
 use super::{categories, formats, standard};
 
-/// Checks a publiccode.yml against its own version of the standard; `0` is the newest known.
+/// Validates a publiccode.yml against its declared version. Version `0` means the latest known.
+///
+/// Violations of the standard are returned as findings with [`Level::Error`].
 ///
 /// # Errors
 ///
-/// When the file is no YAML mapping in UTF-8, has more than 256 KiB or a depth over 16, or uses
-/// anchors. Whatever else is wrong with it is a finding; those of [`Level::Error`] are against the
-/// standard.
+/// Fails if the file is not a UTF-8 YAML mapping, exceeds 256 KiB or 16 nesting levels, or uses
+/// anchors.
 pub fn lint(bytes: &[u8]) -> Result<Vec<Finding>, Refused> {
     let (root, _) = Node::parse(bytes)?;
     let mut strict = Strict {
@@ -89,7 +88,7 @@ impl Strict {
         );
     }
 
-    /// `0.5` without quotes is a number: 0.10 would become 0.1.
+    /// Reads the declared version. It must be quoted, or YAML would parse `0.10` as the number 0.1.
     fn version(&mut self, root: &Node) {
         let path = "publiccodeYmlVersion";
         let Some((node, text)) = root
@@ -130,7 +129,8 @@ impl Strict {
         }
     }
 
-    /// The name of a key with the path to it; nothing for a key that does not count.
+    /// Returns a key's name and path. Reports non-string and duplicate keys, and returns `None` for
+    /// them.
     fn named<'a>(&mut self, pair: &'a Pair, path: &str) -> Option<(&'a str, String)> {
         let Some(name) = pair.key.text() else {
             self.error(&pair.key, path, slug::KEY_NOT_TEXT, &[]);
@@ -160,14 +160,14 @@ impl Strict {
                 &[("since", version(since))],
             );
         }
-        // What is demanded and empty is told as missing, and as nothing else.
+        // An empty required key is only reported as missing.
         if !(key.is_demanded(self.minor) && is_empty(&pair.value)) {
             self.value(&pair.value, path, key.form);
         }
     }
 
-    /// Sections of countries and extensions are kept by those who wrote them; the standard knows
-    /// none but the Italian one. Their names are codes in small letters or in capitals.
+    /// Reports an unknown key. Extensions (`x-`) and top-level country sections (all lowercase or
+    /// all uppercase) only cause a warning.
     fn unknown(&mut self, key: &Node, path: &str, name: &str, keys: &[Key]) {
         let capitals = name.to_ascii_uppercase();
         let is_country = standard::is_country(&capitals)
@@ -216,7 +216,7 @@ impl Strict {
         for (place, item) in items.iter().enumerate() {
             let path = format!("{path}[{}]", place + 1);
             match form {
-                // A key may lack its value, an item of a list may not.
+                // Empty values are allowed for keys, but not for list items.
                 Form::One(_) if is_empty(item) => self.error(item, &path, slug::NOT_TEXT, &[]),
                 _ => self.value(item, &path, form),
             }
@@ -236,7 +236,7 @@ impl Strict {
             Text::Web if !formats::is_web_address(text) => {
                 self.wrong(node, path, slug::URL_NOT_ABSOLUTE, text)
             }
-            // An empty logo is none for the reference implementation, too.
+            // The reference implementation also treats an empty logo as absent.
             Text::File(_) if text.is_empty() => {}
             Text::File(_) if !formats::is_file(text) => {
                 self.wrong(node, path, slug::FILE_NOT_RELATIVE, text)
@@ -304,8 +304,8 @@ impl Strict {
         }
     }
 
-    /// Countries are written small until 0.4; 0.5 has them in capitals and lets small ones be, but
-    /// none that are neither.
+    /// Country codes are lowercase up to 0.4. From 0.5 they are uppercase, and lowercase is
+    /// deprecated. Mixed case is always an error.
     fn country(&mut self, node: &Node, path: &str, text: &str) {
         let (small, capitals) = (text.to_ascii_lowercase(), text.to_ascii_uppercase());
         if !standard::is_country(&capitals) {
@@ -363,7 +363,7 @@ impl Strict {
             self.value(&language.value, &path, Form::Table(keys));
             self.lengths(&language.value, &path);
         }
-        // What one of the languages has is enough.
+        // These keys are only required in one language.
         for key in ["longDescription", "features"] {
             if let Some(first) = languages.first()
                 && languages
@@ -378,7 +378,7 @@ impl Strict {
         }
     }
 
-    /// Lengths are counted in what a reader sees: grapheme clusters (UAX 29).
+    /// Checks text lengths, counted in grapheme clusters (UAX 29).
     fn lengths(&mut self, texts_of: &Node, path: &str) {
         let (short, long) = (
             1..=standard::SHORT_MAX,
@@ -427,7 +427,7 @@ impl Strict {
         }
     }
 
-    /// Who is to be named depends on the type.
+    /// Checks that `contacts` or `contractors` is present, as required by the maintenance type.
     fn maintenance(&mut self, root: &Node) {
         let Some(node) = root.child("maintenance") else {
             return;
@@ -456,7 +456,7 @@ impl Strict {
         }
     }
 
-    /// The Italian section has two names, of which a file has one.
+    /// Rejects files that have both an `it` and an `IT` section.
     fn italy(&mut self, root: &Node) {
         if let (Some(small), Some(_)) = (root.child("it"), root.child("IT")) {
             self.error(small, "it", slug::KEY_REPEATED, &[]);
@@ -468,7 +468,7 @@ fn version(minor: u32) -> String {
     format!("0.{minor}")
 }
 
-/// As much of a value as a sentence holds.
+/// Truncates a value for display in a finding.
 fn shortened(value: &str) -> String {
     value.chars().take(80).collect()
 }

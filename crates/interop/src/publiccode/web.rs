@@ -1,24 +1,22 @@
-//! Checks and compares absolute http(s) addresses, the only ones that an entry may contain. None is
-//! ever fetched.
+//! Validation and comparison of absolute HTTP(S) URLs, the only kind allowed in entries.
 
 use kreisnetz_entries::scalar::is_url;
 
-/// Returns the address where an entry may hold it, its scheme in lower case.
+/// Returns the URL with its scheme lowercased, or `None` if it is not valid in an entry.
 pub(crate) fn url(text: &str) -> Option<String> {
     let (scheme, rest) = text.trim().split_once("://")?;
     let url = format!("{}://{rest}", scheme.to_ascii_lowercase());
     is_url(&url).then_some(url)
 }
 
-/// Says whether two addresses name one place: the scheme, the port, `.git` and a closing slash do
-/// not matter.
+/// Compares two URLs, ignoring scheme, port, fragment, `.git` suffix and trailing slash.
 #[must_use]
 pub fn same_place(one: &str, other: &str) -> bool {
     place(one) == place(other)
 }
 
-/// Returns the place that an address names: host in lower case, without scheme, port, fragment,
-/// `.git` and closing slash.
+/// Normalizes a URL for comparison. Lowercases the host and strips the scheme, port, fragment,
+/// `.git` suffix and trailing slash.
 #[must_use]
 pub fn place(text: &str) -> String {
     let text = text.trim().split('#').next().unwrap_or_default();
@@ -36,10 +34,10 @@ pub fn place(text: &str) -> String {
     )
 }
 
-/// Returns the web address of a repository that git reaches by `https://…`, `ssh://…` or
-/// `git@host:path`, without who logs in there.
+/// Converts a Git remote (`https://…`, `ssh://…` or `git@host:path`) to a web URL without
+/// credentials.
 ///
-/// Nothing for a path of this machine, nor for a host that only a local network knows.
+/// Returns `None` for local paths and unqualified host names.
 pub(crate) fn of_remote(text: &str) -> Option<String> {
     let text = text.trim();
     let (scheme, rest) = match text.split_once("://") {
@@ -56,7 +54,7 @@ pub(crate) fn of_remote(text: &str) -> Option<String> {
     let host = authority
         .rsplit_once('@')
         .map_or(authority, |(_, host)| host);
-    // The port of ssh is none of the web.
+    // The SSH port does not apply to HTTPS.
     let (scheme, host) = if scheme == "ssh" {
         ("https", host.split(':').next().unwrap_or_default())
     } else {
@@ -74,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_absolute_web_address_is_taken() {
+    fn accepts_absolute_http_urls() {
         for text in [
             "https://git.example/kuubu.git",
             "http://kreis.example:8080/a?b=c#d",
@@ -89,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn everything_else_is_not() {
+    fn rejects_invalid_urls() {
         let long = format!("https://kreis.example/{}", "x".repeat(279));
         for text in [
             "",
@@ -109,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn one_place_in_several_spellings_is_one_place() {
+    fn equivalent_urls_compare_equal() {
         for other in [
             "https://GIT.example/kuubu",
             "http://git.example:443/kuubu/",
@@ -126,7 +124,7 @@ mod tests {
         ));
     }
     #[test]
-    fn where_git_fetches_from_is_a_web_address_without_name_password_and_port_of_ssh() {
+    fn converts_git_remote_to_web_url() {
         for remote in [
             "https://git.example/kreis/kuubu.git",
             "https://erika:geheim@git.example/kreis/kuubu.git",

@@ -1,4 +1,4 @@
-//! A publiccode.yml stands for its entry until the entry says something else.
+//! Tests for detecting whether an entry still matches its imported publiccode.yml.
 
 use kreisnetz_interop::publiccode::{Context, Imported, Mailbox, Origin, import, still_says};
 
@@ -34,7 +34,7 @@ fn imported(file: &str) -> Imported {
     .unwrap()
 }
 
-/// The draft with what no file can know.
+/// Returns the draft, completed with the required fields that publiccode.yml lacks.
 fn completed(imported: &Imported) -> String {
     format!(
         "{}privacy = \"none\"\noperating_models = [\"saas\"]\n",
@@ -43,7 +43,7 @@ fn completed(imported: &Imported) -> String {
 }
 
 #[test]
-fn an_entry_agrees_with_its_file_until_it_is_edited() {
+fn entry_matches_file_until_edited() {
     let imported = imported(&file());
     let draft = completed(&imported);
     let copy = imported.replicated().unwrap();
@@ -77,7 +77,7 @@ fn an_entry_agrees_with_its_file_until_it_is_edited() {
 }
 
 #[test]
-fn what_a_file_leaves_open_is_added_and_not_edited() {
+fn additions_are_not_edits() {
     let english = file().replace("  de:\n", "  en:\n").replace(
         "Räume und Plätze finden und buchen.",
         "Find and book rooms and places.",

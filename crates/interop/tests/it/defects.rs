@@ -1,5 +1,4 @@
-//! Defects seen in real files, and the lenient reading of each key, with files written for the
-//! purpose.
+//! Tests of the lenient import, using synthetic files that reproduce real-world defects.
 
 use kreisnetz_interop::publiccode::{
     Beside, Context, Finding, Imported, Kinship, Level, Mailbox, Organisation, Origin, Reason,
@@ -22,7 +21,7 @@ fn draft(imported: &Imported) -> toml::Table {
         .unwrap_or_else(|error| panic!("{error}\n{}", imported.draft))
 }
 
-/// The value of one line, read as the only key of a file besides the name.
+/// Imports a file consisting of a name and `line`, and returns the draft field at `path`.
 fn field(line: &str, path: &str) -> Option<toml::Value> {
     let table = draft(&read(&format!("name: Räume\n{line}\n")));
     path.split('.')
@@ -57,7 +56,7 @@ fn has(imported: &Imported, slug: &str) -> bool {
 }
 
 #[test]
-fn indentation_broken_in_one_language_is_refused_with_its_place() {
+fn reports_position_of_bad_indentation() {
     let file = "name: Räume\ndescription:\n  de:\n    longDescription: |\n      Erste Zeile.\n     Zweite Zeile.\n    features: []\n  en:\n    features: []\n";
     let refused = import(file.as_bytes(), &Origin::default(), &Context::default()).unwrap_err();
     assert_eq!((refused.line, refused.column), (6, 6));
@@ -65,7 +64,7 @@ fn indentation_broken_in_one_language_is_refused_with_its_place() {
 }
 
 #[test]
-fn the_version_of_the_standard_is_read_in_any_spelling() {
+fn accepts_standard_version_spellings() {
     for version in [
         "0", "'0'", "0.2", "\"0.2\"", "0.2.1", "0.4.0", "0.5", "0.7", "0.7.3", "v0.3",
     ] {
@@ -92,7 +91,7 @@ fn the_version_of_the_standard_is_read_in_any_spelling() {
 }
 
 #[test]
-fn a_contract_without_contractors_is_said_and_its_end_is_missing() {
+fn reports_contract_without_contractors() {
     let imported = read("name: Räume\nmaintenance:\n  type: contract\n");
     assert_eq!(finding(&imported, "contractors_missing").line, 3);
     assert!(
@@ -115,7 +114,7 @@ fn a_contract_without_contractors_is_said_and_its_end_is_missing() {
 }
 
 #[test]
-fn missing_features_are_said() {
+fn reports_missing_features() {
     says(
         "description: {de: {shortDescription: Räume im Kreis finden und buchen.}}",
         "features_missing",
@@ -123,7 +122,7 @@ fn missing_features_are_said() {
 }
 
 #[test]
-fn an_organisation_without_uri_is_said() {
+fn reports_organisation_without_uri() {
     assert_eq!(
         says(
             "organisation: {name: Landkreis Uelzen}",
@@ -135,7 +134,7 @@ fn an_organisation_without_uri_is_said() {
 }
 
 #[test]
-fn a_description_under_150_stays_in_the_draft() {
+fn keeps_too_short_description() {
     let file = "name: Räume\ndescription: {de: {longDescription: Viel zu kurz.}}\n";
     let imported = read(file);
     assert_eq!(
@@ -166,7 +165,7 @@ fn invented_categories_become_keywords() {
 }
 
 #[test]
-fn keys_of_catalogues_are_kept_in_the_bytes_with_one_warning_each() {
+fn warns_once_per_extension_key() {
     let imported = read(
         "name: Räume\nmetadataFiles: {readme: README.md, license: null}\nx-katalog: {a: {b: 1}}\nIT: {riuso: {codiceIPA: x}}\ninputTypes: [text/plain]\n",
     );
@@ -187,7 +186,7 @@ fn keys_of_catalogues_are_kept_in_the_bytes_with_one_warning_each() {
 }
 
 #[test]
-fn a_placeholder_instead_of_a_language_is_dropped() {
+fn drops_placeholder_language_sections() {
     let imported =
         read("name: Räume\ndescription:\n  fr: sample\n  de: {shortDescription: '...'}\n");
     let places: Vec<_> = imported
@@ -201,7 +200,7 @@ fn a_placeholder_instead_of_a_language_is_dropped() {
 }
 
 #[test]
-fn users_are_counted_and_dots_are_none() {
+fn ignores_placeholder_users() {
     assert_eq!(
         read("name: Räume\nusedBy: [Landkreis Uelzen, '...', '', Kreis Coesfeld]\n").used_by_count,
         2
@@ -217,7 +216,7 @@ fn users_are_counted_and_dots_are_none() {
 }
 
 #[test]
-fn the_first_of_two_equal_keys_wins() {
+fn first_duplicate_key_wins() {
     let imported = read("name: Räume\nname: Plätze\nlegal: {license: MIT, license: ISC}\n");
     let table = draft(&imported);
     assert_eq!(
@@ -234,7 +233,7 @@ fn the_first_of_two_equal_keys_wins() {
 }
 
 #[test]
-fn a_localised_name_wins_in_its_language() {
+fn localised_name_overrides_name() {
     let line = "description: {de: {localisedName: Räume und Plätze}, en: {localisedName: Rooms}, it: {localisedName: Sale}}";
     assert_eq!(text(line, "title.de").as_deref(), Some("Räume und Plätze"));
     assert_eq!(text(line, "title.en").as_deref(), Some("Rooms"));
@@ -243,7 +242,7 @@ fn a_localised_name_wins_in_its_language() {
 }
 
 #[test]
-fn regional_german_is_german_unless_there_is_german() {
+fn regional_german_is_fallback() {
     let regional = "description: {de-CH: {shortDescription: Räume im Kanton finden und buchen.}}";
     assert_eq!(
         text(regional, "summary").as_deref(),
@@ -258,7 +257,7 @@ fn regional_german_is_german_unless_there_is_german() {
 }
 
 #[test]
-fn texts_are_cut_at_their_bound() {
+fn truncates_long_texts() {
     let line = |length: usize| {
         format!(
             "description: {{de: {{shortDescription: {}}}}}",
@@ -277,7 +276,7 @@ fn texts_are_cut_at_their_bound() {
 }
 
 #[test]
-fn numbers_in_versions_become_text_as_they_are_written() {
+fn numeric_versions_keep_spelling() {
     assert_eq!(
         field("softwareVersion: 1.10", "version"),
         Some("1.10".into())
@@ -292,7 +291,7 @@ fn numbers_in_versions_become_text_as_they_are_written() {
 }
 
 #[test]
-fn an_impossible_date_is_dropped_and_a_date_is_a_date() {
+fn drops_invalid_dates() {
     assert!(
         field("releaseDate: '2025-01-28'", "released")
             .unwrap()
@@ -306,7 +305,7 @@ fn an_impossible_date_is_dropped_and_a_date_is_a_date() {
 }
 
 #[test]
-fn states_are_mapped_and_an_unknown_one_is_development() {
+fn unknown_state_defaults_to_development() {
     for (status, state) in [
         ("concept", "idea"),
         ("beta", "development"),
@@ -334,7 +333,7 @@ fn states_are_mapped_and_an_unknown_one_is_development() {
 }
 
 #[test]
-fn booleans_and_single_values_are_read_in_the_old_spellings() {
+fn accepts_legacy_booleans_and_single_values() {
     assert_eq!(
         field(
             "localisation: {localisationReady: yes}",
@@ -364,7 +363,7 @@ fn booleans_and_single_values_are_read_in_the_old_spellings() {
 }
 
 #[test]
-fn links_that_are_no_web_addresses_are_dropped() {
+fn drops_non_http_links() {
     let line = "landingURL: www.kreis.example\nroadmap: https://kreis.example/plan\ndescription: {de: {documentation: doc/index.md, apiDocumentation: 'https://kreis.example/api', videos: ['https://kreis.example/film']}}";
     let links = field(line, "links").unwrap();
     let rels: Vec<_> = links
@@ -378,7 +377,7 @@ fn links_that_are_no_web_addresses_are_dropped() {
 }
 
 #[test]
-fn files_come_from_beside_the_file_only() {
+fn imports_only_local_files() {
     let file = "name: Räume\nlogo: ./img/logo.svg\ndescription:\n  de:\n    screenshots: [img/fehlt.png, 'https://kreis.example/a.png', ../geheim.png]\n";
     let origin = Origin::labelled("publiccode.yml").with_files_beside(["img/logo.svg".to_owned()]);
     let imported = import(file.as_bytes(), &origin, &Context::default()).unwrap();
@@ -432,7 +431,7 @@ fn files_come_from_beside_the_file_only() {
 }
 
 #[test]
-fn licences_are_read_in_any_spelling_and_an_unknown_one_is_left_open() {
+fn normalizes_licences_and_drops_unknown() {
     for (written, licence) in [
         ("mit", "MIT"),
         ("'Apache License, Version 2.0'", "Apache-2.0"),
@@ -459,7 +458,7 @@ fn licences_are_read_in_any_spelling_and_an_unknown_one_is_left_open() {
 }
 
 #[test]
-fn an_owner_who_may_be_a_person_is_left_out() {
+fn drops_personal_owner() {
     assert_eq!(
         text("legal: {mainCopyrightOwner: Landkreis Uelzen}", "copyright").as_deref(),
         Some("Landkreis Uelzen")
@@ -480,7 +479,7 @@ fn an_owner_who_may_be_a_person_is_left_out() {
 }
 
 #[test]
-fn types_of_maintenance_are_mapped() {
+fn maps_maintenance_types() {
     assert_eq!(
         text("maintenance: {type: commercial, contractors: [{name: Beispiel GmbH, until: 2027-12-31}]}", "maintenance.type").as_deref(),
         Some("contract")
@@ -505,7 +504,7 @@ fn types_of_maintenance_are_mapped() {
 }
 
 #[test]
-fn persons_are_dropped_from_the_draft_and_the_copy_has_the_role_mailbox() {
+fn redacts_draft_and_copy() {
     let file = "name: Räume\ndescription: {de: {shortDescription: 'Fragen an Erika Muster oder max.muster@kreis.example.'}}\nmaintenance:\n  type: contract\n  contractors: [{name: Max Muster - Beispiel GmbH, until: 2027-12-31}]\n  contacts: [{name: Erika Muster, email: emuster@kreis.example, phone: 0581 8200123}]\n";
     let mailbox = Some(Mailbox::new(
         "Stabsstelle Digitalisierung",
@@ -538,7 +537,7 @@ fn persons_are_dropped_from_the_draft_and_the_copy_has_the_role_mailbox() {
 }
 
 #[test]
-fn the_organisation_is_compared_with_the_publisher() {
+fn compares_organisation_with_publisher() {
     let uri = "http://dcat-ap.de/def/politicalGeocoding/districtKey/03360";
     let read = |ags: Option<&str>, line: &str| {
         let context = Context {
@@ -593,7 +592,7 @@ fn scopes_become_at_most_three_topics() {
 }
 
 #[test]
-fn standards_and_leika_keys_are_taken() {
+fn imports_standards_and_leika_keys() {
     assert_eq!(
         text(
             "supports: [{id: 'alias:gdpr'}, {id: 'urn:iso:std:iso:19115'}, OParl]",
@@ -625,7 +624,7 @@ fn standards_and_leika_keys_are_taken() {
 }
 
 #[test]
-fn features_of_two_languages_are_joined_where_they_are_equally_many() {
+fn pairs_equal_length_feature_lists() {
     let equal = field(
         "description: {en: {features: [Map, Booking]}, de: {features: [Karte, Buchung]}}",
         "features",
@@ -653,7 +652,7 @@ fn features_of_two_languages_are_joined_where_they_are_equally_many() {
 }
 
 #[test]
-fn originals_forks_and_variants_are_told_apart() {
+fn distinguishes_originals_forks_and_variants() {
     let at = |file: &str, place: &str| {
         import(
             file.as_bytes(),
@@ -689,7 +688,7 @@ fn originals_forks_and_variants_are_told_apart() {
 }
 
 #[test]
-fn texts_are_clean_and_free_of_markup() {
+fn sanitizes_texts_and_strips_markup() {
     let imported = read(
         "name: \"Rau\u{308}\u{200B}me\"\ndescription: {de: {longDescription: \"<b>Räume</b> ![Bild](a.png)\\n\\n- eins\\u202E\"}}\n",
     );
@@ -702,7 +701,7 @@ fn texts_are_clean_and_free_of_markup() {
 }
 
 #[test]
-fn the_slug_is_the_suggested_one_else_made_from_the_name_else_from_the_repository() {
+fn slug_fallback_order() {
     let slug = |file: &str, slug: Option<&str>| {
         let context = Context {
             slug: slug.map(str::to_owned),
@@ -722,7 +721,7 @@ fn the_slug_is_the_suggested_one_else_made_from_the_name_else_from_the_repositor
 }
 
 #[test]
-fn what_nobody_wrote_is_missing_and_not_invented() {
+fn reports_missing_fields_without_defaults() {
     let imported = read("{}");
     let keys: Vec<_> = imported.missing.iter().map(|missing| missing.key).collect();
     assert_eq!(

@@ -1,5 +1,4 @@
-//! Entries written as publiccode.yml: the strict linter finds nothing, and an import gives what was
-//! written.
+//! Tests that exported files pass the strict linter and round-trip through import.
 
 use std::collections::BTreeSet;
 
@@ -107,7 +106,7 @@ fn around(used_by: &[String]) -> Around<'_> {
     }
 }
 
-/// Writes an entry; whatever is written keeps the standard.
+/// Exports an entry and asserts that the result has no lint findings.
 #[track_caller]
 fn written(toml: &str, around: &Around<'_>) -> String {
     let text = export(&entry(toml), around).unwrap();
@@ -147,7 +146,7 @@ fn read(text: &str) -> toml::Table {
 }
 
 #[test]
-fn what_is_written_is_clean_for_the_strict_linter_and_an_import_gives_the_same_values() {
+fn export_lints_clean_and_round_trips() {
     let users = vec!["Landkreis Lüchow-Dannenberg".to_owned(), "no".to_owned()];
     let text = written(&kuubu(""), &around(&users));
     assert!(
@@ -157,7 +156,7 @@ fn what_is_written_is_clean_for_the_strict_linter_and_an_import_gives_the_same_v
     assert!(text.contains("Lüchow-Dannenberg"), "{text}");
     let read = read(&text);
     let mut written: toml::Table = toml::from_str(&kuubu("")).unwrap();
-    // Which of them are open is not known, and the standard asks for it.
+    // Dependencies are not exported, because entries do not record which are open source.
     written["software"]
         .as_table_mut()
         .unwrap()
@@ -184,9 +183,9 @@ fn what_is_written_is_clean_for_the_strict_linter_and_an_import_gives_the_same_v
 }
 
 #[test]
-fn a_text_that_yaml_takes_for_something_else_stays_a_text() {
-    // A version that looks like a number, a user called "no", colons, quotes: read back by the
-    // parser as they are.
+fn ambiguous_scalars_stay_strings() {
+    // Numeric-looking versions, a user called "no", colons and quotes must all round-trip
+    // unchanged.
     let telephone = r#"email = "digital@uelzen.example", phone = "+495818200""#;
     let numbers = kuubu("")
         .replace("2.10", "1e3")
@@ -207,7 +206,7 @@ fn a_text_that_yaml_takes_for_something_else_stays_a_text() {
 }
 
 #[test]
-fn what_the_standard_demands_and_an_entry_lacks_is_told() {
+fn fails_without_required_values() {
     let without = |line: &str| {
         kuubu("")
             .lines()
@@ -260,7 +259,7 @@ fn what_the_standard_demands_and_an_entry_lacks_is_told() {
 }
 
 #[test]
-fn software_without_features_has_its_summary_as_the_one_that_the_standard_demands() {
+fn summary_substitutes_for_missing_features() {
     let without: String = kuubu("")
         .lines()
         .filter(|line| !line.starts_with("features"))
@@ -275,7 +274,7 @@ fn software_without_features_has_its_summary_as_the_one_that_the_standard_demand
 }
 
 #[test]
-fn categories_and_languages_that_are_free_text_stay_out() {
+fn omits_unknown_categories_and_languages() {
     let free = kuubu("")
         .replace(
             r#"["geographic-information-systems"]"#,
@@ -294,7 +293,7 @@ fn categories_and_languages_that_are_free_text_stay_out() {
 }
 
 #[test]
-fn images_in_formats_that_the_standard_does_not_take_stay_out() {
+fn omits_unsupported_image_formats() {
     let images = ["logo.webp", "logo.svg", "menu.gif", "menu.png"];
     let file = |path: &&str| {
         format!(

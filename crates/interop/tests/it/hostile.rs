@@ -1,4 +1,4 @@
-//! Bytes that nobody meant well, and files that are nearly right: an answer each, never a panic.
+//! Tests that malicious and slightly corrupted input never causes a panic.
 
 use kreisnetz_interop::publiccode::{Context, Imported, Origin, import};
 use proptest::prelude::*;
@@ -42,7 +42,7 @@ dependsOn: {open: [{name: PostgreSQL, versionMin: 14}]}
 de: {leika: ["99001001001000"]}
 "#;
 
-/// Pieces that, alone or joined, break a rule for texts, paths, persons or dates.
+/// Fragments that, alone or combined, violate the rules for texts, paths, personal data or dates.
 const PIECES: &[&str] = &[
     "Räume",
     " ",
@@ -81,7 +81,7 @@ const PIECES: &[&str] = &[
     "a",
 ];
 
-/// What holds for every file that is read.
+/// Imports `bytes` and checks the invariants of a successful import.
 fn check(bytes: &[u8]) -> Option<Imported> {
     let imported = import(
         bytes,
@@ -120,7 +120,7 @@ fn check(bytes: &[u8]) -> Option<Imported> {
 }
 
 #[test]
-fn the_file_itself_is_read_whole() {
+fn imports_unmodified_fixture() {
     let imported = check(FILE.as_bytes()).unwrap();
     for gone in ["Muster", "muster", "8200123"] {
         assert!(!imported.draft.contains(gone), "{gone}\n{}", imported.draft);
@@ -136,7 +136,7 @@ fn the_file_itself_is_read_whole() {
 }
 
 #[test]
-fn a_file_of_nothing_but_keys_ends_with_a_bounded_list_of_findings() {
+fn findings_are_bounded() {
     let file: String = (0..20_000)
         .map(|number| format!("k{number}: 1\n"))
         .collect();
@@ -145,7 +145,7 @@ fn a_file_of_nothing_but_keys_ends_with_a_bounded_list_of_findings() {
 }
 
 #[test]
-fn five_thousand_users_and_contacts_are_counted() {
+fn counts_thousands_of_users_and_contacts() {
     let users: String = (0..5_000)
         .map(|number| format!("  - Kreis {number}\n"))
         .collect();
@@ -164,17 +164,17 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 300, ..ProptestConfig::default() })]
 
     #[test]
-    fn any_bytes_give_an_answer(bytes in prop::collection::vec(any::<u8>(), 0..2_000)) {
+    fn survives_arbitrary_bytes(bytes in prop::collection::vec(any::<u8>(), 0..2_000)) {
         check(&bytes);
     }
 
     #[test]
-    fn any_text_of_yaml_signs_gives_an_answer(text in "[-a-z:@.#'\"|>{}\\[\\]&*!?%,\n \\\\]{0,300}") {
+    fn survives_arbitrary_yaml_syntax(text in "[-a-z:@.#'\"|>{}\\[\\]&*!?%,\n \\\\]{0,300}") {
         check(text.as_bytes());
     }
 
     #[test]
-    fn a_file_with_some_bytes_changed_gives_an_answer(changes in prop::collection::vec((0..FILE.len(), any::<u8>()), 1..8)) {
+    fn survives_mutated_bytes(changes in prop::collection::vec((0..FILE.len(), any::<u8>()), 1..8)) {
         let mut file = FILE.as_bytes().to_vec();
         for (at, byte) in changes {
             file[at] = byte;
@@ -183,7 +183,7 @@ proptest! {
     }
 
     #[test]
-    fn a_file_with_a_piece_moved_gives_an_answer(from in 0..FILE.len(), length in 0usize..200, to in 0..FILE.len()) {
+    fn survives_moved_fragment(from in 0..FILE.len(), length in 0usize..200, to in 0..FILE.len()) {
         let mut file = FILE.as_bytes().to_vec();
         let piece: Vec<u8> = file.drain(from..(from + length).min(FILE.len())).collect();
         let to = to.min(file.len());
@@ -192,7 +192,7 @@ proptest! {
     }
 
     #[test]
-    fn whatever_a_description_is_made_of_can_be_published(pieces in prop::collection::vec(prop::sample::select(PIECES), 1..12)) {
+    fn arbitrary_descriptions_are_publishable(pieces in prop::collection::vec(prop::sample::select(PIECES), 1..12)) {
         let value = pieces.concat();
         let block = value.replace('\n', "\n      ");
         let quoted = value.replace('\\', "\\\\").replace('"', "\\\"");
@@ -205,7 +205,7 @@ proptest! {
     }
 
     #[test]
-    fn any_value_under_any_key_gives_an_answer(key in "[a-zA-Z]{2,20}|name|url|legal|description|supports|de|maintenance", value in "\\PC{0,200}") {
+    fn survives_arbitrary_keys_and_values(key in "[a-zA-Z]{2,20}|name|url|legal|description|supports|de|maintenance", value in "\\PC{0,200}") {
         check(format!("name: Räume\n{key}: {value}\n").as_bytes());
         check(format!("name: Räume\ndescription:\n  de:\n    longDescription: |\n      {value}\n").as_bytes());
     }

@@ -1,4 +1,4 @@
-//! Imports of whole files: the real ones where they lie at hand, and hostile ones made here.
+//! Integration tests for publiccode.yml, using synthetic files and, if available, real ones.
 #![allow(clippy::unwrap_used)]
 
 mod agreement;

@@ -1,5 +1,4 @@
-//! A county that publishes what was imported: the catalog's own check has nothing to say of it but
-//! what is missing.
+//! Checks that imported drafts pass the draft linter, apart from missing data.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +12,7 @@ use kreisnetz_entries::schema::Level;
 use kreisnetz_identity::{Ags, Class, PublisherId};
 use kreisnetz_interop::publiccode::Imported;
 
-/// What a person still has to write, choose or copy into the folder.
+/// Lint problems that the user is expected to resolve after an import.
 const LEFT_TO_DO: &[&str] = &[
     "missing",
     "missing_when",
@@ -55,7 +54,7 @@ impl draft::Context for Uelzen {
     }
 }
 
-/// Returns what keeps a draft from being published although nobody has to add anything.
+/// Returns the draft's unexpected lint problems.
 pub(crate) fn unpublishable(imported: &Imported) -> Vec<String> {
     let file = format!("drafts/{}.toml", imported.slug);
     let problems = Draft::parse(&file, &imported.draft).map_or_else(

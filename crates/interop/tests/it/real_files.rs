@@ -1,4 +1,4 @@
-//! The 29 real files of the test data.
+//! Tests against the 29 real files in the test data.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -194,7 +194,7 @@ fn every_finding_has_a_known_slug_and_a_place() {
     }
 }
 
-/// The standard's own examples; what the strict reading says against one of them is its own fault.
+/// Lints the standard's own examples. Any finding must be a defect in the example.
 #[test]
 #[ignore = "needs test data"]
 fn the_examples_of_the_standard_keep_the_standard() {

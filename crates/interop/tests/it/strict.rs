@@ -1,11 +1,11 @@
-//! The standard's own rules, one by one, each broken in a file that keeps all others; most stand in
+//! Tests each rule of the standard by violating it in an otherwise valid file. Most cases are in
 //! `tests/data/standard.txt`.
 
 use std::collections::BTreeSet;
 
 use kreisnetz_interop::publiccode::{Finding, Level, lint};
 
-/// A file without a fault.
+/// Returns a valid file.
 fn good() -> String {
     format!(
         "publiccodeYmlVersion: '0.5'\nname: kuubu\nurl: https://git.example/kuubu.git\nreleaseDate: 2026-03-01\nplatforms: [web]\n\
@@ -40,12 +40,12 @@ fn breaks(from: &str, to: &str, slug: &str, key: &str) {
 }
 
 #[test]
-fn a_file_that_keeps_the_standard_has_no_fault() {
+fn valid_file_has_no_findings() {
     assert_eq!(findings(&good()), []);
 }
 
 #[test]
-fn the_version_that_a_file_names_is_one_of_the_standard() {
+fn declared_version_must_be_known() {
     for known in ["0", "0.5", "0.5.0", "0.6", "0.7.0"] {
         assert_eq!(
             findings(&good().replace("'0.5'", &format!("'{known}'"))),
@@ -65,7 +65,7 @@ fn the_version_that_a_file_names_is_one_of_the_standard() {
 }
 
 #[test]
-fn descriptions_are_measured_in_what_a_reader_sees() {
+fn lengths_count_grapheme_clusters() {
     let family = "👨‍👩‍👧";
     for (length, ok) in [(150, true), (151, false)] {
         let found = findings(&good().replace("Wissen teilen", &family.repeat(length)));
@@ -78,7 +78,7 @@ fn descriptions_are_measured_in_what_a_reader_sees() {
 }
 
 #[test]
-fn unknown_and_repeated_keys_are_told_with_their_place_and_deprecated_ones_are_no_error() {
+fn reports_unknown_duplicate_and_deprecated_keys() {
     let file = good().replace(
         "name: kuubu\n",
         "name: kuubu\nlogoo: a.svg\nname: zwei\nx-eigenes: 1\n",
@@ -125,7 +125,7 @@ fn unknown_and_repeated_keys_are_told_with_their_place_and_deprecated_ones_are_n
     );
 }
 
-/// A file that keeps the rules of a minor version, and no others.
+/// Returns a file that is valid for version `0.minor`.
 fn of_version(minor: u32) -> String {
     let file = good().replace("'0.5'", &format!("'0.{minor}'"));
     let file = if minor <= 4 {
@@ -155,7 +155,7 @@ fn told(file: &str) -> Vec<(&'static str, String)> {
 }
 
 #[test]
-fn each_version_is_held_to_its_own_rules() {
+fn applies_rules_of_declared_version() {
     for minor in 2..=7 {
         assert_eq!(lint(of_version(minor).as_bytes()).unwrap(), [], "0.{minor}");
     }
@@ -194,7 +194,7 @@ fn each_version_is_held_to_its_own_rules() {
 }
 
 #[test]
-fn a_feature_has_100_characters_in_0_2_and_any_number_since() {
+fn feature_length_limited_only_in_0_2() {
     for minor in 2..=7 {
         let found = told(&of_version(minor).replace("[Karte]", &format!("[{}]", "ä".repeat(101))));
         let expected = if minor == 2 {
@@ -207,7 +207,7 @@ fn a_feature_has_100_characters_in_0_2_and_any_number_since() {
 }
 
 #[test]
-fn a_long_description_and_features_in_one_language_are_enough() {
+fn one_complete_language_suffices() {
     let second = good().replace(
         "legal:\n",
         "  en:\n    shortDescription: Sharing knowledge\nlegal:\n",
@@ -226,10 +226,10 @@ fn a_long_description_and_features_in_one_language_are_enough() {
     );
 }
 
-/// The rules as rows: versions, a key of a file, and what is found.
+/// Table of test cases. Each row has versions, a key, and the expected findings.
 const RULES: &str = include_str!("../data/standard.txt");
 
-/// A file of a version without a fault, but for one key.
+/// Returns a valid file for version `0.minor`, with one key overridden.
 fn with_key(minor: u32, key: &str) -> String {
     let generic = if minor == 2 {
         "genericName: Portal, "
@@ -253,7 +253,7 @@ fn with_key(minor: u32, key: &str) -> String {
 }
 
 #[test]
-fn every_rule_of_the_standard_is_kept_in_every_version() {
+fn enforces_rule_table_for_all_versions() {
     let minor = |version: &str| version.strip_prefix("0.").unwrap().parse::<u32>().unwrap();
     let rows = RULES
         .lines()
@@ -266,7 +266,7 @@ fn every_rule_of_the_standard_is_kept_in_every_version() {
         };
         let (first, last) = versions.split_once('-').unwrap_or((versions, versions));
         for version in minor(first)..=minor(last) {
-            // A finding may begin with the version that brings it.
+            // An expected finding may be prefixed with the first version it applies to.
             let since = |finding: &str| match finding.split_once(' ') {
                 Some((since, rest)) if since.starts_with("0.") => {
                     (version >= minor(since)).then(|| rest.to_owned())
@@ -304,7 +304,7 @@ fn every_rule_of_the_standard_is_kept_in_every_version() {
 }
 
 #[test]
-fn the_italian_section_stands_there_once() {
+fn rejects_duplicate_italian_section() {
     let both = good().replace(
         "platforms:",
         "it: {countryExtensionVersion: '0.2'}\nIT: {countryExtensionVersion: '1.0'}\nplatforms:",

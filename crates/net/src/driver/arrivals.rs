@@ -1,5 +1,4 @@
-//! When gossip brought which head, for whoever measures how fast news travel. Pure; lost at a
-//! restart.
+//! Arrival times of gossiped heads, for measuring propagation latency. Not persisted.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
@@ -7,11 +6,10 @@ use std::time::Duration;
 use kreisnetz_catalog::Position;
 use kreisnetz_identity::PublisherId;
 
-/// Heads of one publisher whose arrival is remembered at most.
+/// Maximum number of arrivals kept per publisher.
 const HEADS_MAX: usize = 16;
 
-/// The last arrivals; bounded by the publishers that a frontier can hold, since only members' heads
-/// are passed on.
+/// Recent arrivals. Bounded by the frontier's capacity, since only members' heads are recorded.
 #[derive(Debug, Default)]
 pub(super) struct Arrivals {
     publishers: BTreeMap<PublisherId, VecDeque<(Position, Duration)>>,
@@ -41,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_last_heads_of_a_publisher_are_remembered() {
+    fn keeps_most_recent_heads() {
         let (uelzen, mut arrivals) = (PublisherId::from_bytes([1; 32]), Arrivals::default());
         for seq in 1..=20 {
             arrivals.heard(uelzen, Position { epoch: 1, seq }, Duration::from_secs(seq));

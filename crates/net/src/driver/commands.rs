@@ -1,4 +1,4 @@
-//! Does what the rest of the node asks.
+//! Handles commands from the rest of the node.
 
 use kreisnetz_protocol::Input;
 use libp2p::PeerId;
@@ -13,7 +13,7 @@ use crate::reputation::POINTS_MIN;
 use crate::swarm::DialRefused;
 
 impl Driver {
-    /// An answer that nobody waits for any more is dropped.
+    /// Executes a command. The reply is discarded if the caller has stopped waiting.
     pub(super) fn command(&mut self, command: Command) {
         match command {
             Command::Published { head, change, done } => {
@@ -151,14 +151,15 @@ impl Driver {
         peers.len()
     }
 
-    /// Dials only where the person says, so that the answer is about that address.
+    /// Dials only the addresses given by the operator, so that the result applies to exactly those
+    /// addresses.
     fn dial_by_hand(&mut self, contact: &Contact) -> Result<(), DialFailure> {
         let peer = contact.peer();
         self.dialler
             .learn(AddressSource::ByHand, [contact.clone()], &mut self.entropy);
         match self.dial(peer, contact.addresses()) {
             Ok(()) => self.dialler.begun(peer),
-            // It is connected, or being dialled: what was asked for is done.
+            // Already connected or being dialled.
             Err(DialRefused::Swarm(DialError::DialPeerConditionFalse(_))) => {}
             Err(error) => return Err(DialFailure::from(&error)),
         }

@@ -1,10 +1,12 @@
-//! Which connections with a peer are still good. Pure.
+//! Detects dead connections. No I/O.
 //!
-//! A peer dials only when it has no connection. So when one comes in while we hold an older one,
-//! the peer has lost that: it was killed and is back, and QUIC would keep the dead connection for a
-//! minute. Only dials that crossed make two good ones, and one dial over two transports makes two
-//! of which the peer itself drops one: such pairs are close together, and what is left of them
-//! after a while is judged then.
+//! A peer dials only if it has no connection to us. A new inbound connection therefore means that
+//! the peer has lost its older connections, typically because it was killed and restarted. QUIC
+//! would take a minute to notice.
+//!
+//! A peer has two live connections only if both sides dialled simultaneously, or if one dial
+//! succeeded over two transports. In the second case, the peer closes one connection itself. In
+//! both cases the connections are established close together, and they get a grace period.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -14,15 +16,14 @@ use libp2p::swarm::ConnectionId;
 
 use crate::limits::HANDSHAKE_OUT_MAX;
 
-/// Dials that crossed are this close together.
+/// Maximum gap between the two connections of a simultaneous dial.
 const CROSSED_WITHIN: Duration = Duration::from_secs(2);
-/// Two connections of one dial, over TCP and over QUIC, are this close together: the longest
-/// handshake that is waited for.
+/// Maximum gap between the TCP and QUIC connections of one dial. Equals the handshake timeout.
 const ONE_DIAL_WITHIN: Duration = HANDSHAKE_OUT_MAX;
-/// How long a peer may take to drop the connection that lost.
+/// Grace period for the peer to close a redundant connection.
 const DROPPED_WITHIN: Duration = Duration::from_secs(3);
 
-/// Established connections by peer; bounded by the limits of connections.
+/// Established connections by peer. Bounded by the connection limits.
 #[derive(Debug, Default)]
 pub(super) struct Connections {
     peers: BTreeMap<PeerId, Vec<Held>>,
@@ -33,13 +34,12 @@ struct Held {
     connection: ConnectionId,
     since: Duration,
     is_inbound: bool,
-    /// Until when a later one beside it proves nothing; none where none came.
+    /// End of the grace period that starts when a newer inbound connection arrives.
     doubted: Option<Duration>,
 }
 
 impl Held {
-    /// Says whether a later inbound connection proves this one dead: the peer would not have
-    /// dialled beside it.
+    /// Returns whether this connection must be dead, given that the peer opened a new one at `now`.
     fn is_dead(&self, now: Duration) -> bool {
         let together = if self.is_inbound {
             ONE_DIAL_WITHIN
@@ -51,7 +51,7 @@ impl Held {
 }
 
 impl Connections {
-    /// Takes a new connection, and returns those that it proves dead.
+    /// Records a new connection. Returns the peer's older connections that must now be dead.
     pub(super) fn established(
         &mut self,
         now: Duration,
@@ -80,8 +80,8 @@ impl Connections {
         dead
     }
 
-    /// Returns connections beside which another one of the same peer has stood for long: the peer
-    /// would have dropped one of them.
+    /// Returns the redundant connections whose grace period has expired. The peer would have closed
+    /// them if they were alive.
     pub(super) fn take_dead(&mut self, now: Duration) -> Vec<ConnectionId> {
         let held = self
             .peers
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn a_peer_that_comes_back_proves_its_older_connections_dead() {
+    fn reconnect_marks_older_connections_dead() {
         let mut connections = Connections::default();
         assert!(
             connections
@@ -158,8 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn a_peer_that_comes_back_twice_within_seconds_proves_its_former_dial_dead_once_it_dropped_neither()
-     {
+    fn quick_reconnect_waits_for_grace_period() {
         let mut connections = Connections::default();
         assert!(
             connections
@@ -177,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn one_dial_over_two_transports_leaves_the_one_that_the_peer_keeps() {
+    fn dual_transport_dial_keeps_survivor() {
         for (dropped, kept) in [(1, 2), (2, 1)] {
             let mut connections = Connections::default();
             assert!(
@@ -201,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn dials_that_crossed_and_dials_of_our_own_prove_nothing() {
+    fn simultaneous_and_outbound_dials_close_nothing() {
         let mut connections = Connections::default();
         assert!(
             connections

@@ -1,9 +1,9 @@
-//! Dials members back who ask whether others reach them.
+//! Dial-backs, which let a member check whether it is reachable.
 //!
-//! A member chooses the addresses in its own signed entry, so the result must reveal nothing about
-//! this county's network. A dial-back therefore never uses the proxy, which may resolve a name to an
-//! intranet host, and dials no private address except the one that the member is connected from.
-//! The result is cached for a minute.
+//! The member controls the addresses in its signed entry, so the result must not leak anything
+//! about this county's network. A dial-back therefore never uses the proxy, which may resolve a
+//! name to an intranet host. The only private address that may be dialled is the one that the
+//! member is connected from. The result is cached for a minute.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
@@ -22,13 +22,13 @@ use crate::exchange;
 use crate::ip_block::ip_of;
 use crate::probe::Probe;
 
-/// How long a result counts.
+/// How long a result is cached.
 const VALID: Duration = Duration::from_secs(60);
-/// Results that are kept or awaited at most.
+/// Maximum number of cached or pending results.
 const PEERS_MAX: usize = 16;
-/// When to ask again for a result that is awaited, in milliseconds.
+/// Retry delay sent while the result is pending.
 const SOON_MS: u64 = 2_000;
-/// When to ask again while others are dialled, in milliseconds.
+/// Retry delay sent while the cache is full.
 const LATER_MS: u64 = 30_000;
 
 /// Members that were dialled back in the last minute.
@@ -42,7 +42,7 @@ struct Tried {
 }
 
 impl Driver {
-    /// Answers whether this node reaches the one that asks, as soon as that is known.
+    /// Handles a dial-back request. Responds with `Busy` until the result is available.
     pub(super) fn dial_back(&mut self, peer: PeerId, stream: StreamToken) {
         let now = self.clocks.waiting.now();
         self.dial_backs
@@ -71,7 +71,7 @@ impl Driver {
         }
     }
 
-    /// Returns the addresses that a peer's own entry names.
+    /// Returns the addresses in the peer's own `node` entry.
     fn named_by(&self, peer: PeerId) -> Vec<Multiaddr> {
         let mut named = self.dialler.learned(AddressSource::Entry);
         let addresses = named.find(|(other, _)| *other == peer);
@@ -100,7 +100,8 @@ async fn dial_all(rules: &DialRules, peer: PeerId, addresses: &[Multiaddr]) -> V
         return Vec::new();
     };
     let dials = addresses.iter().map(|address| {
-        // Behind a proxy a direct dial fails because of our own firewall, which says nothing either.
+        // Behind a proxy, our own firewall blocks direct dials, so their result would be
+        // meaningless.
         let is_direct = !rules.ways(address).any(|way| rules.is_through_proxy(&way));
         let dial = is_direct.then(|| probe.dial(address));
         async move {

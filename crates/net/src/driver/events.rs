@@ -1,4 +1,4 @@
-//! Takes what happens in the swarm and on streams.
+//! Handles swarm and stream events.
 
 use kreisnetz_protocol::{Announcement, Failure, Input, RequestId, StreamToken};
 use libp2p::core::ConnectedPoint;
@@ -32,8 +32,8 @@ impl Driver {
                 if num_established.get() == 1 {
                     self.connected(peer_id, &endpoint);
                 } else if endpoint.is_dialer() {
-                    // Where two dials crossed, each side may have seen the other's first, and wait
-                    // for a greeting.
+                    // After a simultaneous dial, both sides may have seen the inbound connection
+                    // first and be waiting for a greeting.
                     self.feed(Input::Connected {
                         peer: peer_id,
                         outbound: true,
@@ -141,7 +141,8 @@ impl Driver {
         }
     }
 
-    /// The event names whoever answered, who need not be the peer that was dialled.
+    /// Looks the peer up by connection, because the event names the peer that responded, which may
+    /// not be the one dialled.
     fn dial_error(&mut self, connection: ConnectionId, error: &DialError) {
         let Some(peer) = self.dials.remove(&connection) else {
             return;
@@ -150,7 +151,7 @@ impl Driver {
         self.dial_ended(peer, DialEnd::from(error));
     }
 
-    /// A peer that answers no ping is not there for anything else either.
+    /// Records the round-trip time, or closes the connection if the ping failed.
     fn pinged(
         &mut self,
         ping::Event {
@@ -219,7 +220,7 @@ impl Driver {
         }
     }
 
-    /// A stream whose request was cancelled meanwhile is dropped.
+    /// Drops the stream if its request has been cancelled.
     fn opened(&mut self, id: OpenId, stream: SyncStream) {
         if let Some(reply) = self.opening_besides.remove(&id) {
             let _ = reply.send(Ok(stream));
@@ -250,7 +251,7 @@ impl Driver {
         }
     }
 
-    /// What a cancelled task had sent before is not passed on.
+    /// Discards frames of cancelled requests.
     fn received(&mut self, request: RequestId, frame: Vec<u8>) {
         if self.asking.contains_key(&request) {
             self.feed(Input::Received { request, frame });
@@ -263,8 +264,8 @@ impl Driver {
         }
     }
 
-    /// The engine answers each request, at once or after a short wait for a catalog that is on its
-    /// way.
+    /// The engine responds to every request, either immediately or after briefly waiting for an
+    /// incoming catalog.
     fn requested(&mut self, peer: PeerId, request: Vec<u8>, stream: SyncStream) {
         let token = StreamToken(self.number());
         self.swarm.behaviour_mut().limits.active(&peer);

@@ -1,5 +1,5 @@
-//! Streams of files: handed to those who asked for them, or to the source that serves them. The
-//! engine never sees them.
+//! Routes file streams, bypassing the engine. Outbound streams go to the caller that opened them,
+//! inbound ones to the file source.
 
 use kreisnetz_protocol::TransferAnswer;
 use libp2p::PeerId;
@@ -12,10 +12,10 @@ use crate::ip_block::{IpBlock, ip_of};
 use crate::limits::NEGOTIATION_MAX;
 use crate::streams::{OpenError, StreamEvent, SyncStream, refuse};
 
-/// When a peer whose streams of files are too many may ask again, in milliseconds.
+/// Retry delay sent to a peer with too many file streams.
 const BUSY_MS: u64 = 2_000;
 
-/// Told the stream, or why there is none.
+/// Reply channel for a request to open a stream.
 pub(super) type Waiting = oneshot::Sender<Result<SyncStream, OpenError>>;
 
 impl Driver {

@@ -1,9 +1,9 @@
-//! Whom to greet when: peers that we dialled, once they listen; and everybody, when gossip could
-//! not tell of something. Pure.
+//! Schedules greetings. No I/O.
 //!
-//! A greeting compares frontiers, gossip brings what is newer. A head published between the two
-//! would reach nobody: after the comparison, before the peer's subscription is known. So we greet
-//! once the peer is known to listen.
+//! A greeting compares frontiers; later heads arrive by gossip. A head published after the
+//! comparison but before the peer's subscription is known would be missed, so we greet a dialled
+//! peer only once it has subscribed. We also greet all peers when an announcement could not be
+//! gossiped.
 
 use std::time::Duration;
 
@@ -11,13 +11,13 @@ use libp2p::PeerId;
 
 use super::deadlines::Deadlines;
 
-/// A peer that does not subscribe is greeted all the same after this time.
+/// A peer that has not subscribed after this time is greeted anyway.
 const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(2);
 
-/// Between two greetings of everybody: a peer may greet ten times a minute.
+/// Minimum interval for greeting all peers. Peers accept ten greetings per minute.
 const EVERYBODY_EVERY: Duration = Duration::from_secs(10);
 
-/// Who is to be greeted when; bounded by the limits of connections.
+/// Pending greetings. Bounded by the connection limits.
 #[derive(Debug, Default)]
 pub(super) struct Greetings {
     due: Deadlines,
@@ -26,22 +26,22 @@ pub(super) struct Greetings {
 }
 
 impl Greetings {
-    /// Puts a greeting off until the peer listens.
+    /// Defers the greeting until the peer subscribes.
     pub(super) fn put_off(&mut self, now: Duration, peer: PeerId) {
         self.due.set(peer, now + SUBSCRIBED_WITHIN);
     }
 
-    /// Returns whether the peer was still to be greeted; now it is not.
+    /// Removes the peer's pending greeting and returns whether there was one.
     pub(super) fn settle(&mut self, peer: &PeerId) -> bool {
         self.due.lift(peer)
     }
 
-    /// Something is held of which gossip did not take the news.
+    /// Records that an announcement could not be gossiped.
     pub(super) fn unannounced(&mut self) {
         self.is_untold = true;
     }
 
-    /// Says whether everybody is to be greeted now.
+    /// Returns whether all peers should be greeted now.
     pub(super) fn take_everybody(&mut self, now: Duration) -> bool {
         let is_due = self.is_untold
             && self
@@ -53,7 +53,7 @@ impl Greetings {
         is_due
     }
 
-    /// Takes those who have kept us waiting.
+    /// Removes and returns the peers that did not subscribe in time.
     pub(super) fn take_overdue(&mut self, now: Duration) -> Vec<PeerId> {
         self.due.take_overdue(now)
     }
@@ -67,7 +67,7 @@ mod tests {
     use crate::test_peers::{COESFELD, UELZEN, peer};
 
     #[test]
-    fn a_peer_is_greeted_once_whether_it_subscribes_or_not() {
+    fn greets_each_peer_once() {
         let at = Duration::from_secs;
         let mut greetings = Greetings::default();
         greetings.put_off(at(0), peer(UELZEN));

@@ -1,4 +1,4 @@
-//! Performs what the engine wants.
+//! Executes the engine's outputs.
 
 use std::sync::Arc;
 
@@ -114,7 +114,8 @@ impl Driver {
         self.store(StoreJob::Catalog { delta, reply });
     }
 
-    /// Sends a response. A large one to a guest needs a slot, and is cut off if that is evicted.
+    /// Sends a response. A large response to a guest needs a slot, and is aborted if the slot is
+    /// evicted.
     fn respond<F>(&mut self, token: StreamToken, is_large: bool, send: impl FnOnce(SyncStream) -> F)
     where
         F: Future<Output = Result<(), FrameError>> + Send + 'static,
@@ -159,8 +160,9 @@ impl Driver {
         let announced = self.swarm.behaviour_mut().announce(&self.topic, bytes);
         if announced != Announced::Sent {
             tracing::debug!(?announced, "not gossiped; reconciling will bring it");
-            // What gossip knows it has passed on already, but for a verdict that came too late.
-            // While catching up, greeting everybody for each of those would cost more than the catalogs.
+            // If gossipsub already knows the message, it has forwarded it, unless our verdict came
+            // too late. Ignore late verdicts during catch-up, when greeting all peers would cost
+            // more than transferring the catalogs.
             let is_lapsed = self.verdicts.is_lapsed(&message) && !self.engine.is_catching_up();
             if announced != Announced::Known || is_lapsed {
                 self.greetings.unannounced();
@@ -180,7 +182,7 @@ impl Driver {
         }
     }
 
-    /// A stream that is still being opened is dropped when it is there.
+    /// A stream that is still opening is dropped once it opens.
     fn cancel(&mut self, request: RequestId) {
         self.opening.retain(|_, (other, _)| *other != request);
         if let Some(task) = self.asking.remove(&request) {
@@ -188,7 +190,7 @@ impl Driver {
         }
     }
 
-    /// Jobs keep their order: nothing overtakes what is waiting.
+    /// Queues a job for the store, preserving order.
     pub(super) fn store(&mut self, job: StoreJob) {
         self.to_store.push_back(job);
         self.fill_store();
@@ -198,7 +200,7 @@ impl Driver {
         while let Some(job) = self.to_store.pop_front() {
             match self.store.try_send(job) {
                 Ok(()) => {}
-                // A closed queue is noticed in the loop, which asks for room.
+                // The main loop detects a closed queue when it reserves capacity.
                 Err(
                     mpsc::error::TrySendError::Full(job) | mpsc::error::TrySendError::Closed(job),
                 ) => {
@@ -257,7 +259,7 @@ impl Driver {
         self.tell(event);
     }
 
-    /// The answer to a stream beyond the bound; the engine never sees it.
+    /// The response to a stream over the limit. Such streams never reach the engine.
     pub(super) fn busy() -> Vec<u8> {
         Answer::busy(BUSY_MS).concat()
     }
@@ -268,8 +270,8 @@ impl Driver {
     }
 }
 
-/// When a peer whose streams are too many may ask again, in milliseconds.
+/// Retry delay sent to a peer with too many streams.
 const BUSY_MS: u64 = 5_000;
 
-/// When a guest that found no slot for a large response may ask again, in milliseconds.
+/// Retry delay sent to a guest if no slot is free for a large response.
 const SLOT_BUSY_MS: u64 = 500;

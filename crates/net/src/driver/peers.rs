@@ -1,5 +1,4 @@
-//! What is told about peers: facts of their connections, joined with what the dialler and the
-//! standing know.
+//! Builds peer reports from connection state, the dialler and reputation.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -23,20 +22,22 @@ struct Facts {
     version: Option<String>,
     round_trip: Option<Duration>,
     compared: Option<(usize, usize, Timestamp)>,
-    /// A peer that has banned this node completes the handshake too, and then closes.
+    /// Whether the peer has responded since the handshake. The handshake alone proves little: a
+    /// peer that has banned this node completes it and then disconnects.
     has_answered: bool,
 }
 
-/// Facts of connected peers; bounded by the limits of connections.
+/// State of connected peers. Bounded by the connection limits.
 #[derive(Debug, Default)]
 pub(super) struct PeerTable {
     connected: BTreeMap<PeerId, Facts>,
     own: Option<PublisherId>,
-    /// The nodes of other members. Anybody can be a guest, so only these count for the health checks.
+    /// The nodes of other members. Only these count for health checks, since anyone can be a guest.
     members: BTreeSet<PeerId>,
-    /// The last comparison with one of `members`.
+    /// Time of the last reconciliation with one of `members`.
     reconciled_at: Option<Timestamp>,
-    /// When the number of connected `members` last fell to each number.
+    /// Maps each count to the last time that the number of connected `members` dropped to that
+    /// count.
     fell_to: BTreeMap<usize, Duration>,
 }
 
@@ -55,7 +56,8 @@ impl PeerTable {
         let is_of_other = |peer: &&PeerId| owners.of(peer).any(|id| Some(*id) != self.own);
         self.members = owners.peers().filter(is_of_other).copied().collect();
         self.note_fall(before, now);
-        // A member's node is a guest until its catalog has arrived.
+        // A member's node counts as a guest until its catalog arrives, so include reconciliations
+        // from the time when it was still a guest.
         let compared = self.connected_members().filter_map(|facts| facts.compared);
         self.reconciled_at = self.reconciled_at.max(compared.map(|(.., at)| at).max());
     }
@@ -104,7 +106,8 @@ impl PeerTable {
         self.note_fall(before, now);
     }
 
-    /// Returns since when few members' nodes are connected, `now` being the time since the start.
+    /// Returns the current and past numbers of connected member nodes. `now` is the time since
+    /// start-up.
     pub(super) fn company(&self, now: Duration) -> Company {
         Company::new(
             self.connected_members().count(),
@@ -219,7 +222,7 @@ mod tests {
     use crate::test_peers::{COESFELD, UELZEN, peer};
 
     #[test]
-    fn only_other_members_that_answer_count() {
+    fn counts_only_responsive_other_members() {
         let [own, other] = [b"a", b"b"].map(|name| PublisherId::from(Digest::of(name)));
         let (member, sibling, guest) = (peer(COESFELD), peer(UELZEN), PeerId::random());
         let owners = [(member, other), (sibling, own)].into_iter().collect();

@@ -1,11 +1,12 @@
-//! Which peers that we dialled have not said what they listen to. Pure.
+//! Detects dialled peers that never send their gossip subscriptions. No I/O.
 //!
-//! gossipsub tells its subscriptions with the first connection of a peer, and keeps what it knows
-//! of that peer while any connection stands. A node that was killed and is back within the minute
-//! that QUIC keeps a dead connection is a second connection to its peers: they tell it nothing, it
-//! never passes anything on to them, and nothing of that ends by itself. It can know: whoever
-//! speaks our protocol subscribes at once. So it hangs up, the others drop what is dead meanwhile,
-//! and the next dial is a first connection.
+//! gossipsub sends subscriptions only on the first connection to a peer. When a node is killed, its
+//! peers keep the dead QUIC connection for up to a minute. If the node restarts within that time,
+//! they treat its new connection as a second one and send no subscriptions. The node would then
+//! never forward anything to them.
+//!
+//! Peers normally subscribe immediately, so the node disconnects from any that do not. By the next
+//! dial, the peer has dropped the dead connection.
 
 use std::time::Duration;
 
@@ -13,26 +14,26 @@ use libp2p::PeerId;
 
 use super::deadlines::Deadlines;
 
-/// A peer may take this long to subscribe: many times what a node takes that starts beside hundreds
+/// Subscription timeout. Many times longer than a node needs even when starting alongside hundreds
 /// of others.
 const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(15);
 
-/// Peers that we dialled and that have not subscribed yet; bounded by the limits of connections.
+/// Dialled peers that have not subscribed yet. Bounded by the connection limits.
 #[derive(Debug, Default)]
 pub(super) struct Silence(Deadlines);
 
 impl Silence {
-    /// A connection that we dialled stands, the first one with the peer.
+    /// Starts the timeout when the first connection to a peer is outbound.
     pub(super) fn dialled(&mut self, now: Duration, peer: PeerId) {
         self.0.set(peer, now + SUBSCRIBED_WITHIN);
     }
 
-    /// The peer has subscribed, or is gone.
+    /// Cancels the timeout when the peer subscribes or disconnects.
     pub(super) fn broken(&mut self, peer: &PeerId) {
         self.0.lift(peer);
     }
 
-    /// Takes those that stayed silent.
+    /// Removes and returns the peers that timed out.
     pub(super) fn take_overdue(&mut self, now: Duration) -> Vec<PeerId> {
         self.0.take_overdue(now)
     }
@@ -46,7 +47,7 @@ mod tests {
     use crate::test_peers::{COESFELD, UELZEN, peer};
 
     #[test]
-    fn a_peer_that_never_subscribes_is_given_up_once_and_one_that_does_is_not() {
+    fn times_out_only_unsubscribed_peers() {
         let at = Duration::from_secs;
         let mut silence = Silence::default();
         silence.dialled(at(0), peer(UELZEN));

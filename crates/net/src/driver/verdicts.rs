@@ -1,9 +1,10 @@
-//! Gossiped messages between their arrival and gossip's being told the verdict. Pure.
+//! Tracks gossip messages until their validation result is reported to gossipsub. No I/O.
 //!
-//! gossipsub takes no message twice, not even from us: a head that was ignored because its
-//! publisher is new here could not be announced once it is held, and nobody behind us would hear of
-//! it before the next reconciliation. So this one verdict is held back for as long as gossip can
-//! still use another: if the head is stored in time, it is passed on as it came.
+//! gossipsub rejects duplicates, even those that we publish. If we ignored a head from an unknown
+//! publisher, we could not announce that head after storing it, and downstream peers would miss it
+//! until the next reconciliation. The verdict on such a head is therefore deferred for as long as
+//! gossipsub caches the message. If the head is stored in time, the original message is accepted
+//! and forwarded.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
@@ -15,13 +16,13 @@ use libp2p::gossipsub::{MessageAcceptance, MessageId};
 use crate::gossip::VERDICT_HEARTBEATS;
 use crate::translate;
 
-/// gossipsub forgets a message after so many heartbeats of a second; this is a little less.
+/// Maximum deferral, slightly less than the time for which gossipsub caches a message.
 const HELD_MAX: Duration = Duration::from_secs(VERDICT_HEARTBEATS as u64 - 3);
 
-/// Messages remembered at most, of either sort.
+/// Maximum size of each collection of messages.
 const MESSAGES_MAX: usize = 1_024;
 
-/// A verdict to pass on to gossip.
+/// A verdict to report to gossipsub.
 #[derive(Debug)]
 pub(super) struct Told {
     pub(super) message: MessageId,
@@ -36,18 +37,19 @@ struct Held {
     due: Duration,
 }
 
-/// Messages whose verdict is awaited, and messages whose verdict is held back.
+/// Messages with a pending or deferred verdict.
 #[derive(Debug, Default)]
 pub(super) struct Verdicts {
-    /// The flag marks a bare head. Only those are announced again once they are stored.
+    /// The flag is set if the message is a bare head. Only bare heads are announced again after
+    /// being stored.
     awaited: BTreeMap<u64, (MessageId, bool)>,
     held: VecDeque<Held>,
-    /// Messages whose verdict was held back in vain: gossip will not take them again.
+    /// Messages whose deferred verdict timed out. gossipsub will reject them as duplicates.
     lapsed: VecDeque<MessageId>,
 }
 
 impl Verdicts {
-    /// The engine was asked about a message.
+    /// Records that a message was passed to the engine.
     pub(super) fn asked(&mut self, token: u64, message: MessageId, is_head: bool) {
         self.awaited.insert(token, (message, is_head));
         if self.awaited.len() > MESSAGES_MAX {
@@ -55,7 +57,8 @@ impl Verdicts {
         }
     }
 
-    /// The engine has judged. Returns what gossip is told now, if anything.
+    /// Handles the engine's verdict. Returns the verdict to report now, or `None` if it is deferred
+    /// or the token is unknown.
     pub(super) fn judged(
         &mut self,
         now: Duration,
@@ -80,8 +83,8 @@ impl Verdicts {
         })
     }
 
-    /// A message is to be announced. Returns what gossip is told instead, if it came by gossip and
-    /// was held back.
+    /// If the verdict on `message` was deferred, returns an `Accept`. The caller then reports that
+    /// verdict instead of publishing the message.
     pub(super) fn announced(&mut self, message: &MessageId) -> Option<Told> {
         let place = self.held.iter().position(|held| held.message == *message)?;
         let Held {
@@ -94,13 +97,12 @@ impl Verdicts {
         })
     }
 
-    /// Says whether a message came by gossip and was not passed on, since its verdict came too
-    /// late.
+    /// Returns whether a message was not forwarded because its deferred verdict timed out.
     pub(super) fn is_lapsed(&self, message: &MessageId) -> bool {
         self.lapsed.contains(message)
     }
 
-    /// Returns verdicts that were held back for too long.
+    /// Removes and returns the deferred verdicts that timed out.
     pub(super) fn take_overdue(&mut self, now: Duration) -> Vec<Told> {
         let count = self.held.iter().take_while(|held| held.due <= now).count();
         self.lapsed.extend(
@@ -143,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn a_verdict_is_passed_on_at_once_and_once() {
+    fn reports_verdict_once() {
         let mut verdicts = Verdicts::default();
         verdicts.asked(1, message(1), true);
         let told = verdicts
@@ -164,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn a_head_of_a_new_publisher_is_passed_on_when_it_is_stored_in_time() {
+    fn accepts_deferred_head_once_stored() {
         let mut verdicts = Verdicts::default();
         verdicts.asked(1, message(1), true);
         assert!(verdicts.judged(at(0), 1, peer(UELZEN), NEW_HERE).is_none());
@@ -175,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn what_takes_too_long_is_ignored_as_the_engine_said() {
+    fn ignores_deferred_head_after_timeout() {
         let mut verdicts = Verdicts::default();
         for (number, time) in [(1, 0), (2, 30)] {
             verdicts.asked(u64::from(number), message(number), true);

@@ -1,8 +1,8 @@
-//! Connections for asking one peer, beside those that the dialler keeps: to the nodes of publishers
-//! whose work is in use here, and to those that hold files or are to get them.
+//! Visits are temporary connections in addition to those that the dialler maintains. We visit
+//! publishers whose work is used locally, and nodes that we want to exchange files with.
 //!
-//! A visit ends after a while where there are connections enough without it: a publisher with
-//! hundreds of adopters is not to hold a connection for each.
+//! A visit is closed after a while if the node has enough other connections, so that a publisher
+//! with hundreds of adopters need not keep a connection to each.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -11,20 +11,19 @@ use libp2p::{Multiaddr, PeerId};
 
 use super::Driver;
 
-/// How long a visit lasts at least: a comparison and a pull take seconds.
+/// Minimum duration of a visit. Reconciling and pulling take seconds.
 const VISIT: Duration = Duration::from_secs(60);
 
-/// When a peer that is not connected is dialled once more: whoever comes back gets a place where all
-/// are taken (see [`crate::places`]).
+/// Time window for the single retry. A full peer frees a slot for a node that retries (see
+/// [`crate::places`]).
 const AGAIN: std::ops::Range<Duration> = Duration::from_secs(2)..Duration::from_secs(10);
 
-/// Whom this node visits.
 #[derive(Debug, Default)]
 pub(super) struct Visits(BTreeMap<PeerId, Visit>);
 
 #[derive(Clone, Copy, Debug)]
 struct Visit {
-    /// When it was last asked for.
+    /// When the visit was last requested.
     asked: Duration,
     is_repeated: bool,
 }
@@ -38,7 +37,7 @@ impl Visits {
         self.0.entry(peer).or_insert(new).asked = now;
     }
 
-    /// Takes the visits that may end.
+    /// Removes and returns the visits that are expired and idle.
     fn take_over(&mut self, now: Duration, is_used: impl Fn(&PeerId) -> bool) -> Vec<PeerId> {
         self.0
             .extract_if(.., |peer, visit| {
@@ -48,7 +47,7 @@ impl Visits {
             .collect()
     }
 
-    /// Returns whom to dial once more, each once.
+    /// Returns the peers due for their single retry.
     fn repeated(&mut self, now: Duration, is_connected: impl Fn(&PeerId) -> bool) -> Vec<PeerId> {
         let is_due = |peer: &PeerId, visit: &Visit| {
             !visit.is_repeated
@@ -67,8 +66,8 @@ impl Visits {
 }
 
 impl Driver {
-    /// Connects to a peer at the addresses known, or at these where none is. Returns whether there
-    /// is a connection, or an attempt at one.
+    /// Dials a peer at its known addresses, or at `otherwise` if there are none. Returns whether
+    /// the peer is connected or being dialled.
     pub(super) fn visit(&mut self, peer: PeerId, otherwise: &[Multiaddr]) -> bool {
         let now = self.clocks.waiting.now();
         if let Some(visit) = self.visits.0.get_mut(&peer) {
@@ -92,7 +91,7 @@ impl Driver {
         }
     }
 
-    /// Repeats visits that found no place.
+    /// Retries visits that did not get a slot.
     pub(super) fn repeat_visits(&mut self) {
         let is_connected = |peer: &PeerId| self.swarm.is_connected(peer);
         let now = self.clocks.waiting.now();
@@ -101,7 +100,7 @@ impl Driver {
         }
     }
 
-    /// Ends visits where the connections that the dialler wants are there without them.
+    /// Closes expired visits if the dialler has enough connections without them.
     pub(super) fn end_visits(&mut self) {
         let files = &self.swarm.behaviour().files;
         let now = self.clocks.waiting.now();
@@ -130,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn a_visit_ends_after_a_minute_but_not_while_files_travel() {
+    fn visit_expires_unless_transferring() {
         let (began, coesfeld) = (Duration::from_secs(100), peer(COESFELD));
         let mut visits = visits(began);
         assert_eq!(visits.take_over(began + VISIT / 2, |_| false), []);
@@ -142,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn a_peer_that_had_no_place_is_dialled_once_more() {
+    fn retries_full_peer_once() {
         let (began, coesfeld) = (Duration::from_secs(100), peer(COESFELD));
         let mut visits = visits(began);
         let mut after = |seconds| {

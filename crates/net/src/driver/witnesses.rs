@@ -1,4 +1,4 @@
-//! Witnesses that somebody waits for: collected from the peers' answers, unproven. Pure.
+//! Collects witnesses from peers for waiting callers, without verifying them. No I/O.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -6,17 +6,15 @@ use std::time::Duration;
 use kreisnetz_identity::PublisherId;
 use tokio::sync::oneshot;
 
-/// Publishers for which witnesses are gathered at the same time at most.
+/// Maximum number of publishers with a collection in progress.
 const PUBLISHERS_MAX: usize = 16;
 
-/// Who waits, and what has come.
 #[derive(Debug, Default)]
 pub(super) struct Witnesses {
     gathering: BTreeMap<PublisherId, Gathering>,
 }
 
-/// Who gives no answer for so long is not waited for: a peer that was switched off is found out
-/// much later.
+/// Timeout for a collection. Detecting that a peer has gone offline would take much longer.
 const GATHERED_WITHIN: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Default)]
@@ -27,8 +25,8 @@ struct Gathering {
 }
 
 impl Witnesses {
-    /// Somebody wants witnesses. Says whether the peers are to be asked; where they are being asked
-    /// already, the answer is shared, and beyond the bound it is empty at once.
+    /// Registers a caller and returns whether the peers need to be queried. Concurrent callers
+    /// share one result. Over the limit, the caller immediately gets an empty result.
     pub(super) fn wanted(
         &mut self,
         now: Duration,
@@ -52,14 +50,14 @@ impl Witnesses {
         is_new
     }
 
-    /// A peer gave one.
+    /// Records a witness from a peer.
     pub(super) fn came(&mut self, publisher: &PublisherId, bytes: Vec<u8>) {
         if let Some(gathering) = self.gathering.get_mut(publisher) {
             gathering.came.push(bytes);
         }
     }
 
-    /// Answers those who have waited for long enough with what has come.
+    /// Completes timed-out collections with the witnesses received so far.
     pub(super) fn answer_overdue(&mut self, now: Duration) {
         let is_over =
             |gathering: &Gathering| now.saturating_sub(gathering.since) >= GATHERED_WITHIN;
@@ -72,13 +70,13 @@ impl Witnesses {
         over.iter().for_each(|publisher| self.gathered(publisher));
     }
 
-    /// No more come.
+    /// Completes a collection and replies to its callers.
     pub(super) fn gathered(&mut self, publisher: &PublisherId) {
         let Some(Gathering { came, waiting, .. }) = self.gathering.remove(publisher) else {
             return;
         };
         for reply in waiting {
-            // Nobody waiting any more is no fault.
+            // The caller may have stopped waiting.
             let _ = reply.send(came.clone());
         }
     }
@@ -93,7 +91,7 @@ mod tests {
     use super::{Duration, GATHERED_WITHIN, PUBLISHERS_MAX, Witnesses};
 
     #[test]
-    fn two_who_ask_at_the_same_time_share_one_answer() {
+    fn concurrent_callers_share_result() {
         let (uelzen, mut witnesses) = (PublisherId::from_bytes([1; 32]), Witnesses::default());
         let ((first, mut one), (second, mut two)) = (oneshot::channel(), oneshot::channel());
         assert!(witnesses.wanted(Duration::ZERO, uelzen, first));
@@ -107,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn who_gives_no_answer_is_not_waited_for() {
+    fn timeout_returns_partial_result() {
         let (uelzen, mut witnesses) = (PublisherId::from_bytes([1; 32]), Witnesses::default());
         let (reply, mut answer) = oneshot::channel();
         witnesses.wanted(Duration::ZERO, uelzen, reply);
@@ -119,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn beyond_the_bound_the_answer_is_empty_at_once() {
+    fn empty_result_over_limit() {
         let mut witnesses = Witnesses::default();
         for number in 0..=u8::try_from(PUBLISHERS_MAX).unwrap() {
             let (reply, mut answer) = oneshot::channel();

@@ -1,5 +1,7 @@
-//! Judges the certificates of web servers as the system does, and names their issuers: where a
-//! certificate is not trusted, that is most often the county's own proxy, which opens the TLS.
+//! Verifies web server certificates against the system trust store.
+//!
+//! Errors name the issuer, because an untrusted certificate usually comes from the county's own
+//! TLS-intercepting proxy.
 
 use std::sync::Arc;
 
@@ -14,22 +16,21 @@ use futures_rustls::rustls::{
 };
 use x509_parser::prelude::{FromDer, X509Certificate};
 
-/// Characters of an issuer's name at most.
+/// Maximum length of an issuer name, in characters.
 const ISSUER_MAX: usize = 200;
 
 /// Why a certificate is not trusted.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum CertificateFault {
-    /// The system does not know who issued it.
+    /// The issuer is not in the system trust store.
     #[error("its issuer is unknown")]
     Issuer,
-    /// It is over, or has not begun.
+    /// Expired or not yet valid.
     #[error("it is not valid today")]
     Time,
-    /// It is for another name.
+    /// Issued for a different name.
     #[error("it is for another name")]
     Name,
-    /// Anything else.
     #[error("it has a fault")]
     Other,
 }
@@ -38,14 +39,13 @@ pub enum CertificateFault {
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("{fault} (issued by {issuer})")]
 pub struct Untrusted {
-    /// What is wrong with it.
     pub fault: CertificateFault,
-    /// Who issued it, as it says.
+    /// The issuer named in the certificate.
     pub issuer: String,
 }
 
 impl Untrusted {
-    /// Returns what is wrong with a certificate, where that is why a handshake failed.
+    /// Extracts the certificate failure from a handshake error, if that was the cause.
     pub(super) fn of(error: &Error) -> Option<Self> {
         match error {
             Error::InvalidCertificate(CertificateError::Other(OtherError(error))) => {
@@ -56,7 +56,7 @@ impl Untrusted {
     }
 }
 
-/// Trusts whom the system trusts: there the certificate of a proxy is that opens the TLS.
+/// Uses the system trust store, which is where the CA of a TLS-intercepting proxy is installed.
 pub(super) fn tls_config() -> Result<Arc<ClientConfig>, Error> {
     let mut roots = RootCertStore::empty();
     let found = rustls_native_certs::load_native_certs();
@@ -88,7 +88,7 @@ pub(super) fn tls_config() -> Result<Arc<ClientConfig>, Error> {
     Ok(Arc::new(config))
 }
 
-/// Returns who issued a certificate, as it says: organisation, unit and name.
+/// Returns the organisation, unit and common name of a certificate's issuer, unverified.
 pub(super) fn issuer_of(certificate: &CertificateDer<'_>) -> String {
     let Ok((_, certificate)) = X509Certificate::from_der(certificate) else {
         return String::new();
@@ -101,7 +101,7 @@ pub(super) fn issuer_of(certificate: &CertificateDer<'_>) -> String {
         .filter_map(|name| name.as_str().ok())
         .collect();
     names.dedup();
-    // Anybody can write a certificate, and this comes into the log.
+    // Sanitise the name: it is untrusted and ends up in the log.
     names
         .join(", ")
         .chars()
@@ -110,7 +110,7 @@ pub(super) fn issuer_of(certificate: &CertificateDer<'_>) -> String {
         .collect()
 }
 
-/// Decides as rustls does; nothing is trusted where the system trusts nobody.
+/// Wraps the rustls verifier. Rejects all certificates if the system trust store is empty.
 #[derive(Debug)]
 struct Verifier {
     inner: Option<Arc<WebPkiServerVerifier>>,

@@ -1,4 +1,4 @@
-//! Carries a connection to a node behind a web server, request by request.
+//! Client side of the HTTPS transport.
 
 use std::error::Error;
 use std::io;
@@ -31,32 +31,31 @@ use crate::web_address::{PORT_HTTPS, WebAddress};
 /// Maximum size of a response body that is buffered: a greeting or an acknowledgement.
 const SMALL_BODY_MAX: usize = 1024;
 
-/// Minimum time between two polls that return nothing. An honest server holds them for [`HELD`].
+/// Minimum interval between empty polls. A well-behaved server holds them for [`HELD`].
 const EMPTY_POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Time limit for the lookup of a name that the proxy will resolve again.
+/// Timeout for the local lookup of a name that the proxy will resolve again.
 const PRECHECK_WITHIN: Duration = Duration::from_secs(1);
 
-/// Time for one request, with the answer that is held back.
+/// Request timeout, allowing for a long poll.
 const ANSWER_WITHIN: Duration = Duration::from_secs(HELD.as_secs() + 10);
 
-/// The first pause after a request that failed; each further one doubles it.
+/// Initial retry delay. Doubles with each failure.
 const PAUSE_MIN: Duration = Duration::from_millis(100);
 
-/// The longest pause.
+/// Maximum retry delay.
 const PAUSE_MAX: Duration = Duration::from_secs(2);
 
-/// What a node says of itself at its web address.
+/// The response with which a node identifies itself at its web address.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Hello {
-    /// Its libp2p peer id.
+    /// The node's libp2p peer ID.
     pub peer: String,
     /// `kreisnetz/1`.
     pub protocol: String,
 }
 
 impl Hello {
-    /// Names a node.
     pub(super) fn of(peer: String) -> Self {
         Self {
             peer,
@@ -65,43 +64,40 @@ impl Hello {
     }
 
     pub(super) fn to_json(&self) -> String {
-        // A struct of two texts.
+        // Serialising two strings cannot fail.
         serde_json::to_string(self).unwrap_or_default()
     }
 }
 
-/// Why a web address leads to no node. An [`io::Error`] of a dial holds it.
+/// Error reaching a node at a web address. Dials return it wrapped in an [`io::Error`].
 #[derive(Debug, thiserror::Error)]
 pub enum HttpsError {
-    /// Nobody knows the name.
+    /// The host name could not be resolved.
     #[error("the name {0} leads nowhere")]
     Name(String),
-    /// The certificate is not trusted.
     #[error("the certificate of {name} is not trusted: {untrusted}")]
     Certificate {
-        /// The name that it should be for.
+        /// The expected host name.
         name: String,
-        /// What is wrong with it.
         untrusted: Untrusted,
     },
-    /// The answer is none that was asked for.
+    /// Unexpected HTTP status.
     #[error("the server answers with status {0}")]
     Status(StatusCode),
-    /// Something else than a node answered.
+    /// The server responded, but is not a node.
     #[error("{name} answers, but no node does (status {status})")]
     NoNode {
-        /// Who answered.
+        /// The server's host name.
         name: String,
-        /// With what.
         status: StatusCode,
     },
 }
 
-/// Opens connections to web servers, through the proxy where there is one.
+/// Connects to web servers, through the proxy if one is configured.
 #[derive(Clone, Debug)]
 pub(crate) struct Web {
     rules: DialRules,
-    /// Made for the first connection: most nodes never need it.
+    /// Initialised lazily, since most nodes never need it.
     tls: Arc<OnceLock<Result<Arc<ClientConfig>, rustls::Error>>>,
 }
 
@@ -115,8 +111,7 @@ impl Web {
         }
     }
 
-    /// Connects to a node and returns the stream of bytes, once something there says that it is a
-    /// node.
+    /// Checks that a node is listening at `address`, and returns a byte stream to it.
     pub(super) async fn dial(self, address: WebAddress) -> io::Result<DuplexStream> {
         self.refuse_intranet_name(&address).await?;
         let (_, requests) = greet(&self, &address).await?;
@@ -132,7 +127,7 @@ impl Web {
         let (from_connection, to_connection) = split(carried);
         let (up, down) = (link(Some(requests)), link(None));
         tokio::spawn(async move {
-            // The end of one is the end of both; the connection notices by itself.
+            // If either direction ends, drop both. The connection then sees its stream close.
             let ended = tokio::select! {
                 ended = up.carry_up(from_connection) => ended,
                 ended = down.carry_down(to_connection) => ended,
@@ -142,8 +137,9 @@ impl Web {
         Ok(stream)
     }
 
-    /// Keeps the proxy from connecting to a name that the local resolver maps to a forbidden address.
-    /// A name that it does not know passes, since many networks resolve public names at the proxy only.
+    /// Keeps the proxy from connecting to a name that resolves locally to a forbidden address.
+    /// Names that do not resolve are allowed, since many networks resolve public names only at the
+    /// proxy.
     async fn refuse_intranet_name(&self, address: &WebAddress) -> io::Result<()> {
         let WebAddress { name, port } = address;
         if !self.rules.proxy().is_for(name, *port) {
@@ -158,12 +154,12 @@ impl Web {
             .map_err(|refusal| io::Error::new(io::ErrorKind::AddrNotAvailable, refusal))
     }
 
-    /// Opens a connection for requests.
+    /// Opens an HTTPS connection.
     pub(super) async fn connect(&self, address: &WebAddress) -> io::Result<Requests> {
         Ok(self.connect_and_look(address).await?.0)
     }
 
-    /// Opens a connection for requests, and returns who issued the certificate that arrived.
+    /// Opens an HTTPS connection and also returns the issuer of the server's certificate.
     pub(super) async fn connect_and_look(
         &self,
         address: &WebAddress,
@@ -193,7 +189,7 @@ impl Web {
         Ok((requests, issuer.unwrap_or_default()))
     }
 
-    /// Resolves the name once and connects to exactly what was judged.
+    /// Resolves the name only once, so that the address checked is the address dialled.
     async fn connect_directly(&self, address: &WebAddress) -> io::Result<TcpStream> {
         let unknown = || io::Error::other(HttpsError::Name(address.name.clone()));
         let found = tokio::net::lookup_host((address.name.as_str(), address.port)).await;
@@ -212,7 +208,7 @@ impl Web {
     }
 }
 
-/// Names the host whose certificate is not trusted, where that is what went wrong.
+/// Adds the host name to certificate errors. Other errors pass through.
 fn named(error: io::Error, name: &str) -> io::Error {
     let inner = error.get_ref().map(|inner| inner as &(dyn Error + 'static));
     let untrusted = inner
@@ -226,7 +222,7 @@ fn named(error: io::Error, name: &str) -> io::Error {
     })
 }
 
-/// Asks who is at a web address.
+/// Fetches the node's `Hello`.
 async fn greet(web: &Web, address: &WebAddress) -> io::Result<(Hello, Requests)> {
     let mut requests = web.connect(address).await?;
     let answer = requests
@@ -236,7 +232,7 @@ async fn greet(web: &Web, address: &WebAddress) -> io::Result<(Hello, Requests)>
     Ok((hello(answer, address).await?, requests))
 }
 
-/// Reads who answered. Nothing of an answer that is no node's is passed on.
+/// Parses a `Hello` response. The body of any other response is never exposed.
 pub(super) async fn hello(answer: Response<Incoming>, address: &WebAddress) -> io::Result<Hello> {
     let status = answer.status();
     let no_node = || {
@@ -282,16 +278,18 @@ pub(super) fn request(
         );
         body = form;
     } else if method == Method::POST {
-        // Left out otherwise, and then refused by firewalls.
+        // The header would otherwise be omitted, and firewalls reject such requests.
         request = request.header(CONTENT_LENGTH, 0);
     }
-    // Host name, path and boundary are made of letters, digits and a few signs.
+    // Cannot fail: host, path and boundary contain only safe ASCII characters.
     request.body(Full::new(body)).unwrap_or_default()
 }
 
-/// Writes the bytes as the one file of a form: firewalls for web applications refuse other kinds of
-/// bodies. They also read what random bytes happen to say, so these are masked: the first byte of
-/// the file is to be added to all others without carry, and is another one each time.
+/// Encodes `bytes` as a multipart form with one file, because web application firewalls reject
+/// other body types.
+///
+/// Random bytes can also match a firewall rule by chance, so the data is XORed with a mask that
+/// varies per call. The mask is the first byte of the file.
 pub(super) fn form(boundary: &str, bytes: &[u8]) -> Bytes {
     let mask = masks()
         .find(|mask| !looks_like_boundary(bytes, *mask))
@@ -307,14 +305,14 @@ pub(super) fn form(boundary: &str, bytes: &[u8]) -> Bytes {
     form.into()
 }
 
-/// Returns all masks in an order that begins anywhere.
+/// Iterates over all masks, starting at a random one.
 fn masks() -> impl Iterator<Item = u8> {
     let first = getrandom::u32().unwrap_or_default().to_be_bytes()[0];
     (0..=u8::MAX).map(move |step| first.wrapping_add(step))
 }
 
-/// Returns whether the masked bytes have a line that begins with two hyphens, as a boundary does:
-/// ModSecurity refuses such a file. One mask in 64 is affected where there are 256 KiB.
+/// Returns whether the masked bytes contain a line starting with `--`, which ModSecurity rejects as
+/// a stray boundary. At 256 KiB, this affects one mask in 64.
 fn looks_like_boundary(bytes: &[u8], mask: u8) -> bool {
     let line = [b'\n' ^ mask, b'-' ^ mask, b'-' ^ mask];
     memchr::memmem::find(bytes, &line).is_some()
@@ -338,7 +336,7 @@ impl Link {
             if !kept.is_empty() {
                 let bytes = kept.split().freeze();
                 let answer = self.ask("up", at, Some(&bytes)).await?;
-                // Read to its end, or the connection is of no use for the next request.
+                // Drain the body so that the connection can be reused.
                 let body = Limited::new(answer.into_body(), SMALL_BODY_MAX).collect();
                 match timeout(ANSWER_WITHIN, body).await {
                     Ok(Ok(_)) => {}
@@ -362,7 +360,7 @@ impl Link {
             let mut answer = self.ask("down", at, None).await?.into_body();
             while let Some(frame) = timeout(ANSWER_WITHIN, answer.frame()).await.transpose() {
                 let Ok(Ok(frame)) = frame else {
-                    // Cut off: the next request asks for the rest, over another connection.
+                    // Interrupted. The next request resumes on a new connection.
                     self.requests = None;
                     break;
                 };
@@ -377,7 +375,7 @@ impl Link {
         }
     }
 
-    /// Sends a request until it is answered, as long as the node would wait for it.
+    /// Sends a request, retrying until it succeeds or the node would have expired the session.
     async fn ask(
         &mut self,
         way: &str,
@@ -416,7 +414,8 @@ impl Link {
             _ => self.web.connect(&self.address).await?,
         };
         requests.ready().await.map_err(io::Error::other)?;
-        // Another one each time: a firewall that saw something in the bytes may not see it again.
+        // Use a new boundary for each attempt, so that a retry may avoid a firewall's false
+        // positive.
         let boundary = format!("{:016x}", getrandom::u64().unwrap_or_default());
         let form = bytes.map(|bytes| (boundary.as_str(), form(&boundary, bytes)));
         let answer = requests
@@ -437,7 +436,7 @@ mod tests {
 
     #[tokio::test]
     #[allow(clippy::unwrap_used)]
-    async fn name_of_private_address_never_reaches_proxy() {
+    async fn private_name_never_reaches_proxy() {
         let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         listener.set_nonblocking(true).unwrap();
         let proxy = Proxy::new(&listener.local_addr().unwrap().to_string(), "", None).unwrap();
@@ -455,7 +454,7 @@ mod tests {
     }
 
     #[test]
-    fn a_masked_file_holds_nothing_that_looks_like_a_boundary() {
+    fn masking_avoids_boundary_lookalikes() {
         let bytes = b"--Uelzen\n--Coesfeld\r\n--".repeat(64);
         for _ in 0..64 {
             let form = form("uelzen", &bytes);

@@ -1,4 +1,4 @@
-//! Fetches a file from a web address that a person named, through the proxy where there is one.
+//! Downloads a file from a user-supplied URL, through the proxy if one is configured.
 
 use std::io;
 use std::time::Duration;
@@ -14,16 +14,16 @@ use crate::dial_rules::DialRules;
 use crate::proxy::Proxy;
 use crate::web_address::{PORT_HTTPS, WebAddress};
 
-/// Time in which something has to come.
+/// Idle timeout.
 const SILENCE_MAX: Duration = Duration::from_secs(30);
 
-/// Writes what is at an `https:` address into a file, so many bytes at most. No redirect is followed.
-/// Returns the number of bytes; one more than the limit where there are more.
+/// Downloads up to `limit` bytes from an `https:` URL, without following redirects. Returns the
+/// number of bytes written, or `limit + 1` if the file is too large.
 ///
 /// # Errors
 ///
-/// Those of the connection, with a [`ProxyError`](crate::proxy::ProxyError) or an [`HttpsError`]
-/// inside, and those of the file.
+/// Write errors and connection errors. The latter may wrap a
+/// [`ProxyError`](crate::proxy::ProxyError) or an [`HttpsError`].
 pub async fn download(
     proxy: Proxy,
     url: &str,
@@ -37,7 +37,7 @@ pub async fn download(
         port: url.port_u16().unwrap_or(PORT_HTTPS),
     };
     let path = url.path_and_query().map_or("/", |path| path.as_str());
-    // A person may name any host, in the county's own network too.
+    // The user may name any host, including one on the intranet.
     let everywhere: Vec<_> = ["0.0.0.0/0", "::/0"]
         .iter()
         .filter_map(|range| range.parse().ok())
@@ -57,7 +57,7 @@ pub async fn download(
     }
     let (mut body, mut written) = (answer.into_body(), 0);
     let start = Instant::now();
-    // The average rate counts too, or one byte at a time would keep the download going for ever.
+    // Also enforce a minimum average rate, or a server could trickle bytes forever.
     let deadline = |written: u64| {
         let earned = start + Duration::from_secs(written / TRANSFER_RATE_MIN);
         earned.min(Instant::now()) + SILENCE_MAX

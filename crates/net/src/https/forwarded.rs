@@ -1,4 +1,4 @@
-//! Who is behind the web server that passes a request on.
+//! Determines the client address of a request forwarded by a web server.
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
@@ -6,25 +6,26 @@ use std::sync::Arc;
 use hyper::HeaderMap;
 use ipnet::IpNet;
 
-/// The header in which each web server writes whom it heard, behind what was there before.
+/// Each web server appends its client's address to this header.
 const FORWARDED_FOR: &str = "x-forwarded-for";
 
-/// The sender of all requests for which an own web server names no readable address.
+/// Placeholder used when a trusted web server reports an unparsable address.
 const UNKNOWN_SENDER: IpAddr = IpAddr::V4(Ipv4Addr::UNSPECIFIED);
 
-/// The county's own web servers, whose word on who is behind them counts. The machine itself is
-/// always one.
+/// The web servers whose `X-Forwarded-For` entries are trusted. Always includes loopback.
 #[derive(Clone, Debug, Default)]
 pub struct WebServers(Arc<[IpNet]>);
 
 impl WebServers {
-    /// Takes the addresses of web servers on other machines.
+    /// Trusts the web servers in `ranges`.
     pub fn new(ranges: &[IpNet]) -> Self {
         Self(ranges.into())
     }
 
-    /// Returns who sent a request that came from an address. Read from the end, up to the first
-    /// address that is no own web server's: what stands before it, anybody may have written.
+    /// Returns the client address of a request received from `from`.
+    ///
+    /// Scans the header from the right and stops at the first address that is not a trusted web
+    /// server. Earlier entries may be forged.
     pub(super) fn sender(&self, from: IpAddr, headers: &HeaderMap) -> IpAddr {
         let mut sender = from.to_canonical();
         let values = headers.get_all(FORWARDED_FOR).iter().rev();
@@ -73,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_address_that_is_no_own_web_server_s_is_the_sender_s() {
+    fn sender_is_last_untrusted_hop() {
         assert_eq!(sender("127.0.0.1", &["84.10.0.1"]), "84.10.0.1");
         assert_eq!(sender("::ffff:127.0.0.1", &["84.10.0.1"]), "84.10.0.1");
         assert_eq!(
@@ -85,14 +86,14 @@ mod tests {
     }
 
     #[test]
-    fn what_a_stranger_writes_into_the_header_is_not_believed() {
+    fn ignores_forged_hops() {
         assert_eq!(sender("127.0.0.1", &["1.1.1.1, 84.10.0.1"]), "84.10.0.1");
         assert_eq!(sender("84.10.0.1", &["1.1.1.1"]), "84.10.0.1");
         assert_eq!(sender("127.0.0.1", &[]), "127.0.0.1");
     }
 
     #[test]
-    fn garbage_never_yields_the_web_server() {
+    fn garbage_header_never_returns_server_address() {
         assert_eq!(sender("127.0.0.1", &["ä, 84.10.0.1"]), "84.10.0.1");
         assert_eq!(sender("127.0.0.1", &["84.10.0.1:50123"]), "84.10.0.1");
         assert_eq!(sender("127.0.0.1", &["84.10.0.1, unknown"]), "0.0.0.0");

@@ -1,4 +1,4 @@
-//! Answers the requests that the county's web server passes on.
+//! Server side of the HTTPS transport. Handles the requests forwarded by the county's web server.
 
 use std::convert::Infallible;
 use std::io;
@@ -30,47 +30,47 @@ use crate::slots::{Slot, Slots};
 /// Maximum number of concurrent requests outside of established connections.
 const ANONYMOUS_MAX: usize = 64;
 
-/// The same for one address block: both directions of each handshake that it may have.
+/// Like `ANONYMOUS_MAX`, but per address block. Allows two requests for each concurrent handshake.
 const ANONYMOUS_PER_BLOCK_MAX: usize = 2 * PENDING_PER_BLOCK_MAX;
 
-/// Maximum number of TCP connections from machines that are not own web servers.
+/// Maximum number of TCP connections from hosts other than trusted web servers.
 const DIRECT_MAX: usize = 64;
 
-/// Maximum number of TCP connections. Web servers open one for each request, and an established
-/// connection has two requests. The process may have 1,024 descriptors in all.
+/// Maximum number of TCP connections. Web servers open one per request, and an established session
+/// has two requests in flight. The process is limited to 1,024 file descriptors.
 const CONNECTIONS_MAX: usize = 2 * CONNECTIONS_IN_MAX as usize + ANONYMOUS_MAX + DIRECT_MAX;
 
-/// Time within which the head of a request has to come, and an answer to be taken.
+/// Timeout for reading request headers and for writing a response.
 const HEAD_WITHIN: Duration = Duration::from_secs(10);
 
-/// Time for a body. Web servers wait for the whole of it before they pass it on.
+/// Timeout for reading a body. Web servers buffer the entire body before forwarding it.
 const BODY_WITHIN: Duration = Duration::from_secs(15);
 
-/// Time for a whole request, with the answer that it waits for.
+/// Overall request timeout, including the long poll.
 const REQUEST_MAX: Duration = Duration::from_secs(2 * HELD.as_secs());
 
-/// Time between two looks for sessions that are over.
+/// Interval for removing expired sessions.
 const SWEEP_EVERY: Duration = Duration::from_secs(1);
 
-/// Connections that wait to be taken over.
+/// Capacity of the accept queue.
 const ARRIVALS_MAX: usize = 16;
 
-/// A connection that has begun.
+/// A new inbound connection.
 #[derive(Debug)]
 pub(super) struct Arrival {
-    /// Who is behind the web servers.
+    /// The client's address, as reported by the web servers.
     pub(super) from: IpAddr,
     pub(super) stream: SessionStream,
-    /// Forgets the session, unless the connection is taken.
+    /// Removes the session unless the connection is accepted.
     pub(super) unwanted: Unwanted,
 }
 
-/// Forgets a session when it is dropped.
+/// Guard that removes a session on drop.
 #[derive(Debug)]
 pub(super) struct Unwanted(Option<(Arc<Sessions>, u128)>);
 
 impl Unwanted {
-    /// The connection is taken: its session lasts as long as there are requests.
+    /// Disarms the guard. The session then lives for as long as it receives requests.
     pub(super) fn wanted(mut self) {
         self.0 = None;
     }
@@ -84,7 +84,7 @@ impl Drop for Unwanted {
     }
 }
 
-/// What all requests share.
+/// State shared by all requests.
 struct Shared {
     hello: Hello,
     servers: WebServers,
@@ -94,7 +94,7 @@ struct Shared {
     direct: Arc<Slots>,
 }
 
-/// Begins to answer requests, until the returned receiver is dropped.
+/// Serves requests in the background until the returned receiver is dropped.
 pub(super) fn listen(
     listener: TcpListener,
     hello: Hello,
@@ -135,7 +135,7 @@ async fn accept(listener: TcpListener, shared: Arc<Shared>) {
                     });
                 }
                 Err(error) => {
-                    // Out of descriptors, most likely: others are given back meanwhile.
+                    // Probably out of file descriptors. Wait for some to be released.
                     tracing::warn!(event = "https_not_accepted", %error, "a connection of the web server was not accepted");
                     tokio::time::sleep(SWEEP_EVERY).await;
                 }
@@ -144,7 +144,8 @@ async fn accept(listener: TcpListener, shared: Arc<Shared>) {
     }
 }
 
-/// Limits the connections that bypass the web server, so that they cannot keep it out.
+/// Limits connections that bypass the web server, so that they cannot use up the slots that the web
+/// server needs.
 async fn admit(stream: TcpStream, from: SocketAddr, shared: &Shared) {
     let from = from.ip().to_canonical();
     if shared.servers.is_own(from) {
@@ -245,7 +246,7 @@ async fn answer(
     }
 }
 
-/// Holds a slot until the connection is established. Completes only if it is evicted before.
+/// Holds a slot until the connection is established. Completes only if the slot is evicted first.
 async fn evicted_during_handshake(slot: Option<Slot>, session: &Session) {
     if let Some(slot) = slot {
         tokio::select! {
@@ -278,8 +279,8 @@ fn introduced(shared: &Shared) -> Response<Full<Bytes>> {
     )
 }
 
-/// Takes a body and lets the answer wait, as requests of a connection do, and forgets both: whether
-/// they pass is what `doctor` wants to know.
+/// Discards the body and delays the response, so that `doctor` can test whether uploads and long
+/// polls get through.
 async fn tried(request: Request<Incoming>, shared: &Shared) -> Response<Full<Bytes>> {
     let held = request
         .uri()
@@ -297,7 +298,7 @@ async fn tried(request: Request<Incoming>, shared: &Shared) -> Response<Full<Byt
     introduced(shared)
 }
 
-/// Unmasks the file of a form and passes it to the session.
+/// Unmasks the uploaded file and passes it to the session.
 async fn receive(request: Request<Incoming>, session: &Session, at: u64) -> Result<(), Refused> {
     let kind = request.headers().get(CONTENT_TYPE);
     let boundary = kind
@@ -306,7 +307,8 @@ async fn receive(request: Request<Incoming>, session: &Session, at: u64) -> Resu
     // The parser buffers everything until it finds a boundary.
     let body = Limited::new(request.into_body(), FORM_MAX).into_data_stream();
     let mut form = multer::Multipart::new(body, boundary);
-    // Lazy, so that the session's limit of one upload at a time covers the start of the form too.
+    // Parse the form lazily, so that the session's limit of one upload at a time also applies while
+    // the start of the form is being read.
     let file = async {
         form.next_field()
             .await?
@@ -323,7 +325,7 @@ async fn receive(request: Request<Incoming>, session: &Session, at: u64) -> Resu
     session.receive(at, Box::pin(bytes)).await
 }
 
-/// Returns the session of a number, and passes a new one to libp2p.
+/// Looks up or creates a session. A new session is handed to libp2p.
 async fn open_session(
     sender: IpAddr,
     number: u128,
@@ -337,7 +339,7 @@ async fn open_session(
             stream,
             unwanted: Unwanted(Some((Arc::clone(&shared.sessions), number))),
         };
-        // Nobody takes connections any more: the node is ending.
+        // The receiver is dropped only when the node shuts down.
         shared
             .arrivals
             .send(arrival)
@@ -347,7 +349,7 @@ async fn open_session(
     Ok(session)
 }
 
-/// Reads 32 hexadecimal digits.
+/// Parses a session ID of 32 hexadecimal digits.
 fn number_of(session: &str) -> Option<u128> {
     let is_whole = session.len() == 32 && session.bytes().all(|byte| byte.is_ascii_hexdigit());
     is_whole.then(|| u128::from_str_radix(session, 16).ok())?
@@ -362,12 +364,12 @@ fn of_type(status: StatusCode, kind: &'static str, body: Bytes) -> Response<Full
     *answer.status_mut() = status;
     let headers = answer.headers_mut();
     headers.insert(CONTENT_TYPE, hyper::header::HeaderValue::from_static(kind));
-    // nginx would write all but the smallest answers to its disk first.
+    // Otherwise nginx buffers all but the smallest responses on disk.
     headers.insert(
         "x-accel-buffering",
         hyper::header::HeaderValue::from_static("no"),
     );
-    // A proxy must neither keep what comes nor change it.
+    // Proxies must not cache or transform the response.
     headers.insert(
         CACHE_CONTROL,
         hyper::header::HeaderValue::from_static("no-store, no-transform"),

@@ -1,4 +1,4 @@
-//! The sessions that a node serves: two streams of bytes each, whose place is known to both sides.
+//! Server-side sessions. Each has one byte stream per direction, addressed by offset.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -19,10 +19,11 @@ use tokio_util::sync::{CancellationToken, DropGuard};
 use super::{HELD, PIPE_BYTES, gather};
 use crate::limits::{CONNECTIONS_IN_MAX, HANDSHAKE_IN_MAX, PENDING_IN_MAX, TCP_SILENCE_MAX};
 
-/// Sessions at once: as many as there may be connections, handshakes, and as many that are ending.
+/// Maximum number of sessions: one per connection or handshake, doubled to allow for those that are
+/// closing.
 const SESSIONS_MAX: usize = 2 * (CONNECTIONS_IN_MAX as usize + PENDING_IN_MAX);
 
-/// How long the last bytes of a connection that has ended wait to be fetched.
+/// How long the remaining data of a closed connection can still be fetched.
 const LINGERS: Duration = Duration::from_secs(5);
 
 /// A connection that is still open at this age has passed its handshake and the connection limits.
@@ -31,16 +32,16 @@ const ESTABLISHED_AFTER: Duration = Duration::from_secs(HANDSHAKE_IN_MAX.as_secs
 /// Why a request is refused.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub(super) enum Refused {
-    /// The connection has ended, or never was.
+    /// The session has ended or never existed.
     #[error("this session has ended")]
     Ended,
-    /// The request continues where nobody stopped.
+    /// The offset does not match the position in the stream.
     #[error("bytes are missing before this place")]
     Misplaced,
-    /// A later request of the same direction came.
+    /// Superseded by a later request in the same direction.
     #[error("a later request took the place of this one")]
     Replaced,
-    /// The body broke off; what came of it counts.
+    /// The body was truncated. The bytes received so far are kept.
     #[error("the body broke off")]
     Broken,
     /// There are too many sessions.
@@ -86,11 +87,11 @@ impl AsyncWrite for SessionStream {
     }
 }
 
-/// All sessions, by their random numbers.
+/// All sessions, by ID.
 #[derive(Debug, Default)]
 pub(super) struct Sessions(Mutex<BTreeMap<u128, Arc<Session>>>);
 
-/// One connection, as requests see it.
+/// The HTTP side of one connection.
 #[derive(Debug)]
 pub(super) struct Session {
     up: Direction<Up>,
@@ -102,8 +103,8 @@ pub(super) struct Session {
     closed: CancellationToken,
 }
 
-/// What one request at a time works on: a later one takes the place of the one before, whose sender
-/// has given up on it.
+/// State of one direction, used by one request at a time. A new request cancels the previous one,
+/// which the client has abandoned.
 #[derive(Debug)]
 struct Direction<T> {
     state: tokio::sync::Mutex<T>,
@@ -118,9 +119,9 @@ struct Up {
 
 #[derive(Debug)]
 struct Down {
-    /// Bytes that the other side has for certain.
+    /// Number of bytes that the client has acknowledged.
     acknowledged: u64,
-    /// The bytes behind them.
+    /// Unacknowledged bytes.
     kept: BytesMut,
     pipe: ReadHalf<DuplexStream>,
     ended: Option<Instant>,
@@ -149,7 +150,7 @@ impl<T> Direction<T> {
 }
 
 impl Session {
-    /// Begins a session; the other end is the connection's.
+    /// Creates a session and the stream for libp2p.
     fn begin() -> (Self, SessionStream) {
         let (connection, requests) = duplex(PIPE_BYTES);
         let (from_connection, to_connection) = split(requests);
@@ -180,7 +181,7 @@ impl Session {
         Instant::now() >= self.established_at && !self.closed.is_cancelled()
     }
 
-    /// Completes once the connection is established; never, if it was closed before.
+    /// Completes once the connection is established. Never completes if it closes first.
     pub(super) async fn established(&self) {
         sleep_until(self.established_at.into()).await;
         if self.closed.is_cancelled() {
@@ -188,8 +189,8 @@ impl Session {
         }
     }
 
-    /// Takes bytes for the connection, the first of which is at a place in the whole stream. What
-    /// came before is skipped.
+    /// Writes `body`, which starts at offset `at`, to the connection. Skips bytes that were already
+    /// received.
     pub(super) async fn receive(
         &self,
         at: u64,
@@ -218,8 +219,8 @@ impl Session {
         received.unwrap_or(Err(Refused::Ended))
     }
 
-    /// Returns the bytes from a place on, and waits for some where there are none. Those before it
-    /// are forgotten.
+    /// Returns the bytes from offset `at` onwards, long-polling if there are none. Discards all
+    /// earlier bytes.
     pub(super) async fn send(&self, at: u64) -> Result<Bytes, Refused> {
         self.touch();
         let sent = self.down.work(async |down| {
@@ -252,8 +253,8 @@ impl Session {
         *self.seen.lock().unwrap_or_else(PoisonError::into_inner) = Instant::now();
     }
 
-    /// Returns whether nobody will ask for this session again, or need not be answered. Asked only
-    /// while no request is under way.
+    /// Returns whether the session has timed out or finished. Only call this while no request is in
+    /// flight.
     fn is_over(&self) -> bool {
         let seen = *self.seen.lock().unwrap_or_else(PoisonError::into_inner);
         if seen.elapsed() > TCP_SILENCE_MAX {
@@ -274,8 +275,8 @@ impl Session {
 }
 
 impl Sessions {
-    /// Returns the session of a number. A request for the first bytes begins one: then the
-    /// connection's end is returned besides.
+    /// Returns the session with this ID. If there is none and `at` is 0, creates it and also
+    /// returns the stream for libp2p.
     pub(super) fn get(
         &self,
         number: u128,
@@ -302,12 +303,12 @@ impl Sessions {
         self.lock().get(&number).cloned()
     }
 
-    /// Forgets a session that the node did not want.
+    /// Removes a session whose connection was refused.
     pub(super) fn forget(&self, number: u128) {
         self.lock().remove(&number);
     }
 
-    /// Forgets the sessions that are over. Those with a request under way are not.
+    /// Removes expired sessions, except those with a request in flight.
     pub(super) fn sweep(&self) {
         self.lock()
             .retain(|_, session| Arc::strong_count(session) > 1 || !session.is_over());
@@ -339,7 +340,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_body_that_was_cut_off_is_sent_again_and_counts_once() {
+    async fn retried_upload_is_deduplicated() {
         let (session, mut connection) = Session::begin();
         assert_eq!(
             receive(&session, 0, &["Uel", "cut"]).await,
@@ -355,7 +356,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_answer_that_was_cut_off_is_given_again() {
+    async fn resends_unacknowledged_bytes() {
         let (session, mut connection) = Session::begin();
         connection.write_all(b"Uelzen").await.unwrap();
         assert_eq!(session.send(0).await.unwrap(), "Uelzen");
@@ -370,7 +371,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_later_request_takes_the_place_of_one_that_waits() {
+    async fn later_request_replaces_pending_one() {
         let (session, mut connection) = Session::begin();
         let session = Arc::new(session);
         let waiting = tokio::spawn({
@@ -388,7 +389,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_session_whose_connection_is_gone_is_forgotten() {
+    async fn sweep_removes_closed_session() {
         let sessions = Sessions::default();
         let connection = sessions.get(7, 0).unwrap().1.unwrap();
         sessions.sweep();
@@ -399,7 +400,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn closing_the_connection_ends_a_stalled_upload() {
+    async fn close_ends_stalled_upload() {
         let (session, connection) = Session::begin();
         let (received, ()) = tokio::join!(session.receive(0, stream::pending()), async {
             drop(connection)
@@ -408,13 +409,13 @@ mod tests {
     }
 
     #[test]
-    fn a_number_that_nobody_began_leads_nowhere() {
+    fn rejects_unknown_session() {
         let sessions = Sessions::default();
         assert_eq!(sessions.get(7, 100).err(), Some(Refused::Ended));
     }
 
     #[test]
-    fn there_are_at_most_as_many_sessions_as_connections_and_handshakes() {
+    fn limits_session_count() {
         let sessions = Sessions::default();
         let begun: Vec<_> = (0..10_000)
             .map_while(|number| sessions.get(number, 0).ok())

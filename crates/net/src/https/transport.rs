@@ -1,5 +1,4 @@
-//! What libp2p dials and listens on: web addresses, sockets behind the proxy, and the listener for
-//! the web server.
+//! The libp2p transport for web addresses and proxied sockets.
 
 use std::collections::HashMap;
 use std::io;
@@ -24,11 +23,11 @@ use super::listener::{self, Arrival};
 use super::session::SessionStream;
 use crate::dial_rules::{Destination, DialRules};
 
-/// A stream of bytes through a proxy, or inside requests.
+/// A byte stream tunnelled through a proxy or through HTTPS requests.
 pub(crate) type HttpStream = Compat<Either<TcpStream, Either<DuplexStream, SessionStream>>>;
 
-/// Dials `/ip4/…/tcp/…/http`, which is a socket behind the proxy, and `/dns/…/tcp/443/https`;
-/// listens on `/ip4/…/tcp/…/http`.
+/// Dials sockets through the proxy (`/ip4/…/tcp/…/http`) and web addresses
+/// (`/dns/…/tcp/443/https`). Listens on `/ip4/…/tcp/…/http`.
 #[derive(Debug)]
 pub(crate) struct HttpTransport {
     own: PeerId,
@@ -157,7 +156,7 @@ impl Transport for HttpTransport {
                     }
                     .boxed(),
                     local_addr: listener.address.clone(),
-                    // The web server has a port for each request, which says nothing.
+                    // Omit the port, which belongs to the web server and changes with each request.
                     send_back_addr: with_ip(from, [Protocol::Https]),
                 });
             }

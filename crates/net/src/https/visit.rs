@@ -1,4 +1,4 @@
-//! One request to a web address, for `doctor`: what passes a proxy, and who is at both ends.
+//! Single test requests to a web address, which `doctor` uses to check what gets through a proxy.
 
 use std::io;
 
@@ -9,30 +9,28 @@ use super::client::{Hello, Web, form, hello, request};
 use super::{BODY_MAX, HELD, PATH};
 use crate::web_address::WebAddress;
 
-/// What is tried out.
+/// The kind of test request.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Errand {
-    /// Nothing but who is there.
+    /// Only identify the node.
     Greet,
-    /// A body as large as those of connections.
+    /// Upload a maximum-size body.
     Upload,
-    /// An answer that waits as long as those of connections.
+    /// Wait for a full-length long poll.
     Wait,
 }
 
-/// What came back.
+/// The result of a test request.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Visit {
-    /// Who is there.
     pub hello: Hello,
-    /// Who issued the certificate that arrived, as it says: the county's proxy, where that opens the
-    /// TLS.
+    /// The issuer of the certificate received. This is the county's proxy if it intercepts TLS.
     pub issuer: String,
-    /// What the web server's clock shows, as RFC 9110 §5.6.7 writes it.
+    /// The web server's `Date` header (RFC 9110 §5.6.7).
     pub date: Option<String>,
 }
 
-/// Runs an errand.
+/// Sends a test request.
 pub(crate) async fn visit(web: &Web, address: &WebAddress, errand: Errand) -> io::Result<Visit> {
     let (mut requests, issuer) = web.connect_and_look(address).await?;
     let held = format!("{PATH}?held={}", HELD.as_secs());
@@ -40,7 +38,7 @@ pub(crate) async fn visit(web: &Web, address: &WebAddress, errand: Errand) -> io
         Errand::Greet => request(Method::GET, address, PATH, None),
         Errand::Upload => {
             let mut bytes = vec![0; BODY_MAX];
-            // As random as what connections send, or a proxy may look into it.
+            // Use random data like real traffic, since a proxy may inspect it.
             getrandom::fill(&mut bytes).map_err(io::Error::other)?;
             let boundary = format!("{:016x}", getrandom::u64().map_err(io::Error::other)?);
             let form = form(&boundary, &bytes);

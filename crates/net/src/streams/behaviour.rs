@@ -1,4 +1,4 @@
-//! All connections' streams: chooses the connection, keeps track of wishes, never dials.
+//! The stream behaviour. Picks the connection for outbound streams and tracks pending opens.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -17,15 +17,16 @@ use super::handler::{Bounds, Handler, HandlerEvent};
 use super::{Dialect, OpenError, OpenId, Spoken, StreamEvent};
 use crate::traffic::Traffic;
 
-/// The behaviour of one of our own protocols.
+/// The behaviour for one of our stream protocols.
 #[derive(Debug, Default)]
 pub struct Streams {
     dialect: Dialect,
-    /// Established connections of each peer. The last was established or used by the peer last.
+    /// Established connections per peer. The connection that the peer most recently established or
+    /// used comes last.
     connections: BTreeMap<PeerId, Vec<ConnectionId>>,
-    /// Held by each open stream of a connected peer.
+    /// Cloned by each open stream, so the reference count shows whether a peer is in use.
     used: BTreeMap<PeerId, Arc<()>>,
-    /// Wishes under way; at most [`Bounds::opened`] a connection.
+    /// Outbound streams that are being opened, up to [`Bounds::opened`] per connection.
     opening: BTreeMap<OpenId, ConnectionId>,
     bounds: Bounds,
     traffic: Traffic,
@@ -34,7 +35,7 @@ pub struct Streams {
 }
 
 impl Streams {
-    /// Returns the behaviour of a dialect, which counts its bytes with these counters.
+    /// Creates a behaviour for `dialect` that records its bytes in `traffic`.
     pub fn new(dialect: Dialect, traffic: Traffic) -> Self {
         Self {
             dialect,
@@ -44,13 +45,15 @@ impl Streams {
         }
     }
 
-    /// Asks for a stream to a connected peer, on the connection that it established or used last:
-    /// another may be dead, or lead to a clone with the same peer id. The answer is
-    /// [`StreamEvent::Opened`] or [`StreamEvent::OpenFailed`] with the id returned here.
+    /// Requests a stream to a connected peer. The result arrives as [`StreamEvent::Opened`] or
+    /// [`StreamEvent::OpenFailed`] with the returned ID.
+    ///
+    /// Uses the connection that the peer most recently established or used. Others may be dead, or
+    /// lead to a clone with the same peer ID.
     ///
     /// # Errors
     ///
-    /// [`OpenError::NotConnected`], [`OpenError::TooMany`].
+    /// [`OpenError::NotConnected`] or [`OpenError::TooMany`].
     pub fn open(&mut self, peer: PeerId) -> Result<OpenId, OpenError> {
         let newest = self.connections.get(&peer).and_then(|all| all.last());
         let connection = *newest.ok_or(OpenError::NotConnected)?;
@@ -74,20 +77,19 @@ impl Streams {
         Ok(id)
     }
 
-    /// Returns whether a stream is open with a peer, whoever opened it.
+    /// Returns whether any stream with `peer` is open, in either direction.
     pub fn is_used(&self, peer: &PeerId) -> bool {
         self.used
             .get(peer)
             .is_some_and(|used| Arc::strong_count(used) > 1)
     }
 
-    /// Opens as many streams as a hostile node would.
+    /// Raises the outbound stream limit to simulate a hostile node.
     #[cfg(test)]
     pub(crate) fn lift_opening_bound(&mut self) {
         self.bounds.opened = 64;
     }
 
-    /// Returns the counters of all streams.
     pub const fn traffic(&self) -> &Traffic {
         &self.traffic
     }
@@ -202,7 +204,8 @@ impl NetworkBehaviour for Streams {
         self.tell(event);
     }
 
-    /// Wakes nobody: the swarm polls this after each call, and the driver polls the swarm.
+    /// No waker is needed: the swarm polls this behaviour after each call into it, and the driver
+    /// polls the swarm.
     fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
         self.actions.pop_front().map_or(Poll::Pending, Poll::Ready)
     }

@@ -1,4 +1,4 @@
-//! One connection's side of our streams: negotiates, counts, hands over.
+//! The connection handler, which negotiates streams and enforces their limits.
 
 use std::collections::VecDeque;
 use std::convert::Infallible;
@@ -23,27 +23,26 @@ use crate::limits::{
 };
 use crate::traffic::Traffic;
 
-/// What a connection tells the behaviour.
 #[derive(Debug)]
 pub enum HandlerEvent {
-    /// The peer opened a stream that is to be served.
+    /// An inbound stream to serve.
     Arrived(SyncStream),
-    /// The peer opened a stream that is to be refused.
+    /// An inbound stream to refuse.
     Excess(SyncStream),
-    /// Our stream is open.
+    /// An outbound stream is ready.
     Opened(OpenId, SyncStream),
-    /// Our stream is not to be had.
+    /// Opening an outbound stream failed.
     OpenFailed(OpenId, OpenError),
 }
 
-/// A wish under negotiation, already counted.
+/// An outbound stream under negotiation, with its permit.
 #[derive(Debug)]
 pub struct Opening {
     id: OpenId,
     counted: OwnedSemaphorePermit,
 }
 
-/// How many streams one connection has, by what becomes of them.
+/// Stream limits per connection.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Bounds {
     pub(super) served: usize,
@@ -74,7 +73,6 @@ impl Default for Bounds {
     }
 }
 
-/// The handler of one connection.
 #[derive(Debug)]
 pub struct Handler {
     dialect: Dialect,
@@ -82,10 +80,10 @@ pub struct Handler {
     busy: Arc<Semaphore>,
     opened: PollSemaphore,
     traffic: Traffic,
-    /// Streams to open as soon as others have closed: the end of an answer is often read before the
-    /// end of its stream. The behaviour bounds them.
+    /// Outbound streams waiting for a permit. They may have to wait because a response is often
+    /// fully read before its stream closes. The behaviour bounds the length of this queue.
     wishes: VecDeque<OpenId>,
-    /// Every event with a stream holds a permit, so this is bounded by the counts above.
+    /// Bounded, because every event that carries a stream holds a permit.
     events: VecDeque<HandlerEvent>,
 }
 
@@ -102,7 +100,8 @@ impl Handler {
         }
     }
 
-    /// A stream beyond both bounds is dropped, which resets it.
+    /// Drops, and thereby resets, a stream that exceeds the limits for both served and refused
+    /// streams.
     fn arrived(&mut self, stream: libp2p::Stream) {
         if let Ok(counted) = Arc::clone(&self.served).try_acquire_owned() {
             let stream = SyncStream::new(stream, self.traffic.clone(), counted);

@@ -1,4 +1,4 @@
-//! When a peer that was dialled in vain is dialled again.
+//! Back-off after failed dials.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use crate::test_peers::{UELZEN, numbered, peer};
 
 const START: Duration = Duration::from_secs(1_800_000_000);
 
-/// Eight peers or fewer are anchors, each of them.
+/// With eight contacts or fewer, all are treated as anchors.
 fn dialler(contacts: u64) -> Dialler {
     let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), START);
     let contacts = (0..contacts).map(|number| {
@@ -21,7 +21,7 @@ fn dialler(contacts: u64) -> Dialler {
     dialler
 }
 
-/// Returns the pause after a dial that ends so.
+/// Returns the back-off after a dial that ends with `end`.
 fn pause(dialler: &mut Dialler, end: DialEnd, entropy: u64) -> Duration {
     dialler.begun(numbered(0));
     dialler.failed(START, numbered(0), end, || entropy);
@@ -29,14 +29,14 @@ fn pause(dialler: &mut Dialler, end: DialEnd, entropy: u64) -> Duration {
 }
 
 #[test]
-fn pauses_double_to_a_minute_for_anchors_and_ten_for_others() {
+fn backoff_doubles_up_to_cap() {
     for (contacts, pauses) in [
         (1, [5, 10, 20, 40, 60, 60, 60, 60, 60]),
         (20, [5, 10, 20, 40, 80, 160, 320, 600, 600]),
     ] {
         let mut dialler = dialler(contacts);
         for seconds in pauses {
-            // The entropy that adds all of the second half.
+            // This entropy value yields the maximum jitter.
             let longest = pause(&mut dialler, DialEnd::Failed(Vec::new()), seconds * 500);
             assert_eq!(longest, Duration::from_secs(seconds));
         }
@@ -44,7 +44,7 @@ fn pauses_double_to_a_minute_for_anchors_and_ten_for_others() {
 }
 
 #[test]
-fn jitter_stays_between_half_and_all() {
+fn jitter_stays_within_bounds() {
     for entropy in (0..u64::MAX).step_by(usize::MAX / 999) {
         let pause = pause(&mut dialler(1), DialEnd::Failed(Vec::new()), entropy);
         assert!(pause >= Duration::from_millis(2500) && pause <= Duration::from_secs(5));
@@ -52,7 +52,7 @@ fn jitter_stays_between_half_and_all() {
 }
 
 #[test]
-fn only_a_connection_that_held_forgives() {
+fn only_long_connection_resets_backoff() {
     let mut dialler = dialler(20);
     let address = "/ip4/80.10.0.1/tcp/4480".parse().unwrap();
     let mut hold = |seconds| {
@@ -68,7 +68,7 @@ fn only_a_connection_that_held_forgives() {
 }
 
 #[test]
-fn a_dial_that_was_not_begun_counts_against_nobody() {
+fn abandoned_dial_is_not_counted() {
     let mut dialler = dialler(1);
     let five = Duration::from_secs(5);
     assert_eq!(pause(&mut dialler, DialEnd::GivenUp, 0), five);

@@ -1,4 +1,4 @@
-//! Who may connect, to whom, and over what.
+//! Establishing and refusing connections.
 
 use std::net::{TcpListener, UdpSocket};
 use std::time::Duration;
@@ -15,7 +15,7 @@ use crate::reputation::{Sentence, Standing};
 use crate::swarm::{DialRefused, StartError, build, dial, dial_rules};
 
 #[tokio::test]
-async fn two_nodes_connect_by_quic_and_by_tcp() {
+async fn connects_over_quic_and_tcp() {
     for listen in ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"] {
         let mut uelzen = Node::new(settings("Uelzen", &[listen]));
         let mut coesfeld = Node::new(settings("Coesfeld", &[]));
@@ -38,7 +38,7 @@ async fn two_nodes_connect_by_quic_and_by_tcp() {
 }
 
 #[tokio::test]
-async fn a_member_without_a_place_is_cut_off_at_once_and_when_it_comes_back_another_gives_way() {
+async fn full_node_admits_member_on_retry() {
     for listen in ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"] {
         let mut full = settings("Uelzen", &[listen]);
         full.connections_in = 1;
@@ -51,7 +51,8 @@ async fn a_member_without_a_place_is_cut_off_at_once_and_when_it_comes_back_anot
         uelzen.swarm.behaviour_mut().set_members(members.into());
         let address = connect(&mut uelzen, &mut coesfeld).await;
 
-        // Whoever has no place must see a connection that ends: a dial that fails says nothing.
+        // A refused member must see the connection open and close. A failed dial would not show
+        // that the node is full.
         for is_back in [false, true] {
             stade.dial(uelzen.id(), &address);
             let mut is_reached = false;
@@ -75,7 +76,7 @@ async fn a_member_without_a_place_is_cut_off_at_once_and_when_it_comes_back_anot
 }
 
 #[tokio::test]
-async fn smart_dial_takes_whichever_address_answers() {
+async fn dial_uses_responsive_address() {
     let mut uelzen = Node::tcp("Uelzen");
     let mut coesfeld = Node::new(settings("Coesfeld", &[]));
     let address = uelzen.address().await;
@@ -94,7 +95,7 @@ async fn smart_dial_takes_whichever_address_answers() {
 }
 
 #[tokio::test]
-async fn a_private_address_outside_the_configured_ranges_gets_no_socket() {
+async fn never_dials_unconfigured_private_address() {
     let listener = TcpListener::bind("127.0.0.9:0").unwrap();
     listener.set_nonblocking(true).unwrap();
     let address = format!(
@@ -119,7 +120,7 @@ async fn a_private_address_outside_the_configured_ranges_gets_no_socket() {
         Err(DialRefused::Addresses(Refusal::NotPublic(_)))
     ));
 
-    // Whoever goes past our own dialler meets the filter above the sockets.
+    // Dials that bypass our dialler are stopped by the transport filter.
     let options = libp2p::swarm::dial_opts::DialOpts::peer_id(uelzen)
         .addresses(vec![address])
         .build();
@@ -138,7 +139,7 @@ async fn a_private_address_outside_the_configured_ranges_gets_no_socket() {
 }
 
 #[tokio::test]
-async fn the_ninth_pending_connection_of_one_address_is_refused_and_others_pass() {
+async fn limits_pending_connections_per_address() {
     let mut careful = settings("Uelzen", &["/ip4/0.0.0.0/tcp/0"]);
     careful.private_ranges = vec!["127.0.0.1/32".parse().unwrap()];
     let mut uelzen = Node::new(careful);
@@ -176,7 +177,7 @@ async fn the_ninth_pending_connection_of_one_address_is_refused_and_others_pass(
 }
 
 #[tokio::test]
-async fn a_handshake_that_never_comes_ends_after_five_seconds() {
+async fn inbound_handshake_times_out() {
     let mut uelzen = Node::tcp("Uelzen");
     let address = uelzen.address().await;
     let mut silent = tokio::net::TcpStream::connect(("127.0.0.1", port(&address)))
@@ -191,7 +192,7 @@ async fn a_handshake_that_never_comes_ends_after_five_seconds() {
 }
 
 #[tokio::test]
-async fn a_peer_of_bad_standing_is_disconnected_and_refused_both_ways() {
+async fn ban_applies_in_both_directions() {
     let mut uelzen = Node::tcp("Uelzen");
     let mut hostile = Node::tcp("Hostile");
     let address = connect(&mut uelzen, &mut hostile).await;
@@ -232,7 +233,7 @@ async fn a_peer_of_bad_standing_is_disconnected_and_refused_both_ways() {
 }
 
 #[tokio::test]
-async fn a_refusal_is_known_after_a_restart() {
+async fn ban_survives_restart() {
     let mut uelzen = Node::tcp("Uelzen");
     let hostile = Node::tcp("Hostile").id();
     uelzen.swarm.behaviour_mut().penalise(hostile, 50);
@@ -248,7 +249,7 @@ async fn a_refusal_is_known_after_a_restart() {
 }
 
 #[tokio::test]
-async fn a_busy_port_is_told_before_anything_listens() {
+async fn busy_port_fails_before_listening() {
     let mut uelzen = Node::tcp("Uelzen");
     let busy = uelzen.address().await.to_string();
     let free = UdpSocket::bind("127.0.0.1:0").unwrap();
@@ -272,7 +273,7 @@ async fn a_busy_port_is_told_before_anything_listens() {
 }
 
 #[tokio::test]
-async fn a_listener_that_ends_is_opened_again() {
+async fn reopens_closed_listener() {
     for listen in ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"] {
         let mut uelzen = Node::new(settings("Uelzen", &[listen]));
         let listener = until(&mut [&mut uelzen], |_, _, event| match event {
@@ -295,7 +296,7 @@ async fn a_listener_that_ends_is_opened_again() {
 }
 
 #[tokio::test]
-async fn an_outbound_only_node_listens_nowhere() {
+async fn outbound_only_node_does_not_listen() {
     let mut quiet = settings("Coesfeld", &["/ip4/127.0.0.1/tcp/0"]);
     quiet.inbound = false;
     let mut coesfeld = Node::new(quiet);

@@ -1,4 +1,4 @@
-//! A county with keys, a store in memory and a running network task.
+//! A test county with keys, an in-memory store and a running network task.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -33,10 +33,10 @@ use crate::memory::NetworkMemory;
 use crate::peer_address::Contact;
 use crate::storing::{Examined, NoFiles, Source, StoreJob};
 
-/// The wall clock at which every test begins.
+/// Initial wall time of every test.
 const START: Timestamp = Timestamp::from_seconds(1_795_000_000);
 
-/// The names of all counties of the tests' network; all are founders.
+/// The counties of the test network, all of them founders.
 const FOUNDERS: [&str; 4] = ["Uelzen", "Coesfeld", "Heidekreis", "Rostock"];
 
 #[derive(Debug, Default)]
@@ -118,8 +118,8 @@ impl Source for SharedShelf {
 }
 
 impl SharedShelf {
-    /// Does jobs one by one, as the storage thread does; slowly, and its queue holds one, so that
-    /// the driver meets a full one.
+    /// Runs jobs sequentially, like the storage thread. It is slow and has a queue of one, so that
+    /// the driver sees backpressure.
     fn owner(&self) -> mpsc::Sender<StoreJob> {
         let (jobs, mut queue) = mpsc::channel(1);
         let shelf = self.clone();
@@ -143,7 +143,6 @@ impl SharedShelf {
     }
 }
 
-/// A county whose network task runs.
 pub(super) struct County {
     name: &'static str,
     signer: Signer,
@@ -155,7 +154,7 @@ pub(super) struct County {
 }
 
 impl County {
-    /// Starts a county that listens on a free port and knows some contacts.
+    /// Starts a county on a free port with the given contacts.
     pub(super) fn start(name: &'static str, contacts: Vec<Contact>) -> Self {
         Self::start_with(
             name,
@@ -216,7 +215,7 @@ impl County {
         self.signer.publisher()
     }
 
-    /// Returns where the county is to be reached.
+    /// Returns the county's address once it is listening.
     pub(super) async fn contact(&self) -> Contact {
         let id = super::town::peer_of(self.name);
         let listening = async {
@@ -295,7 +294,7 @@ impl County {
             .await;
     }
 
-    /// Waits until a catalog of at least this number is stored.
+    /// Waits until a catalog with sequence number `least` or higher is stored.
     pub(super) async fn replicated(&mut self, whose: PublisherId, least: u64) {
         self.until(|event| match event {
             NetworkEvent::Replicated { publisher, seq } if publisher == whose && seq >= least => {
@@ -306,7 +305,7 @@ impl County {
         .await;
     }
 
-    /// Returns the bytes of all live entries held of a publisher.
+    /// Returns a publisher's stored live entries.
     pub(super) fn holds(&self, publisher: &PublisherId) -> Vec<Vec<u8>> {
         let shelf = self.shelf.0.lock().unwrap();
         let Some((_, leaves)) = shelf.held.get(publisher) else {
@@ -319,12 +318,12 @@ impl County {
             .collect()
     }
 
-    /// Returns how many identities the store was given, its own aside.
+    /// Returns the number of stored identities, excluding the county's own.
     pub(super) fn identities(&self) -> usize {
         self.shelf.0.lock().unwrap().identities.len()
     }
 
-    /// Ends the network task and returns what it would keep.
+    /// Stops the network task and returns its persistent state.
     pub(super) async fn stop(self) -> NetworkMemory {
         self.stop.cancel();
         timeout(PATIENCE, self.running)
@@ -334,7 +333,7 @@ impl County {
             .unwrap()
     }
 
-    /// Drops the handle and waits for the task's own end.
+    /// Drops the handle and waits for the task to exit.
     pub(super) async fn let_go(self) -> NetworkMemory {
         drop(self.handle);
         timeout(PATIENCE, self.running)

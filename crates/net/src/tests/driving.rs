@@ -1,4 +1,4 @@
-//! Whole network tasks with their engines: catalogs travel, hostile peers are shown the door.
+//! End-to-end tests of the network task and engine: replication and hostile peers.
 
 use std::time::Duration;
 
@@ -16,7 +16,7 @@ use crate::peer_address::Contact;
 use crate::streams::{StreamEvent, SyncStream};
 
 #[tokio::test]
-async fn what_one_county_publishes_the_other_holds() {
+async fn replicates_published_catalog() {
     for listen in ["/ip4/127.0.0.1/tcp/0", "/ip4/127.0.0.1/udp/0/quic-v1"] {
         let uelzen = County::start_with("Uelzen", listen, Vec::new(), NetworkMemory::default());
         uelzen.publish(&["kuubu"], 300).await;
@@ -34,7 +34,7 @@ async fn what_one_county_publishes_the_other_holds() {
 }
 
 #[tokio::test]
-async fn a_catalog_of_many_frames_arrives_whole() {
+async fn replicates_multi_frame_catalog() {
     let uelzen = County::start("Uelzen", Vec::new());
     let slugs: Vec<String> = (0..1500).map(|number| format!("entry-{number}")).collect();
     let slugs: Vec<&str> = slugs.iter().map(String::as_str).collect();
@@ -48,7 +48,7 @@ async fn a_catalog_of_many_frames_arrives_whole() {
 }
 
 #[tokio::test]
-async fn a_catalog_outlives_the_node_of_its_publisher() {
+async fn catalog_outlives_publisher_node() {
     let uelzen = County::start("Uelzen", Vec::new());
     let publisher = uelzen.publisher();
     uelzen.publish(&["kuubu"], 300).await;
@@ -61,7 +61,7 @@ async fn a_catalog_outlives_the_node_of_its_publisher() {
 }
 
 #[tokio::test]
-async fn a_slow_store_loses_no_job() {
+async fn slow_store_loses_no_job() {
     let mut coesfeld = County::start("Coesfeld", Vec::new());
     coesfeld.publish(&["baeder"], 300).await;
     let others = [
@@ -86,7 +86,7 @@ async fn a_slow_store_loses_no_job() {
 }
 
 #[tokio::test]
-async fn counties_that_share_only_a_neighbour_hear_of_each_other() {
+async fn replicates_through_common_neighbour() {
     let mut coesfeld = County::start("Coesfeld", Vec::new());
     let contact = coesfeld.contact().await;
     let mut uelzen = County::start("Uelzen", vec![contact.clone()]);
@@ -105,7 +105,7 @@ async fn counties_that_share_only_a_neighbour_hear_of_each_other() {
 }
 
 #[tokio::test]
-async fn a_node_finds_back_to_its_anchors_after_a_restart() {
+async fn reconnects_to_anchors_after_restart() {
     let uelzen = County::start("Uelzen", Vec::new());
     let mut coesfeld = County::start("Coesfeld", vec![uelzen.contact().await]);
     coesfeld.connected().await;
@@ -117,10 +117,9 @@ async fn a_node_finds_back_to_its_anchors_after_a_restart() {
     again.connected().await;
 }
 
-/// A swarm that nobody runs keeps its connection: that is how a machine looks from outside that has
-/// lost its power.
+/// A swarm that is not polled keeps its connection open, which simulates a machine that lost power.
 #[tokio::test]
-async fn a_node_that_is_back_before_its_peers_know_it_was_gone_is_listened_to_again() {
+async fn gossip_resumes_after_unnoticed_restart() {
     let mut coesfeld = County::start("Coesfeld", Vec::new());
     let contact = coesfeld.contact().await;
     let mut before = Node::tcp("Uelzen");
@@ -131,7 +130,7 @@ async fn a_node_that_is_back_before_its_peers_know_it_was_gone_is_listened_to_ag
     .await;
     coesfeld.connected().await;
 
-    // Somebody else does listen, so gossip has no reason to say that it was not heard.
+    // Add a second subscriber, so that gossipsub reports the announcement as sent.
     let heidekreis = County::start("Heidekreis", Vec::new());
     let mut uelzen = County::start("Uelzen", vec![contact, heidekreis.contact().await]);
     for _ in 0..2 {
@@ -144,10 +143,9 @@ async fn a_node_that_is_back_before_its_peers_know_it_was_gone_is_listened_to_ag
     drop(before);
 }
 
-/// Two swarms with one key stand for a node whose dial arrives while the other county's dial to it
-/// is still under way.
+/// Two swarms with the same key simulate a simultaneous dial.
 #[tokio::test]
-async fn counties_whose_dials_crossed_greet_each_other() {
+async fn greets_after_simultaneous_dial() {
     let mut dialled = Node::tcp("Uelzen");
     let address = dialled.address().await;
     let coesfeld = County::start("Coesfeld", vec![Contact::new(dialled.id(), vec![address])]);
@@ -169,13 +167,13 @@ async fn counties_whose_dials_crossed_greet_each_other() {
 }
 
 #[tokio::test]
-async fn the_task_ends_when_nobody_holds_its_handle() {
+async fn dropping_handle_stops_task() {
     let uelzen = County::start("Uelzen", Vec::new());
     assert_eq!(uelzen.let_go().await, NetworkMemory::default());
 }
 
 #[tokio::test]
-async fn peers_and_status_tell_how_it_stands() {
+async fn reports_peers_and_status() {
     let uelzen = County::start("Uelzen", Vec::new());
     let mut coesfeld = County::start("Coesfeld", vec![uelzen.contact().await]);
     coesfeld
@@ -229,7 +227,7 @@ async fn peers_and_status_tell_how_it_stands() {
 }
 
 #[tokio::test]
-async fn a_county_that_is_not_there_is_dialled_again_later() {
+async fn backs_off_from_offline_peer() {
     let absent = {
         let uelzen = County::start("Uelzen", Vec::new());
         let contact = uelzen.contact().await;
@@ -275,7 +273,7 @@ async fn open(hostile: &mut Node, county: &County) -> Option<SyncStream> {
 }
 
 #[tokio::test]
-async fn nonsense_on_streams_costs_points_and_then_the_connection() {
+async fn malformed_requests_lead_to_ban() {
     let mut uelzen = County::start("Uelzen", Vec::new());
     let mut hostile = hostile(&uelzen).await;
     let soon = || Instant::now() + PATIENCE;
@@ -284,7 +282,7 @@ async fn nonsense_on_streams_costs_points_and_then_the_connection() {
             break;
         };
         if number == 1 {
-            // A length that no request has; the bytes never come.
+            // An oversized length prefix, with no body.
             let _ = futures::AsyncWriteExt::write_all(&mut stream, &u32::MAX.to_be_bytes()).await;
             let _ = futures::AsyncWriteExt::flush(&mut stream).await;
         } else {
@@ -308,7 +306,7 @@ async fn nonsense_on_streams_costs_points_and_then_the_connection() {
 }
 
 #[tokio::test]
-async fn forged_heads_are_refused_and_not_relayed() {
+async fn rejects_forged_heads() {
     let mut uelzen = County::start("Uelzen", Vec::new());
     let mut hostile = hostile(&uelzen).await;
     until(&mut [&mut hostile], |_, _, event| match event {
@@ -342,7 +340,7 @@ async fn forged_heads_are_refused_and_not_relayed() {
 }
 
 #[tokio::test]
-async fn catching_up_needs_a_peer() {
+async fn catching_up_needs_peer() {
     let uelzen = County::start("Uelzen", Vec::new());
     uelzen.publish(&["kuubu"], 300).await;
     let contact = uelzen.contact().await;
@@ -355,7 +353,7 @@ async fn catching_up_needs_a_peer() {
 }
 
 #[tokio::test]
-async fn a_small_change_comes_by_gossip() {
+async fn small_change_arrives_by_gossip() {
     let uelzen = County::start("Uelzen", Vec::new());
     uelzen.publish(&["kuubu"], 300).await;
     let mut coesfeld = County::start("Coesfeld", vec![uelzen.contact().await]);

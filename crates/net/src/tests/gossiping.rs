@@ -1,4 +1,4 @@
-//! Gossip between nodes: what is filtered, what is relayed, what is punished.
+//! Gossip filtering, relaying and scoring.
 
 use std::time::Duration;
 
@@ -15,7 +15,7 @@ fn gossip(event: SwarmEvent<Event>) -> Option<gossipsub::Event> {
     }
 }
 
-/// Waits until the first node knows that the second listens to a topic.
+/// Waits until the first node has seen a subscription from the second.
 async fn subscribed(first: &mut Node, second: &mut Node) -> gossipsub::TopicHash {
     until(&mut [first, second], |number, _, event| {
         match gossip(event) {
@@ -27,7 +27,7 @@ async fn subscribed(first: &mut Node, second: &mut Node) -> gossipsub::TopicHash
 }
 
 #[tokio::test]
-async fn a_subscription_to_a_foreign_topic_is_filtered() {
+async fn filters_foreign_topic() {
     let mut foreign = settings("Hostile", &["/ip4/127.0.0.1/tcp/0"]);
     foreign.topic = IdentTopic::new("kreisnetz/1/ffffffffffffffff/heads");
     let mut hostile = Node::new(foreign);
@@ -48,7 +48,7 @@ async fn a_subscription_to_a_foreign_topic_is_filtered() {
 }
 
 #[tokio::test]
-async fn a_head_is_relayed_only_after_the_verdict() {
+async fn relays_only_after_verdict() {
     let (mut uelzen, mut coesfeld, mut heidekreis) = (
         Node::tcp("Uelzen"),
         Node::tcp("Coesfeld"),
@@ -114,7 +114,7 @@ async fn a_head_is_relayed_only_after_the_verdict() {
 }
 
 #[tokio::test]
-async fn two_forgeries_graylist_whoever_passes_them_on() {
+async fn two_forgeries_graylist_sender() {
     let (mut uelzen, mut hostile) = (Node::tcp("Uelzen"), Node::tcp("Hostile"));
     connect(&mut uelzen, &mut hostile).await;
     subscribed(&mut hostile, &mut uelzen).await;
@@ -166,7 +166,7 @@ async fn two_forgeries_graylist_whoever_passes_them_on() {
 }
 
 #[tokio::test]
-async fn a_message_beyond_its_size_is_not_sent() {
+async fn rejects_oversized_message() {
     let (mut uelzen, mut coesfeld) = (Node::tcp("Uelzen"), Node::tcp("Coesfeld"));
     connect(&mut uelzen, &mut coesfeld).await;
     subscribed(&mut uelzen, &mut coesfeld).await;

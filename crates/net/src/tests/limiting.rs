@@ -1,4 +1,4 @@
-//! Which connections are taken, without a socket.
+//! Connection limits, tested without sockets.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -48,7 +48,7 @@ fn is_let_in(limits: &mut ConnectionLimits, ip: &str, number: usize, peer: PeerI
         .is_ok()
 }
 
-/// Lets a peer connect whose handshake is done. Returns whether it was let in.
+/// Simulates a completed handshake. Returns whether the peer was accepted.
 fn arrives(limits: &mut ConnectionLimits, ip: &str, number: usize, peer: PeerId) -> bool {
     let is_let_in = is_let_in(limits, ip, number, peer);
     if is_let_in {
@@ -66,7 +66,7 @@ fn arrives(limits: &mut ConnectionLimits, ip: &str, number: usize, peer: PeerId)
     is_let_in
 }
 
-/// Returns who was disconnected since the last time.
+/// Returns the peers evicted since the last call.
 fn yielded(limits: &mut ConnectionLimits) -> Vec<PeerId> {
     let mut context = Context::from_waker(Waker::noop());
     std::iter::from_fn(|| match limits.poll(&mut context) {
@@ -77,7 +77,7 @@ fn yielded(limits: &mut ConnectionLimits) -> Vec<PeerId> {
 }
 
 #[test]
-fn the_ninth_pending_connection_of_an_address_is_refused() {
+fn limits_handshakes_per_address() {
     let mut limits = limits("10.0.0.0/8", Clock::monotonic());
     let stranger = address("127.0.0.9");
     for number in 0..8 {
@@ -104,7 +104,7 @@ fn the_ninth_pending_connection_of_an_address_is_refused() {
 }
 
 #[test]
-fn the_seventeenth_stranger_of_an_address_is_refused() {
+fn limits_guests_per_address() {
     let mut limits = limits("10.0.0.0/8", Clock::monotonic());
     limits.set_members(Arc::new([peer(UELZEN)].into()));
     for number in 0..16 {
@@ -121,7 +121,7 @@ fn the_seventeenth_stranger_of_an_address_is_refused() {
 }
 
 #[test]
-fn the_thirty_third_guest_waits_until_one_was_silent_for_ten_minutes() {
+fn new_guest_evicts_idle_guest() {
     let seconds = Arc::new(AtomicU64::new(0));
     let source = Arc::clone(&seconds);
     let clock = Clock::new(move || Duration::from_secs(source.load(Ordering::Relaxed)));
@@ -149,7 +149,7 @@ fn the_thirty_third_guest_waits_until_one_was_silent_for_ten_minutes() {
 }
 
 #[test]
-fn whoever_holds_most_places_gives_them_up_for_newcomers_from_elsewhere() {
+fn evicts_guests_from_largest_block() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     let first: Vec<PeerId> = (0..GUESTS_MAX as u64).map(numbered).collect();
     for (number, peer) in first.iter().enumerate() {
@@ -175,7 +175,7 @@ fn whoever_holds_most_places_gives_them_up_for_newcomers_from_elsewhere() {
 }
 
 #[test]
-fn guests_of_many_addresses_cannot_lock_out_a_new_one() {
+fn many_addresses_cannot_lock_out_guest() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     for number in 0..=GUESTS_MAX {
         let ip = format!("127.0.1.{number}");
@@ -204,7 +204,7 @@ fn handshake_flood_spares_members_and_other_carriers() {
 }
 
 #[test]
-fn guest_yields_to_member_when_full() {
+fn member_evicts_guest_when_full() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     limits.set_members(Arc::new((6..=45).map(numbered).collect()));
     for number in 0..=45 {
@@ -215,7 +215,7 @@ fn guest_yields_to_member_when_full() {
 }
 
 #[test]
-fn members_are_no_guests() {
+fn members_do_not_count_as_guests() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     limits.set_members(Arc::new([peer(UELZEN)].into()));
     assert!(arrives(&mut limits, "127.0.0.9", 1, peer(UELZEN)));
@@ -227,7 +227,7 @@ fn members_are_no_guests() {
 }
 
 #[test]
-fn an_anchor_finds_a_place_when_all_are_taken_but_no_fifth_one() {
+fn anchor_bypasses_total_but_not_peer_limit() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     let members = (0..41).map(numbered).chain([peer(COESFELD)]).collect();
     limits.set_members(Arc::new(members));
@@ -247,8 +247,8 @@ fn an_anchor_finds_a_place_when_all_are_taken_but_no_fifth_one() {
     assert!(!arrives(&mut limits, "127.0.0.9", 54, peer(COESFELD)));
 }
 
-/// A node that takes 40 connections, each of a member, and the clock that it goes by. The members
-/// came one after the other, a second apart.
+/// Returns a `ConnectionLimits` and its clock. All 40 member slots are filled, by connections
+/// established one second apart.
 fn full_of_members() -> (ConnectionLimits, Arc<AtomicU64>) {
     let seconds = Arc::new(AtomicU64::new(0));
     let source = Arc::clone(&seconds);
@@ -269,7 +269,7 @@ fn full_of_members() -> (ConnectionLimits, Arc<AtomicU64>) {
 }
 
 #[test]
-fn a_member_that_comes_back_for_a_place_gets_that_of_whoever_had_one_for_longest() {
+fn retrying_member_evicts_oldest() {
     let (mut limits, seconds) = full_of_members();
     let mut comes = |second, number, peer| {
         seconds.store(second, Ordering::Relaxed);

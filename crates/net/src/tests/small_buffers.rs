@@ -1,18 +1,16 @@
-//! R13: both sides hold 10,000 entries that the other lacks, and the kernel gives each socket 64
-//! KiB.
+//! R13: two nodes exchange 10,000 entries in each direction with 64 KiB socket buffers.
 //!
-//! Buffers are small for a whole network namespace at a time, so the test runs itself again inside
-//! one of its own.
+//! Buffer sizes apply to an entire network namespace, so the test re-executes itself in a new one.
 
 use std::process::Command;
 
 use super::county::County;
 
-/// Says that this process is the inner one.
+/// Set in the re-executed process.
 const INNER: &str = "KREISNETZ_TEST_SMALL_BUFFERS";
-/// The largest catalog there is.
+/// The maximum catalog size.
 const ENTRIES: usize = 10_000;
-/// Limits of every TCP socket: 64 KiB at most, tcp(7).
+/// Caps TCP socket buffers at 64 KiB; see tcp(7).
 const BUFFERS: &str = "4096 65536 65536";
 
 #[test]

@@ -15,7 +15,7 @@ fn soon() -> Instant {
     Instant::now() + PATIENCE
 }
 
-/// Keeps a node running while a test talks on its streams; streams end up in the channel.
+/// Drives a node in the background and returns its stream events.
 fn keep_running(mut node: Node) -> tokio::sync::mpsc::Receiver<StreamEvent> {
     let (events, received) = tokio::sync::mpsc::channel(64);
     tokio::spawn(async move {
@@ -52,7 +52,7 @@ async fn opened(events: &mut tokio::sync::mpsc::Receiver<StreamEvent>) -> SyncSt
 }
 
 #[tokio::test]
-async fn a_question_is_asked_and_answered() {
+async fn request_response_round_trip() {
     let (mut uelzen, mut coesfeld) = (Node::tcp("Uelzen"), Node::tcp("Coesfeld"));
     connect(&mut uelzen, &mut coesfeld).await;
     coesfeld
@@ -63,7 +63,7 @@ async fn a_question_is_asked_and_answered() {
         .unwrap();
     let (mut uelzen, mut coesfeld) = (keep_running(uelzen), keep_running(coesfeld));
     let mut asking = opened(&mut coesfeld).await;
-    // An opened stream is seen by the other side with its first bytes.
+    // The peer sees a new stream only once its first bytes arrive.
     frames::write(&mut asking, b"frontier?", 100, soon())
         .await
         .unwrap();
@@ -84,7 +84,7 @@ async fn a_question_is_asked_and_answered() {
 }
 
 #[tokio::test]
-async fn a_peer_that_is_not_connected_gets_no_stream_and_no_dial() {
+async fn open_does_not_dial() {
     let uelzen = Node::tcp("Uelzen").id();
     let mut coesfeld = Node::tcp("Coesfeld");
     let refused = coesfeld.swarm.behaviour_mut().streams.open(uelzen);
@@ -100,7 +100,7 @@ async fn a_peer_that_is_not_connected_gets_no_stream_and_no_dial() {
 }
 
 #[tokio::test]
-async fn a_flood_of_streams_is_answered_busy_and_then_with_nothing() {
+async fn stream_flood_gets_busy_then_reset() {
     let (mut uelzen, mut hostile) = (Node::tcp("Uelzen"), Node::tcp("Hostile"));
     hostile.swarm.behaviour_mut().streams.lift_opening_bound();
     connect(&mut uelzen, &mut hostile).await;
@@ -159,7 +159,7 @@ async fn a_flood_of_streams_is_answered_busy_and_then_with_nothing() {
 }
 
 #[tokio::test]
-async fn our_own_node_holds_no_more_streams_open_than_it_may_and_further_ones_wait() {
+async fn outbound_streams_wait_at_limit() {
     let (mut uelzen, mut coesfeld) = (Node::tcp("Uelzen"), Node::tcp("Coesfeld"));
     connect(&mut uelzen, &mut coesfeld).await;
     let id = uelzen.id();
@@ -204,7 +204,7 @@ async fn our_own_node_holds_no_more_streams_open_than_it_may_and_further_ones_wa
 }
 
 #[tokio::test]
-async fn a_connection_that_closes_fails_the_streams_under_way() {
+async fn close_fails_pending_opens() {
     let (mut uelzen, mut coesfeld) = (Node::tcp("Uelzen"), Node::tcp("Coesfeld"));
     connect(&mut uelzen, &mut coesfeld).await;
     let id = uelzen.id();

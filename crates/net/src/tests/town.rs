@@ -1,4 +1,4 @@
-//! Builds swarms for tests and runs several of them in one task until something happened.
+//! Helpers for building test swarms and driving several in one task.
 
 use std::future::poll_fn;
 use std::task::Poll;
@@ -19,18 +19,16 @@ use crate::proxy::Proxy;
 use crate::reputation::Standing;
 use crate::swarm::{NetworkSettings, build, dial, dial_rules};
 
-/// No test waits longer for anything.
+/// Timeout for every wait in the tests.
 pub(super) const PATIENCE: Duration = Duration::from_secs(400);
 
-/// A node of a county.
 pub(super) struct Node {
     pub(super) swarm: Swarm<Behaviour>,
     pub(super) listeners: Listeners,
     settings: NetworkSettings,
 }
 
-/// Settings of a county on loopback that may dial 127.0.0.0/8 and is reached at the given
-/// addresses.
+/// Settings for a county that listens on `listen` and may dial 127.0.0.0/8.
 pub(super) fn settings(county: &str, listen: &[&str]) -> NetworkSettings {
     let seed = seed(county);
     NetworkSettings {
@@ -46,14 +44,13 @@ pub(super) fn settings(county: &str, listen: &[&str]) -> NetworkSettings {
         inbound: true,
         connections_in: 128,
         connections_out: 48,
-        // The tests share one process with others that seal keys, each of which takes as much as
-        // the limit.
+        // Other tests in this process seal keys, and each can use as much memory as the default
+        // limit.
         memory_bytes_max: 16 * MEMORY_BYTES_MAX,
         topic: topic(),
     }
 }
 
-/// The topic of the tests' network.
 pub(super) fn topic() -> Topic {
     Topic::new("kreisnetz/1/0123456789abcdef/heads")
 }
@@ -76,7 +73,7 @@ impl Node {
         *self.swarm.local_peer_id()
     }
 
-    /// Waits for the address that the system gave.
+    /// Waits for the listen address assigned by the OS.
     pub(super) async fn address(&mut self) -> Multiaddr {
         let known = self.swarm.listeners().next().cloned();
         if let Some(address) = known {
@@ -95,7 +92,7 @@ impl Node {
     }
 }
 
-/// Runs the nodes until the closure returns something.
+/// Runs the nodes until the closure returns `Some`.
 pub(super) async fn until<T>(
     nodes: &mut [&mut Node],
     mut closure: impl FnMut(usize, &mut Node, SwarmEvent<Event>) -> Option<T>,
@@ -126,7 +123,7 @@ pub(super) async fn run_for(
     let _ = timeout(time, forever).await;
 }
 
-/// Connects the second node to the first and waits until both know.
+/// Connects the second node to the first and waits until both report it.
 pub(super) async fn connect(first: &mut Node, second: &mut Node) -> Multiaddr {
     let address = first.address().await;
     second.dial(first.id(), &address);
@@ -141,7 +138,7 @@ pub(super) async fn connect(first: &mut Node, second: &mut Node) -> Multiaddr {
     address
 }
 
-/// Returns the TCP port of an address.
+/// Returns the TCP or UDP port of an address.
 pub(super) fn port(address: &Multiaddr) -> u16 {
     address
         .iter()
@@ -152,7 +149,6 @@ pub(super) fn port(address: &Multiaddr) -> u16 {
         .unwrap()
 }
 
-/// Returns the peer of a county.
 pub(super) fn peer_of(county: &str) -> PeerId {
     libp2p::identity::Keypair::ed25519_from_bytes(seed(county))
         .unwrap()

@@ -1,16 +1,16 @@
-//! Uses capital letters to tell words with a meaning from stop words: *IT* is not *it*, and *Not*
-//! is not *not*.
+//! Uses capitalization to distinguish content words from stop words, e.g. *IT* from *it*, or the
+//! German noun *Not* from *not*.
 
-/// German nouns that are written as English words without meaning.
+/// German nouns that are spelled like English stop words.
 const NOUNS: [&str; 2] = ["Most", "Not"];
 
-/// What other search engines take for their syntax, and people type here too.
+/// Boolean operators that users type out of habit. These are not abbreviations.
 const OPERATORS: [&str; 6] = ["AND", "OR", "NOT", "UND", "ODER", "NICHT"];
 
-/// How a text uses capitals.
+/// Capitalization style of a text.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Capitals {
-    /// Who writes everything in capitals says nothing by them; one word alone is an abbreviation.
+    /// False for multi-word text in all caps, where case carries no information.
     are_telling: bool,
 }
 
@@ -22,7 +22,7 @@ impl Capitals {
         }
     }
 
-    /// Returns whether a word, as it was written, carries a meaning by its capitals.
+    /// Whether the capitalization of `word` marks it as an abbreviation or a noun.
     pub(crate) fn give_meaning(self, word: &str) -> bool {
         let is_abbreviation =
             || word.chars().skip(1).any(char::is_uppercase) && !OPERATORS.contains(&word);
@@ -35,7 +35,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_abbreviation_and_a_noun_have_a_meaning_and_a_shouted_sentence_has_none() {
+    fn detects_abbreviations_except_in_all_caps() {
         let has_meaning = |text: &str, word: &str| Capitals::of(text).give_meaning(word);
         assert!(
             has_meaning("IT", "IT")

@@ -1,8 +1,8 @@
-//! Decides whether a German word is a compound that contains another word.
+//! Checks whether a German compound contains a given word.
 //!
-//! It does not split every word but answers for one given part, and the rest of the word must make
-//! sense too. *Amt* is part of *Bauamt* but not of *gesamt*; *Eis* is not part of *Kreis*. The
-//! caller decides what counts as a word: a list, and the words of the index.
+//! A substring match is not enough: the remainder must also form plausible words. *Amt* is part of
+//! *Bauamt* but not of *gesamt*, and *Eis* is not part of *Kreis*. The caller supplies the known
+//! words, typically a word list plus the index vocabulary.
 
 use std::cell::RefCell;
 use std::collections::HashMap;
@@ -12,35 +12,35 @@ use super::stem::{self, without_inflection};
 use super::{Language, Word};
 use crate::limits::{COMPOUND_BASE_LETTERS_MIN, WORD_BYTES_MAX};
 
-/// What German puts between the parts of a compound.
+/// Linking elements (Fugenelemente) between the parts of a compound.
 const LINKS: [&str; 8] = ["", "s", "n", "e", "es", "en", "er", "ens"];
 
-/// What may follow the last part: endings that only inflect.
+/// Inflectional suffixes that may follow the last part.
 const ENDINGS: [&str; 12] = [
     "", "e", "n", "s", "en", "er", "es", "em", "ern", "se", "sen", "ses",
 ];
 
-/// Letters of head and front from which on a word counts as the head of a compound even if nobody
-/// knows what stands before it.
+/// Pairs of minimum lengths, `(word, preceding text)`. If both minimums of a pair are met, the word
+/// is accepted as the last part of a compound even if the preceding text is unknown.
 const HEAD_AND_FRONT_TRUSTED: [(usize, usize); 2] = [(6, 3), (5, 5)];
 
-/// Letters from which on a word counts as the beginning of a compound even if nobody knows what
-/// follows.
+/// Minimum length for a word to be accepted as the first part of a compound even if the text after
+/// it is unknown.
 const BEGINNING_LETTERS_TRUSTED: usize = 7;
 
-/// Letters from which on a word counts as the middle of a compound even if only what stands before
-/// it is known.
+/// Minimum length for a word to be accepted as a middle part of a compound if the text before it is
+/// known but the text after it is not.
 const MIDDLE_LETTERS_TRUSTED: usize = 5;
 
-/// Verb prefixes: what stands before a head and makes another word of it, no compound.
+/// Verb prefixes. These derive a new word rather than forming a compound.
 const PREFIXES: [&str; 35] = [
     "ab", "an", "auf", "aus", "be", "bei", "dar", "durch", "ein", "emp", "ent", "er", "ge", "her",
     "hin", "miss", "mit", "nach", "uber", "um", "un", "unter", "ver", "vor", "weg", "wider",
     "wieder", "zer", "zu", "hinter", "herum", "heraus", "voraus", "zuruck", "zusammen",
 ];
 
-/// The forms under which a word may stand inside a compound, shortest first; *buchen* does not
-/// stand there as *Buch*.
+/// Returns the forms that `word` can take inside a compound, shortest first. Forms with a different
+/// stem are excluded, so *buchen* does not yield *Buch*.
 pub(crate) fn bases(word: &Word) -> Vec<String> {
     let plain = stem::word(
         without_inflection(&word.surface).to_owned(),
@@ -63,22 +63,22 @@ pub(crate) fn bases(word: &Word) -> Vec<String> {
     bases
 }
 
-/// Letters of a beginning that a lexicon is asked for.
+/// Prefix length used to prefilter lexicon lookups.
 pub(crate) const BEGINNING_LETTERS: usize = 5;
 
-/// The words of which compounds are made.
+/// The set of words that can be parts of compounds.
 pub(crate) trait Lexicon {
-    /// Says whether this is a word of its own.
+    /// Whether `word` is in the lexicon.
     fn knows(&self, word: &str) -> bool;
 
-    /// Says whether a text may begin with a word of at least [`BEGINNING_LETTERS`]; no word of that
-    /// length does where it is denied. Most places in a compound are the beginning of nothing.
+    /// Fast prefilter. If `false`, `text` does not start with a known word of at least
+    /// [`BEGINNING_LETTERS`] letters. This rules out most positions in a compound.
     fn may_know_beginning(&self, text: &str) -> bool {
         let _ = text;
         true
     }
 
-    /// Says whether a word may end as a text does; none does where it is denied.
+    /// Fast prefilter. If `false`, no known word has the same ending as `text`.
     fn may_know_ending(&self, text: &str) -> bool {
         let _ = text;
         true
@@ -91,7 +91,7 @@ impl<F: Fn(&str) -> bool> Lexicon for F {
     }
 }
 
-/// A lexicon without some of its words.
+/// A lexicon with some words excluded.
 struct Without<'a> {
     lexicon: &'a dyn Lexicon,
     is_left_out: &'a dyn Fn(&str) -> bool,
@@ -111,17 +111,16 @@ impl Lexicon for Without<'_> {
     }
 }
 
-/// Looks for one word in many compounds. They begin alike, and what stands before the word is asked
-/// of the lexicon once.
+/// Searches many compounds for one word, caching lexicon lookups between them.
 pub(crate) struct Search<'a> {
     word: &'a Word,
     bases: &'a [String],
     lexicon: &'a dyn Lexicon,
-    /// Whether a front consists of known words.
+    /// Cache: whether a prefix consists of known words.
     fronts: RefCell<HashMap<&'a str, bool>>,
-    /// Whether what follows consists of known words.
+    /// Cache: whether a suffix consists of known words.
     rests: RefCell<HashMap<&'a str, bool>>,
-    /// Whether a base with a link is another word, by both.
+    /// Cache: whether `(base, link)` concatenates to a different word.
     others: RefCell<HashMap<(&'a str, &'static str), bool>>,
 }
 
@@ -137,13 +136,12 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Returns whether a compound consists of the word, in one of its bases, and other words of the
-    /// lexicon.
+    /// Whether `compound` contains one of the word's bases as a part.
     pub(crate) fn finds(&self, compound: &'a str) -> bool {
         if !compound.is_ascii() {
             return false;
         }
-        // Both are a few letters long: a searcher made for the two would cost more than looking.
+        // Naive search is faster than building a substring searcher for strings this short.
         let ends = |base: &String| base.len()..=compound.len();
         let mut splits = self
             .bases
@@ -163,7 +161,7 @@ impl<'a> Search<'a> {
     }
 }
 
-/// A compound cut where one form of a word stands in it.
+/// A compound split around an occurrence of `base`.
 struct Split<'s, 'a> {
     search: &'s Search<'a>,
     front: &'a str,
@@ -182,7 +180,8 @@ impl<'a> Split<'_, 'a> {
         is_front_known && (self.has_known_rest() || self.has_trusted_rest())
     }
 
-    /// *Landkr*, which stands before *Eis* in every *Landkreis*, ends as no word does.
+    /// Checks the ending first, which cheaply rejects prefixes such as *Landkr* (before *Eis* in
+    /// *Landkreis*).
     fn is_front_known(&self) -> bool {
         let before_link = |link: &&str| self.front.strip_suffix(*link);
         LINKS
@@ -208,12 +207,13 @@ impl<'a> Split<'_, 'a> {
             || (HEAD_AND_FRONT_TRUSTED.iter().any(is_long)
                 && is_plausible(self.front)
                 && !PREFIXES.contains(&self.front)
-                // *Gemeinsam* is *ge* before a root, and has nothing of *einsam*.
+                // Reject *ge* plus one letter: *gemeinsam* does not contain *einsam*.
                 && !(self.front.len() == 3 && self.front.starts_with("ge"))
                 && !self.is_made_of_others())
     }
 
-    /// *Landkreise* is *Land* and *Kreise*, so *Reise* is not in it.
+    /// Whether the compound can be split without `base`. *Landkreise* is *Land* + *Kreise*, so it
+    /// does not contain *Reise*.
     fn is_made_of_others(&self) -> bool {
         let whole = format!("{}{}{}", self.front, self.base, self.rest);
         is_sequence(
@@ -247,8 +247,11 @@ impl<'a> Split<'_, 'a> {
             .or_insert_with(|| is_sequence(rest, &ENDINGS, self.search.lexicon))
     }
 
-    /// *Hochwasserpegel*: between a known word and anything that can be said, five letters are no
-    /// accident; nor are seven at the beginning, as in *Energiemanagement*.
+    /// Accepts an unknown but pronounceable remainder if `base` is too long to have matched by
+    /// chance.
+    ///
+    /// `base` needs at least five letters if it follows a known word (*Hochwasserpegel*), and at
+    /// least seven if it starts the compound (*Energiemanagement*).
     fn has_trusted_rest(&self) -> bool {
         let letters = if self.front.is_empty() {
             BEGINNING_LETTERS_TRUSTED
@@ -260,8 +263,8 @@ impl<'a> Split<'_, 'a> {
             && is_plausible(self.rest)
     }
 
-    /// *Burg* and the link *er* would be *Bürger*, which is another word; *Kind* and *er* is still
-    /// *Kind*.
+    /// Whether `base` + `link` is a known word with a different stem. *Burg* + *er* is *Bürger*,
+    /// whereas *Kind* + *er* is still a form of *Kind*.
     fn is_other_word(&self, link: &'static str) -> bool {
         let is_other = || {
             let joined = format!("{}{link}", self.base);
@@ -278,7 +281,7 @@ impl<'a> Split<'_, 'a> {
     }
 }
 
-/// Returns the words a compound consists of, if all of them are known; never the compound itself.
+/// Splits a compound into two or more known words, or returns `None` if that is not possible.
 pub(crate) fn parts(compound: &str, lexicon: &dyn Lexicon) -> Option<Vec<String>> {
     let others = Without {
         lexicon,
@@ -300,14 +303,14 @@ fn is_sequence(text: &str, endings: &[&str], lexicon: &dyn Lexicon) -> bool {
     Cover::of(text, endings, lexicon).is_some()
 }
 
-/// A way to cover a text with known words and links, the longest words first.
+/// Backtracking segmentation of a text into known words and linking elements, longest match first.
 struct Cover<'a> {
     text: &'a str,
-    /// What may follow the last word.
+    /// Suffixes allowed after the last word.
     endings: &'a [&'a str],
     lexicon: &'a dyn Lexicon,
-    /// A bit for each place from which no way leads on; a word has no more than [`WORD_BYTES_MAX`]
-    /// places.
+    /// Bit set of offsets from which segmentation has already failed. Offsets never exceed
+    /// [`WORD_BYTES_MAX`].
     dead: u128,
     parts: Vec<Range<usize>>,
 }
@@ -361,7 +364,7 @@ impl<'a> Cover<'a> {
     }
 }
 
-/// Long enough for a word, and it can be pronounced.
+/// Whether `part` is long enough to be a word and contains a vowel.
 fn is_plausible(part: &str) -> bool {
     part.len() >= COMPOUND_BASE_LETTERS_MIN && part.contains(['a', 'e', 'i', 'o', 'u', 'y'])
 }
@@ -378,7 +381,7 @@ mod tests {
     }
 
     #[test]
-    fn a_word_is_found_inside_its_compounds() {
+    fn finds_word_in_compounds() {
         for (query, compound) in [
             ("Bus", "Bürgerbus"),
             ("Bus", "Rufbusverkehr"),
@@ -404,7 +407,7 @@ mod tests {
     }
 
     #[test]
-    fn letters_that_only_look_like_the_word_are_not_it() {
+    fn rejects_accidental_substrings() {
         for (query, compound) in [
             ("Amt", "gesamt"),
             ("Eis", "Kreis"),
@@ -428,7 +431,7 @@ mod tests {
     }
 
     #[test]
-    fn a_compound_falls_into_its_known_parts() {
+    fn splits_into_known_parts() {
         assert_eq!(
             parts("seniorenbus", &words::is_listed),
             Some(vec!["senioren".to_owned(), "bus".to_owned()])

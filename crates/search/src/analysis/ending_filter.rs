@@ -1,9 +1,8 @@
-//! A bit for each possible ending of three letters, which quickly rules out most texts that do not
-//! end like a known word.
+//! A bit set of three-letter word endings, used to quickly reject unknown words.
 
-/// Letters of an ending; no part of a compound is shorter.
+/// Length of an ending. Every compound part is at least this long.
 const LETTERS: usize = 3;
-/// Letters of the folded alphabet.
+/// Size of the folded alphabet (`a` to `z`).
 const ALPHABET: usize = 26;
 const BITS: usize = u64::BITS as usize;
 
@@ -12,13 +11,13 @@ const _: () = assert!(
     "every part of a compound has an ending"
 );
 
-/// The endings of some words.
+/// The set of endings of a word list.
 #[derive(Clone, Debug)]
 pub(crate) struct Endings(Box<[u64]>);
 
 impl Endings {
-    /// Says whether one of the words may end as a text does. No word ends in a text that is too
-    /// short.
+    /// Whether a word in the set may have the same ending as `text`. Always `false` if `text` is
+    /// shorter than an ending.
     pub(crate) fn may_be_of(&self, text: &str) -> bool {
         let Some(last) = text
             .len()
@@ -30,7 +29,7 @@ impl Endings {
         place(last).is_none_or(|place| self.0[place / BITS] & (1 << (place % BITS)) != 0)
     }
 
-    /// Returns the endings of these words and of others.
+    /// Returns the union of both sets.
     pub(crate) fn with(mut self, others: &Self) -> Self {
         self.0
             .iter_mut()
@@ -56,8 +55,7 @@ impl<'a> FromIterator<&'a str> for Endings {
     }
 }
 
-/// Returns the place of the bit of three letters; none where they are not all of the folded
-/// alphabet.
+/// Returns the bit index of an ending, or `None` if it has characters outside `a` to `z`.
 fn place(letters: &[u8]) -> Option<usize> {
     letters.iter().try_fold(0, |place, letter| {
         letter
@@ -71,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_may_end_a_word_is_told_by_its_last_letters() {
+    fn filters_by_last_letters() {
         let endings: Endings = ["land", "buerger", "amt", "e-akte"].into_iter().collect();
         assert!(
             endings.may_be_of("ferienland")

@@ -1,12 +1,12 @@
-//! Folds the spellings of one word into one: case, accents, and the three ways to write an umlaut.
+//! Folding: normalizes case, accents and the three spellings of German umlauts.
 
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
 use super::Language;
 
-/// Returns the word in lower case without accents; in German `ä`, `ae` and `a` become the same, and
-/// `ß` becomes `ss`.
+/// Lowercases a word and strips accents. For German, also maps `ä` and `ae` to `a` (likewise for
+/// the other umlauts), and `ß` to `ss`.
 pub(crate) fn fold(word: &str, language: Language) -> String {
     let lower: String = if word.is_ascii() {
         word.to_ascii_lowercase()
@@ -22,8 +22,8 @@ pub(crate) fn fold(word: &str, language: Language) -> String {
     }
 }
 
-/// Drops the `e` of `ae`, `oe` and `ue`; not after a vowel or `q`, so *neue*, *Bauer* and *Quelle*
-/// keep theirs.
+/// Drops the `e` from `ae`, `oe` and `ue`, unless the digraph follows a vowel or `q` (*neue*,
+/// *Bauer*, *Quelle*).
 fn without_digraphs(word: &str) -> String {
     let mut folded = String::with_capacity(word.len());
     let mut before = [' '; 2];
@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_e_of_an_umlaut_is_dropped_and_another_e_is_kept() {
+    fn drops_only_umlaut_e() {
         for (word, folded) in [
             ("Müll", "mull"),
             ("Muell", "mull"),

@@ -1,15 +1,15 @@
-//! Splits a text at blanks and punctuation into groups of letters and digits.
+//! Tokenizer that splits text at whitespace and punctuation.
 
 use std::ops::Range;
 
-/// Letters and digits joined by single hyphens, dots or the like, as byte ranges of the text.
+/// Alphanumeric runs joined by single hyphens, dots or similar, as byte ranges into the text.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Group {
     pub(crate) parts: Vec<Range<usize>>,
 }
 
-/// Returns whether a sign between two letters joins them: hyphens, the soft hyphen, dots,
-/// apostrophes, signs of gendered words.
+/// Whether `sign` joins adjacent runs: hyphens, dots, underscores, apostrophes and German gender
+/// markers.
 fn is_joiner(sign: char) -> bool {
     matches!(
         sign,
@@ -26,7 +26,7 @@ fn is_joiner(sign: char) -> bool {
     )
 }
 
-/// Returns the groups of a text in their order.
+/// Splits `text` into groups.
 pub(crate) fn split(text: &str) -> impl Iterator<Item = Group> + '_ {
     let mut rest = parts(text).peekable();
     std::iter::from_fn(move || {
@@ -64,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_joining_sign_keeps_a_group_together_and_two_end_it() {
+    fn only_single_joiner_continues_group() {
         let text = "E-Akte, digital.fit -- Rats- und Bürgerbüro";
         let groups: Vec<Vec<&str>> = split(text)
             .map(|group| group.parts.iter().map(|part| &text[part.clone()]).collect())

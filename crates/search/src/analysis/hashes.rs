@@ -1,4 +1,4 @@
-//! Hashes of known words, which quickly rule out most texts that are not words.
+//! Hash sets used to quickly reject unknown words.
 
 use std::collections::HashSet;
 use std::hash::{BuildHasher, BuildHasherDefault, Hasher, RandomState};
@@ -6,23 +6,21 @@ use std::sync::LazyLock;
 
 use super::compound::BEGINNING_LETTERS;
 
-/// A set of hashes. Their key is drawn once a process, so that nobody makes words that fall
-/// together.
+/// A set of word hashes. The hash key is random per process to prevent crafted collisions.
 pub(crate) type Hashes = HashSet<u64, BuildHasherDefault<AsItIs>>;
 
 static KEY: LazyLock<RandomState> = LazyLock::new(RandomState::new);
 
-/// Returns the hash of a word.
 pub(crate) fn hash(word: &str) -> u64 {
     KEY.hash_one(word)
 }
 
-/// Returns the hash of how a text begins; none for one that is shorter than that.
+/// Hashes the first `BEGINNING_LETTERS` bytes of `text`. Returns `None` if it is shorter.
 pub(crate) fn beginning(text: &str) -> Option<u64> {
     text.get(..BEGINNING_LETTERS).map(hash)
 }
 
-/// Takes a hash for itself.
+/// Identity hasher for values that are already hashes.
 #[derive(Default)]
 pub(crate) struct AsItIs(u64);
 

@@ -1,8 +1,7 @@
-//! Turns text into comparable words: splitting, folding, stemming, stop words, compounds and typing
-//! errors.
+//! Text analysis: tokenization, folding, stemming, stop words, compounds and typos.
 //!
 //! All functions are pure and depend only on their arguments and the word lists in `words/`. The
-//! index contains stems, so every change here needs a new [`crate::schema::INDEX_VERSION`].
+//! index stores stems, so any change here requires bumping [`crate::schema::INDEX_VERSION`].
 
 pub(crate) mod capitals;
 pub(crate) mod compound;
@@ -20,7 +19,7 @@ use crate::limits::{HYPHENATED_PARTS_MAX, WORD_BYTES_MAX};
 use capitals::Capitals;
 use groups::Group;
 
-/// The two languages that are analysed.
+/// Languages supported by the analyzer.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub(crate) enum Language {
     German,
@@ -28,7 +27,7 @@ pub(crate) enum Language {
 }
 
 impl Language {
-    /// Returns the analysis for a language tag; what is not English is read as German.
+    /// Selects the language for a tag. Anything other than English is analyzed as German.
     pub(crate) fn of(tag: &str) -> Self {
         match tag.split(['-', '_']).next() {
             Some(primary) if primary.eq_ignore_ascii_case("en") => Self::English,
@@ -37,33 +36,34 @@ impl Language {
     }
 }
 
-/// A word as it was written, folded, and the stem under which it is found.
+/// A word's folded surface form and its stem.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Word {
     pub(crate) surface: String,
     pub(crate) stem: String,
 }
 
-/// A word of a query in each language it could be of.
+/// A query word, analyzed as both German and English.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Form {
-    /// As it was typed.
+    /// The original spelling.
     pub(crate) typed: String,
     pub(crate) german: Word,
     pub(crate) english: Word,
 }
 
-/// What was typed without a blank: its parts and, when there are several, all of them as one word.
+/// A query token: its parts (e.g. between hyphens) and, if there are several, their concatenation.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Typed {
-    /// All of it, with the signs between the parts.
+    /// The full token, including separators.
     pub(crate) whole: String,
     pub(crate) parts: Vec<Form>,
     pub(crate) joined: Option<Form>,
 }
 
 impl Typed {
-    /// Returns all of it as one word; `None` for parts that make no word, such as *Tempo-30*.
+    /// Returns the token as a single word, or `None` if its parts cannot be joined, as in
+    /// *Tempo-30*.
     pub(crate) fn as_one_word(&self) -> Option<&Form> {
         self.joined
             .as_ref()
@@ -71,13 +71,13 @@ impl Typed {
     }
 }
 
-/// Returns the words of a text in their order, without stop words; a hyphenated word gives its
-/// parts and the whole.
+/// Analyzes a text, dropping stop words. A hyphenated word yields its parts and their
+/// concatenation.
 pub(crate) fn words(text: &str, language: Language) -> Vec<Word> {
     stem::words(surfaces(text, language), language)
 }
 
-/// As [`words`], without their stems.
+/// Like [`words`], but without stemming.
 pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
     let text: String = if text.is_ascii() {
         text.to_owned()
@@ -106,7 +106,7 @@ pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
     surfaces
 }
 
-/// Returns the words of a query; words without meaning in either language are left out.
+/// Tokenizes a query, dropping German and English stop words.
 pub(crate) fn typed(text: &str) -> Vec<Typed> {
     let text: String = text.nfc().collect();
     let capitals = Capitals::of(&text);
@@ -145,7 +145,7 @@ fn form(raw: &str, capitals: Capitals) -> Option<Form> {
     })
 }
 
-/// Joins the parts of a group, unless a number is among them: years and versions make no word.
+/// Concatenates the parts of a group, unless one is a number, as in years and versions.
 fn join(text: &str, group: &Group) -> Option<String> {
     let is_number = |part: &std::ops::Range<usize>| {
         text[part.clone()].bytes().all(|byte| byte.is_ascii_digit())
@@ -176,13 +176,13 @@ mod tests {
     }
 
     #[test]
-    fn a_hyphenated_word_is_found_by_its_parts_and_as_a_whole() {
+    fn hyphenated_word_yields_parts_and_whole() {
         assert_eq!(stems("der Bürger-Bus"), ["burger", "bus", "burgerbus"]);
         assert_eq!(stems("2020-2024"), ["2020", "2024"]);
     }
 
     #[test]
-    fn umlauts_have_three_spellings_and_one_stem() {
+    fn umlaut_spellings_share_stem() {
         for spelling in [
             "Fördergelder",
             "Foerdergelder",
@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn signs_of_a_query_syntax_only_separate() {
+    fn query_syntax_acts_as_separator() {
         let typed = typed("title:\"bus\" AND +(verkehr) ^2 OR kind:*");
         let surfaces: Vec<_> = typed
             .iter()
@@ -210,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gendered_plural_has_the_stem_of_the_plain_word() {
+    fn gendered_plurals_share_stem() {
         for form in [
             "Bürgerinnen",
             "BürgerInnen",

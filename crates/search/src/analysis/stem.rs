@@ -1,5 +1,4 @@
-//! Reduces words to stems with Snowball for German and English, corrected for words that are common
-//! in administrations.
+//! Snowball stemming for German and English, with corrections for common administrative vocabulary.
 
 use tantivy::tokenizer::{
     Language as Snowball, Stemmer, TextAnalyzer, TokenStream, WhitespaceTokenizer,
@@ -7,7 +6,7 @@ use tantivy::tokenizer::{
 
 use super::{Language, Word};
 
-/// Folded words whose Snowball stem joins what differs in meaning, or parts what belongs together.
+/// Stem overrides for folded words that Snowball over-stems or under-stems.
 const IRREGULAR: [(&str, &str); 25] = [
     ("arztin", "arzt"),
     ("arztinn", "arzt"),
@@ -36,7 +35,7 @@ const IRREGULAR: [(&str, &str); 25] = [
     ("zentrums", "zentrum"),
 ];
 
-/// Returns folded words with their stems, in the same order.
+/// Stems folded words, preserving their order.
 pub(crate) fn words(surfaces: Vec<String>, language: Language) -> Vec<Word> {
     let plain: Vec<String> = surfaces
         .iter()
@@ -52,8 +51,8 @@ pub(crate) fn words(surfaces: Vec<String>, language: Language) -> Vec<Word> {
         .collect()
 }
 
-/// Says whether a folded word may have a stem: few have, and this is told without the stemmer,
-/// which keeps the first letter.
+/// Cheap check whether `surface` could have the stem `stem`. Relies on Snowball preserving the
+/// first letter.
 pub(crate) fn may_be_form_of(surface: &str, stem: &str) -> bool {
     let begins_like = |other: &str| surface.as_bytes().first() == other.as_bytes().first();
     begins_like(stem)
@@ -62,7 +61,7 @@ pub(crate) fn may_be_form_of(surface: &str, stem: &str) -> bool {
             .any(|(word, irregular)| *irregular == stem && begins_like(word))
 }
 
-/// Returns one folded word with its stem.
+/// Stems a single folded word.
 pub(crate) fn word(surface: String, language: Language) -> Word {
     words(vec![surface], language)
         .pop()
@@ -72,8 +71,8 @@ pub(crate) fn word(surface: String, language: Language) -> Word {
         })
 }
 
-/// Guesses forms of a folded German verb that Snowball keeps apart: *gesperrt* has *sperren*,
-/// *angemeldet* has *anmelden*, and *bewassern* has *bewasserung*.
+/// Guesses related forms of a folded German verb that Snowball stems differently, e.g. *gesperrt* →
+/// *sperren*, *angemeldet* → *anmelden*, *bewassern* → *bewasserung*.
 pub(crate) fn derivations(surface: &str) -> Vec<Word> {
     let mut forms = Vec::new();
     let plain = without_inflection(surface);
@@ -108,7 +107,7 @@ pub(crate) fn derivations(surface: &str) -> Vec<Word> {
     words(forms, Language::German)
 }
 
-/// Strips the ending of a folded German word that only inflects it: *wohnungen* becomes *wohnung*,
+/// Strips only the inflectional suffix from a folded German word: *wohnungen* becomes *wohnung*,
 /// not *wohn*.
 pub(crate) fn without_inflection(surface: &str) -> &str {
     let plain = ungendered(surface, Language::German);
@@ -130,7 +129,8 @@ pub(crate) fn without_inflection(surface: &str) -> &str {
     }
 }
 
-/// *Bürgerinnen* and *Lehrerin* become *Bürger* and *Lehrer*; *beginnen* and *gewinnen* stay.
+/// Strips feminine suffixes (*Bürgerinnen* → *Bürger*, *Lehrerin* → *Lehrer*), but leaves verbs
+/// such as *beginnen* and *gewinnen* unchanged.
 fn ungendered(surface: &str, language: Language) -> &str {
     if language == Language::English {
         return surface;
@@ -162,7 +162,8 @@ fn corrected(plain: &str, stem: String, language: Language) -> String {
         .unwrap_or_else(|| regular(plain, stem))
 }
 
-/// *Busse* meets *Bus*, and *Kitas* meets *Kita*: endings that Snowball leaves alone.
+/// Strips plural endings that Snowball misses, so that *Busse* matches *Bus* and *Kitas* matches
+/// *Kita*.
 fn regular(plain: &str, stem: String) -> String {
     let is_loan_plural = stem == plain
         && stem.len() >= 5
@@ -205,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn forms_of_one_word_share_a_stem() {
+    fn inflected_forms_share_stem() {
         for forms in [
             ["Antrag", "Anträge", "Anträgen"],
             ["Ehrenamt", "ehrenamtlich", "Ehrenamtliche"],
@@ -228,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn words_of_different_meaning_do_not() {
+    fn unrelated_words_have_distinct_stems() {
         for (one, other) in [
             ("Bürger", "Burg"),
             ("Buch", "Buchung"),
@@ -241,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn inflection_is_stripped_and_derivation_stays() {
+    fn strips_inflection_but_not_derivation() {
         assert_eq!(without_inflection("wohnungen"), "wohnung");
         assert_eq!(without_inflection("haus"), "haus");
         assert_eq!(without_inflection("kindern"), "kind");

@@ -1,10 +1,9 @@
-//! Compares words that differ by one typing error: a letter too many, too few or wrong, or two
-//! neighbouring letters swapped.
+//! Typo detection by edit distance and phonetic similarity.
 
-/// Returns whether two different words are at most one typing error apart (optimal string alignment
-/// distance, by characters).
+/// Whether two words differ by exactly one insertion, deletion, substitution or adjacent
+/// transposition (optimal string alignment distance 1).
 ///
-/// The first letter must agree: people seldom miss it, and it keeps *Bank* and *Rank* apart.
+/// The first letter must match, since it is rarely mistyped. This keeps *Bank* and *Rank* distinct.
 pub(crate) fn is_one_error_apart(left: &str, right: &str) -> bool {
     if left == right
         || left.chars().next() != right.chars().next()
@@ -29,8 +28,8 @@ pub(crate) fn is_one_error_apart(left: &str, right: &str) -> bool {
     }
 }
 
-/// Returns whether two folded words differ only in what one cannot hear: doubled letters, *h*,
-/// *d* or *t*, *i* or *y*, *c* or *k*, *f*, *ph* or *v*.
+/// Whether two folded words sound the same. Ignores doubled letters and *h*, and equates *d*/*t*,
+/// *i*/*y*, *c*/*k* and *f*/*ph*/*v*.
 pub(crate) fn sound_alike(left: &str, right: &str) -> bool {
     sounds(left).eq(sounds(right))
 }
@@ -54,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_error_is_forgiven_and_two_are_not() {
+    fn tolerates_exactly_one_edit() {
         for (word, typed) in [
             ("antrag", "antrga"),
             ("antrag", "antrg"),

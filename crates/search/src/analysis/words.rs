@@ -1,4 +1,4 @@
-//! The word lists in `words/`, folded once at the first use.
+//! The word lists in `words/`, loaded and folded on first use.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -29,7 +29,7 @@ static PART_BEGINNINGS: LazyLock<Hashes> =
 static PART_ENDINGS: LazyLock<Endings> =
     LazyLock::new(|| PARTS.iter().map(String::as_str).collect());
 
-/// Returns whether a folded word carries no meaning in a search.
+/// Whether a folded word is a stop word.
 pub(crate) fn is_stop(word: &str, language: Language) -> bool {
     match language {
         Language::German => STOP_GERMAN.contains(word),
@@ -37,23 +37,24 @@ pub(crate) fn is_stop(word: &str, language: Language) -> bool {
     }
 }
 
-/// Returns whether a word, as it was typed, only serves to ask. *Sucht* is not *sucht*.
+/// Whether an unfolded word is a filler used to phrase a question. The verb *sucht* is one, the
+/// noun *Sucht* is not.
 pub(crate) fn is_filler(typed: &str) -> bool {
     typed != "Sucht" && FILLER.contains(&fold(typed, Language::German))
 }
 
-/// Returns whether a word fits most entries. *Helfer* only shares its stem with such a word.
+/// Whether a word is so generic that it applies to most entries. *Helfer* is exempt, as it merely
+/// shares a stem with such a word.
 pub(crate) fn is_general(word: &Word) -> bool {
     GENERAL_STEMS.contains(&word.stem) && !word.surface.starts_with("helfer")
 }
 
-/// Returns whether a word says something about the subject of an entry.
+/// Whether a word is not generic, a filler or a stop word.
 pub(crate) fn is_specific(word: &Word) -> bool {
     !is_general(word) && !FILLER.contains(&word.surface) && !STOP_GERMAN.contains(&word.surface)
 }
 
-/// Returns whether a folded word is a listed part of German compounds; its hash is given too, for
-/// whoever has it already.
+/// Whether a folded word is in the list of German compound parts. `hash` must be its hash.
 pub(crate) fn is_part(word: &str, hash: u64) -> bool {
     PART_HASHES.contains(&hash) && PARTS.contains(word)
 }
@@ -63,17 +64,17 @@ pub(crate) fn is_listed(word: &str) -> bool {
     PARTS.contains(word)
 }
 
-/// Returns whether a listed part may have a beginning, by the hash of that.
+/// Whether `beginning` is the prefix hash of a listed compound part.
 pub(crate) fn is_beginning_of_part(beginning: u64) -> bool {
     PART_BEGINNINGS.contains(&beginning)
 }
 
-/// Returns how the listed parts end.
+/// Returns the endings of the listed compound parts.
 pub(crate) fn endings_of_parts() -> &'static Endings {
     &PART_ENDINGS
 }
 
-/// Returns the listed parts of German compounds, folded, in order.
+/// Returns the listed compound parts, folded and sorted.
 pub(crate) fn parts() -> impl Iterator<Item = &'static str> {
     PARTS.iter().map(String::as_str)
 }
@@ -91,7 +92,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_lists_are_folded_and_have_no_comment_in_them() {
+    fn lists_are_folded_and_skip_comments() {
         assert!(is_stop("fur", Language::German) && is_stop("the", Language::English));
         assert!(PARTS.contains("strasse") && PARTS.contains("burger"));
         assert!(

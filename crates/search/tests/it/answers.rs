@@ -1,4 +1,4 @@
-//! Filters, facets, admission, silence, order, limits and snippets.
+//! Tests for filters, facets, admitted and inactive publishers, sort order, limits and snippets.
 
 use std::collections::BTreeSet;
 
@@ -43,7 +43,7 @@ fn filtered(base: &str, facet: &str, values: &[&str]) -> Query {
 }
 
 #[test]
-fn empty_text_finds_everything_and_the_total_counts_every_page() {
+fn blank_query_matches_everything() {
     let searcher = indexed(corpus::documents()).searcher();
     let all = ask(&searcher, &text("  "));
     assert_eq!(
@@ -66,7 +66,7 @@ fn empty_text_finds_everything_and_the_total_counts_every_page() {
 }
 
 #[test]
-fn a_filter_gives_a_subset_and_its_count_is_its_total() {
+fn facet_count_equals_filtered_total() {
     let searcher = indexed(corpus::documents()).searcher();
     for base in TEXTS {
         let open = ask(&searcher, &text(base));
@@ -91,7 +91,7 @@ fn a_filter_gives_a_subset_and_its_count_is_its_total() {
 }
 
 #[test]
-fn a_filtered_facet_shows_what_its_other_values_would_lead_to() {
+fn facet_counts_ignore_own_filter() {
     let searcher = indexed(corpus::documents()).searcher();
     let narrowed = Query {
         filters: [
@@ -113,7 +113,7 @@ fn a_filtered_facet_shows_what_its_other_values_would_lead_to() {
 }
 
 #[test]
-fn two_values_of_a_facet_are_either_and_two_facets_are_both() {
+fn hit_needs_one_value_per_facet() {
     let searcher = indexed(corpus::documents()).searcher();
     let count = |query: &Query| ask(&searcher, query).total;
     let either = count(&filtered("", "topic", &["mobility", "safety"]));
@@ -135,7 +135,7 @@ fn two_values_of_a_facet_are_either_and_two_facets_are_both() {
 }
 
 #[test]
-fn a_filter_never_makes_a_word_mean_more() {
+fn filters_do_not_affect_expansion() {
     let searcher = indexed(corpus::documents()).searcher();
     let narrowed = ask(&searcher, &filtered("Burg", "topic", &["mobility"]));
     assert_eq!(
@@ -222,7 +222,7 @@ fn silent_publishers_rank_lower_unless_still_used() {
 }
 
 #[test]
-fn updated_since_keeps_what_changed_then_or_later() {
+fn updated_since_is_inclusive() {
     let searcher = indexed(corpus::documents()).searcher();
     let last = (corpus::ROWS.len() as i64 - 1) * 1_000;
     let answer = ask(
@@ -236,7 +236,7 @@ fn updated_since_keeps_what_changed_then_or_later() {
 }
 
 #[test]
-fn order_is_by_the_asked_key_and_then_by_reference() {
+fn sorts_by_key_then_reference() {
     let searcher = indexed(corpus::documents()).searcher();
     let fresh = ask(
         &searcher,
@@ -268,7 +268,7 @@ fn order_is_by_the_asked_key_and_then_by_reference() {
 }
 
 #[test]
-fn a_word_weighs_more_in_the_title_and_more_alone_than_in_a_compound() {
+fn title_and_direct_matches_rank_higher() {
     let entry = |slug: &str, title: &str, summary: &str, adopters| Document {
         slug: slug.into(),
         reference: format!("lippe/{slug}"),
@@ -301,7 +301,7 @@ fn a_word_weighs_more_in_the_title_and_more_alone_than_in_a_compound() {
 }
 
 #[test]
-fn freshness_lifts_an_equal_hit() {
+fn recency_boosts_equal_hits() {
     let entry = |slug: &str, updated| Document {
         slug: slug.into(),
         reference: slug.into(),
@@ -343,7 +343,7 @@ fn titled(county: &str, slug: &str, title: &str) -> Document {
 }
 
 #[test]
-fn what_a_publisher_is_called_finds_its_entries_behind_those_about_the_word() {
+fn label_matches_rank_below_text_matches() {
     let documents = vec![
         titled("Regen", "dorfladen", "Dorfladen"),
         titled("Regen", "sprechstunde", "Digitale Sprechstunde"),
@@ -375,7 +375,7 @@ fn what_a_publisher_is_called_finds_its_entries_behind_those_about_the_word() {
 }
 
 #[test]
-fn an_abbreviation_in_capitals_is_no_word_without_meaning() {
+fn uppercase_abbreviation_is_not_stop_word() {
     let documents = vec![
         titled("Lippe", "support", "IT für Schulen"),
         titled("Lippe", "hilfe", "Notfalldose"),
@@ -412,7 +412,7 @@ fn an_abbreviation_in_capitals_is_no_word_without_meaning() {
 }
 
 #[test]
-fn another_word_for_what_was_typed_drags_in_no_other_sense_of_it() {
+fn synonyms_exclude_unrelated_senses() {
     let titles = [
         "Ehrenamt stärken",
         "Amt für Soziales",
@@ -444,7 +444,7 @@ fn another_word_for_what_was_typed_drags_in_no_other_sense_of_it() {
 }
 
 #[test]
-fn without_words_use_an_evaluation_and_freshness_decide_the_order() {
+fn blank_query_orders_by_boosts() {
     let documents = vec![
         titled("Lippe", "a", "Karte"),
         Document {
@@ -478,7 +478,7 @@ fn without_words_use_an_evaluation_and_freshness_decide_the_order() {
 }
 
 #[test]
-fn the_words_are_told_as_people_write_them_and_those_that_nobody_has_too() {
+fn reports_searched_and_unknown_words() {
     let searcher = indexed(corpus::documents()).searcher();
     let told = |words: &str| {
         let answer = ask(&searcher, &text(words));
@@ -510,7 +510,7 @@ fn the_words_are_told_as_people_write_them_and_those_that_nobody_has_too() {
 }
 
 #[test]
-fn terms_name_the_stems_that_were_searched() {
+fn terms_list_searched_stems() {
     let searcher = indexed(corpus::documents()).searcher();
     assert_eq!(ask(&searcher, &text("ehrenamtliche")).terms, ["ehrenamt"]);
     assert_eq!(ask(&searcher, &text("volunteers")).terms, ["volunt"]);
@@ -523,7 +523,7 @@ fn terms_name_the_stems_that_were_searched() {
 }
 
 #[test]
-fn a_snippet_marks_what_was_found() {
+fn snippet_highlights_matches() {
     let searcher = indexed(corpus::documents()).searcher();
     let answer = ask(&searcher, &text("Ehrenamt"));
     let hit = answer
@@ -541,7 +541,7 @@ fn a_snippet_marks_what_was_found() {
 }
 
 #[test]
-fn what_looks_like_query_syntax_is_only_words() {
+fn query_syntax_is_ignored() {
     let searcher = indexed(corpus::documents()).searcher();
     let plain = ask(&searcher, &text("Bürgerbus"));
     for odd in [
@@ -571,7 +571,7 @@ fn what_looks_like_query_syntax_is_only_words() {
 }
 
 #[test]
-fn bounds_of_a_query_are_refused_by_name() {
+fn rejects_queries_over_limits() {
     let searcher = indexed(corpus::documents()).searcher();
     let refused = |query: Query| searcher.search(&query).unwrap_err();
     assert!(matches!(

@@ -1,5 +1,4 @@
-//! Titles and summaries of county services, written for this test; counties are real names, their
-//! offers are not statements of them.
+//! Test corpus of county services. The county names are real, but the services are fictional.
 
 use kreisnetz_search::{Document, LocalText};
 
@@ -683,7 +682,7 @@ pub(crate) const ROWS: &[Row] = &[
     ),
 ];
 
-/// A second set of titles, written after the analysis was made to fit the first.
+/// A held-out set of titles, written after the analyzer was tuned on the first set.
 pub(crate) const SECOND: &[Row] = &[
     (
         "kleve",
@@ -921,12 +920,11 @@ pub(crate) const SECOND: &[Row] = &[
     ),
 ];
 
-/// Returns the corpus as documents; the number of a row decides its time and its adopters.
+/// Returns the corpus as documents. Timestamps and adopter counts are derived from the row index.
 pub(crate) fn documents() -> Vec<Document> {
     of(ROWS)
 }
 
-/// Returns rows as documents.
 pub(crate) fn of(rows: &[Row]) -> Vec<Document> {
     rows.iter()
         .enumerate()
@@ -934,7 +932,7 @@ pub(crate) fn of(rows: &[Row]) -> Vec<Document> {
         .collect()
 }
 
-/// Returns a publisher's key: its name, filled up.
+/// Returns the county name, zero-padded, as a publisher key.
 pub(crate) fn publisher(county: &str) -> [u8; 32] {
     let mut key = [0; 32];
     key[..county.len()].copy_from_slice(county.as_bytes());

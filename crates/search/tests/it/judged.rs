@@ -1,11 +1,11 @@
-//! Judged queries: for each, every entry of the corpus a county employee would want, by slug, and
-//! no other.
+//! Relevance judgments. Each query lists exactly the corpus entries that a county employee would
+//! expect.
 
 use kreisnetz_search::{Query, Searcher};
 
 use crate::{corpus, indexed};
 
-/// What a query tries, its text, the slugs it should find.
+/// Category, query text and expected slugs.
 type Judged = (&'static str, &'static str, &'static [&'static str]);
 
 const JUDGED: &[Judged] = &[
@@ -144,7 +144,7 @@ const JUDGED: &[Judged] = &[
     ("nonsense", "\"\" ()", &[]),
 ];
 
-/// Queries to the second set, judged before they were first run; that run had recall 0.907 and
+/// Queries for the held-out set, judged before their first run. That run had recall 0.907 and
 /// precision 1.000.
 const SECOND: &[Judged] = &[
     ("inflection", "Impftermin", &["impftermine"]),
@@ -193,7 +193,7 @@ const SECOND: &[Judged] = &[
     ("nonsense", "Zwirbelknorx", &[]),
 ];
 
-/// Share that must be reached of what should be found, and of what is found.
+/// Required recall and precision.
 const RECALL_MIN: f64 = 0.95;
 const PRECISION_MIN: f64 = 0.90;
 
@@ -214,7 +214,7 @@ fn judged_queries_reach_recall_and_precision() {
 }
 
 #[test]
-fn a_second_set_reaches_recall_and_precision() {
+fn held_out_set_reaches_recall_and_precision() {
     measure("second set", corpus::SECOND, SECOND);
 }
 

@@ -1,5 +1,5 @@
-//! The judged set of 150 and more queries over 400 titles, kept as data that others can measure on
-//! too.
+//! Relevance benchmark of over 150 judged queries on about 400 titles, stored as reusable data
+//! files.
 
 use std::path::Path;
 
@@ -7,12 +7,12 @@ use kreisnetz_search::{Document, LocalText, Query};
 
 use crate::indexed;
 
-/// Hits that a reader looks at.
+/// Rank cutoff for precision.
 const LOOKED_AT: usize = 10;
-/// Shares that must be reached: of what should be found, and of the first ten hits.
+/// Required recall and precision at 10.
 const RECALL_MIN: f64 = 0.95;
 const PRECISION_MIN: f64 = 0.90;
-/// Size of the set at least.
+/// Minimum size of the data set.
 const TITLES_MIN: usize = 390;
 const QUERIES_MIN: usize = 150;
 
@@ -48,7 +48,7 @@ fn documents() -> Vec<Document> {
 
 #[test]
 #[allow(clippy::print_stdout, clippy::cast_precision_loss)]
-fn the_judged_set_reaches_recall_and_precision_at_ten() {
+fn reaches_recall_and_precision_at_ten() {
     let (documents, queries) = (documents(), lines("queries.tsv"));
     assert!(
         documents.len() >= TITLES_MIN && queries.len() >= QUERIES_MIN,
@@ -72,8 +72,7 @@ fn the_judged_set_reaches_recall_and_precision_at_ten() {
         let found: Vec<&str> = answer.hits.iter().map(|hit| hit.slug.as_str()).collect();
         let good = found.iter().filter(|slug| wanted.contains(slug)).count();
         let first = &found[..found.len().min(LOOKED_AT)];
-        // Nothing found where nothing is wanted is right; anything found there is wrong, and so is
-        // nothing where something is wanted.
+        // An empty result has precision 1 if no hits are expected, and 0 otherwise.
         let good_first = first.iter().filter(|slug| wanted.contains(slug)).count();
         let of_nothing = if wanted.is_empty() { 1.0 } else { 0.0 };
         precisions.push(if first.is_empty() {

@@ -1,4 +1,4 @@
-//! Writing, opening again, rebuilding, and reading beside a writer.
+//! Tests for writing, reopening, rebuilding and concurrent reading.
 
 use std::fs;
 
@@ -38,7 +38,7 @@ fn filled(index: &Index, watermark: u64) {
 }
 
 #[test]
-fn the_watermark_survives_and_an_uncommitted_change_does_not() {
+fn reopen_keeps_only_committed_state() {
     let dir = tempfile::tempdir().unwrap();
     let index = Index::open_or_create(dir.path()).unwrap();
     assert_eq!(index.watermark().unwrap(), 0);
@@ -76,7 +76,7 @@ fn merging_keeps_the_watermark() {
 }
 
 #[test]
-fn a_reader_opens_beside_a_writer_and_follows_on_demand() {
+fn reader_sees_new_commits_after_reload() {
     let dir = tempfile::tempdir().unwrap();
     let index = Index::open_or_create(dir.path()).unwrap();
     filled(&index, 1);
@@ -103,7 +103,7 @@ fn a_reader_opens_beside_a_writer_and_follows_on_demand() {
 }
 
 #[test]
-fn there_is_one_writer() {
+fn writer_is_exclusive() {
     let dir = tempfile::tempdir().unwrap();
     let index = Index::open_or_create(dir.path()).unwrap();
     let first = index.writer().unwrap();
@@ -135,7 +135,7 @@ fn replacing_and_removing_leave_nothing_behind() {
 }
 
 #[test]
-fn entries_with_the_same_slug_belong_to_their_publishers() {
+fn slugs_are_scoped_by_publisher() {
     let county = |name: &str| Document {
         publisher: corpus::publisher(name),
         slug: "county".into(),
@@ -157,7 +157,7 @@ fn entries_with_the_same_slug_belong_to_their_publishers() {
 }
 
 #[test]
-fn a_rebuilt_index_gives_the_same_answers_with_the_same_scores() {
+fn rebuild_preserves_results_and_scores() {
     let used = Index::in_memory().unwrap();
     let mut writer = used.writer().unwrap();
     let documents = corpus::documents();
@@ -187,7 +187,7 @@ fn a_rebuilt_index_gives_the_same_answers_with_the_same_scores() {
 }
 
 #[test]
-fn a_missing_directory_is_missing_and_a_strange_one_must_be_rebuilt() {
+fn detects_missing_and_incompatible_index() {
     let dir = tempfile::tempdir().unwrap();
     let place = dir.path().join("index");
     assert!(matches!(
@@ -221,7 +221,7 @@ fn a_missing_directory_is_missing_and_a_strange_one_must_be_rebuilt() {
 }
 
 #[test]
-fn a_flipped_bit_and_a_lost_file_are_damage() {
+fn detects_corrupt_and_missing_files() {
     for harm in ["flip", "lose", "cut"] {
         let dir = tempfile::tempdir().unwrap();
         filled(&Index::open_or_create(dir.path()).unwrap(), 1);
@@ -253,7 +253,7 @@ fn a_flipped_bit_and_a_lost_file_are_damage() {
 }
 
 #[test]
-fn what_a_commit_left_that_was_killed_does_not_stop_the_next_one() {
+fn recovers_from_interrupted_commit() {
     let dir = tempfile::tempdir().unwrap();
     filled(&Index::open_or_create(dir.path()).unwrap(), 1);
     let meta = fs::read(dir.path().join("meta.json")).unwrap();
@@ -265,14 +265,14 @@ fn what_a_commit_left_that_was_killed_does_not_stop_the_next_one() {
             .commit(watermark)
             .map(|()| ask(&index.searcher(), "kuubu").total)
     };
-    // The files of a commit are there, and its list of files is not.
+    // Simulate a crash after the segment files were written but before `meta.json` was updated.
     remove(2).unwrap();
     fs::write(dir.path().join("meta.json"), meta).unwrap();
     assert_eq!(remove(2).unwrap(), 0);
 }
 
 #[test]
-fn a_directory_that_cannot_be_one_is_told_apart_from_damage() {
+fn unusable_directory_is_not_corruption() {
     let dir = tempfile::tempdir().unwrap();
     let file = dir.path().join("file");
     fs::write(&file, "no directory").unwrap();
@@ -283,7 +283,7 @@ fn a_directory_that_cannot_be_one_is_told_apart_from_damage() {
 }
 
 #[test]
-fn a_searcher_works_from_other_threads_while_the_writer_writes() {
+fn searches_concurrently_with_writer() {
     let index = indexed(corpus::documents());
     let mut writer = index.writer().unwrap();
     std::thread::scope(|scope| {
@@ -300,7 +300,7 @@ fn a_searcher_works_from_other_threads_while_the_writer_writes() {
 }
 
 #[test]
-fn an_entry_is_looked_up_by_its_links_until_it_is_removed() {
+fn link_lookup_skips_removed_entries() {
     let index = Index::in_memory().unwrap();
     let mut writer = index.writer().unwrap();
     let entry = |publisher: u8, slug: &str| Document {

@@ -1,4 +1,4 @@
-//! The index as its owner and its askers see it.
+//! Integration tests for the public indexing and search API.
 #![allow(clippy::unwrap_used)]
 
 mod answers;
@@ -9,7 +9,7 @@ mod lifecycle;
 
 use kreisnetz_search::{Document, Index};
 
-/// Returns an index in memory with the documents.
+/// Builds an in-memory index from `documents`.
 fn indexed(documents: Vec<Document>) -> Index {
     let index = Index::in_memory().unwrap();
     let mut writer = index.writer().unwrap();

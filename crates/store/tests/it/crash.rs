@@ -1,4 +1,4 @@
-//! The power goes at any moment of a run of publications.
+//! Power failures at arbitrary points in a series of publications.
 
 use std::collections::BTreeMap;
 
@@ -10,14 +10,13 @@ use rand_chacha::rand_core::{Rng, SeedableRng};
 use crate::disk::{Image, Machine};
 use crate::persons::{assert_whole, network, put, slug, uelzen, withdraw};
 
-/// Heads that were told to the outside, by number: none of these numbers may ever stand for another
-/// head.
+/// Digests of acknowledged heads by sequence number. These numbers must never be reused.
 type Told = BTreeMap<u64, Digest>;
 
 const PUBLICATIONS: u64 = 12;
 const IMAGES: u64 = 200;
 
-/// Publishes, withdraws every third entry again, and says so outside.
+/// Publishes a series of entries, withdrawing every third, and acknowledges each head.
 fn run(machine: &Machine, store: &mut Store) -> Told {
     let mut told = Told::new();
     for number in 1..=PUBLICATIONS {
@@ -35,7 +34,7 @@ fn run(machine: &Machine, store: &mut Store) -> Told {
     told
 }
 
-/// A machine on which a home was made and closed, so that cuts hit publications and not its making.
+/// Returns the file of an empty, closed store, so that power cuts never hit its creation.
 fn home() -> Vec<u8> {
     let machine = Machine::default();
     drop(Store::create_in(machine.store(), network()).unwrap());
@@ -46,8 +45,8 @@ fn open(machine: &Machine) -> Store {
     Store::open_in(machine.store()).expect("the store opens after a cut")
 }
 
-/// What must hold after any cut: nothing acknowledged is lost, all is whole, and the next number is
-/// a new one.
+/// Asserts that no acknowledged head was lost, the store is consistent, and the next sequence
+/// number is unused.
 fn assert_recovered(image: &Image, told: &Told, seed: &str) {
     let mut store = open(&image.machine);
     let county = uelzen();
@@ -93,7 +92,7 @@ fn assert_recovered(image: &Image, told: &Told, seed: &str) {
 }
 
 #[test]
-fn after_a_power_cut_nothing_acknowledged_is_lost_and_no_number_is_used_twice() {
+fn power_cut_preserves_acknowledged_heads() {
     let start = home();
     let machine = Machine::with_file(start.clone());
     let mut store = open(&machine);
@@ -111,7 +110,7 @@ fn after_a_power_cut_nothing_acknowledged_is_lost_and_no_number_is_used_twice() 
 }
 
 #[test]
-fn a_second_power_cut_during_the_repair_loses_nothing_either() {
+fn survives_power_cut_during_repair() {
     let start = home();
     let machine = Machine::with_file(start.clone());
     let mut store = open(&machine);
@@ -126,8 +125,7 @@ fn a_second_power_cut_during_the_repair_loses_nothing_either() {
             .publish(&mut store, vec![put("dazwischen", "bestätigt")])
             .unwrap();
         first.machine.acknowledge(between.seq);
-        // Heads of the first life that nobody was told of may be there or not; only what was told
-        // binds.
+        // Unacknowledged heads from before the first cut may have been lost, so ignore them.
         let mut told: Told = told
             .range(..=first.acknowledged)
             .map(|(number, head)| (*number, *head))

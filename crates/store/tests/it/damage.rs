@@ -1,4 +1,4 @@
-//! Bits that flipped while nobody looked.
+//! Detection of on-disk corruption.
 
 use std::path::Path;
 
@@ -33,7 +33,7 @@ fn filled() -> Vec<u8> {
     machine.file()
 }
 
-/// Everything that can be read of a county.
+/// All readable data of one county.
 #[derive(Debug, PartialEq)]
 struct All {
     head: Vec<u8>,
@@ -61,7 +61,7 @@ fn flip(file: &mut [u8], random: &mut ChaCha8Rng) -> usize {
 }
 
 #[test]
-fn a_flipped_bit_in_the_store_is_noticed_or_changes_nothing() {
+fn bit_flip_is_detected_or_harmless() {
     let files = filled();
     let store = Store::open_in(Machine::with_file(files.clone()).store()).unwrap();
     let before = [uelzen(), coesfeld()].map(|county| read_all(store.reader(), &county).unwrap());
@@ -88,7 +88,7 @@ fn a_flipped_bit_in_the_store_is_noticed_or_changes_nothing() {
     );
 }
 
-/// Writes into a table past the store, as a damaged page with a matching checksum would read.
+/// Writes directly to a table, simulating corruption that page checksums do not catch.
 fn overwrite<K: redb::Key + 'static>(path: &Path, table: &str, key: K::SelfType<'_>, value: &[u8]) {
     let database = redb::Database::open(path).unwrap();
     let transaction = database.begin_write().unwrap();
@@ -101,7 +101,7 @@ fn overwrite<K: redb::Key + 'static>(path: &Path, table: &str, key: K::SelfType<
 }
 
 #[test]
-fn an_entry_with_other_bytes_than_its_digest_is_not_given_out() {
+fn rejects_entry_with_wrong_digest() {
     let home = tempfile::tempdir().unwrap();
     let path = home.path().join("store.redb");
     let mut store = Store::create(&path, network()).unwrap();
@@ -130,7 +130,7 @@ fn an_entry_with_other_bytes_than_its_digest_is_not_given_out() {
 }
 
 #[test]
-fn a_head_that_its_publisher_did_not_sign_is_not_given_out() {
+fn rejects_head_with_wrong_signer() {
     let home = tempfile::tempdir().unwrap();
     let path = home.path().join("store.redb");
     let mut store = Store::create(&path, network()).unwrap();

@@ -1,8 +1,8 @@
-//! A machine with one file on a disk that keeps a journal of every write, so that it can be cut
-//! off at any moment.
+//! A simulated single-file disk that journals every write, so that a power cut can be replayed at
+//! any point.
 //!
-//! After a power cut only what was flushed is sure; of the rest any part may be there, down to
-//! single sectors of a page.
+//! Only flushed data is guaranteed to survive a cut. Unflushed pages may be kept, lost or torn at a
+//! sector boundary.
 
 use std::io::{self, ErrorKind};
 use std::sync::{Arc, Mutex};
@@ -11,9 +11,9 @@ use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::Rng;
 use redb::StorageBackend;
 
-/// Bytes that the disk keeps or loses together.
+/// Unit in which unflushed writes are kept, lost or torn.
 const PAGE: usize = 4096;
-/// Bytes that it never tears.
+/// Size of an atomic write.
 const SECTOR: usize = 512;
 
 #[derive(Clone, Debug, Default)]
@@ -36,18 +36,18 @@ enum Step {
         length: u64,
     },
     Sync,
-    /// Not of the disk: the outside was told so much.
+    /// Marker for the acknowledgement of a sequence number. Not a disk operation.
     Acknowledged(u64),
 }
 
-/// Which writes fail.
+/// Fault to inject.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) enum Failure {
     #[default]
     None,
-    /// The disk is full after so many more steps.
+    /// The disk becomes full after this many steps.
     FullAfter(u64),
-    /// One step fails after so many, then all is well again.
+    /// A single step fails after this many steps.
     OnceAfter(u64),
 }
 
@@ -96,8 +96,8 @@ impl Machine {
         self.0.lock().unwrap().journal.len()
     }
 
-    /// The power goes after so many steps since `start`, the state of the file when the journal
-    /// began.
+    /// Simulates a power cut after `steps` journal entries. `start` is the file content at the
+    /// start of the journal.
     pub(crate) fn cut(&self, start: &[u8], steps: usize, random: &mut ChaCha8Rng) -> Image {
         let mut durable = start.to_vec();
         let mut pending = Vec::new();
@@ -177,7 +177,7 @@ fn apply(file: &mut Vec<u8>, step: &Step) {
     }
 }
 
-/// Keeps each page of an unflushed write, loses it, or tears it.
+/// Randomly keeps, drops or tears each page of an unflushed write.
 fn apply_some(file: &mut Vec<u8>, step: &Step, random: &mut ChaCha8Rng) {
     let Step::Write { offset, data } = step else {
         if random.next_u32().is_multiple_of(2) {

@@ -1,4 +1,4 @@
-//! Erased and blocked entries, deleted catalogs, and the bytes that they leave in the file.
+//! Erasing, blocking and deleting data, and checking that it leaves no trace in the file.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -39,7 +39,7 @@ fn machine(county: &County, changes: &[Change]) -> Store {
     store
 }
 
-/// A node with a store on the disk, and Uelzen's machine from which it replicates.
+/// A node with an on-disk store that replicates from Uelzen's store, `origin`.
 struct Holder {
     store: Store,
     origin: Store,
@@ -69,7 +69,7 @@ impl Holder {
         self.take(catalog(&self.origin, &uelzen()));
     }
 
-    /// Verifies without knowing the blocks, like a pull that was under way when they came.
+    /// Verifies and stores a catalog ignoring blocks, like a pull that started before they arrived.
     fn take(&mut self, catalog: Delta) {
         let update = catalog.verify(&[], |_| None).unwrap();
         self.store.put(&update).unwrap();
@@ -90,7 +90,7 @@ impl Holder {
         assert_eq!(self.store.block_entries(&blocked).unwrap().len(), 1);
     }
 
-    /// Does what the node does periodically. Returns whether the file was rewritten.
+    /// Runs the node's periodic cleanup. Returns whether the file was rewritten.
     fn sweep(&mut self, now: Timestamp) -> bool {
         self.store.expire_erasures(now).unwrap();
         let is_needed = self.store.reader().needs_rewrite().unwrap();
@@ -111,7 +111,7 @@ impl Holder {
 }
 
 #[test]
-fn erasure_hides_all_versions_at_once_and_destroys_them_after_30_days() {
+fn erasure_hides_now_and_destroys_later() {
     let (mut holder, second) = (Holder::new(), format!("{MARKER} 2"));
     holder.receive(vec![put("kuubu", MARKER), put("bus", "1")]);
     holder.pin("kuubu", MARKER);
@@ -152,7 +152,7 @@ fn later_reason_erases_too() {
 }
 
 #[test]
-fn nobody_erases_the_entries_of_another_publisher() {
+fn erasure_spares_other_publishers() {
     let mut holder = Holder::new();
     holder.receive(vec![put("kuubu", "1")]);
     holder.pin("kuubu", "1");
@@ -167,7 +167,7 @@ fn nobody_erases_the_entries_of_another_publisher() {
 }
 
 #[test]
-fn stream_of_erasures_causes_few_rewrites_and_snapshots() {
+fn erasure_flood_is_bounded() {
     let mut holder = Holder::new();
     let times = (0..40).map(|step| NOW.plus(step * step * 600));
     let times = Vec::from_iter(times);
@@ -185,7 +185,7 @@ fn stream_of_erasures_causes_few_rewrites_and_snapshots() {
 }
 
 #[test]
-fn wrong_time_of_receipt_restarts_the_quarantine() {
+fn wrong_receipt_time_restarts_quarantine() {
     for received in [Timestamp::from_seconds(DAY), NOW.plus(3650 * DAY)] {
         let mut holder = Holder::new();
         holder.store.set_time(received);
@@ -198,7 +198,7 @@ fn wrong_time_of_receipt_restarts_the_quarantine() {
 }
 
 #[test]
-fn loser_is_served_and_merged_without_its_erased_entry() {
+fn loser_omits_erased_entry() {
     let base = put("kuubu", MARKER);
     let lost = machine(&uelzen(), &[base.clone(), put("bus", "1")]);
     let mut owner = machine(&uelzen(), &[base, put("rad", "1"), erase("kuubu")]);
@@ -231,7 +231,7 @@ fn erased_entry_never_becomes_a_draft() {
 }
 
 #[test]
-fn blocked_entry_is_destroyed_and_never_stored_again() {
+fn blocked_entry_is_destroyed_permanently() {
     let mut holder = Holder::new();
     holder.receive(vec![put("kuubu", MARKER), put("bus", "1")]);
     holder.pin("kuubu", MARKER);
@@ -271,7 +271,7 @@ fn block_ends_a_quarantine() {
 }
 
 #[test]
-fn owner_of_a_blocked_entry_can_publish_merge_and_withdraw() {
+fn owner_keeps_publishing_after_block() {
     let uelzen = uelzen();
     let mut owner = machine(&uelzen, &[put("kuubu", "1")]);
     let blocked = BTreeSet::from([(uelzen.id(), slug("kuubu"))]);
@@ -292,7 +292,7 @@ fn owner_of_a_blocked_entry_can_publish_merge_and_withdraw() {
 }
 
 #[test]
-fn stopped_node_hides_blocks_that_it_has_not_applied() {
+fn reader_hides_unapplied_blocks() {
     let mut holder = Holder::new();
     holder.receive(vec![put("kuubu", MARKER)]);
     holder.pin("kuubu", MARKER);
@@ -312,7 +312,7 @@ fn stopped_node_hides_blocks_that_it_has_not_applied() {
 }
 
 #[test]
-fn deleted_catalog_leaves_nothing_and_can_be_pulled_again() {
+fn delete_catalog_then_pull_again() {
     let mut holder = Holder::new();
     holder.receive(vec![put("a", MARKER), put("b", MARKER), put("c", MARKER)]);
     holder.pin("a", MARKER);
@@ -331,7 +331,7 @@ fn deleted_catalog_leaves_nothing_and_can_be_pulled_again() {
 }
 
 #[test]
-fn interrupted_rewrite_is_repeated_and_later_writes_are_durable() {
+fn interrupted_rewrite_is_retried() {
     let mut holder = Holder::new();
     holder.receive(vec![put("kuubu", MARKER), put("bus", "1")]);
     holder.block("kuubu");

@@ -1,4 +1,4 @@
-//! Opening store files, and its errors.
+//! Creating and opening store files.
 
 use std::process::Command;
 
@@ -6,7 +6,7 @@ use kreisnetz_store::{OpenError, Reader, Store};
 
 use crate::persons::{assert_whole, network, put, uelzen};
 
-/// Set for the process that is killed: the home in which it publishes.
+/// Environment variable that passes the home directory to the child process.
 const VICTIM: &str = "KREISNETZ_STORE_VICTIM";
 
 struct Home(tempfile::TempDir);
@@ -26,7 +26,7 @@ impl Home {
 }
 
 #[test]
-fn what_was_published_is_there_after_closing_and_can_be_read_without_a_writer() {
+fn reopens_read_only_after_close() {
     let home = Home::new();
     let mut store = home.create();
     uelzen()
@@ -54,7 +54,7 @@ fn what_was_published_is_there_after_closing_and_can_be_read_without_a_writer() 
 }
 
 #[test]
-fn a_store_that_is_there_is_not_made_again_and_one_that_is_not_there_is_missing() {
+fn reports_missing_and_existing_file() {
     let home = Home::new();
     assert!(matches!(
         Store::open(&home.store()),
@@ -77,7 +77,7 @@ fn a_store_that_is_there_is_not_made_again_and_one_that_is_not_there_is_missing(
 }
 
 #[test]
-fn what_an_interrupted_making_left_behind_does_not_hinder_the_next() {
+fn create_replaces_unfinished_file() {
     let home = Home::new();
     std::fs::write(home.store().with_extension("redb.unfinished"), b"half").unwrap();
     drop(home.create());
@@ -86,7 +86,7 @@ fn what_an_interrupted_making_left_behind_does_not_hinder_the_next() {
 
 #[cfg(unix)]
 #[test]
-fn only_the_owner_may_read_the_files() {
+fn file_mode_is_owner_only() {
     use std::os::unix::fs::PermissionsExt;
 
     let home = Home::new();
@@ -99,7 +99,7 @@ fn only_the_owner_may_read_the_files() {
 }
 
 #[test]
-fn a_file_that_is_no_store_is_damaged_and_left_as_it_is() {
+fn invalid_file_is_rejected_unmodified() {
     let home = Home::new();
     for bytes in [&b""[..], b"redb", &[0; 9_000], &[0xa5; 100_000]] {
         std::fs::write(home.store(), bytes).unwrap();
@@ -117,7 +117,7 @@ fn a_file_that_is_no_store_is_damaged_and_left_as_it_is() {
 }
 
 #[test]
-fn a_store_of_a_later_layout_is_refused_for_reading_and_writing() {
+fn rejects_newer_layout() {
     let home = Home::new();
     drop(home.create());
     let database = redb::Database::open(home.store()).unwrap();
@@ -141,8 +141,7 @@ fn a_store_of_a_later_layout_is_refused_for_reading_and_writing() {
     );
 }
 
-/// Not a test of its own: the process that the next one kills. It says what it published, and goes
-/// on.
+/// Child process for the next test. Publishes in a loop and prints each head to stderr.
 #[test]
 #[ignore = "the child process of another test"]
 fn a_victim_publishes_until_it_is_killed() {
@@ -159,7 +158,7 @@ fn a_victim_publishes_until_it_is_killed() {
 }
 
 #[test]
-fn a_killed_process_loses_nothing_that_it_acknowledged_and_its_store_asks_for_a_repair() {
+fn kill_preserves_acknowledged_heads() {
     use std::{
         collections::BTreeMap,
         io::{BufRead, BufReader},
@@ -193,7 +192,7 @@ fn a_killed_process_loses_nothing_that_it_acknowledged_and_its_store_asks_for_a_
             assert_eq!(before, None, "the number {seq} was used twice");
             heard += 1;
             if heard == 2 * round {
-                // On Unix this is SIGKILL; what it still wrote to the pipe before is read on.
+                // SIGKILL on Unix. Keep reading whatever is left in the pipe.
                 victim.kill().unwrap();
             }
         }

@@ -1,4 +1,4 @@
-//! Losing catalogs at other nodes; repair, alarm and recovery at the publisher's node.
+//! Fork handling: losing catalogs on peers, and repair, alarm and recovery on the publisher's node.
 
 use kreisnetz_catalog::{Change, Conflict, Content, Delta, Leaf, RevisionError, Since};
 use kreisnetz_identity::Digest;
@@ -8,7 +8,7 @@ use kreisnetz_store::{
 
 use crate::persons::{NOW, assert_whole, delta, entry, put, slug, store_of, uelzen, withdraw_for};
 
-/// Returns a machine of Uelzen that has published `kuubu`, and then each of these changes.
+/// Returns a store in which Uelzen has published `kuubu`, followed by one head per change.
 fn machine(changes: &[Change]) -> Store {
     let mut store = store_of(&[]);
     for change in [put("kuubu", "1")].iter().chain(changes) {
@@ -112,7 +112,7 @@ fn recall_survives_a_restored_snapshot() {
 }
 
 #[test]
-fn clones_come_to_rest() {
+fn clones_converge() {
     let (mut a, mut b) = (machine(&[put("a", "1")]), machine(&[put("b", "1")]));
     let mut signed = Vec::new();
     for _ in 0..3 {
@@ -260,7 +260,7 @@ fn losers_are_few_and_expire() {
 }
 
 #[test]
-fn keeps_the_highest_conflict_of_the_stored_epoch() {
+fn keeps_highest_conflict_of_current_epoch() {
     let conflict = |epoch, seq| {
         let head = |text| {
             uelzen()
@@ -282,7 +282,7 @@ fn keeps_the_highest_conflict_of_the_stored_epoch() {
 }
 
 #[test]
-fn predecessor_of_a_merged_head_cannot_revive_a_recall() {
+fn merged_predecessor_cannot_revive_recall() {
     let recall = [withdraw_for("kuubu", "recall")];
     let fixed = machine(&[recall[0].clone(), put("kuubu", "2")]);
     let mut restored = machine(&[]);
@@ -302,7 +302,7 @@ fn predecessor_of_a_merged_head_cannot_revive_a_recall() {
 }
 
 #[test]
-fn harmless_heads_cannot_hide_the_latest() {
+fn alarm_lists_first_and_latest_heads() {
     let mut store = machine(&[]);
     for seq in 2..50 {
         let head = uelzen().whole(&[], Vec::new(), seq, &[]).head().clone();

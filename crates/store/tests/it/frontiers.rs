@@ -1,4 +1,4 @@
-//! The frontiers of one's own heads: kept compactly, and each exactly the one that its head names.
+//! Storage of the frontiers that this node's heads commit to.
 
 use std::collections::BTreeMap;
 
@@ -56,7 +56,7 @@ fn only_the_last_frontiers_are_kept() {
 }
 
 #[test]
-fn a_witness_is_the_word_of_the_newest_own_head_and_since_when_that_of_the_first() {
+fn selects_newest_and_earliest_witness() {
     let mut store = store_of(&[]);
     for seen in [
         vec![item(1, 5)],
@@ -90,7 +90,7 @@ fn a_witness_is_the_word_of_the_newest_own_head_and_since_when_that_of_the_first
 }
 
 #[test]
-fn an_own_head_witnesses_a_head_that_is_really_held() {
+fn witnesses_stored_head() {
     let mut store = store_of(&[]);
     store.put_identity(coesfeld().identity()).unwrap();
     let head = coesfeld().whole(&[], vec![put("kuubu", "1")], 1, &[]);
@@ -110,7 +110,7 @@ fn an_own_head_witnesses_a_head_that_is_really_held() {
 }
 
 #[test]
-fn a_frontier_with_a_changed_item_is_found_damaged() {
+fn detects_corrupt_frontier() {
     let home = tempfile::tempdir().unwrap();
     let path = home.path().join("store.redb");
     let mut store = Store::create(&path, network()).unwrap();
@@ -144,7 +144,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(16))]
 
     #[test]
-    fn every_kept_frontier_gives_the_seen_root_of_its_head(
+    fn kept_frontiers_match_seen_root(
         steps in proptest::collection::vec(proptest::collection::btree_map(0_u8..12, 1_u64..4, 0..12), 1..90),
     ) {
         let mut store = store_of(&[]);

@@ -1,4 +1,4 @@
-//! The disk is full, or fails once, at any step of a run of publications.
+//! A full disk or a single I/O error at every step of a series of publications.
 
 use kreisnetz_store::{OpenError, PublishError, StorageFault, Store};
 
@@ -11,7 +11,7 @@ fn home() -> Vec<u8> {
     machine.file()
 }
 
-/// Publishes until something fails; returns the last number that was acknowledged, and the failure.
+/// Publishes until an error occurs. Returns the last acknowledged sequence number and the error.
 fn publish_until_it_fails(machine: &Machine) -> (u64, Option<StorageFault>) {
     let mut acknowledged = 0;
     let mut store = match Store::open_in(machine.store()) {
@@ -54,7 +54,7 @@ fn assert_goes_on(machine: &Machine, acknowledged: u64, context: &str) {
 }
 
 #[test]
-fn a_full_disk_is_told_as_such_and_once_there_is_space_the_node_goes_on() {
+fn reports_and_recovers_from_full_disk() {
     let start = home();
     let mut failures = 0;
     for step in 0.. {
@@ -74,7 +74,7 @@ fn a_full_disk_is_told_as_such_and_once_there_is_space_the_node_goes_on() {
 }
 
 #[test]
-fn a_single_failing_step_at_any_place_loses_nothing() {
+fn single_io_error_loses_nothing() {
     let start = home();
     for step in 0.. {
         let machine = Machine::with_file(start.clone());

@@ -1,4 +1,4 @@
-//! What an index is told about changes.
+//! The change log, as read by an index.
 
 use kreisnetz_store::{CHANGES_MAX, Changes, Store};
 
@@ -15,7 +15,7 @@ fn slugs_since(store: &Store, watermark: u64) -> Vec<(u64, String)> {
 }
 
 #[test]
-fn an_index_that_lags_is_told_what_changed_since() {
+fn returns_changes_since_watermark() {
     let uelzen = uelzen();
     let mut store = store_of(&[&uelzen]);
     assert_eq!(slugs_since(&store, 0), []);
@@ -55,7 +55,7 @@ fn an_index_that_lags_is_told_what_changed_since() {
 }
 
 #[test]
-fn an_index_of_another_store_has_to_begin_anew() {
+fn foreign_watermark_requires_rebuild() {
     let store = store_of(&[]);
     assert_eq!(
         store.reader().changes_since(7, 100).unwrap(),
@@ -64,7 +64,7 @@ fn an_index_of_another_store_has_to_begin_anew() {
 }
 
 #[test]
-fn an_index_that_lags_too_far_has_to_begin_anew() {
+fn stale_watermark_requires_rebuild() {
     let uelzen = uelzen();
     let mut store = store_of(&[&uelzen]);
     let mut sequence = 0;
@@ -97,7 +97,7 @@ fn an_index_that_lags_too_far_has_to_begin_anew() {
     assert_eq!(oldest[0].sequence, sequence - CHANGES_MAX + 1);
 }
 
-/// As many entries as a catalog may have, all of them changed by each head.
+/// Returns an update that changes every entry of a maximum-size catalog.
 fn full_catalog(county: &County, seq: u64) -> kreisnetz_catalog::VerifiedUpdate {
     let changes = (0..kreisnetz_catalog::ENTRIES_MAX)
         .map(|number| put(&format!("dienst-{number}"), "kurz"))
@@ -106,7 +106,7 @@ fn full_catalog(county: &County, seq: u64) -> kreisnetz_catalog::VerifiedUpdate 
 }
 
 #[test]
-fn a_new_epoch_logs_no_rev_for_unchanged_entries() {
+fn new_epoch_omits_unchanged_revs() {
     let uelzen = uelzen();
     let mut store = store_of(&[&uelzen]);
     let entries = |text| vec![put("kuubu", "Nachnutzung"), put("radweg", text)];

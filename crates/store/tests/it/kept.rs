@@ -1,4 +1,4 @@
-//! The version that was adopted stays, whatever its publisher does.
+//! Adopted versions stay pinned when their publisher replaces or withdraws them.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +18,8 @@ fn versions<const N: usize>(digests: [Digest; N]) -> BTreeSet<KeptVersion> {
         .into()
 }
 
-/// Uelzen offers kuubu, then another version of it.
+/// Returns a store that has received two versions of `kuubu`. If `keep` is set, the first is
+/// pinned.
 fn store_with_kuubu(uelzen: &County, keep: bool) -> Store {
     let mut store = store_of(&[uelzen]);
     let first = uelzen.whole(&[], vec![put("kuubu", "2.1.0")], 1, &[]);
@@ -34,7 +35,7 @@ fn store_with_kuubu(uelzen: &County, keep: bool) -> Store {
 }
 
 #[test]
-fn a_replaced_entry_stays_where_it_was_adopted_and_goes_where_it_was_not() {
+fn replaced_entry_survives_only_if_pinned() {
     let uelzen = uelzen();
     let (digest, bytes) = kuubu("2.1.0");
     let store = store_with_kuubu(&uelzen, true);
@@ -54,7 +55,7 @@ fn a_replaced_entry_stays_where_it_was_adopted_and_goes_where_it_was_not() {
 }
 
 #[test]
-fn a_withdrawn_entry_stays_with_its_adopter_until_the_adoption_is_gone() {
+fn withdrawn_entry_survives_until_unpinned() {
     let uelzen = uelzen();
     let (digest, bytes) = kuubu("2.1.0");
     let mut store = store_with_kuubu(&uelzen, true);
@@ -80,7 +81,7 @@ fn a_withdrawn_entry_stays_with_its_adopter_until_the_adoption_is_gone() {
 }
 
 #[test]
-fn what_is_kept_and_listed_goes_with_the_last_of_both() {
+fn unpinning_spares_listed_entry() {
     let uelzen = uelzen();
     let (digest, bytes) = kuubu("2.2.0");
     let mut store = store_with_kuubu(&uelzen, true);

@@ -1,4 +1,4 @@
-//! The store, through crashes, full disks and flipped bits.
+//! Integration tests for the store, including crashes, full disks and corruption.
 
 #![allow(clippy::unwrap_used)]
 

@@ -1,4 +1,4 @@
-//! The catalog is a function of the set of heads, not of their order of arrival.
+//! The stored catalog depends only on the set of heads, not on their arrival order.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +10,8 @@ use proptest::sample::select;
 
 use crate::persons::{assert_whole, coesfeld, put, store_of, uelzen, withdraw_for};
 
-/// Catalogs of two counties with few epochs, numbers and slugs, so that they often collide.
+/// Generates catalogs of two counties from a small set of epochs, sequence numbers and slugs, so
+/// that collisions are frequent.
 fn update() -> impl Strategy<Value = VerifiedUpdate> {
     let leaves =
         proptest::collection::btree_map(0_u8..4, select(&["a", "b", "mistake", "recall"]), 0..4);
@@ -61,7 +62,7 @@ proptest! {
             listed.extend(leaves.iter().filter_map(Leaf::entry).map(|(digest, _)| digest));
         }
         prop_assert_eq!(store.reader().figures().unwrap().entries, listed.len() as u64);
-        // Once the losers have expired, nothing is left of the other heads.
+        // Once the losers have expired, only entries of the winning heads remain.
         for now in [0, LOSER_SECONDS] {
             store.expire_losers(Timestamp::from_seconds(now)).unwrap();
         }

@@ -1,4 +1,4 @@
-//! Counties with their keys, always the same, and catalogs that they signed.
+//! Fixtures: counties with deterministic keys, and their signed catalogs.
 
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -56,7 +56,7 @@ pub(crate) fn county(seed: u8, ags: &str, name: &str) -> County {
     }
 }
 
-/// The store of a new home, in memory, which knows these counties.
+/// Creates an in-memory store containing the identities of these counties.
 pub(crate) fn store_of(counties: &[&County]) -> Store {
     let mut store = Store::create_in(InMemoryBackend::new(), network()).unwrap();
     for county in counties {
@@ -128,7 +128,7 @@ impl County {
         }
     }
 
-    /// Signs a head with any fields.
+    /// Signs a head after applying `edit` to it.
     pub(crate) fn sign(&self, edit: impl FnOnce(&mut Head)) -> Verified<Head> {
         let mut head = Head::first(&self.signer, NOW);
         edit(&mut head);
@@ -139,8 +139,8 @@ impl County {
         .unwrap()
     }
 
-    /// The catalog after `held`, with any number, as another node verified it. `known` has the
-    /// entries of `held`.
+    /// Applies `changes` to `held` and returns the result as a verified full catalog with sequence
+    /// number `seq`. `known` contains the entries of `held`.
     pub(crate) fn whole(
         &self,
         held: &[Leaf],
@@ -216,8 +216,8 @@ impl County {
     }
 }
 
-/// Asserts that everything stored of a publisher verifies: the head, its root over the leaves,
-/// every entry; returns the head's number.
+/// Verifies a publisher's stored head, Merkle root and entries. Returns the sequence number, or 0
+/// if no catalog is stored.
 pub(crate) fn assert_whole(reader: &Reader, publisher: &PublisherId) -> u64 {
     let Some(serving) = reader.delta(publisher, Since::Nothing).unwrap() else {
         return 0;

@@ -1,4 +1,4 @@
-//! Signing the own catalog.
+//! Publishing this node's catalog.
 
 use kreisnetz_catalog::{Change, RevisionError};
 use kreisnetz_store::{PublishError, Store};
@@ -24,7 +24,7 @@ fn renewal_keeps_the_root() {
 }
 
 #[test]
-fn refused_change_takes_no_number() {
+fn rejected_change_consumes_no_seq() {
     let mut store = store_of(&[]);
     let refused = uelzen().publish(&mut store, vec![withdraw("kuubu")]);
     assert!(matches!(
@@ -51,7 +51,7 @@ fn refused_change_takes_no_number() {
 }
 
 #[test]
-fn only_ordinary_tombstones_are_purged_after_180_days() {
+fn purges_ordinary_tombstones_after_180_days() {
     let (county, mut store) = (uelzen(), store_of(&[]));
     let reasons = ["legal", "mistake", "personal-data", "recall"];
     county
@@ -81,7 +81,7 @@ fn only_ordinary_tombstones_are_purged_after_180_days() {
 }
 
 #[test]
-fn withdrawal_can_become_a_recall_but_not_the_reverse() {
+fn withdrawal_upgrades_to_recall_only() {
     let mut store = store_of(&[]);
     let mut publish = |change| uelzen().publish(&mut store, vec![change]).is_ok();
     assert!(publish(put("kuubu", "1")) && publish(withdraw("kuubu")));

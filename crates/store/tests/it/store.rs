@@ -1,4 +1,4 @@
-//! What the store takes, what it refuses, and what it gives back.
+//! Storing, rejecting and reading updates.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use crate::persons::{
 };
 
 #[test]
-fn what_was_put_is_read_back_as_it_was_signed() {
+fn update_round_trips() {
     let uelzen = uelzen();
     let mut store = store_of(&[&uelzen]);
     let update = uelzen.whole(
@@ -59,7 +59,7 @@ fn what_was_put_is_read_back_as_it_was_signed() {
 }
 
 #[test]
-fn the_same_head_again_changes_nothing() {
+fn put_is_idempotent() {
     let uelzen = uelzen();
     let mut store = store_of(&[&uelzen]);
     let update = uelzen.whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
@@ -69,7 +69,7 @@ fn the_same_head_again_changes_nothing() {
 }
 
 #[test]
-fn a_head_of_an_identity_that_was_never_stored_is_refused() {
+fn rejects_unknown_identity() {
     let mut store = store_of(&[&coesfeld()]);
     let update = uelzen().whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
     assert!(matches!(
@@ -80,7 +80,7 @@ fn a_head_of_an_identity_that_was_never_stored_is_refused() {
 }
 
 #[test]
-fn a_withdrawn_entry_loses_its_bytes_at_once_and_keeps_its_tombstone() {
+fn withdrawal_deletes_entry_and_keeps_tombstone() {
     let uelzen = uelzen();
     let mut store = store_of(&[&uelzen]);
     let first = uelzen.whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
@@ -103,7 +103,7 @@ fn a_withdrawn_entry_loses_its_bytes_at_once_and_keeps_its_tombstone() {
 }
 
 #[test]
-fn bytes_that_two_counties_list_stay_until_the_last_one_withdraws() {
+fn shared_entry_survives_until_last_withdrawal() {
     let counties = [uelzen(), coesfeld()];
     let mut store = store_of(&counties.each_ref());
     let firsts = counties
@@ -127,7 +127,7 @@ fn bytes_that_two_counties_list_stay_until_the_last_one_withdraws() {
 }
 
 #[test]
-fn an_update_that_counts_on_bytes_which_went_meanwhile_is_refused_as_a_whole() {
+fn rejects_update_with_missing_entry() {
     let counties = [uelzen(), coesfeld()];
     let mut store = store_of(&counties.each_ref());
     let first = counties[0].whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
@@ -154,7 +154,7 @@ fn an_update_that_counts_on_bytes_which_went_meanwhile_is_refused_as_a_whole() {
 }
 
 #[test]
-fn of_several_updates_a_refused_one_does_not_hold_up_the_others() {
+fn rejected_update_does_not_fail_batch() {
     let counties = [
         uelzen(),
         coesfeld(),
@@ -174,7 +174,7 @@ fn of_several_updates_a_refused_one_does_not_hold_up_the_others() {
 }
 
 #[test]
-fn a_delta_gives_only_what_is_newer_and_applies_at_the_other_side() {
+fn delta_contains_only_newer_entries() {
     let uelzen = uelzen();
     let (mut here, mut there) = (store_of(&[&uelzen]), store_of(&[&uelzen]));
     let first = uelzen.whole(
@@ -232,7 +232,7 @@ fn a_delta_gives_only_what_is_newer_and_applies_at_the_other_side() {
 }
 
 #[test]
-fn a_catalog_is_handed_out_in_the_order_of_its_leaves_wherever_its_entries_lie() {
+fn serves_entries_in_leaf_order() {
     let counties = [uelzen(), coesfeld()];
     let mut store = store_of(&counties.each_ref());
     let expect = |store: &Store, expected: &BTreeMap<String, String>| {
@@ -251,7 +251,8 @@ fn a_catalog_is_handed_out_in_the_order_of_its_leaves_wherever_its_entries_lie()
                 .collect::<Vec<_>>()
         );
     };
-    // Coesfeld's bytes lie before, between and after, one of them is Uelzen's as well.
+    // Store Coesfeld's entries first, so that Uelzen's are not contiguous. One entry is shared by
+    // both.
     store
         .put(&counties[1].whole(
             &[],
@@ -288,7 +289,7 @@ fn a_catalog_is_handed_out_in_the_order_of_its_leaves_wherever_its_entries_lie()
 }
 
 #[test]
-fn a_delta_being_served_stays_whole_while_the_catalog_moves_on() {
+fn served_delta_is_a_snapshot() {
     let uelzen = uelzen();
     let mut store = store_of(&[&uelzen]);
     let first = uelzen.whole(&[], vec![put("kuubu", "alt")], 1, &[]);
@@ -309,7 +310,7 @@ fn a_delta_being_served_stays_whole_while_the_catalog_moves_on() {
 }
 
 #[test]
-fn of_others_the_last_64_heads_are_kept_and_of_oneself_all() {
+fn trims_history_of_other_publishers_only() {
     let counties = [uelzen(), coesfeld()];
     let mut store = store_of(&counties.each_ref());
     store.set_own(&counties[0].id()).unwrap();
@@ -335,7 +336,7 @@ fn of_others_the_last_64_heads_are_kept_and_of_oneself_all() {
 }
 
 #[test]
-fn what_is_remembered_of_peers_is_replaced_by_name() {
+fn remember_replaces_previous_value() {
     let mut store = store_of(&[]);
     store.remember("anchors", b"Coesfeld").unwrap();
     store.remember("anchors", b"Uelzen").unwrap();
@@ -347,7 +348,7 @@ fn what_is_remembered_of_peers_is_replaced_by_name() {
 }
 
 #[test]
-fn the_leaves_of_a_large_catalog_are_the_committed_ones_after_a_transaction_was_dropped() {
+fn leaf_cache_ignores_aborted_transaction() {
     let uelzen = uelzen();
     let mut store = store_of(&[&uelzen]);
     let all = |text| {

@@ -1,5 +1,4 @@
-//! Witnesses that other counties gave: the newest of each is kept, and no more than there is room
-//! for.
+//! Replacement and eviction of witnesses from other counties.
 
 use kreisnetz_catalog::{FrontierItem, VerifiedWitness, seen_root};
 use kreisnetz_identity::{Digest, PublisherId};
@@ -9,7 +8,7 @@ use crate::persons::{County, DAY, NOW, coesfeld, county, store_of};
 
 const UELZEN: PublisherId = PublisherId::from_bytes([7; 32]);
 
-/// The word of a county, given on a day, that it had seen a head of Uelzen.
+/// Returns a witness, signed by `by` on `day`, for Uelzen's head `seq`.
 fn word(by: &County, seq: u64, day: u64) -> VerifiedWitness {
     let item = FrontierItem {
         publisher: UELZEN,
@@ -22,7 +21,7 @@ fn word(by: &County, seq: u64, day: u64) -> VerifiedWitness {
 }
 
 #[test]
-fn a_newer_head_replaces_and_of_the_same_head_the_first_word_stays() {
+fn prefers_newer_head_then_earlier_witness() {
     let coesfeld = coesfeld();
     let mut store = store_of(&[&coesfeld]);
     let steps = [
@@ -47,7 +46,7 @@ fn a_newer_head_replaces_and_of_the_same_head_the_first_word_stays() {
 }
 
 #[test]
-fn a_witness_whose_identity_is_not_stored_is_not_kept() {
+fn rejects_witness_with_unknown_identity() {
     let mut store = store_of(&[]);
     assert_eq!(
         store.keep_witness(&word(&coesfeld(), 1, 1)).unwrap(),
@@ -60,7 +59,7 @@ fn a_witness_whose_identity_is_not_stored_is_not_kept() {
 }
 
 #[test]
-fn when_there_are_too_many_the_witness_of_the_oldest_head_goes() {
+fn evicts_witness_of_oldest_head() {
     let mut store = store_of(&[]);
     let counties: Vec<County> = (0..514)
         .map(|number| county(10, "03360", &format!("Kreis {number}")))

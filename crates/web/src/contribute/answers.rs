@@ -1,4 +1,4 @@
-//! What somebody typed into a form, and how it maps to the fields of a draft and their errors.
+//! Submitted form values, and their mapping to draft fields and validation errors.
 
 use jiff::ToSpan as _;
 use kreisnetz_api::i18n::{Args, Language, args};
@@ -11,23 +11,22 @@ use serde_json::{Value, json};
 use super::questions::{CONTACT_PARTS, COST_PARTS, COST_ROWS_MAX, Form, Input, Question};
 use crate::ui::Ui;
 
-/// Values of a form that are read at most; the largest form sends fewer than half as many.
+/// Maximum number of form values parsed. The largest form sends fewer than half as many.
 const VALUES_MAX: usize = 128;
-/// Months for which a support request is open, unless its author changes that.
+/// Default duration of a support request, in months.
 const REQUEST_MONTHS: i64 = 3;
 
-/// An entry that somebody proposes; nothing in it is checked.
+/// A proposed entry that has not been validated.
 #[derive(Clone, Debug)]
 pub struct Proposal {
-    /// The kind of the entry.
     pub kind: Kind,
-    /// The words from which to make its slug.
+    /// Text from which the slug is derived.
     pub name: String,
     /// Keys and values as in a draft.
     pub fields: Vec<(&'static str, Value)>,
 }
 
-/// An answer that has to be changed.
+/// A validation error for one form control.
 pub(super) struct Mistake {
     /// The name and id of the control.
     pub(super) control: String,
@@ -35,12 +34,12 @@ pub(super) struct Mistake {
     pub(super) text: String,
 }
 
-/// Names and values of controls, without control characters. A control is named by its path in a
-/// draft: `costs-0-eur` for `costs[0].eur`.
+/// Submitted name-value pairs, with control characters removed. Controls are named after their
+/// draft path, such as `costs-0-eur` for `costs[0].eur`.
 pub(super) struct Answers(Vec<(String, String)>);
 
 impl Answers {
-    /// Returns what a new form is filled with.
+    /// Returns the initial values of a new form.
     pub(super) fn suggested(ui: &Ui<'_>) -> Self {
         let deadline = ui.now.day().date().saturating_add(REQUEST_MONTHS.months());
         Self(vec![
@@ -74,13 +73,13 @@ impl Answers {
         self.one("add") == "cost"
     }
 
-    /// Returns the number of rows of costs to show.
+    /// Returns the number of cost rows to show.
     pub(super) fn cost_rows(&self) -> usize {
         let last = (0..COST_ROWS_MAX).rfind(|row| !self.all(&cost_control(*row, "eur")).is_empty());
         (last.unwrap_or(0) + 1 + usize::from(self.wants_cost_row())).min(COST_ROWS_MAX)
     }
 
-    /// Iterates over the rows of costs into which more than a bare 0 was typed.
+    /// Iterates over the cost rows that have a description or a non-zero amount.
     fn filled_rows(&self) -> impl Iterator<Item = usize> {
         (0..self.cost_rows()).filter(|row| {
             let [what, euros] = ["what", "eur"].map(|part| self.one(&cost_control(*row, part)));
@@ -92,7 +91,7 @@ impl Answers {
         clean_line(self.one(name)).text
     }
 
-    /// Returns the answers together with the fields that follow from them.
+    /// Builds a proposal from the submitted values and the fields derived from them.
     pub(super) fn proposal(&self, ui: &Ui<'_>, form: &Form, about: Option<&Entry>) -> Proposal {
         let answered = form
             .questions
@@ -100,7 +99,7 @@ impl Answers {
             .filter_map(|question| Some((question.key, self.value(ui, question)?)));
         let mut fields: Vec<_> = answered.collect();
         let mut name = self.line("title");
-        // Entries of counties need German texts, whatever language the author reads.
+        // County entries require German text, regardless of the author's UI language.
         let german = |key, args: &Args| json!(Language::German.text(key, args));
         match (form.kind, about) {
             (Kind::Adoption, Some(about)) => {
@@ -157,8 +156,8 @@ impl Answers {
         })
     }
 
-    /// Returns at most one mistake for each control, in the order of the form. Problems of fields
-    /// that the form does not ask for are left out.
+    /// Returns up to one error per control, in form order. Problems in fields that are not part of
+    /// the form are ignored.
     pub(super) fn mistakes(&self, ui: &Ui<'_>, form: &Form, problems: &[Problem]) -> Vec<Mistake> {
         let mut mistakes = Vec::new();
         let mut check = |control: String, path: &str, label: String| {
@@ -206,7 +205,8 @@ impl Answers {
                     }
                 }
                 _ if !question.is_required && self.one(key).is_empty() => {}
-                // The date is stored under its stage, so it cannot be checked without one.
+                // The date is stored under the name of the stage, so it cannot be validated if no
+                // stage is selected.
                 _ if key == "dates"
                     && self.one("stage").is_empty()
                     && !self.one(key).is_empty() => {}
@@ -226,7 +226,7 @@ fn is_at(problem: &Problem, path: &str) -> bool {
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
 }
 
-/// Sentences that speak of TOML or of keys have a replacement for forms.
+/// Formats a problem, preferring a form-specific message over one that mentions TOML or keys.
 fn sentence(ui: &Ui<'_>, problem: &Problem) -> String {
     let mut args = Args::default();
     for (name, value) in &problem.args {

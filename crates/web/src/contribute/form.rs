@@ -1,4 +1,4 @@
-//! The page of a form, with what was typed and what is wrong with it.
+//! Renders a form with its submitted values and validation errors.
 
 use askama::Template;
 use kreisnetz_entries::vocabulary::Vocabulary;
@@ -18,7 +18,7 @@ pub(super) struct Page<'a> {
     pub(super) about: Option<Link>,
     pub(super) answers: &'a Answers,
     pub(super) mistakes: &'a [Mistake],
-    /// Why a correct form was not saved.
+    /// Why a valid form could not be saved.
     pub(super) alert: Option<String>,
 }
 
@@ -43,7 +43,7 @@ struct Choice {
 }
 
 impl Control {
-    /// Returns the ids of the hint and the error.
+    /// Returns the `aria-describedby` value: the ids of the hint and the error.
     fn described_by(&self) -> String {
         let notes = [("hint", &self.hint), ("error", &self.error)];
         let shown = notes.iter().filter(|(_, text)| !text.is_empty());

@@ -1,4 +1,4 @@
-//! What each form asks. Whatever else the format demands is left to the person who publishes.
+//! Form definitions. Any other required fields are left to the operator who publishes the entry.
 
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{
@@ -19,7 +19,7 @@ pub(super) struct Form {
 pub(super) struct Question {
     /// The key in a draft, which is also the name of the control.
     pub(super) key: &'static str,
-    /// The end of the names of its messages.
+    /// Suffix of the message keys for its label and hint.
     pub(super) wording: &'static str,
     pub(super) input: Input,
     pub(super) is_required: bool,
@@ -38,14 +38,14 @@ pub(super) enum Input {
     Contact,
 }
 
-/// The keys of a cost, with the values to choose from.
+/// The keys of a cost row, each with its vocabulary if it has one.
 pub(super) const COST_PARTS: [(&str, Option<&Vocabulary>); 4] = [
     ("what", None),
     ("eur", None),
     ("basis", Some(&COST_BASIS)),
     ("confidence", Some(&COST_CONFIDENCE)),
 ];
-/// As many costs as an entry may state.
+/// Maximum number of costs in an entry.
 pub(super) const COST_ROWS_MAX: usize = 8;
 pub(super) const CONTACT_PARTS: [&str; 2] = ["role", "email"];
 

@@ -1,4 +1,4 @@
-//! The first step of reporting a use: choosing the solution.
+//! First step of reporting an adoption: choosing the solution.
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
@@ -17,7 +17,8 @@ const HITS_MAX: u64 = 20;
 struct Page<'a> {
     ui: &'a Ui<'a>,
     words: &'a str,
-    /// Links to the form, with the publisher as their note, and the language of each title.
+    /// For each solution, a link to the form and the language of its title. The link's note names
+    /// the publisher.
     solutions: Vec<(Link, String)>,
 }
 
@@ -31,7 +32,7 @@ pub(super) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     request.sort = words.is_empty().then(|| "adopters".to_owned());
     let hits = match ui.source.search(&request) {
         Ok(answer) => answer.data.items,
-        // Words that cannot be searched for find nothing.
+        // Treat an invalid query as having no hits.
         Err(failure) if failure.http_status() < 500 => Vec::new(),
         Err(failure) => return Err(failure),
     };
@@ -56,7 +57,7 @@ pub(super) fn is_reportable(ui: &Ui<'_>, entry: &Entry) -> bool {
     entry.is_adoptable() && entry.publisher.id != ui.overview.own.id
 }
 
-/// Returns the link to what this county has already published about its use of an entry.
+/// Returns a link to this county's existing adoption of the entry, if any.
 pub(super) fn own_adoption(ui: &Ui<'_>, about: &ShowData) -> Option<Link> {
     let mut adopters = about.adopters_list.iter().chain(&about.ended_list);
     let own = adopters.find(|adopter| adopter.publisher.id == ui.overview.own.id)?;

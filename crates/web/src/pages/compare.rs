@@ -16,10 +16,10 @@ use crate::ui::Ui;
 
 const COLUMNS_MAX: usize = 4;
 
-/// Rows of solutions that the headings, the sources or the ranges of costs contain.
+/// Rows omitted for solutions, because the headings, sources or cost ranges cover them.
 const REDUNDANT: [&str; 4] = ["five_years", "once", "year", "updated"];
 
-/// The rows of solutions under their headings. All others stand under the last one.
+/// Row groups for solutions. Unlisted rows go in the last group.
 const GROUPS: [(&str, &[&str]); 3] = [
     (
         "web-compare-proof",
@@ -52,7 +52,7 @@ const GROUPS: [(&str, &[&str]); 3] = [
 struct Page<'a> {
     ui: &'a Ui<'a>,
     names: String,
-    /// What the costs assume; `None` unless solutions are compared.
+    /// Assumptions behind the costs; `None` unless solutions are compared.
     basis: Option<String>,
     recalled: Vec<String>,
     age_notes: Vec<String>,

@@ -1,4 +1,4 @@
-//! One entry: what it is, who uses it, what it costs, and how to take it over.
+//! The entry page: description, adopters, costs and how to adopt.
 
 mod fields;
 mod usage;
@@ -19,7 +19,7 @@ use crate::rich_text::{self, Block};
 use crate::table::{Detail, Figure, Table};
 use crate::ui::{Ui, full_name};
 
-/// Findings and files that are listed at most.
+/// Maximum number of findings or files listed.
 const LISTED_MAX: usize = 50;
 
 #[derive(Template)]
@@ -37,7 +37,7 @@ struct Page<'a> {
     adopters: Table,
     costs: Table,
     findings: Vec<Finding>,
-    /// Whom to talk to; `None` if this county cannot take it over.
+    /// Contacts for adopting the entry; `None` if this county cannot adopt it.
     talk_to: Option<Vec<Detail>>,
     files_summary: Option<String>,
     files: Vec<Link>,
@@ -47,7 +47,7 @@ struct Page<'a> {
 }
 
 struct Notice {
-    /// The class of the style sheet.
+    /// CSS class.
     level: &'static str,
     text: String,
     link: Option<Link>,
@@ -56,7 +56,7 @@ struct Notice {
 struct Finding {
     text: String,
     source: Link,
-    /// Its limits, and the publisher's replies.
+    /// Limitations and the publisher's replies.
     notes: Vec<String>,
 }
 
@@ -212,7 +212,7 @@ fn found_out(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
     judged.chain(learned).collect()
 }
 
-/// The adopter that is most like this county, else the publisher.
+/// Returns the contact of the most similar adopter, falling back to the publisher's.
 fn talk_to(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
     let adopter = data.closest_adopter().and_then(|adopter| {
         Some(Detail::contact(
@@ -228,7 +228,8 @@ fn talk_to(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
     })
 }
 
-/// Ends with a link to the whole list where that is longer, or not held yet.
+/// Returns links to the files. A link to the full file list is appended if there are more files, or
+/// if that list is not stored yet.
 fn files(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     let reference = &data.entry.reference;
     let is_partial = data.files.is_empty() || data.files.len() > LISTED_MAX;

@@ -1,4 +1,4 @@
-//! The page in place of one that does not exist or cannot be made.
+//! The error page.
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -13,7 +13,7 @@ struct Page<'a> {
     ui: &'a Ui<'a>,
     title: String,
     text: String,
-    /// What the search field is filled with.
+    /// Initial value of the search field.
     words: &'a str,
     suggestions: Vec<Link>,
 }
@@ -27,7 +27,8 @@ pub(crate) fn status(failure: &Failure) -> u16 {
     }
 }
 
-/// The messages of failures name flags and files, so most are replaced by one for readers.
+/// Renders an error. Most failure messages mention flags and files, so they are replaced with
+/// web-specific text.
 pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> {
     let context = |name| failure.context().get(name).map_or("", String::as_str);
     let case = match status(failure) {

@@ -1,4 +1,4 @@
-//! All files of an entry, or why they cannot be had.
+//! Lists an entry's files, or explains why they are unavailable.
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};

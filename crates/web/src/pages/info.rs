@@ -1,4 +1,4 @@
-//! Pages of plain text: how it works, accessibility, Leichte Sprache.
+//! Static text pages: about, accessibility and Leichte Sprache (easy German).
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
@@ -13,7 +13,7 @@ struct Page<'a> {
     ui: &'a Ui<'a>,
     name: &'a str,
     title: String,
-    /// One paragraph a line; a heading begins with `# `.
+    /// One paragraph per line. Headings start with `# `.
     body: String,
     mailbox: Option<Link>,
 }

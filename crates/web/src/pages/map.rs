@@ -1,4 +1,4 @@
-//! The map of members, of an entry's adopters or of a topic, with the same facts as a table.
+//! Maps of members, an entry's adopters or a topic, each with an equivalent table.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +16,8 @@ use crate::links::Link;
 use crate::table::{Cell, Row, Table};
 use crate::ui::{Ui, county_of};
 
-/// Up to so many counties carry their numbers; among more, only the own one does.
+/// Maximum number of counties that get a number on the map. If there are more, only the local
+/// county gets one.
 const NUMBERED_MAX: usize = 12;
 
 const KILOMETRES_PER_DEGREE: f64 = 111.2;
@@ -26,18 +27,18 @@ const KILOMETRES_PER_DEGREE: f64 = 111.2;
 struct Page<'a> {
     ui: &'a Ui<'a>,
     view: &'a View,
-    /// The counties without a row, as one path.
+    /// Counties that are not in the table, as a single SVG path.
     ground: String,
-    /// Counties with their style, the most important last, where nothing covers it.
+    /// Counties with their CSS class. The most important come last, so they are drawn on top.
     areas: Vec<(&'static Shape, &'static str)>,
     numbers: Vec<(usize, &'static Shape)>,
-    /// Styles with their meaning.
+    /// The legend: CSS classes and their labels.
     key: Vec<(&'static str, String)>,
     table: Table,
     zoom: Vec<Link>,
 }
 
-/// What a county is shown as, in the order of the table.
+/// A county's role on the map, in table order.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 enum Role {
     Provider,
@@ -66,7 +67,7 @@ struct View {
 }
 
 impl Role {
-    /// Returns the class of the style sheet, which also ends the name of its message.
+    /// Returns the CSS class, which is also the suffix of the message key.
     fn name(self) -> &'static str {
         match self {
             Self::Provider => "provider",
@@ -355,7 +356,7 @@ impl Place {
     }
 }
 
-/// Returns the distance between the middles of two counties, rounded up to 10 km.
+/// Returns the distance between the centres of two counties, rounded up to 10 km.
 pub(super) fn kilometres(one: &Publisher, other: &Publisher) -> Option<u64> {
     let position = |publisher| {
         let (latitude, longitude) = county_of(publisher)?.position();

@@ -1,4 +1,4 @@
-//! What concerns the own county, as a page and as a feed.
+//! News for the local county, as a page and as an Atom feed.
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
@@ -11,7 +11,7 @@ use crate::exchange::Response;
 use crate::table::Detail;
 use crate::ui::Ui;
 
-/// Messages on the page at most, and those of them that come with details.
+/// Up to `MESSAGES_MAX` messages are shown, and up to `DETAILED_MAX` of them with details.
 const MESSAGES_MAX: usize = 100;
 const DETAILED_MAX: usize = 10;
 
@@ -24,7 +24,7 @@ struct Page<'a> {
     omitted: usize,
 }
 
-/// Atom, RFC 4287. Its links are relative, because the node does not know its name in the intranet.
+/// Atom feed (RFC 4287). Links are relative because the node does not know its intranet host name.
 #[derive(Template)]
 #[template(path = "news.xml")]
 struct Feed<'a> {

@@ -1,4 +1,4 @@
-//! The paper for the council, to be printed or opened in a word processor.
+//! The council paper, for printing or opening in a word processor.
 
 use askama::Template;
 use kreisnetz_api::PaperRequest;

@@ -13,7 +13,7 @@ use crate::table::{Cell, Detail, Figure, Row, Table};
 use crate::teaser::Teaser;
 use crate::ui::{Ui, county_of, full_name};
 
-/// Entries of each list at most.
+/// Maximum number of entries per list.
 const ROWS: u64 = 8;
 
 #[derive(Template)]
@@ -22,7 +22,7 @@ struct Page<'a> {
     ui: &'a Ui<'a>,
     kicker: String,
     name: String,
-    /// Its language and its text.
+    /// Language tag and text.
     summary: Option<(&'a str, String)>,
     warning: Option<String>,
     figures: Vec<Figure>,

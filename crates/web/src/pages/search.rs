@@ -16,9 +16,9 @@ use crate::teaser::Teaser;
 use crate::ui::{Ui, full_name};
 
 const PAGE_HITS: u64 = 20;
-/// Rows of a table at most: as many as one search returns.
+/// Maximum number of CSV rows, equal to the limit of a single search.
 const CSV_HITS: u64 = 1_000;
-/// The last page that a search reaches.
+/// Maximum page number.
 const PAGES_MAX: u64 = 500;
 
 #[derive(Template)]
@@ -29,13 +29,13 @@ struct Page<'a> {
     title: String,
     count: String,
     notes: Vec<String>,
-    /// Where to go if the words are the name of a county or Land.
+    /// Shortcuts shown if the query is the name of a county or Land.
     places: Vec<Link>,
     tabs: Vec<Link>,
     orders: Vec<Link>,
     chosen: Vec<Link>,
     hits: Vec<Teaser>,
-    /// Other pages, and the expired hits.
+    /// Links to other pages and to the expired hits.
     more: Vec<Link>,
     csv: Link,
     facets: Vec<facets::Group>,
@@ -137,8 +137,8 @@ fn page_number(ui: &Ui<'_>) -> u64 {
 
 fn tabs(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
     let (chosen, listed) = (ui.parameter("kind"), ui.search_request(0).kind);
-    // With a kind chosen, this would take a second search: the counts of kinds do not add up to
-    // it, because a solution stands for its services.
+    // With a kind selected, the overall total would need a second search. The per-kind counts do
+    // not sum to it, because services are collapsed into their solution.
     let total = chosen.map_or_else(|| ui.number(data.total), |_| String::new());
     let mut tabs = vec![
         Link::new(ui.say("web-everything"), ui.with("kind", ""))

@@ -12,7 +12,7 @@ use crate::links::Link;
 use crate::teaser::Teaser;
 use crate::ui::Ui;
 
-/// Rows of each list.
+/// Number of rows per list.
 const ROWS: usize = 3;
 /// Maximum number of hits that are examined for one list.
 const HITS_MAX: u64 = 60;
@@ -65,7 +65,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         sort: Some("fresh".to_owned()),
         ..solutions
     };
-    // Entries are found by the names of their topics, so these words surely have hits.
+    // Topic labels are indexed, so these example queries always have hits.
     let examples = topics.iter().take(4).filter_map(|topic| {
         let label = labels::topic(ui.language, &topic.value);
         let word = label.rsplit(' ').next()?;

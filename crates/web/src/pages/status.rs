@@ -1,4 +1,4 @@
-//! The state of the node. Everybody in the house can read it, so it names no address and no path.
+//! The node status page. All staff can read it, so it shows no addresses or paths.
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;

@@ -1,17 +1,16 @@
-//! Reads from a git checkout, without running git, where it was cloned from.
+//! Reads the origin URL of a git checkout without running git.
 
 use std::path::Path;
 
 use crate::home::read_text;
 
-/// Bytes of git's settings that are looked at; longer ones say nothing.
+/// Maximum size of `.git/config`. Larger files are ignored.
 const CONFIG_BYTES_MAX: u64 = 64 * 1024;
 
-/// Returns the address of the remote `origin` of a folder that is the root of a repository, as it
-/// stands there.
+/// Returns the unmodified URL of the `origin` remote, if `folder` is the root of a repository.
 ///
-/// Folders above are not looked at: a publiccode.yml lies in the root, and a folder of collected
-/// files may belong to any repository.
+/// Parent folders are not searched: a publiccode.yml belongs in the repository root, and a folder
+/// of collected files may be inside an unrelated repository.
 pub(super) fn origin_of(folder: &Path) -> Option<String> {
     let text = read_text(&folder.join(".git/config"), CONFIG_BYTES_MAX).ok()?;
     let lines = text

@@ -8,11 +8,12 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::kind::Kind;
 use toml_edit::{DocumentMut, value};
 
-/// Sets `confirmed_on` in the text of the draft `county`, and returns that draft.
+/// Sets `confirmed_on` in the `county` draft and returns that draft.
 ///
 /// # Errors
 ///
-/// `usage` if that draft is missing, or has changes that would be published along with it.
+/// `usage` if the draft is missing or has unpublished edits, which would otherwise be published
+/// too.
 pub fn confirm(drafts: &mut [DraftText], today: Date) -> Result<&DraftText, Failure> {
     let refused = || {
         let failure = Failure::new(ErrorCode::Usage);

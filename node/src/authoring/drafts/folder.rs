@@ -1,4 +1,4 @@
-//! Finds, reads and names the files of drafts.
+//! Finds and reads draft files.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -9,15 +9,15 @@ use kreisnetz_entries::draft::DRAFT_BYTES_MAX;
 
 use crate::home::{Home, decode, io_failure, is_absent, read_beginning};
 
-/// A draft's file with its text.
 pub(super) struct DraftFile {
-    /// The file as people know it.
+    /// Path as displayed to the user.
     pub(super) shown: String,
     pub(super) text: String,
     pub(super) path: PathBuf,
 }
 
-/// Reads the drafts that are named: files, or all of a folder. Without a name all of the home.
+/// Reads the drafts at `named`, which may be files or folders. If `named` is empty, reads all
+/// drafts of the home.
 pub(super) fn read(
     home: &Home,
     drafts: &Path,
@@ -28,7 +28,7 @@ pub(super) fn read(
         paths.extend(all_of(drafts)?);
     }
     for path in named {
-        // Paths below the home are told relative to it, and taken so.
+        // Also accept a bare slug, or a path relative to the home, which is how we display paths.
         let named = path
             .extension()
             .is_none()
@@ -63,8 +63,10 @@ pub(super) fn read(
         .collect()
 }
 
-/// Returns the drafts of a folder by name; a folder that is not there has none. Hidden files are
-/// what editors and file managers leave there, and a folder or a link to nothing is no draft.
+/// Returns the sorted paths of the drafts in `folder`. A missing folder counts as empty.
+///
+/// Skips subfolders, dangling symlinks, and hidden files, which editors and file managers leave
+/// behind.
 pub fn all_of(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     let entries = match fs::read_dir(folder) {
         Ok(entries) => entries,
@@ -79,7 +81,8 @@ pub fn all_of(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
         path.file_name()
             .is_some_and(|name| name.as_encoded_bytes().starts_with(b"."))
     };
-    // Windows hides an ending, and Notepad adds one: the check of the draft then names the file.
+    // Notepad appends `.txt` and Windows hides it. Include such files so that validation can report
+    // them.
     let is_draft = |path: &Path| {
         path.to_str().is_some_and(|path| {
             path.to_lowercase()
@@ -97,9 +100,10 @@ pub fn all_of(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     Ok(paths)
 }
 
-/// Reads the text of a draft. Of one that is too long it returns one byte more than a draft may
-/// have, and of one that is no UTF-8 a text with replacement characters, so that the check of the
-/// draft says so.
+/// Reads the text of a draft.
+///
+/// An oversized file is truncated to one byte over the limit, and invalid UTF-8 is decoded lossily,
+/// so that validation can report either problem.
 pub fn text(path: &Path) -> Result<String, Failure> {
     let limit = DRAFT_BYTES_MAX as u64 + 1;
     let bytes = read_beginning(path, limit).map_err(|error| io_failure(path, &error))?;

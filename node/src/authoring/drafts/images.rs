@@ -1,18 +1,18 @@
-//! Decides which images that a publiccode.yml names are imported with it: only images in its own
-//! folder, recognised by their content.
+//! Restricts the files imported with a publiccode.yml to images inside its folder, recognised by
+//! content.
 //!
-//! A publiccode.yml is written by others and could name any file on the machine of the person who
-//! imports it, such as `.netrc`. The next `publish` would then sign that file for everybody.
+//! A publiccode.yml is untrusted and could refer to any file on the importing machine, such as
+//! `.netrc`. The next `publish` would then make that file public.
 
 use std::io::Read;
 use std::path::Path;
 
 use file_format::FileFormat;
 
-/// Bytes of an image that is taken at most. `draft lint` names a lower limit; this one bounds the
-/// memory.
+/// Maximum size of an imported image. This only bounds memory use; `draft lint` applies a lower
+/// limit.
 const BYTES_MAX: u64 = 16 * 1024 * 1024;
-/// What a browser shows as an image.
+/// Image formats that browsers can display.
 const FORMATS: [FileFormat; 6] = [
     FileFormat::Av1ImageFileFormat,
     FileFormat::GraphicsInterchangeFormat,
@@ -22,8 +22,8 @@ const FORMATS: [FileFormat; 6] = [
     FileFormat::Webp,
 ];
 
-/// Returns the bytes of an image below a folder. None where the file is hidden or in a hidden
-/// folder, where a link leads to it, where it cannot be read, and where it is something else.
+/// Reads the image at `path` inside `folder`. Returns `None` if the path has a hidden component or
+/// a symlink, or if the file is unreadable, too large or not an image.
 pub(super) fn read(folder: &Path, path: &str) -> Option<Vec<u8>> {
     if path.split('/').any(|part| part.starts_with('.')) {
         return None;
@@ -48,7 +48,7 @@ mod tests {
     const PNG: &[u8] = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR";
 
     #[test]
-    fn images_are_known_by_their_content_and_not_by_their_names() {
+    fn detects_images_by_content() {
         let folder = tempfile::tempdir().unwrap();
         let is_taken = |name: &str, content: &[u8]| {
             std::fs::write(folder.path().join(name), content).unwrap();
@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn an_image_that_is_hidden_or_lies_elsewhere_stays_there() {
+    fn rejects_hidden_and_outside_images() {
         let folder = tempfile::tempdir().unwrap();
         let (inside, outside) = (
             folder.path().join("repository"),

@@ -1,9 +1,8 @@
-//! `draft import`: turns a publiccode.yml into the draft of an asset. Nothing is fetched or
-//! published.
+//! `draft import`: converts a publiccode.yml into an asset draft. Nothing is fetched or published.
 //!
-//! The original bytes are kept beside the draft. They become a file of the asset only if no person
-//! is named in them. Otherwise a copy with role mailboxes is used, or none. Importing a file again
-//! updates its draft.
+//! The original file is saved next to the draft. It becomes part of the asset only if it names no
+//! person. Otherwise the asset gets a copy in which role mailboxes replace the personal contacts,
+//! or no copy at all. Re-importing a file updates its draft.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -22,22 +21,22 @@ use crate::home::{
 };
 use crate::system::clock::moment_of;
 
-/// Name of the file in the folder of an asset.
+/// File name used inside the asset's folder.
 const PUBLICCODE: &str = "publiccode.yml";
-/// Files beside a publiccode.yml that are looked at, at most.
+/// Maximum number of files to list when scanning the folder that contains a publiccode.yml.
 const BESIDE_MAX: usize = 2_000;
-/// Folders within folders that are looked into.
+/// Maximum depth when scanning the folder that contains a publiccode.yml.
 const BESIDE_DEPTH_MAX: usize = 4;
-/// What stands before the mailbox in a copy without persons.
+/// Contact name that accompanies the role mailbox in the anonymised copy.
 const ROLE: &str = "Digitalisierung";
 
-/// Turns a publiccode.yml into a draft, or brings the draft up to date that it once made; nothing
-/// that a person wrote is overwritten.
+/// Creates a draft from a publiccode.yml, or updates the draft from an earlier import. Manual edits
+/// are preserved.
 ///
 /// # Errors
 ///
-/// `import_invalid` with line and column where it cannot be read, `exists` where a draft of this
-/// name is there that was not imported.
+/// `import_invalid`, with line and column, if the file cannot be parsed. `exists` if an unrelated
+/// draft has the same name.
 pub fn import(
     place: &DraftsFolder<'_>,
     request: &DraftImportRequest,
@@ -50,14 +49,14 @@ pub fn import(
         origin = origin.in_repository(&place);
     }
     let context = Context {
-        // Of a partner the settings have the short name.
+        // For a partner, `config.county` contains a short name instead of an AGS.
         ags: config.county.parse::<Ags>().ok().map(|ags| ags.to_string()),
         slug: None,
         mailbox: Some(&config.contact)
             .filter(|contact| !contact.is_empty())
             .map(|contact| Mailbox::new(ROLE, contact)),
     };
-    // The standard wants UTF-8; an editor may have saved it otherwise.
+    // The standard requires UTF-8, but an editor may have used another encoding.
     let decoded = std::str::from_utf8(&request.bytes)
         .is_err()
         .then(|| decode(&request.bytes).ok())
@@ -105,7 +104,7 @@ pub fn import(
     }
     if let Some(updated) = &updated {
         kept.draft.1 = updated.text.clone().into_bytes();
-        // An image that is there may have been chosen by a person.
+        // Keep existing images, since the user may have chosen them.
         kept.files
             .retain(|(path, _)| kept_copy(path) || path.symlink_metadata().is_err());
     }
@@ -150,7 +149,7 @@ pub fn import(
     ))
 }
 
-/// Says whether a file is a copy of the publiccode.yml that was imported.
+/// Whether `path` is a saved copy of the imported publiccode.yml.
 fn kept_copy(path: &Path) -> bool {
     path.file_name()
         .is_some_and(|name| name.as_encoded_bytes().ends_with(PUBLICCODE.as_bytes()))
@@ -163,7 +162,7 @@ fn open_key(missing: &kreisnetz_interop::publiccode::Missing) -> String {
     }
 }
 
-/// Returns the folder that a file lies in; none for standard input.
+/// Returns the parent folder of a file, or `None` for stdin.
 fn folder_of(name: &str) -> Option<&Path> {
     let folder = Path::new(name).parent().filter(|_| name != "-")?;
     Some(if folder.as_os_str().is_empty() {
@@ -173,8 +172,7 @@ fn folder_of(name: &str) -> Option<&Path> {
     })
 }
 
-/// Returns the images that were kept with a draft, under the paths that the publiccode.yml gives
-/// them.
+/// Returns the paths of the images imported with a draft, as written in the publiccode.yml.
 pub fn images_of(draft: &DraftData) -> impl Iterator<Item = &str> {
     let own = format!("{}/", draft.path.trim_end_matches(".toml"));
     draft
@@ -184,7 +182,7 @@ pub fn images_of(draft: &DraftData) -> impl Iterator<Item = &str> {
         .filter(|path| *path != PUBLICCODE)
 }
 
-/// What is written: the draft, and the files beside it.
+/// Paths and contents of the draft and the accompanying files to write.
 struct Kept {
     draft: (PathBuf, Vec<u8>),
     files: Vec<(PathBuf, Vec<u8>)>,
@@ -199,7 +197,8 @@ impl Kept {
             files.push((own.join(PUBLICCODE), bytes.to_vec()));
         }
         if imported.replica != Replica::Verbatim {
-            // Outside of the asset's folder, so that no person in it is ever listed.
+            // Store the original outside the asset's folder, so that personal data in it is never
+            // published.
             let verbatim = drafts.join(format!("{}.{PUBLICCODE}", imported.slug));
             files.push((verbatim, imported.verbatim.clone()));
         }
@@ -222,8 +221,8 @@ impl Kept {
             .chain(self.files.iter().map(|(path, _)| path.as_path()))
     }
 
-    /// Returns the bytes of the file that made the draft which is there; nothing where none is, or
-    /// a person began it.
+    /// Returns the publiccode.yml from which the existing draft was imported, or `None` if the
+    /// draft is missing or handwritten.
     fn verbatim_before(&self) -> Result<Option<Vec<u8>>, Failure> {
         let beside = self.draft.0.with_extension(PUBLICCODE);
         let copy = self.draft.0.with_extension("").join(PUBLICCODE);
@@ -238,7 +237,7 @@ impl Kept {
             .map_err(|error| io_failure(&path, &error))
     }
 
-    /// The draft is written last: where it is, all is.
+    /// Writes the draft last, so that its presence implies that all other files exist.
     fn write(&self, place: &DraftsFolder<'_>, may_replace: bool) -> Result<(), Failure> {
         let write = if may_replace { replace } else { write_new };
         create_folder(&place.drafts(), FOLDER_MODE)?;
@@ -252,13 +251,12 @@ impl Kept {
     }
 }
 
-/// Lists files below a folder, relative to it; links are not followed, hidden folders not looked
-/// into.
+/// Recursively lists the files in `folder` as relative paths. Skips symlinks and hidden folders.
 fn files_beside(folder: &Path) -> Vec<String> {
     let mut found = Vec::new();
     let mut waiting = vec![(folder.to_owned(), String::new(), 0)];
     while let Some((path, prefix, depth)) = waiting.pop() {
-        // What cannot be read is not there for the import.
+        // Treat unreadable folders as empty.
         let Ok(entries) = fs::read_dir(&path) else {
             continue;
         };
@@ -280,11 +278,11 @@ fn files_beside(folder: &Path) -> Vec<String> {
     found
 }
 
-/// Checks a publiccode.yml strictly, against the version of the standard that it names.
+/// Strictly validates a publiccode.yml against the version of the standard that it declares.
 ///
 /// # Errors
 ///
-/// `import_invalid` with line and column where it cannot be read.
+/// `import_invalid`, with line and column, if the file cannot be parsed.
 pub(super) fn strict(shown: &str, path: &Path) -> Result<Vec<Problem>, Failure> {
     let bytes =
         read_beginning(path, BYTES_MAX as u64 + 1).map_err(|error| io_failure(path, &error))?;

@@ -1,4 +1,4 @@
-//! `draft lint`: everything that is wrong with drafts, in one run.
+//! `draft lint`: reports all problems in drafts in a single run.
 
 use std::path::{Path, PathBuf};
 
@@ -11,19 +11,19 @@ use crate::authoring::drafts::offline_context::{self, BesideDraft};
 use crate::authoring::{FileLister, problem};
 use crate::system::clock::moment_of;
 
-/// Checks drafts; faults are data, not a failure. While the node runs, references to entries are
-/// not looked up.
+/// Validates drafts and returns their problems in the response. References to entries are not
+/// checked while the node is running.
 ///
 /// # Errors
 ///
-/// What keeps it from reading them.
+/// Fails if a file cannot be read.
 pub fn lint(place: &DraftsFolder<'_>, request: &LintRequest) -> Result<Answer<LintData>, Failure> {
     let (foreign, own): (Vec<_>, Vec<_>) = request
         .paths
         .iter()
         .cloned()
         .partition(|path| is_publiccode(path));
-    // Whoever names a publiccode.yml alone does not ask for all drafts.
+    // If only publiccode.yml files were given, do not fall back to linting all drafts.
     let files = if own.is_empty() && !foreign.is_empty() {
         Vec::new()
     } else {
@@ -63,18 +63,18 @@ pub fn lint(place: &DraftsFolder<'_>, request: &LintRequest) -> Result<Answer<Li
     ))
 }
 
-/// Says whether a file is no draft, but a publiccode.yml.
+/// Whether `path` has a YAML extension and is therefore treated as a publiccode.yml.
 fn is_publiccode(path: &Path) -> bool {
     path.extension()
         .is_some_and(|extension| extension == "yml" || extension == "yaml")
 }
 
-/// Returns all faults of some drafts, by file and line.
+/// Returns all problems in the given drafts, sorted by file and line.
 pub(super) fn problems(place: &DraftsFolder<'_>, files: &[(&str, &str)]) -> Vec<Problem> {
     problems_with(place, files, |_| place.drafts())
 }
 
-/// Like [`problems`], with the folder in which each draft is stored.
+/// Like [`problems`], but `folder_of` supplies the folder of each draft.
 fn problems_with(
     place: &DraftsFolder<'_>,
     files: &[(&str, &str)],
@@ -105,14 +105,14 @@ fn problems_with(
                 files: files_of(&drafts[place]),
             };
             found.extend(drafts[place].lint(&beside));
-            // Later drafts may refer to it; what is wrong with it was told just now.
+            // Later drafts may refer to this one. Any errors were already collected above.
             if let Ok(resolved) = drafts[place].resolve(&beside) {
                 context.made(resolved.entry().clone());
             }
         }
         found
     });
-    // Without the store, references are not looked up.
+    // If the store is unavailable, lint without checking references.
     faults.extend(found.unwrap_or_else(|_| {
         let offline = offline_context::Offline::of(place);
         drafts

@@ -10,12 +10,14 @@ use crate::authoring::DraftContext;
 use crate::authoring::drafts::offline_context;
 use crate::system::clock::moment_of;
 
-/// Lists the drafts beside what the store holds. While the node runs it has the store, and every
-/// draft counts as new until the node was asked.
+/// Lists the drafts and compares each with its published entry.
+///
+/// While a node is running, the store is locked. All valid drafts are then reported as new, and the
+/// caller must ask the node for their actual state.
 ///
 /// # Errors
 ///
-/// What keeps it from reading them.
+/// Fails if the drafts cannot be read or the store is damaged.
 pub fn list(place: &DraftsFolder<'_>) -> Result<Answer<DraftListData>, Failure> {
     let files = folder::read(&place.home(), &place.drafts(), &[])?;
     let texts: Vec<(&str, &str)> = files
@@ -41,7 +43,7 @@ pub fn list(place: &DraftsFolder<'_>) -> Result<Answer<DraftListData>, Failure> 
         items.collect()
     };
     let items = match offline_context::ask_bench(place, |context| items(Some(context))) {
-        // Everything would be told as new.
+        // Report a damaged store. Listing without the store would show every draft as new.
         Err(failure) if failure.slug() == ErrorCode::StoreDamaged => return Err(failure),
         found => found.unwrap_or_else(|_| items(None)),
     };

@@ -1,7 +1,8 @@
 //! `draft import --source`: mirrors a public directory of publiccode.yml files as drafts.
 //!
-//! Software is recognised by its repository, so names and paths may change between imports. Each
-//! import is the whole directory: drafts of the same source that it lacks are delisted.
+//! Software is identified by its repository, so names and paths may change between imports. Each
+//! import must contain the complete directory: if software from an earlier import of the same
+//! source is missing, its draft is marked as delisted.
 
 mod candidate;
 mod collection;
@@ -34,30 +35,29 @@ use super::{DraftsFolder, update};
 use crate::derived::Repository;
 use crate::system::clock::moment_of;
 
-/// Days after which an unchanged draft gets a new date, so that its entry does not look old. A
-/// new date at every import would send the whole mirror to every node each time.
+/// Age in days at which an unchanged draft is re-dated, so that its entry does not look stale.
+/// Re-dating on every import would resend the entire mirror to every node.
 const REDATE_AFTER_DAYS: i32 = 90;
 
-/// What to mirror.
+/// Parameters of a mirror import.
 #[derive(Clone, Copy, Debug)]
 pub struct MirrorImport<'a> {
     /// A folder, or a tar, tar.gz or zip archive.
     pub path: &'a Path,
-    /// Name or address of the directory, 1 to 100 characters.
+    /// Name or URL of the directory, 1 to 100 characters.
     pub source: &'a str,
-    /// What the own catalog holds now.
+    /// Current state of our catalog.
     pub published: &'a MirrorsData,
-    /// Whether only the report is made.
+    /// Only report the changes, without writing them.
     pub dry_run: bool,
 }
 
-/// Creates, updates and delists the drafts of a source. Files that give no draft are listed in the
-/// answer.
+/// Creates, updates and delists the drafts of a source. Rejected files are listed in the response.
 ///
 /// # Errors
 ///
-/// `usage` for an unfit name of the source; `too_large`; `import_invalid` for a collection that is
-/// damaged or has no usable file; `draft_invalid` for a mirrored draft that is no TOML any more.
+/// `usage` if the source name is invalid; `too_large`; `import_invalid` if the collection is
+/// damaged or has no usable file; `draft_invalid` if a mirrored draft is no longer valid TOML.
 /// Nothing is written in these cases.
 pub fn import(
     place: &DraftsFolder<'_>,
@@ -150,12 +150,14 @@ pub fn import(
     ))
 }
 
-/// Deletes the drafts of a source whose entries were just withdrawn. `before` is the state before
-/// that: drafts of entries that were withdrawn earlier stay, so that no later import revives them.
+/// Deletes the drafts of a source after its entries have been withdrawn.
+///
+/// `before` is the state of our catalog before that withdrawal. If an entry is already withdrawn in
+/// `before`, its draft is kept, so that a later import does not revive the entry.
 ///
 /// # Errors
 ///
-/// Those of reading and writing the drafts.
+/// Fails if the drafts cannot be read or written.
 pub fn delete_drafts(
     place: &DraftsFolder<'_>,
     source: &str,
@@ -187,8 +189,9 @@ fn candidates(
     (candidates, refused)
 }
 
-/// Keeps one file for each repository. Forks copy the original's `url` and may state any release
-/// date, so only [`Evidence`] decides. Files that differ and have equal evidence are all refused.
+/// Keeps one file per repository. Forks copy the original's `url` and can claim any release date,
+/// so the choice is based only on [`Evidence`]. If files with different content have equally strong
+/// evidence, all are rejected.
 fn without_duplicates(
     candidates: Vec<Candidate>,
     drafts: &Drafts,
@@ -219,7 +222,7 @@ fn without_duplicates(
         let rival = group
             .iter()
             .find(|other| evidence(other) == strongest && other.draft.to_string() != text);
-        // A fork must not take over while the original's file is broken.
+        // A fork must not replace the original while the original's file is invalid.
         let broken = previous.filter(|previous| {
             unusable.contains(&previous.file) && !strongest.path_names_repository
         });
@@ -239,7 +242,7 @@ fn without_duplicates(
     chosen
 }
 
-/// Signs that a file is the original and not a fork's copy, strongest first.
+/// Indications that a file is the original rather than a fork's copy, strongest first.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 struct Evidence {
     path_names_repository: bool,
@@ -261,8 +264,9 @@ impl Evidence {
     }
 }
 
-/// Returns the repositories that refused files stand for, by their `url` line or their path: a
-/// typing error of the maker delists nothing.
+/// Returns the repositories that rejected files belong to. They still count as listed, so that an
+/// upstream typo does not delist an entry. A file is matched to its repository by its `url` line or
+/// its path.
 fn still_listed(members: &[Member], refused: &[Problem], drafts: &Drafts) -> BTreeSet<Repository> {
     let files: BTreeSet<&String> = refused.iter().map(|problem| &problem.file).collect();
     let by_url = members

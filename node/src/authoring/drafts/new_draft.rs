@@ -1,4 +1,4 @@
-//! `draft new`: writes the template of a kind, to be filled in.
+//! `draft new`: creates a draft from the template for an entry kind.
 
 use jiff::ToSpan as _;
 use jiff::civil::Date;
@@ -15,20 +15,20 @@ use super::{DraftsFolder, lint};
 use crate::home::{FOLDER_MODE, PLAIN_MODE, create_folder, write_new};
 use crate::system::clock::moment_of;
 
-/// Characters of a title at least.
+/// Minimum title length in characters.
 const TITLE_MIN: usize = 3;
-/// Characters of a title at most.
+/// Maximum title length in characters.
 const TITLE_MAX: usize = 100;
-/// Months for which a new support request is open, unless its author changes that.
+/// Default number of months until the deadline of a new support request.
 const REQUEST_MONTHS: i64 = 3;
-/// The field of action of a support request that names none.
+/// Default topic of a support request.
 const REQUEST_TOPIC: &str = "cross-cutting";
 
-/// Writes the template of a kind; nothing is overwritten.
+/// Creates a draft from a template. Never overwrites an existing file.
 ///
 /// # Errors
 ///
-/// `exists`, or `usage` for a kind, slug or topic that cannot be.
+/// `exists`, or `usage` if the kind, slug or topic is invalid.
 pub fn create(
     place: &DraftsFolder<'_>,
     request: &DraftNewRequest,
@@ -90,13 +90,13 @@ pub fn create(
     })
 }
 
-/// Returns the template with what the request says. With a title and a topic, a support request is
-/// complete.
+/// Fills in the template from `request`. The draft of a support request needs only a title and a
+/// topic to be complete.
 fn filled(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<Template, Failure> {
     let mut template = Template::new(kind);
     let mut topics = Vec::new();
     for word in &request.topics {
-        // As in a search, one word of a label is enough.
+        // As in search, a single word of the label is enough to match.
         let meant = Facet::named("topic").and_then(|facet| facet.value(word));
         let topic = choice::term("--topic", meant.as_ref().unwrap_or(word), &TOPIC)?;
         if !topics.contains(&topic) {
@@ -120,7 +120,7 @@ fn filled(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<Template
     if kind != Kind::SupportRequest {
         return Ok(template);
     }
-    // Entries of counties need German texts, whatever language the author reads.
+    // Entries published by a county need German text, regardless of the user's language.
     if title.chars().count() < TITLE_MIN {
         template = template.with_text("title", &format!("Gesucht: {title}"));
     }
@@ -141,7 +141,8 @@ fn filled(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<Template
         ))
 }
 
-/// Refuses vouches: only `kreisnetz vouch` writes them, after showing the check digits.
+/// Parses an entry kind. Rejects `vouch`: only `kreisnetz vouch` may create vouches, because it
+/// shows the check digits first.
 fn kind(text: &str) -> Result<Kind, Failure> {
     let kind = choice::kind("KIND", text)?;
     if kind == Kind::Vouch {

@@ -1,5 +1,5 @@
-//! The data that a draft can be checked against without a store: its own files, the county in the
-//! settings, and today's date.
+//! Context for validating a draft without a store: the draft's files, the configured county and the
+//! current date.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +20,7 @@ use crate::home::charter_file;
 use crate::home::store::{ask_store, open_reader, own_identity_of};
 use crate::storage::membership_of;
 
-/// Slug of the entry that names the own node.
+/// Slug of the entry that describes our node.
 const NODE: &str = "node";
 
 /// A draft context without a store.
@@ -37,7 +37,8 @@ impl Offline {
         let ags: Option<Ags> = key.parse().ok();
         let class = match ags {
             Some(ags) if ags.is_municipality() => Class::Municipality,
-            // Before there are settings it is taken for a county.
+            // A value that is not an AGS means a partner. If none is configured yet, assume a
+            // county.
             None if !key.is_empty() => Class::Partner,
             _ => Class::County,
         };
@@ -77,7 +78,7 @@ impl Context for Offline {
     }
 }
 
-/// A context whose files are those beside one draft, which may be outside the home.
+/// Wraps a context to look up files next to a specific draft, which may be outside the home.
 pub(super) struct BesideDraft<'a> {
     pub(super) inner: &'a dyn Context,
     pub(super) files: FileLister,
@@ -117,11 +118,11 @@ impl Context for BesideDraft<'_> {
     }
 }
 
-/// Asks something of what looks everything up in the store of a stopped node.
+/// Calls `ask` with a context backed by the store of a stopped node.
 ///
 /// # Errors
 ///
-/// Among others `not_initialised`, `store_damaged`, and `home_in_use` while the node has the store
+/// These include `not_initialised`, `store_damaged`, and `home_in_use` if the node has the store
 /// open.
 pub(super) fn ask_bench<T>(
     place: &DraftsFolder<'_>,
@@ -151,7 +152,7 @@ fn context(place: &DraftsFolder<'_>) -> Result<DraftContext, Failure> {
         membership: std::sync::Arc::new(membership),
     };
     let context = DraftContext::new(view, reader, known, day, place.drafts(), next);
-    // What the running node would say of itself is not known here; what it said last is.
+    // The node is not running, so use the values from its published `node` entry.
     let published = NODE.parse().ok().and_then(|slug| context.previous(&slug));
     let node = published
         .filter(|_| place.loaded.config.network.publish_addresses)

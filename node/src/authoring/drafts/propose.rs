@@ -1,4 +1,4 @@
-//! Turns what staff sent by form into the text of a draft, and stores it as a proposal.
+//! Converts a staff form submission into draft text and stores it as a proposal.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -16,12 +16,13 @@ use super::offline_context::Offline;
 use crate::authoring::problem;
 use crate::home::proposals::{FOLDER, Stored};
 
-/// Characters of a slug before its number.
+/// Maximum slug length before a numeric suffix is appended.
 const STEM_MAX: usize = 48;
-/// Stands in for a name that gives no usable slug.
+/// Fallback for names that yield no usable slug.
 const NAMELESS: &str = "vorschlag";
 
-/// Makes counting, choosing a slug and writing one step.
+/// Held while counting the proposals, choosing a slug and writing the file, so that these steps are
+/// atomic.
 static SAVING: Mutex<()> = Mutex::new(());
 
 /// Receives proposals in a running node.
@@ -53,7 +54,8 @@ impl Proposals for Intake<'_> {
 
 impl Intake<'_> {
     fn store(&self, proposal: &Proposal, author: &str) -> Result<(), Failure> {
-        // Some answers make further fields necessary, as `software` for that type of asset.
+        // Some values make other fields mandatory; for example, a software asset requires
+        // `software`.
         let missing = self
             .check(proposal)?
             .into_iter()
@@ -84,7 +86,7 @@ impl Intake<'_> {
         Ok(())
     }
 
-    /// A proposal must not turn into a change of something that exists.
+    /// Whether `slug` is unused. A proposal must not end up modifying an existing entry or draft.
     fn is_free(&self, slug: &Slug) -> bool {
         let request = ShowRequest {
             reference: format!("self/{slug}"),

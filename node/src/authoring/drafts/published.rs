@@ -1,10 +1,10 @@
-//! Remembers the state in which each draft was last published, in a list beside the drafts that
-//! `sha256sum -c` can read.
+//! Records the last published state of each draft in `published.sha256`, a checksum list compatible
+//! with `sha256sum -c`.
 //!
-//! `adopt` and `withdraw` change published entries without their drafts, and another copy of the
-//! home may have published as well. The node therefore needs to know which drafts were edited
-//! since, and which version they are based on. The list lies beside the drafts, so that it is part
-//! of backups and version control.
+//! `adopt` and `withdraw` change entries without touching their drafts, and another copy of the
+//! home may also have published. The node therefore needs to know which drafts have been edited,
+//! and which version of its entry each draft is based on. The file is stored in the drafts folder
+//! so that backups and version control include it.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -17,22 +17,22 @@ use super::folder::{all_of, text};
 use crate::authoring::skipped_drafts::BEHIND;
 use crate::home;
 
-/// Name of the list in the folder of drafts.
+/// File name of the checksum list in the drafts folder.
 const NAME: &str = "published.sha256";
-/// Bytes of the list that are read: a line for each of ten thousand drafts is shorter.
+/// Maximum size of the checksum list. Sufficient for 10,000 drafts at one line each.
 const BYTES_MAX: u64 = 2 * 1024 * 1024;
 
-/// Begins a line with the digest and slug of an entry; to `sha256sum` it is a comment.
+/// Prefix of lines with an entry's digest and slug. `sha256sum` treats them as comments.
 const ENTRY: &str = "# entry ";
-/// Placeholder for the digest during a publication.
+/// Placeholder digest used while a publication is in progress.
 const UNKNOWN: &str = "?";
 
-/// Reads all drafts of a folder, by name, each with what the list says of it; a folder that is not
-/// there has none.
+/// Reads all drafts in `folder` with their recorded state, sorted by slug. A missing folder counts
+/// as empty.
 ///
 /// # Errors
 ///
-/// Those of a draft that cannot be read.
+/// Fails if a draft cannot be read.
 pub fn read_drafts(home: &Path, folder: &Path) -> Result<Vec<DraftText>, Failure> {
     let full = home.join(folder);
     let published = Published::of(&full);
@@ -63,7 +63,7 @@ pub fn read_drafts(home: &Path, folder: &Path) -> Result<Vec<DraftText>, Failure
     Ok(drafts)
 }
 
-/// The list of published drafts: SHA-256 of the drafts and of their entries, in hexadecimal.
+/// Hex-encoded SHA-256 digests of the published drafts and their entries.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Published {
     /// SHA-256 of each draft, by file name.
@@ -73,8 +73,8 @@ pub struct Published {
 }
 
 impl Published {
-    /// Reads the list of a folder. Where it cannot be read nothing is known, and every draft counts
-    /// as touched.
+    /// Reads the checksum list from `folder`. An unreadable list is treated as empty, so every
+    /// draft counts as edited.
     #[must_use]
     pub fn of(folder: &Path) -> Self {
         let Ok(text) = home::read_text(&folder.join(NAME), BYTES_MAX) else {
@@ -103,14 +103,15 @@ impl Published {
         }
     }
 
-    /// Says whether a draft lies as it was when it was last published.
+    /// Whether the draft is unchanged since it was last published.
     fn has(&self, draft: &DraftText) -> bool {
         self.drafts
             .get(&file_name(draft))
             .is_some_and(|digest| *digest == digest_of(draft))
     }
 
-    /// Whether the draft file of a slug is unchanged since it was published; false if it is unreadable.
+    /// Whether the draft file for `slug` is unchanged since it was published. Returns `false` if it
+    /// is unreadable.
     #[must_use]
     pub fn is_unedited(&self, folder: &Path, slug: &str) -> bool {
         let name = format!("{slug}.toml");
@@ -119,13 +120,15 @@ impl Published {
         })
     }
 
-    /// Notes the drafts of a publication: those that were named, all of them where none was, with
-    /// the entries that changed by it; nothing is known of those where the answer did not come.
-    /// Drafts that are gone are forgotten, and one that was not published is left as it was.
+    /// Records a publication of the drafts in `named`, or of all drafts if `named` is empty.
+    ///
+    /// `published` is `None` if no response arrived, in which case the affected entry digests
+    /// become unknown. Records of deleted drafts are removed, and those of skipped drafts are left
+    /// unchanged.
     ///
     /// # Errors
     ///
-    /// Those of a failing disk.
+    /// Fails if the list cannot be written.
     pub fn note(
         mut self,
         folder: &Path,
@@ -169,12 +172,15 @@ impl Published {
         }
     }
 
-    /// Marks the published digest of the named drafts as unknown; of all, if none is named.
-    /// Unedited drafts keep their entry, which shows that they are stale after a restored snapshot.
+    /// Marks the entry digests of the drafts in `named` as unknown. If `named` is empty, does so
+    /// for all edited drafts.
+    ///
+    /// Unedited drafts keep their digest, so that they can be detected as stale after a snapshot is
+    /// restored.
     ///
     /// # Errors
     ///
-    /// Those of a failing disk.
+    /// Fails if the checksum list cannot be written.
     pub fn forget_entries(
         &self,
         folder: &Path,
@@ -194,7 +200,7 @@ impl Published {
         }
     }
 
-    /// Records a draft that was made from the published entry with this digest.
+    /// Records a draft that was generated from the published entry with digest `entry`.
     pub(crate) fn insert(&mut self, slug: &str, text: &str, entry: Digest) {
         self.drafts.insert(
             format!("{slug}.toml"),
@@ -203,24 +209,24 @@ impl Published {
         self.entries.insert(slug.to_owned(), entry.to_string());
     }
 
-    /// Returns the slugs of the drafts that were published.
+    /// Returns the slugs of all published drafts.
     pub(crate) fn slugs(&self) -> impl Iterator<Item = &str> {
         self.drafts
             .keys()
             .filter_map(|name| name.strip_suffix(".toml"))
     }
 
-    /// Forgets a draft; returns whether it was listed.
+    /// Removes a draft's record and returns whether it existed.
     pub(crate) fn remove(&mut self, slug: &str) -> bool {
         let draft = self.drafts.remove(&format!("{slug}.toml"));
         self.entries.remove(slug).or(draft).is_some()
     }
 
-    /// Writes the list; where there is no folder of drafts, none is made.
+    /// Writes the checksum list. Does nothing if the drafts folder does not exist.
     ///
     /// # Errors
     ///
-    /// Those of a failing disk.
+    /// Fails if the file cannot be written.
     pub fn write(&self, folder: &Path) -> Result<(), Failure> {
         if !folder.is_dir() {
             return Ok(());
@@ -279,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_draft_became_is_not_known_while_it_is_being_published() {
+    fn entry_digest_unknown_during_publish() {
         let folder = tempfile::tempdir().unwrap();
         let (kuubu, bus) = (
             draft("kuubu", "kind = \"asset\"\n"),
@@ -328,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn a_draft_is_known_as_published_until_somebody_touches_it() {
+    fn draft_counts_as_published_until_edited() {
         let folder = tempfile::tempdir().unwrap();
         let (kuubu, bus) = (
             draft("kuubu", "kind = \"asset\"\n"),
@@ -392,7 +398,7 @@ mod tests {
     }
 
     #[test]
-    fn unlisted_draft_is_based_on_no_entry() {
+    fn unlisted_draft_has_no_base_entry() {
         let kuubu = draft("kuubu", "kind = \"asset\"\n");
         assert_eq!(Published::default().entry(&kuubu), Some(String::new()));
     }

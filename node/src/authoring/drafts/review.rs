@@ -1,4 +1,4 @@
-//! `draft take` and `draft discard`: the decision on a proposal.
+//! `draft take` and `draft discard`: accept or reject a proposal.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Answer, Foreign, ProposalData, ProposalItem, Source};
@@ -11,12 +11,12 @@ use crate::home::proposals::Stored;
 use crate::home::{PLAIN_MODE, write_new};
 use crate::system::clock::moment_of;
 
-/// Moves a proposal to the drafts, without the name of its author, and checks it. The draft is
-/// called `name`, or as the proposal was.
+/// Turns a proposal into a draft, dropping the author's name, and lints it. `name` defaults to the
+/// proposal's slug.
 ///
 /// # Errors
 ///
-/// `not_found`, `exists` if there is such a draft, or `usage` for a name that is no slug.
+/// `not_found`, `exists` if the draft already exists, or `usage` if `name` is not a valid slug.
 pub fn take(
     place: &DraftsFolder<'_>,
     slug: &str,
@@ -48,11 +48,11 @@ pub fn take(
     Ok(answer)
 }
 
-/// Deletes a proposal and returns what it said.
+/// Deletes a proposal and returns its contents.
 ///
 /// # Errors
 ///
-/// `not_found`.
+/// `not_found` if there is no such proposal.
 pub fn discard(
     place: &DraftsFolder<'_>,
     slug: &str,
@@ -65,7 +65,7 @@ pub fn discard(
     Ok(describe(place, &slug, &stored))
 }
 
-/// Returns the proposals that wait, oldest first.
+/// Returns the pending proposals, oldest first.
 pub(super) fn waiting(place: &DraftsFolder<'_>) -> Result<Vec<ProposalItem>, Failure> {
     Ok(place
         .proposals()

@@ -1,4 +1,4 @@
-//! What a person does with drafts before anything is published.
+//! Tests for creating, listing, linting and importing drafts.
 #![allow(clippy::unwrap_used)]
 
 use std::collections::BTreeMap;
@@ -57,7 +57,7 @@ impl County {
 }
 
 #[test]
-fn the_drafts_that_init_makes_have_no_fault() {
+fn initial_drafts_are_valid() {
     let uelzen = uelzen();
     let lint = lint(&uelzen.place(), &LintRequest::default()).unwrap().data;
     assert_eq!((lint.drafts, lint.errors), (2, 0), "{:?}", lint.problems);
@@ -74,7 +74,7 @@ fn the_drafts_that_init_makes_have_no_fault() {
 }
 
 #[test]
-fn a_draft_is_listed_with_its_title_whatever_else_is_missing() {
+fn lists_title_of_incomplete_draft() {
     let uelzen = uelzen();
     let text = "kind = \"service\"\ntitle = { en = \"On-call bus\", de = \"Rufbus\" }\n";
     fs::write(uelzen.home().join("drafts/rufbus.toml"), text).unwrap();
@@ -94,7 +94,7 @@ fn a_draft_is_listed_with_its_title_whatever_else_is_missing() {
 }
 
 #[test]
-fn a_new_draft_names_what_is_open_and_overwrites_nothing() {
+fn create_reports_open_fields_and_never_overwrites() {
     let uelzen = uelzen();
     let request = DraftNewRequest {
         kind: "service".into(),
@@ -143,7 +143,7 @@ fn a_new_draft_names_what_is_open_and_overwrites_nothing() {
 }
 
 #[test]
-fn a_kind_that_no_draft_is_made_of_and_one_that_is_none_are_told_apart() {
+fn create_rejects_invalid_kind_or_slug() {
     let uelzen = uelzen();
     let of = |kind: &str, slug: &str| {
         let request = DraftNewRequest {
@@ -161,7 +161,7 @@ fn a_kind_that_no_draft_is_made_of_and_one_that_is_none_are_told_apart() {
 }
 
 #[test]
-fn an_imported_file_is_kept_as_it_was_and_no_person_becomes_a_file_of_the_asset() {
+fn import_keeps_original_and_anonymises_copy() {
     let uelzen = uelzen();
     let beside = uelzen.folder.path().join("repository");
     fs::create_dir(&beside).unwrap();
@@ -195,7 +195,7 @@ fn an_imported_file_is_kept_as_it_was_and_no_person_becomes_a_file_of_the_asset(
 }
 
 #[test]
-fn no_file_of_the_machine_comes_along_because_a_publiccode_file_names_it() {
+fn import_copies_only_images() {
     let uelzen = uelzen();
     let place = uelzen.folder.path().join("repository");
     fs::create_dir(&place).unwrap();
@@ -257,7 +257,7 @@ fn imported(county: &County, folder: &str, text: &str) -> (DraftData, String) {
 }
 
 #[test]
-fn a_newer_file_brings_its_draft_up_to_date_and_leaves_what_a_person_wrote() {
+fn reimport_preserves_manual_edits() {
     let uelzen = uelzen();
     let file = |version: &str, more: &str| {
         format!(
@@ -347,7 +347,7 @@ fn a_newer_file_brings_its_draft_up_to_date_and_leaves_what_a_person_wrote() {
 }
 
 #[test]
-fn an_import_tells_what_it_found_and_the_draft_where_it_is_from() {
+fn import_reports_findings_and_records_origin() {
     let text = format!("{PUBLICCODE}usedBy: [Landkreis Coesfeld, Landkreis Uelzen]\n");
     let (draft, written) = imported(&uelzen(), "", &text);
     let told = draft
@@ -383,7 +383,7 @@ fn an_import_tells_what_it_found_and_the_draft_where_it_is_from() {
 }
 
 #[test]
-fn a_partner_is_not_compared_with_the_official_key_of_an_organisation() {
+fn import_skips_ags_check_for_partners() {
     let mut partner = uelzen();
     partner.loaded.config.node.county = "landkreistag".to_owned();
     let uri = "http://dcat-ap.de/def/politicalGeocoding/districtKey/05558";
@@ -406,7 +406,7 @@ fn a_partner_is_not_compared_with_the_official_key_of_an_organisation() {
 }
 
 #[test]
-fn a_copy_of_a_repository_is_known_for_a_fork_by_what_git_noted_beside_the_file() {
+fn import_detects_fork_from_git_origin() {
     let uelzen = uelzen();
     let place = |folder: &str, url: &str| {
         let git = uelzen.folder.path().join(folder).join(".git");
@@ -452,7 +452,7 @@ fn a_copy_of_a_repository_is_known_for_a_fork_by_what_git_noted_beside_the_file(
 }
 
 #[test]
-fn a_file_that_is_no_yaml_is_refused_with_its_place() {
+fn import_reports_position_of_invalid_yaml() {
     let uelzen = uelzen();
     let request = DraftImportRequest {
         name: "-".into(),

@@ -1,5 +1,4 @@
-//! Updates a draft from a publiccode.yml that is imported again. What a person changed in the draft
-//! stays.
+//! Three-way merge of a re-imported publiccode.yml into its draft. Manual edits are preserved.
 
 use kreisnetz_api::Difference;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -9,26 +8,27 @@ use toml_edit::DocumentMut;
 
 use crate::query::between;
 
-/// A draft that was updated by an import.
+/// Result of merging an import into a draft.
 pub(super) struct Updated {
     pub(super) text: String,
-    /// What changed in it.
+    /// Changes applied to the draft.
     pub(super) changes: Vec<Difference>,
-    /// What a person had changed, and the file says otherwise by now: from the draft's words to the
-    /// file's.
+    /// Conflicts in which the manual edit was kept. Each compares the draft's value (old) with the
+    /// imported value (new).
     pub(super) kept: Vec<Difference>,
 }
 
 impl Updated {
-    /// Says whether the draft has a value for a key by now.
+    /// Whether the updated draft has a value for `key`.
     pub(super) fn has(&self, key: &str) -> bool {
         values(&self.text).is_ok_and(|values| values.contains_key(key))
     }
 }
 
-/// Says whether a draft was made of an earlier version of the same file: for the same repository,
-/// or from the same place where either names none. In every project the file is called the same, so
-/// that its name says nothing against another repository.
+/// Whether `draft` was imported from an earlier version of the same file.
+///
+/// Compares repository URLs, because the file has the same name in every project. Falls back to the
+/// source path only if either version lacks a URL.
 pub(super) fn is_of(draft: &str, before: &Imported, now: &Imported) -> bool {
     let from = |draft: &str| {
         draft
@@ -44,11 +44,11 @@ pub(super) fn is_of(draft: &str, before: &Imported, now: &Imported) -> bool {
     }
 }
 
-/// Brings a draft up to date: `before` is what the same import gave when it was made.
+/// Updates a draft to the import `now`. `before` is the import from which it was generated.
 ///
 /// # Errors
 ///
-/// `draft_invalid` for a draft that is no TOML.
+/// `draft_invalid` if the draft is not valid TOML.
 pub(super) fn update(
     shown: &str,
     draft: &str,
@@ -58,11 +58,12 @@ pub(super) fn update(
     merge(shown, &without_gaps(draft, now), &before.draft, &now.draft)
 }
 
-/// Applies to a draft what changed between two generated ones, except in keys that a person edited.
+/// Applies the changes between the generated drafts `before` and `now` to `draft`, skipping
+/// manually edited keys.
 ///
 /// # Errors
 ///
-/// `draft_invalid` for a draft that is no TOML.
+/// `draft_invalid` if the draft is not valid TOML.
 pub(super) fn merge(shown: &str, draft: &str, before: &str, now: &str) -> Result<Updated, Failure> {
     let parse = |text: &str| {
         let wrong = |error: toml_edit::TomlError| {
@@ -110,8 +111,7 @@ pub(super) fn merge(shown: &str, draft: &str, before: &str, now: &str) -> Result
     })
 }
 
-/// Returns a draft without the lines that stood in for what the file could not fill then, and can
-/// now.
+/// Removes the `# missing` placeholder lines for keys that the new import provides.
 fn without_gaps(draft: &str, now: &Imported) -> String {
     let is_filled = |line: &str| {
         let key = line
@@ -135,7 +135,7 @@ fn values(text: &str) -> Result<Map<String, Value>, Failure> {
         .collect())
 }
 
-/// A day is a text in JSON.
+/// Converts TOML to JSON. Dates become strings.
 fn json(value: toml::Value) -> Value {
     match value {
         toml::Value::String(text) => Value::String(text),

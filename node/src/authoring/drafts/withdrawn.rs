@@ -1,7 +1,7 @@
-//! Sets the drafts of erased entries aside, and deletes them after the grace period.
+//! Moves the drafts of erased entries aside and deletes them after the grace period.
 //!
-//! They move to `.withdrawn/SLUG.TIME/` in their own folder, where neither `publish`, `draft list`,
-//! `backup` nor git looks. A withdrawal by mistake thus loses no work.
+//! They are moved to the subfolder `.withdrawn/SLUG.TIME/`, which `publish`, `draft list`, `backup`
+//! and git all ignore. An accidental withdrawal therefore loses no work.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -23,11 +23,11 @@ use crate::home::{
 
 const GIT_IGNORE: &str = ".gitignore";
 
-/// Keeps `withdraw` and the periodic check from splitting one draft between two places.
+/// Prevents `withdraw` and the periodic check from racing and splitting a draft across two folders.
 static MOVING: Mutex<()> = Mutex::new(());
 
-/// Moves everything in `folder` that belongs to these slugs: `SLUG`, `SLUG.toml`, and the versions
-/// that lost a merge, `SLUG.DIGEST` and `SLUG.DIGEST.toml`.
+/// Moves aside everything in `folder` that belongs to `slugs`: `SLUG` and `SLUG.toml`, plus
+/// `SLUG.DIGEST` and `SLUG.DIGEST.toml` for versions that lost a merge.
 pub(crate) fn set_aside(
     folder: &Path,
     slugs: &BTreeSet<Slug>,
@@ -39,7 +39,7 @@ pub(crate) fn set_aside(
     let _moving = MOVING.lock().unwrap_or_else(PoisonError::into_inner);
     forget_erased(folder, slugs)?;
     let withdrawn = folder.join(WITHDRAWN_FOLDER);
-    // Proposals are not the files of a draft with that slug.
+    // The proposals folder does not belong to a draft, even if a slug matches its name.
     for path in list(folder)?
         .iter()
         .filter(|path| !path.ends_with(proposals::FOLDER))
@@ -59,7 +59,8 @@ pub(crate) fn set_aside(
             sync_folder_of(changed)?;
         }
     }
-    // A new draft with one of these slugs is then left alone.
+    // Remove the slugs from the record of published drafts. Otherwise a new draft that reuses one
+    // of them would be moved aside too.
     let mut published = Published::of(folder);
     let listed = slugs.iter().filter(|slug| published.remove(slug.as_str()));
     if listed.count() > 0 {
@@ -68,20 +69,20 @@ pub(crate) fn set_aside(
     Ok(())
 }
 
-/// Returns the folder to which a draft was last set aside.
+/// Returns the most recent folder to which the draft was moved.
 pub(crate) fn latest(folder: &Path, slug: &Slug) -> Result<Option<PathBuf>, Failure> {
     Ok(of_slug(&folder.join(WITHDRAWN_FOLDER), slug)?
         .into_iter()
         .max())
 }
 
-/// Deletes what was set aside for a slug, however recently.
+/// Deletes everything set aside for `slug`, ignoring the grace period.
 pub(crate) fn delete(folder: &Path, slug: &Slug) -> Result<(), Failure> {
     let places = of_slug(&folder.join(WITHDRAWN_FOLDER), slug)?;
     places.iter().try_for_each(|place| remove(place))
 }
 
-/// Deletes what was set aside before the grace period.
+/// Deletes the drafts whose grace period has expired.
 pub(crate) fn expire(folder: &Path, now: Timestamp) -> Result<(), Failure> {
     let is_due = |place: &&PathBuf| {
         let since = place
@@ -120,7 +121,8 @@ fn list(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     unless_absent(paths).map_err(|error| io_failure(folder, &error))
 }
 
-/// Does not follow links: a folder of files may be a link to somebody's working copy.
+/// Removes a file or folder. Does not follow symlinks, since an asset folder may link to a user's
+/// working copy.
 fn remove(place: &Path) -> Result<(), Failure> {
     unless_absent(fs::remove_dir_all(place)).map_err(|error| io_failure(place, &error))?;
     tracing::info!(event = "draft_deleted", path = %place.display(), "the draft of a withdrawn or blocked entry was deleted");
@@ -140,7 +142,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn draft_is_kept_for_the_grace_period() {
+    fn keeps_draft_during_grace_period() {
         let (drafts, elsewhere) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
         let drafts = drafts.path();
         fs::write(elsewhere.path().join("a.txt"), "").unwrap();

@@ -7,7 +7,7 @@ use tokio::sync::mpsc;
 
 use super::*;
 
-/// Reports the number of each announced head.
+/// Records the sequence number of each announced head.
 #[derive(Clone)]
 struct Recorder(mpsc::Sender<u64>);
 

@@ -1,4 +1,4 @@
-//! A county whose machine was cloned, restored from a snapshot, or robbed of its key.
+//! Tests for forks caused by a cloned machine, a restored snapshot or a stolen key.
 
 use kreisnetz_api::{AcknowledgeRequest, PublishData};
 use kreisnetz_catalog::{Head, parse_head, verify_head};
@@ -16,7 +16,7 @@ impl Place {
         self.authoring.publish(self.request()).await.unwrap().data
     }
 
-    /// Publishes the drafts as edited on top of the entry `base`.
+    /// Publishes the bus draft as an edit based on the entry with digest `base`.
     async fn publish_on(&self, base: &str, slugs: &[&str]) -> PublishData {
         let mut request = self.request();
         request.drafts.retain(|draft| draft.slug == "buergerbus");
@@ -112,7 +112,7 @@ async fn stale_draft_does_not_undo_a_recall() {
 }
 
 #[tokio::test]
-async fn only_the_heads_shown_are_acknowledged() {
+async fn acknowledges_only_shown_heads() {
     let (here, there, _) = clones().await;
     let request = |count, dry_run| AcknowledgeRequest { count, dry_run };
     let acknowledge = async |count, dry_run| {

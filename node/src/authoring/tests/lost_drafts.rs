@@ -1,4 +1,4 @@
-//! An entry that is converted to a draft resolves to the same entry again.
+//! Round-trip tests for converting entries to drafts and back.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use kreisnetz_identity::{Ags, Digest};
 use super::*;
 use crate::authoring::lost_entries::to_draft;
 
-/// Finds every reference, and files in one folder.
+/// A context that resolves every reference and reads files from one folder.
 struct Sample {
     own: PublisherId,
     author: Writer,

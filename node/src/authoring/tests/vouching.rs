@@ -1,5 +1,4 @@
-//! Vouches from the command to admission: what is refused, and what each node computes from what it
-//! holds.
+//! Tests for vouching and its effect on membership.
 
 use kreisnetz_api::{LackWhat, PendingStanding, PublisherRequest, VouchData, VouchRequest};
 use kreisnetz_catalog::Membership;
@@ -36,7 +35,7 @@ fn id(place: &Place) -> PublisherId {
     place.authoring.sources.view().own()
 }
 
-/// Tells one county who others are.
+/// Stores the identities of `others` on the node `to`.
 async fn introduce(others: &[Place], to: &Place) {
     for other in others.iter().filter(|other| id(other) != id(to)) {
         let identity = other
@@ -71,7 +70,7 @@ fn catalogs(place: &Place) -> QueryView {
     QueryView::of_node(&place.store_view, QuerySettings::default(), clock().now())
 }
 
-/// Stores a new identity with this AGS, or of a partner if that is empty.
+/// Stores a new identity with the given AGS, or a partner identity if `ags` is empty.
 async fn invent(place: &Place, ags: &str, name: &str) -> PublisherId {
     let class = match ags.len() {
         5 => Class::County,
@@ -91,7 +90,8 @@ fn slugs(publishers: &[Publisher]) -> Vec<&str> {
     publishers.iter().map(|it| it.slug.as_str()).collect()
 }
 
-/// Returns three founders and a county that they all vouch for. The first holds all vouches.
+/// Returns three founders and a fourth county that they all vouch for. The first founder has
+/// received all vouches.
 async fn with_fourth_member() -> [Place; 4] {
     let town = network_founded_by(3, ["uelzen", "luechow-dannenberg", "coesfeld", "loerrach"]);
     for founder in &town[..3] {
@@ -106,7 +106,7 @@ async fn with_fourth_member() -> [Place; 4] {
 }
 
 #[tokio::test]
-async fn withdrawal_lists_who_lapses_and_hides_the_catalog() {
+async fn member_lapses_when_vouch_is_withdrawn() {
     let [uelzen, _luechow, _coesfeld, loerrach] = with_fourth_member().await;
     loerrach.write("buergerbus", SERVICE);
     let published = loerrach.authoring.publish(loerrach.request()).await;
@@ -121,7 +121,7 @@ async fn withdrawal_lists_who_lapses_and_hides_the_catalog() {
             ..WithdrawRequest::default()
         })
     };
-    // The local policy must not hide what happens on other nodes.
+    // The local policy must not mask the effect on other nodes.
     let allowing = Policy::default().allowing([id(&loerrach)]);
     uelzen.authoring.storage.admit(allowing).await.unwrap();
     let plan = withdraw(true).await.unwrap().data;
@@ -144,14 +144,14 @@ async fn withdrawal_lists_who_lapses_and_hides_the_catalog() {
 }
 
 #[tokio::test]
-async fn draft_that_replaces_a_vouch_lists_who_lapses() {
+async fn displacing_vouch_reports_lapsing_members() {
     let town = with_fourth_member().await;
     let other = format!(
         "kind = \"vouch\"\ntitle = \"Bürgschaft\"\npublisher = \"{}\"\nclass = \"county\"\n\
          ags = \"08336\"\nmethods = [\"phone\"]\n",
         "ab".repeat(32)
     );
-    // An earlier slug takes the place of the vouch without touching it.
+    // A vouch with an earlier slug displaces the existing one without modifying it.
     town[0].write("a-vouch", &other);
     let request = PublishRequest {
         slugs: vec!["a-vouch".to_owned()],
@@ -163,7 +163,7 @@ async fn draft_that_replaces_a_vouch_lists_who_lapses() {
 }
 
 #[tokio::test]
-async fn vouch_for_new_identity_replaces_the_old_one() {
+async fn vouch_for_new_identity_replaces_old() {
     let town = with_fourth_member().await;
     let (uelzen, old) = (&town[0], id(&town[3]));
     let new = invent(uelzen, "08336", "Landkreis Lörrach").await;
@@ -217,7 +217,7 @@ async fn disputed_ags_is_marked_and_ambiguous() {
 }
 
 #[tokio::test]
-async fn chosen_names_never_lead_past_a_county() {
+async fn chosen_names_cannot_shadow_county() {
     let [uelzen] = network(["uelzen"]);
     invent(&uelzen, "", "Landkreis Celle").await;
     invent(&uelzen, "03360001", "Neustadt").await;
@@ -256,7 +256,7 @@ async fn vouch_quotes_no_name() {
 }
 
 #[tokio::test]
-async fn what_admission_reads_is_told_of_and_nothing_else() {
+async fn only_relevant_changes_trigger_admission() {
     let town = network_founded_by(2, ["uelzen", "luechow-dannenberg", "bernkastel-wittlich"]);
     let [uelzen, luechow, bernkastel] = &town;
     introduce(&town, uelzen).await;
@@ -288,7 +288,7 @@ async fn vouch_beyond_the_limit_is_refused() {
         vouch(&uelzen, &county.to_string()).await.unwrap();
     }
     let seq = uelzen.seq();
-    // The first would push another vouch beyond the limit.
+    // A vouch for 01999 would push an existing vouch over the limit.
     for ags in ["01999", "16999"] {
         invent(&uelzen, ags, "Kreis").await;
         let refused = vouch(&uelzen, ags).await.unwrap_err();
@@ -302,7 +302,7 @@ async fn vouch_beyond_the_limit_is_refused() {
 }
 
 #[tokio::test]
-async fn a_vouch_for_oneself_or_somebody_unknown_is_refused_and_a_plan_signs_nothing() {
+async fn vouch_validation_and_dry_run() {
     let town = network_founded_by(1, ["uelzen", "luechow-dannenberg", "coesfeld"]);
     let [uelzen, luechow, coesfeld] = &town;
     let identity = luechow
@@ -366,7 +366,7 @@ async fn a_vouch_for_oneself_or_somebody_unknown_is_refused_and_a_plan_signs_not
 }
 
 #[tokio::test]
-async fn whom_the_local_policy_blocks_is_no_member_here_and_gets_no_vouch() {
+async fn rejects_vouch_for_locally_blocked_publisher() {
     let town = network_founded_by(2, ["uelzen", "luechow-dannenberg", "coesfeld"]);
     let [uelzen, luechow, coesfeld] = &town;
     introduce(&town, uelzen).await;

@@ -1,8 +1,8 @@
-//! Limits repeated log lines. A line that comes too often is counted, and the count is logged once
-//! a minute.
+//! Rate-limits repeated log lines. Excess lines are suppressed, and their count is logged once a
+//! minute.
 //!
-//! Whoever reaches the port can cause log lines at will, also from libraries without a limit of
-//! their own. So the limit applies to every line.
+//! Anyone who can reach the port can trigger log lines, including in dependencies that have no rate
+//! limit, so the limit applies to all sources.
 
 use std::collections::HashMap;
 use std::fmt::{Debug, Write};
@@ -16,22 +16,23 @@ use tracing::{Event, Level, Subscriber};
 use tracing_subscriber::Layer;
 use tracing_subscriber::layer::Context;
 
-/// Lines of one kind in a minute that are about a peer, or come from a library.
+/// Maximum number of lines of one kind per minute, if they concern a peer or come from a
+/// dependency.
 const ABOUT_OTHERS_MAX: u64 = 3;
-/// Lines of one kind in a minute that the node writes about itself.
+/// Maximum number of lines of any other kind per minute.
 const ABOUT_ITSELF_MAX: u64 = 60;
-/// Kinds that are told apart in a minute; further ones count as one.
+/// Maximum number of kinds tracked per minute. Further kinds share one counter.
 const KINDS_MAX: usize = 256;
-/// Characters of a line that are repeated with its count.
+/// Maximum length of the sample line logged with a count, in characters.
 const EXAMPLE_MAX: usize = 160;
-/// Time between two counts.
+/// Length of the rate-limiting window.
 const MINUTE: Duration = Duration::from_secs(60);
 
 /// Counts repeated log lines. Clones share the counters.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Flood(Arc<Mutex<HashMap<Kind, Count>>>);
 
-/// The place in the source that a line comes from, with its reason or event, if it states one.
+/// Rate-limiting key: the call site, plus the `event` and `reason` fields if present.
 #[derive(Clone, Debug, Eq, Hash, PartialEq)]
 struct Kind(Option<(Identifier, String)>);
 
@@ -40,22 +41,22 @@ struct Count {
     lines: u64,
     allowed: u64,
     level: Level,
-    /// The first line that was left out.
+    /// The first suppressed line.
     example: String,
 }
 
-/// What decides about a line.
+/// The event fields used for rate limiting.
 #[derive(Debug, Default)]
 struct Fields {
     message: String,
-    /// `event`, `reason`, and where a line comes from that passed through the `log` crate.
+    /// `event`, `reason` and, for lines bridged from the `log` crate, the source location.
     kind: String,
     is_about_peer: bool,
 }
 
 impl Visit for Fields {
     fn record_debug(&mut self, field: &Field, value: &dyn Debug) {
-        // Writing to a string does not fail.
+        // Writing to a `String` cannot fail.
         let _ = match field.name() {
             "message" => write!(self.message, "{value:?}"),
             "event" | "reason" | "log.target" | "log.line" => write!(self.kind, "{value:?} "),
@@ -69,7 +70,7 @@ impl Visit for Fields {
 }
 
 impl Flood {
-    /// Writes once a minute what was left out, until told to stop.
+    /// Logs the counts of suppressed lines once a minute, until `stop` is cancelled.
     pub(crate) async fn tell(self, stop: CancellationToken) {
         while !stop.is_cancelled() {
             tokio::select! {
@@ -105,7 +106,7 @@ impl Flood {
         }
     }
 
-    /// Counts a line, and says whether it is written.
+    /// Counts a line and returns whether it should be written.
     fn count(&self, event: &Event<'_>) -> bool {
         let (metadata, mut fields) = (event.metadata(), Fields::default());
         event.record(&mut fields);
@@ -137,7 +138,7 @@ impl Flood {
 }
 
 impl<S: Subscriber> Layer<S> for Flood {
-    /// Whoever asks for debug lines wants them all.
+    /// Debug and trace lines are never suppressed.
     fn event_enabled(&self, event: &Event<'_>, _: Context<'_, S>) -> bool {
         *event.metadata().level() > Level::INFO || self.count(event)
     }
@@ -166,7 +167,7 @@ mod tests {
         }
     }
 
-    /// Returns the lines that something writes.
+    /// Returns the lines logged by `act`.
     fn lines(flood: &Flood, act: impl FnOnce()) -> Vec<String> {
         let paper = Paper::default();
         let written = paper.clone();
@@ -185,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn twenty_eight_thousand_bad_packets_are_three_lines_and_a_count() {
+    fn suppresses_and_counts_repeated_lines() {
         let flood = Flood::default();
         let written = lines(&flood, || {
             for number in 0..28_000 {
@@ -203,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn reasons_are_counted_apart_and_what_the_node_says_of_itself_is_written() {
+    fn limits_depend_on_reason_and_source() {
         let flood = Flood::default();
         let written = lines(&flood, || {
             for reason in ["malformed", "bad_signature"] {

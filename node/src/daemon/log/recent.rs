@@ -1,5 +1,5 @@
-//! Keeps the last lines of the log in the home, for `doctor --report`: whoever calls it may not read
-//! the journal, and a node that has ended cannot be asked.
+//! Keeps the most recent log lines in the home folder, for `doctor --report`. The user running that
+//! command may lack access to the journal, and the node may no longer be running.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::Write;
@@ -8,14 +8,14 @@ use std::path::{Path, PathBuf};
 
 use crate::home::{Home, SECRET_MODE, read_text};
 
-/// Bytes after which a file is put aside and another one begun.
+/// File size that triggers rotation.
 const FILE_BYTES_MAX: u64 = 32 * 1024;
-/// A line is longer than that only where everything is logged.
+/// Read limit per file. Only trace-level lines can exceed it.
 const READ_BYTES_MAX: u64 = 1024 * 1024;
-/// Lines that are returned at most.
+/// Maximum number of lines returned.
 const LINES_MAX: usize = 100;
 
-/// Writes the last lines to a file.
+/// Appends log lines to a rotating file.
 #[derive(Debug)]
 pub(super) struct Recent {
     path: PathBuf,
@@ -30,7 +30,7 @@ impl Recent {
         Self { path, file, bytes }
     }
 
-    /// Adds a line. It is missing where the disk is full; stderr has it in any case.
+    /// Appends a line. Write errors are ignored, since the line also goes to stderr.
     pub(super) fn add(&mut self, line: &str) {
         if self.bytes > FILE_BYTES_MAX {
             let _ = fs::rename(&self.path, before(&self.path));
@@ -58,7 +58,7 @@ fn before(path: &Path) -> PathBuf {
     path.with_extension("before")
 }
 
-/// Returns the last lines of the log, the oldest first; none where they cannot be read.
+/// Returns the most recent log lines, oldest first. Unreadable files are skipped.
 pub(crate) fn last_lines(home: &Home) -> Vec<String> {
     let path = home.recent_log();
     let read = |path: &Path| read_text(path, READ_BYTES_MAX).unwrap_or_default();

@@ -1,7 +1,8 @@
-//! Writes log lines to stderr, with IP addresses shortened as the settings say and with the
-//! priority that the journal reads.
+//! Writes log lines to stderr, masking IP addresses as configured and adding journal priority
+//! prefixes.
 //!
-//! Every line passes here, those of libraries too, so no other code has to care about addresses.
+//! All lines pass through here, including those of dependencies, so no other code needs to mask
+//! addresses.
 
 use std::borrow::Cow;
 use std::io::{self, Write};
@@ -16,10 +17,10 @@ use tracing_subscriber::fmt::MakeWriter;
 use super::recent::Recent;
 use crate::config::LogAddresses;
 
-/// The variable in which systemd says what it has connected to the journal, as `device:inode`.
+/// Set by systemd to the `device:inode` of the stream connected to the journal.
 const JOURNAL_VARIABLE: &str = "JOURNAL_STREAM";
 
-/// What ends a colour on a terminal (ECMA-48, section 8.3.117).
+/// Escape sequence that resets the terminal colour (ECMA-48, section 8.3.117).
 const COLOUR_END: &str = "\u{1b}[0m";
 
 /// Writes log lines to stderr. Clones share the settings.
@@ -47,7 +48,7 @@ impl Stderr {
         }
     }
 
-    /// Changes how much of an address is written from now on.
+    /// Sets the address masking for subsequent lines.
     pub(super) fn set_addresses(&self, addresses: LogAddresses) {
         *self
             .addresses
@@ -79,11 +80,11 @@ impl MakeWriter<'_> for Stderr {
 }
 
 impl Line {
-    /// Keeps a line for reports, which are read by others.
+    /// Saves a line for diagnostic reports, which are shared with third parties.
     fn keep(&self, text: &str) {
         let mut recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
         if self.priority.is_some() {
-            // The journal adds the time itself.
+            // Lines formatted for the journal have no timestamp, so add one.
             recent.add(&format!("{} {text}", Moment::now()));
         } else {
             recent.add(text);
@@ -92,7 +93,7 @@ impl Line {
 }
 
 impl Write for Line {
-    /// Takes a whole line, as the formatters of `tracing_subscriber` give it.
+    /// Expects a complete line, which is what the `tracing_subscriber` formatters write.
     fn write(&mut self, line: &[u8]) -> io::Result<usize> {
         let text = String::from_utf8_lossy(line);
         self.keep(&without_addresses(&text));
@@ -110,8 +111,10 @@ impl Write for Line {
     }
 }
 
-/// Says whether stderr goes to systemd's journal; the variable is also inherited by processes whose
-/// stderr goes elsewhere (systemd.exec(5)).
+/// Whether stderr is connected to the systemd journal.
+///
+/// The variable's presence is not enough, since processes with a redirected stderr inherit it too
+/// (systemd.exec(5)).
 pub(super) fn is_journal() -> bool {
     let Ok(connected) = std::env::var(JOURNAL_VARIABLE) else {
         return false;
@@ -119,20 +122,21 @@ pub(super) fn is_journal() -> bool {
     fstat(io::stderr()).is_ok_and(|file| connected == format!("{}:{}", file.st_dev, file.st_ino))
 }
 
-/// Marks a text as an error for `journalctl -p err`; nothing unless stderr goes to the journal.
+/// Adds the error priority to `text`, for `journalctl -p err`. Returns `None` if stderr is not the
+/// journal.
 #[must_use]
 pub fn as_journal_error(text: &str) -> Option<String> {
     is_journal().then(|| with_priority(text, priority(Level::ERROR)))
 }
 
-/// The journal makes an entry of each line.
+/// Prefixes every line, since the journal stores each as a separate entry.
 fn with_priority(text: &str, priority: u8) -> String {
     text.lines()
         .map(|line| format!("<{priority}>{line}\n"))
         .collect()
 }
 
-/// Returns the priority of syslog (RFC 5424, section 6.2.1).
+/// Returns the syslog severity (RFC 5424, section 6.2.1).
 fn priority(level: Level) -> u8 {
     match level {
         Level::ERROR => 3,
@@ -142,12 +146,12 @@ fn priority(level: Level) -> u8 {
     }
 }
 
-/// Returns a text without any IP address.
+/// Replaces all IP addresses in `text` with a placeholder.
 pub(crate) fn without_addresses(text: &str) -> Cow<'_, str> {
     mask_addresses(text, LogAddresses::None)
 }
 
-/// Returns a line with every IP address in it cut as the settings want it.
+/// Masks all IP addresses in `line` according to `addresses`.
 fn mask_addresses(line: &str, addresses: LogAddresses) -> Cow<'_, str> {
     if addresses == LogAddresses::Full {
         return Cow::Borrowed(line);
@@ -160,7 +164,7 @@ fn mask_addresses(line: &str, addresses: LogAddresses) -> Cow<'_, str> {
         let (before, rest) = line.split_at(begin);
         let length = rest.bytes().take_while(|byte| is_part(byte)).count();
         let (part, after) = rest.split_at(length);
-        // On a terminal a value follows the sign that ends a colour.
+        // In coloured output, a value directly follows the reset sequence.
         let begins = before.ends_with(COLOUR_END) || !before.as_bytes().last().is_some_and(is_word);
         if begins
             && !after.as_bytes().first().is_some_and(is_word)
@@ -179,8 +183,8 @@ fn mask_addresses(line: &str, addresses: LogAddresses) -> Cow<'_, str> {
     }
 }
 
-/// Returns the address with which a text begins, and its length: behind it may be a port, or a mark
-/// of punctuation.
+/// Parses an IP address at the start of `text` and returns it with its length. A port or
+/// punctuation may follow.
 fn address_in(text: &str) -> Option<(IpAddr, usize)> {
     let whole = text.trim_end_matches(['.', ':']);
     let with_port = || {
@@ -216,7 +220,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn addresses_are_cut_wherever_they_stand_in_a_line() {
+    fn masks_addresses_anywhere_in_line() {
         let lines = [
             (
                 "dialling /ip4/84.10.7.1/tcp/4480/p2p/12D3",
@@ -255,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn what_only_looks_like_an_address_stays() {
+    fn leaves_lookalikes_unmasked() {
         for line in [
             "kreisnetz_net::add",
             "at 12:30:45.123",

@@ -1,4 +1,4 @@
-//! Sends and receives bundles as HTTP bodies, piece by piece.
+//! Streams bundles in HTTP bodies.
 
 use axum::body::Body;
 use axum::http::{HeaderName, HeaderValue, Response, header};
@@ -11,11 +11,11 @@ use crate::bundle::Export;
 use crate::bundle::chunks::{self, Chunk, ChunkReader};
 use crate::http::reply::{self, Reply};
 
-/// Header of an answer with a bundle: what it is going to hold, as JSON.
+/// Header on bundle responses: the export plan as JSON.
 pub const PLAN_HEADER: HeaderName = HeaderName::from_static("kreisnetz-plan");
 
-/// Puts a bundle into an answer. One that fails on the way is cut off, which its reader sees at the
-/// missing trailer.
+/// Streams a bundle as the response. An error mid-stream truncates the body, which the client
+/// detects by the missing trailer.
 pub(super) fn sent(export: Result<Export, Failure>) -> Reply {
     let export = match export {
         Ok(export) => export,
@@ -38,8 +38,10 @@ pub(super) fn sent(export: Result<Export, Failure>) -> Reply {
     answer
 }
 
-/// Passes a body on while it is taken over; all of it is read, for whoever still sends reads no
-/// answer.
+/// Streams the request body to `take`.
+///
+/// The body is drained even if `take` returns early, because a client that is still sending does
+/// not read the response.
 pub(super) async fn taken<T, F>(body: Body, take: impl FnOnce(ChunkReader) -> F) -> T
 where
     F: Future<Output = T>,
@@ -60,7 +62,7 @@ async fn pass_on(body: Body, pieces: mpsc::Sender<Chunk>) {
         } else {
             piece
         };
-        // Whoever takes it over may have ended early.
+        // The receiver may have finished early.
         let _ = pieces.send(piece).await;
         if is_over {
             return;

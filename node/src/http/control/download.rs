@@ -1,4 +1,4 @@
-//! Sends a file as an answer, all of it or from an offset on, piece by piece.
+//! Streams a file as an HTTP response, optionally from an offset.
 
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
@@ -11,10 +11,9 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use crate::bundle::chunks::{self, ChunkWriter};
 use crate::http::reply::Reply;
 
-/// Answers with a file of this many bytes, from the place on that `Range: bytes=N-` names. A
-/// browser saves it and does not show it.
+/// Responds with a file of `size` bytes as an attachment, honouring `Range: bytes=N-`.
 ///
-/// `place` is held until the last byte is on its way, or nobody takes any more.
+/// The permit `place` is held until the last byte is queued or the client stops reading.
 pub(crate) fn answer(
     mut file: File,
     size: u64,
@@ -69,7 +68,7 @@ pub(crate) fn answer(
     answer
 }
 
-/// Reads `bytes=N-`; other ranges are answered with the whole file, as RFC 9110 §14.2 allows.
+/// Parses `bytes=N-`. Other ranges are ignored, as RFC 9110 §14.2 allows.
 fn from_place(range: &HeaderValue, size: u64) -> Option<u64> {
     let from = range
         .to_str()

@@ -1,5 +1,4 @@
-//! Routes for the files of assets: a fetch as a stream of JSON lines, the list of files, and each
-//! file.
+//! Routes for asset files: fetching with progress as JSON lines, manifests, and downloads.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,9 +17,9 @@ use crate::http::reply::{self, Reply};
 use crate::query::Answered;
 use crate::service::Service;
 
-/// Between two lines of progress.
+/// Interval between progress events.
 const TELL_EVERY: Duration = Duration::from_millis(500);
-/// Lines that wait at most.
+/// Maximum number of queued lines.
 const LINES_MAX: usize = 4;
 
 type Owned<S> = State<Arc<Shared<S>>>;
@@ -43,7 +42,8 @@ pub(super) async fn fetch<S: Service>(
     let mut fetching = Ending(tokio::spawn(async move {
         service.fetch(request, progress).await
     }));
-    // The status cannot be changed later, so it is held back until a transfer is under way.
+    // Delay the response until a transfer has started, so that early errors get a proper status
+    // code.
     let under_way = async {
         tokio::time::sleep(TELL_EVERY).await;
         seen.wait_for(|progress| progress.total > 0).await.is_ok()
@@ -84,7 +84,7 @@ pub(super) async fn manifest<S: Service>(
     )
 }
 
-/// `GET /v1/entries/{county}/{slug}/files/{path}`, whole or from a place on (`Range: bytes=N-`).
+/// `GET /v1/entries/{county}/{slug}/files/{path}`. Supports `Range: bytes=N-`.
 pub(super) async fn file<S: Service>(
     State(shared): Owned<S>,
     Path((county, slug, path)): Path<(String, String, String)>,
@@ -101,12 +101,12 @@ pub(super) async fn file<S: Service>(
     }
 }
 
-/// Reads `entry=<digest>`, which stands alone in these paths.
+/// Parses `entry=<digest>`, the only query parameter of these routes.
 fn entry(uri: &Uri) -> Option<String> {
     uri.query()?.strip_prefix("entry=").map(str::to_owned)
 }
 
-/// Work that ends when nobody waits for it any more; what was fetched stays.
+/// Aborts the fetch task on drop. Data fetched so far is kept.
 struct Ending(JoinHandle<Answered<FetchData>>);
 
 impl Drop for Ending {

@@ -1,5 +1,4 @@
-//! Remembers the answers to POST requests with an `Idempotency-Key`, so that a repeated request
-//! signs nothing twice.
+//! Caches responses to POST requests by `Idempotency-Key`, so that a retry does not sign twice.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::{Duration, Instant};
@@ -7,14 +6,13 @@ use std::time::{Duration, Instant};
 use axum::http::StatusCode;
 use tokio::sync::Mutex;
 
-/// How long an answer is kept.
+/// Lifetime of a cached response.
 const KEPT: Duration = Duration::from_secs(24 * 60 * 60);
-/// Answers kept at most; the oldest goes first.
+/// Cache capacity. The oldest response is evicted first.
 const KEYS_MAX: usize = 256;
-/// Bytes of a key at most.
+/// Maximum length of an idempotency key.
 pub(super) const KEY_BYTES_MAX: usize = 128;
 
-/// A recorded answer.
 #[derive(Clone, Debug)]
 pub(super) struct RecordedAnswer {
     pub(super) status: StatusCode,
@@ -22,8 +20,8 @@ pub(super) struct RecordedAnswer {
     at: Instant,
 }
 
-/// The recorded answers, by route and key. The lock is held during a whole request, so two equal
-/// requests run one after the other.
+/// Cached responses by route and key. The lock is held for the entire request, which serialises
+/// duplicates.
 #[derive(Debug, Default)]
 pub(super) struct RecordedAnswers {
     pub(super) kept: Mutex<Answers>,
@@ -36,13 +34,13 @@ pub(super) struct Answers {
 }
 
 impl Answers {
-    /// Returns what a route answered to a key before.
+    /// Returns the cached response, unless it has expired.
     pub(super) fn find(&self, route: &str, key: &str) -> Option<RecordedAnswer> {
         let kept = self.by_key.get(&(route.to_owned(), key.to_owned()))?;
         (kept.at.elapsed() < KEPT).then(|| kept.clone())
     }
 
-    /// Keeps what a route answered to a key.
+    /// Caches a response, evicting the oldest one if the cache is full.
     pub(super) fn keep(&mut self, route: &str, key: &str, status: StatusCode, body: Vec<u8>) {
         let name = (route.to_owned(), key.to_owned());
         self.by_key.insert(

@@ -1,4 +1,4 @@
-//! Reads the path, query, headers and body of a request.
+//! Parses the path, query, headers and body of a request.
 
 use axum::body::Bytes;
 use axum::http::{HeaderMap, Uri, header};
@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 
 use super::idempotency::KEY_BYTES_MAX;
 
-/// Name in a path of the county that this node is of.
+/// Path segment that refers to the node's own county.
 const SELF: &str = "self";
 
 pub(super) fn parameters<Q: Query>(uri: &Uri) -> Result<Q, Failure> {
@@ -41,7 +41,7 @@ pub(super) fn idempotency_key(headers: &HeaderMap) -> Result<Option<String>, Fai
     }
 }
 
-/// Reads `If-Match: "<epoch>.<seq>"`, which is `--expect`.
+/// Parses `If-Match: "<epoch>.<seq>"`, the equivalent of `--expect`.
 pub(super) fn expected(headers: &HeaderMap) -> Result<Option<Expected>, Failure> {
     let Some(value) = headers.get(header::IF_MATCH) else {
         return Ok(None);

@@ -1,4 +1,4 @@
-//! The routes of the control API, and the call to the service behind each.
+//! Routes and handlers of the control API.
 
 use std::sync::Arc;
 
@@ -25,12 +25,12 @@ use crate::http::{holding, question};
 use crate::query::{self, Answered, Question, SignedBytes, Visitor};
 use crate::service::Service;
 
-/// A charter file in hexadecimal, and the other fields of the request.
+/// Body limit for a hex-encoded charter file plus the other request fields.
 const CHARTER_BYTES_MAX: usize = 2 * kreisnetz_catalog::CHAIN_BYTES_MAX + BODY_BYTES_MAX;
 
 type Owned<S> = State<Arc<Shared<S>>>;
 
-/// Returns the routes that change nothing.
+/// Returns the read-only routes.
 pub(super) fn reading<S: Service>(shared: Arc<Shared<S>>, places: Places) -> Router {
     finished(questions(Arc::clone(&shared.service)), shared, places)
 }
@@ -64,7 +64,7 @@ pub(super) fn all<S: Service>(shared: Arc<Shared<S>>, places: Places) -> Router 
     )
 }
 
-/// Collects a route for each question.
+/// Visitor that adds a route for each `Question` type.
 struct Questions<S> {
     service: Arc<S>,
     router: Router<Arc<Shared<S>>>,
@@ -120,12 +120,12 @@ fn finished<S: Service>(
         .with_state(shared)
 }
 
-/// Limits how many requests of one socket are answered at the same time.
+/// Limits the number of concurrent requests on one socket.
 #[derive(Clone, Debug)]
 pub(super) struct Places {
     all: Arc<Semaphore>,
-    /// Those for answers that take as long as the asker likes: half of all, so that short questions
-    /// are always answered.
+    /// Permits for requests whose duration the client controls. Limited to half of `all`, so that
+    /// they cannot starve short requests.
     long: Arc<Semaphore>,
 }
 
@@ -149,8 +149,8 @@ impl Places {
     }
 }
 
-/// Lets as many requests through as there are places, and tells the others to come again. One is
-/// over when its answer is taken.
+/// Middleware that rejects a request as busy if no permit is free. The permit is held until the
+/// response is sent.
 async fn bounded(State(places): State<Places>, request: Request, next: Next) -> Reply {
     if let Some(place) = places.take(request.uri().path()) {
         return holding(next.run(request).await, place);
@@ -188,7 +188,7 @@ async fn proof<S: Service>(State(shared): Owned<S>, Path(place): Path<(String, S
     reply::cbor(shared.service.proof(reference(place)).await)
 }
 
-/// The type that RFC 9512 registers.
+/// Media type registered by RFC 9512.
 const YAML: &str = "application/yaml";
 
 async fn publiccode<S: Service>(
@@ -356,7 +356,7 @@ async fn export<S: Service>(State(shared): Owned<S>, uri: Uri) -> Reply {
     }
 }
 
-/// The body is no document, so it has a limit of its own and is never held as a whole.
+/// Imports a bundle. The body is streamed rather than buffered, and has its own size limit.
 async fn import<S: Service>(State(shared): Owned<S>, uri: Uri, body: Body) -> Reply {
     match parameters::<ImportRequest>(&uri) {
         Ok(request) => {
@@ -397,7 +397,8 @@ async fn stop<S: Service>(State(shared): Owned<S>) -> Reply {
     reply::json(shared.service.stop().await)
 }
 
-/// Answers a POST once per `Idempotency-Key`, as a document or as lines, as the caller accepts.
+/// Handles a POST, replaying the cached response if its `Idempotency-Key` is known. Responds with
+/// JSON or JSON lines, depending on `Accept`.
 async fn written<S, Q, T, F>(
     shared: &Shared<S>,
     route: &str,

@@ -1,11 +1,11 @@
-//! The sockets of the control API, and who may use them.
+//! The control API's sockets and their permissions.
 
 use kreisnetz_api::failure::Failure;
 
 use crate::config::Loaded;
 use crate::http::socket::{GROUP_MODE, KeptSocket, open};
 
-/// Mode of the socket that changes things: the owner alone.
+/// Mode of the full-access socket: owner only.
 const CONTROL_MODE: u32 = 0o600;
 
 /// The sockets of the control API, ready to accept connections.
@@ -17,13 +17,12 @@ pub struct Sockets {
 }
 
 impl Sockets {
-    /// Listens where the settings say. A file that lies there and that nobody listens on belongs to
-    /// a process that is gone.
+    /// Binds the configured sockets, replacing stale socket files.
     ///
     /// # Errors
     ///
-    /// `config_invalid` for a path that is too long, `address_in_use` where another program
-    /// listens, `permission_denied` or `internal` where it cannot be made.
+    /// `config_invalid` if a path is too long, `address_in_use` if another process is listening,
+    /// `permission_denied` or `internal` if a socket cannot be created.
     pub async fn open(loaded: &Loaded) -> Result<Self, Failure> {
         let group = match loaded.group_socket() {
             Some(path) => KeptSocket::open(path, GROUP_MODE).await.map_err(|(path, error)| {

@@ -1,4 +1,4 @@
-//! Saves bytes on the wire: gzip, and no body for a client that has it already.
+//! gzip compression and conditional requests via `ETag`.
 
 use std::io::{self, Write};
 
@@ -16,7 +16,7 @@ use crate::http::reply::{self, Reply};
 /// Shorter bodies gain nothing from compression.
 const COMPRESSED_BYTES_MIN: usize = 256;
 
-/// An extension of an answer whose body was compressed in advance.
+/// Response extension containing the precompressed body.
 #[derive(Clone)]
 pub(super) struct Gzipped(Bytes);
 
@@ -28,7 +28,8 @@ impl Gzipped {
     }
 }
 
-/// Leaves streams alone, and error documents, which may still be rewritten.
+/// Middleware that adds an `ETag` and compresses the body. Skips streams, and error responses,
+/// which may still be rewritten.
 pub(super) async fn encode(request: Request, next: Next) -> Reply {
     let asked = request.headers().clone();
     let answer = next.run(request).await;
@@ -43,7 +44,7 @@ pub(super) async fn encode(request: Request, next: Next) -> Reply {
 
 async fn encoded(asked: &HeaderMap, answer: Reply) -> Result<Reply, Failure> {
     let (mut head, body) = answer.into_parts();
-    // The body is ours and in memory already.
+    // No limit needed: we produced the body and it is already in memory.
     let mut body = to_bytes(body, usize::MAX)
         .await
         .map_err(Failure::internal)?;
@@ -51,7 +52,7 @@ async fn encoded(asked: &HeaderMap, answer: Reply) -> Result<Reply, Failure> {
     head.headers
         .append(header::VARY, HeaderValue::from_static("Accept-Encoding"));
     if head.status == StatusCode::OK {
-        // The tag is weak, since it stands for both encodings (RFC 9110, 8.8.1).
+        // The tag is weak because both encodings share it (RFC 9110, 8.8.1).
         let tag = format!("\"{:.32}\"", Digest::of(&body).to_string());
         let weak = HeaderValue::try_from(format!("W/{tag}")).map_err(Failure::internal)?;
         head.headers.insert(header::ETAG, weak);
@@ -80,7 +81,7 @@ async fn encoded(asked: &HeaderMap, answer: Reply) -> Result<Reply, Failure> {
     Ok(Reply::from_parts(head, body.into()))
 }
 
-/// Says whether `Accept-Encoding` names gzip with a weight above 0 (RFC 9110, 12.5.3).
+/// Whether `Accept-Encoding` lists gzip with a non-zero weight (RFC 9110, 12.5.3).
 fn accepts_gzip(asked: &HeaderMap) -> bool {
     items(asked, header::ACCEPT_ENCODING).any(|item| {
         let (coding, weight) = item.split_once(';').unwrap_or((item, "q=1"));

@@ -1,5 +1,5 @@
-//! Fetches files from peers for readers of the pages. They have no account, so this is bounded in
-//! number, time and space.
+//! Fetches files from peers on behalf of portal users. Users are anonymous, so concurrency,
+//! duration and volume are limited.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -12,21 +12,21 @@ use tokio::time::timeout;
 
 use crate::service::Service;
 
-/// Fetches at the same time: half of what the node allows, so that `adopt` always finds a place.
+/// Maximum number of concurrent fetches. Half the node's limit, so that `adopt` always gets a slot.
 const FETCHES_MAX: usize = 2;
-/// Time for the list, and again for the file: together less than the minute that web servers wait.
-/// What came by then stays, and the next request goes on from there.
+/// Timeout applied separately to the manifest and the file, so that the total stays below the usual
+/// web server timeout of one minute. Partial data is kept, and the next request resumes from it.
 const FETCH_WITHIN: Duration = Duration::from_secs(25);
-/// Bytes of assets that readers may have fetched within a day. An asset counts in full, as it does
-/// for the quotas of the store.
+/// Maximum total size of assets fetched for portal users per day. An asset counts with its full
+/// size, as it does for storage quotas.
 const DAILY_BYTES_MAX: u64 = 1024 * 1024 * 1024;
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// The limits on fetching that all listeners share.
+/// Fetch limits shared by all listeners.
 #[derive(Debug)]
 pub struct Fetches {
     places: Semaphore,
-    /// When each asset was first asked for, and its size, by the digest of its list of files.
+    /// Time of the first request and size of each asset, by manifest digest.
     recent: Mutex<BTreeMap<String, (Instant, u64)>>,
 }
 
@@ -40,7 +40,7 @@ impl Default for Fetches {
 }
 
 impl Fetches {
-    /// Returns the list of an entry's files, and stores nothing.
+    /// Lists an entry's files without storing anything.
     pub(super) async fn list(
         &self,
         service: &impl Service,
@@ -98,7 +98,7 @@ impl Fetches {
             .map_err(|_| ErrorCode::NodeBusy)?
     }
 
-    /// Counts an asset against the daily limit, if it fits.
+    /// Charges an asset against the daily limit. Returns `false` if it does not fit.
     fn admit(&self, manifest: String, bytes: u64, now: Instant) -> bool {
         let mut recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
         recent.retain(|_, (asked, _)| now.duration_since(*asked) < DAY);
@@ -116,7 +116,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_asset_counts_once_against_the_limit_of_a_day() {
+    fn asset_counts_once_per_day() {
         let (fetches, now) = (Fetches::default(), Instant::now());
         let admit = |name: &str, at| fetches.admit(name.to_owned(), DAILY_BYTES_MAX / 2 + 1, at);
         assert!(admit("kuubu", now));

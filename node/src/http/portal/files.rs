@@ -1,4 +1,4 @@
-//! Hands the files of any entry to the staff. What is not held yet is fetched first.
+//! File downloads for staff. Files that are not stored locally are fetched first.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use crate::http::control::download;
 use crate::http::reply::Reply;
 use crate::service::Service;
 
-/// Requests for files at the same time; each waits for peers, or has a thread while it is sent.
+/// Maximum number of concurrent file requests. Each one waits for peers or occupies a thread.
 pub(super) const DOWNLOADS_MAX: usize = 32;
 
 /// `GET /entries/{county}/{slug}/files`.
@@ -67,7 +67,8 @@ async fn attachment<S: Service>(
         }
         opened => opened?,
     };
-    // Bidi signs could disguise the ending of a name. RFC 8187 allows no bare `@`.
+    // Bidi control characters could disguise the file extension. RFC 8187 does not allow a bare
+    // `@`.
     let name = terminal::line(path.rsplit('/').next().unwrap_or(path));
     let saved = format!(
         "attachment; filename*=UTF-8''{}",

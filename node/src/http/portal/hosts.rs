@@ -1,5 +1,4 @@
-//! The host names that the listener answers to. A request for any other name may come from a web
-//! page that uses somebody's browser to reach the node (DNS rebinding).
+//! Validates the `Host` header to prevent DNS rebinding.
 
 use std::net::IpAddr;
 
@@ -8,12 +7,12 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 
 use crate::http::reply::{self, Reply};
 
-/// The accepted host names: those of the loopback, and those in the settings.
+/// Accepted host names: loopback names and configured ones.
 #[derive(Clone, Debug, Default)]
 pub struct Hosts(Vec<String>);
 
 impl Hosts {
-    /// Takes the names that the settings add, without ports.
+    /// Accepts the names in `allowed`, which must not have ports, in addition to loopback names.
     #[must_use]
     pub fn new(allowed: &[String]) -> Self {
         Self(
@@ -24,21 +23,21 @@ impl Hosts {
         )
     }
 
-    /// Says whether a header `Host` names this listener; its port does not matter behind another
-    /// web server.
+    /// Whether `host` is an accepted name. The port is ignored, since it differs behind a reverse
+    /// proxy.
     #[must_use]
     pub fn knows(&self, host: &str) -> bool {
         let name = without_port(host).to_ascii_lowercase();
         matches!(name.as_str(), "localhost" | "127.0.0.1" | "[::1]") || self.0.contains(&name)
     }
 
-    /// Says whether a header `Host` has one of the names in the settings.
+    /// Whether `host` is one of the configured names.
     pub(super) fn lists(&self, host: &str) -> bool {
         self.0.contains(&without_port(host).to_ascii_lowercase())
     }
 
-    /// Says whether a header `Host` names this listener or any address: a page that reached it
-    /// through a name of its own would say that name.
+    /// Whether `host` is an accepted name or any IP address. Addresses are safe because DNS
+    /// rebinding requires a name.
     #[must_use]
     pub fn knows_or_is_address(&self, host: &str) -> bool {
         let name = without_port(host);
@@ -50,7 +49,7 @@ impl Hosts {
     }
 }
 
-/// Tells a request that it is at the wrong host.
+/// Returns a 421 Misdirected Request response.
 pub(crate) fn misdirected(host: &str) -> Reply {
     let mut refused = reply::failed(
         &Failure::new(ErrorCode::NotFound)
@@ -79,7 +78,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_of_the_loopback_and_of_the_settings_are_known_and_no_others() {
+    fn accepts_only_known_hosts() {
         let hosts = Hosts::new(&["Daten.kreis-coesfeld.example".to_owned()]);
         for known in [
             "localhost:8480",

@@ -16,15 +16,15 @@ use tokio::time::timeout;
 use super::encoding::Gzipped;
 use crate::http::reply::Reply;
 
-/// Pages that are made at the same time: fewer than the node has readers, so that a crowd does not
-/// hold up the command line.
+/// Maximum number of concurrent renders. Lower than the node's limit on concurrent queries, so that
+/// web traffic cannot starve the command line.
 const RENDERING_MAX: usize = 4;
-/// How long a request waits for its turn.
+/// Maximum time to wait for a render slot.
 const TURN_WITHIN: Duration = Duration::from_secs(20);
 
 pub(super) struct Pages {
     turns: Arc<Semaphore>,
-    /// The static files that were asked for so far, by path.
+    /// Cache of compressed static files, by path.
     compressed: Mutex<BTreeMap<String, Option<Gzipped>>>,
 }
 
@@ -36,7 +36,7 @@ impl Pages {
         }
     }
 
-    /// Answers with the static file at a path, if there is one.
+    /// Returns the static file at `path`, if any.
     pub(super) fn asset(&self, path: &str) -> Option<Reply> {
         let asset = kreisnetz_web::asset(path)?;
         let compressed = self
@@ -53,7 +53,7 @@ impl Pages {
         Some((headers, compressed.map(Extension), asset.bytes).into_response())
     }
 
-    /// Makes a page when it is its turn.
+    /// Waits for a free slot and renders the page.
     pub(super) async fn render(
         &self,
         page: impl Future<Output = Result<Response, Failure>> + Send + 'static,
@@ -61,7 +61,7 @@ impl Pages {
         let Ok(turn) = timeout(TURN_WITHIN, Arc::clone(&self.turns).acquire_owned()).await else {
             return unavailable(&ErrorCode::NodeBusy.into());
         };
-        // The work goes on when a client hangs up, so a task keeps the turn until it is done.
+        // Rendering continues if the client disconnects, so hold the permit in a separate task.
         let page = tokio::spawn(async move {
             let _turn = turn;
             page.await
@@ -100,7 +100,8 @@ pub(super) fn answer(page: Response) -> Reply {
     (status, headers, saved, page.body).into_response()
 }
 
-/// Stands in where not even an error page can be made. The reason may name files, so it is logged.
+/// Plain-text fallback for when even the error page cannot be rendered. The cause may contain file
+/// names, so it is only logged.
 fn unavailable(failure: &Failure) -> Reply {
     tracing::warn!(event = "page_failed", %failure, "a page could not be made");
     let text = Language::ALL.map(|language| {

@@ -1,8 +1,8 @@
-//! The socket for proposals, the only listener of the portal that takes a POST.
+//! The proposals socket, the only portal listener that accepts POST.
 //!
-//! File modes let only the county's web server connect, so its `Remote-User` is believed here and
-//! nowhere else. A browser sends its login along with forms of any site, so a POST must also show
-//! that it comes from ours.
+//! File permissions let only the county's web server connect, so `Remote-User` is trusted here and
+//! nowhere else. Browsers also attach credentials to cross-site forms, so a POST must be
+//! same-origin to prevent CSRF.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,10 +28,11 @@ const BODY_BYTES_MAX: usize = 64 * 1024;
 const BODY_WITHIN: Duration = Duration::from_secs(10);
 const USER_BYTES_MAX: usize = 256;
 const FORM: &str = "application/x-www-form-urlencoded";
-/// Under `no-referrer`, as on the other pages, a browser would post `Origin: null` (Fetch Standard).
+/// The other pages use `no-referrer`, which would make browsers send `Origin: null` with a POST
+/// (Fetch Standard).
 const REFERRER_POLICY: (&str, &str) = ("referrer-policy", "same-origin");
 
-/// Serves until told to stop; answers under way are finished.
+/// Serves until `stop` is cancelled, then completes in-flight responses.
 pub(crate) async fn serve<S: Service>(
     listener: impl Listener,
     service: Arc<S>,
@@ -101,7 +102,8 @@ fn user(headers: &HeaderMap) -> Option<&str> {
     single(headers, "remote-user")
         .map(str::trim)
         .filter(|user| {
-            // Proxies join repeated headers with commas, and Apache writes an unset variable as "(null)".
+            // Proxies join repeated headers with commas, and Apache renders an unset variable as
+            // "(null)".
             (1..=USER_BYTES_MAX).contains(&user.len())
                 && !user.contains(',')
                 && *user != "(null)"

@@ -1,5 +1,5 @@
-//! The own catalog as RDF: pages of datasets and services, and each entry under its own address
-//! with its files.
+//! Serves the county's own catalog as RDF: paginated datasets and services, and individual entries
+//! with their files.
 
 use std::sync::Arc;
 
@@ -17,14 +17,15 @@ use crate::http::reply;
 use crate::query::{Rdf, page};
 use crate::service::Service;
 
-/// One's own name among publishers.
+/// Alias for the node's own publisher.
 const OWN: &str = "self";
-/// The ending of the proof of an entry, to which its record refers.
+/// Extension of an entry's proof, which its RDF record links to.
 const PROOF: &str = "proof";
 
-/// The own catalog: data sets for data portals, and services apart from them; in the format of the
-/// ending, else in one that the asker takes, for without an ending it is the name of the catalog
-/// itself.
+/// Serves the catalog of datasets or of services.
+///
+/// The extension selects the format. A URL without one identifies the catalog itself and uses
+/// content negotiation.
 pub(super) async fn catalogue<S: Service>(
     State(shared): Owned<S>,
     Path(document): Path<String>,
@@ -60,8 +61,8 @@ pub(super) async fn catalogue<S: Service>(
     written(answer, format)
 }
 
-/// One entry, under the name by which other catalogues refer to it: in the format of the ending,
-/// else in one that the asker takes.
+/// Serves one entry at the URL by which other catalogs refer to it. The format is selected by the
+/// extension, or else by `Accept`.
 pub(super) async fn entry<S: Service>(
     State(shared): Owned<S>,
     Path(document): Path<String>,
@@ -88,8 +89,7 @@ pub(super) async fn entry<S: Service>(
     written(shared.service.catalogue(request).await, format)
 }
 
-/// One file of an own asset, whole or from a place on: where the record of the asset says that it
-/// can be fetched.
+/// Serves an asset file at the download URL given in its RDF record. Supports `Range: bytes=N-`.
 pub(super) async fn file<S: Service>(
     State(shared): Owned<S>,
     Path((slug, path)): Path<(String, String)>,
@@ -123,7 +123,7 @@ fn of_self(profile: Profile, format: Format) -> CatalogueRequest {
 
 fn written(rdf: Result<Rdf, Failure>, format: Format) -> Response {
     match rdf {
-        // By the media type alone CKAN decides how to read it.
+        // CKAN chooses its parser by media type alone.
         Ok(rdf) => (
             [(header::VARY, "Accept")],
             reply::with_type(StatusCode::OK, format.media_type(), rdf.bytes),
@@ -145,14 +145,15 @@ fn profile(document: &str) -> Option<Profile> {
         .find(|profile| profile.document() == Some(document))
 }
 
-/// Parts the name of a document from its ending.
+/// Splits a document name into stem and extension.
 fn parted(document: &str) -> (&str, Option<&str>) {
     document
         .split_once('.')
         .map_or((document, None), |(name, ending)| (name, Some(ending)))
 }
 
-/// Returns the format of an ending; none for one that there is not.
+/// Selects the format by extension, or by `Accept` if there is none. Returns `None` for an unknown
+/// extension.
 fn format(ending: Option<&str>, headers: &HeaderMap) -> Option<Format> {
     let Some(ending) = ending else {
         return Some(taken(headers));
@@ -162,8 +163,8 @@ fn format(ending: Option<&str>, headers: &HeaderMap) -> Option<Format> {
         .find(|format| format.ending() == ending)
 }
 
-/// Returns the first format of ours that the asker names; Turtle for whoever names none. Weights
-/// are not looked at: all say the same.
+/// Returns the first supported format in `Accept`, defaulting to Turtle. Weights are ignored, since
+/// all formats carry the same data.
 fn taken(headers: &HeaderMap) -> Format {
     let accepts = headers
         .get(header::ACCEPT)
@@ -178,8 +179,8 @@ fn taken(headers: &HeaderMap) -> Format {
     named.next().unwrap_or_default()
 }
 
-/// Reads which slug a page follows, none for the first; what else stands there is told and never
-/// ignored.
+/// Parses the pagination cursor `after`, a slug that is empty for the first page. Any other
+/// parameter is an error.
 fn after(query: Option<&str>) -> Result<String, Failure> {
     let mut after = String::new();
     for (name, value) in page::parameters(query) {
@@ -202,7 +203,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_document_s_name_says_what_it_holds_and_how() {
+    fn document_name_selects_profile_and_format() {
         let format = |ending| format(Some(ending), &HeaderMap::new());
         assert_eq!(
             (profile("catalog"), format("ttl")),
@@ -216,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn an_entry_is_given_in_a_format_that_the_asker_takes() {
+    fn negotiates_format() {
         for (accept, format) in [
             ("application/ld+json", Format::JsonLd),
             (
@@ -233,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn a_page_is_named_by_the_slug_that_it_follows() {
+    fn parses_page_cursor() {
         assert_eq!(
             (
                 after(None).unwrap().as_str(),

@@ -1,8 +1,8 @@
-//! Software in the format of the Developers Italia API (`software-catalog-api.oas.yaml`), with its
-//! publiccode.yml.
+//! Serves software entries and their publiccode.yml in the format of the Developers Italia API
+//! (`software-catalog-api.oas.yaml`).
 //!
 //! An entry that lacks a required field is left out. Optional fields without a value are omitted
-//! and never `null`.
+//! rather than set to `null`.
 
 use axum::body::Body;
 use axum::extract::{Path, State};
@@ -17,11 +17,11 @@ use crate::http::reply;
 use crate::query::{PageRequest, page};
 use crate::service::Service;
 
-/// Characters of what happened at most, and of why.
+/// Maximum lengths of `title` and `detail`, in characters.
 const TITLE_MAX: usize = 255;
 const DETAIL_MAX: usize = 2048;
 
-/// An error (RFC 9457).
+/// Problem details (RFC 9457).
 #[derive(Serialize)]
 struct Problem {
     title: String,
@@ -75,8 +75,8 @@ pub(super) async fn publisher<S: Service>(
     reply::json(answer.await)
 }
 
-/// Gives an answer that failed the shape of the API, where a parameter that is wrong is 422 and the
-/// document names no status from 500 on.
+/// Rewrites an error response in the format of the Developers Italia API: invalid parameters yield
+/// 422, and the body omits `status` for server errors.
 pub(super) fn problem(mut answer: Response) -> Response {
     let Some(failure) = answer.extensions_mut().remove::<Failure>() else {
         return answer;

@@ -1,6 +1,7 @@
-//! Says which entries belong to one solution, so that a search shows them as one hit.
+//! Groups entries that belong to the same solution, so that a search shows them as one hit.
 //!
-//! An entry is folded only by a statement of its own publisher: nobody can hide another's entry.
+//! An entry is folded into a group only if its own publisher declares the relation, so a publisher
+//! cannot hide another's entries.
 
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef};
@@ -9,13 +10,13 @@ use kreisnetz_search::Family;
 
 use crate::derived::Derived;
 
-/// The role in which an entry is referred to.
+/// The role in which an entry is referenced.
 #[derive(Clone, Copy)]
 enum Role {
     Entry,
-    /// A service belongs to the software that it runs on, but not to a template that it uses.
+    /// A service is grouped with the software it runs on, but not with templates it uses.
     Software,
-    /// A training holds this anchor for its material.
+    /// Groups teaching material with the training that lists it.
     Material,
 }
 

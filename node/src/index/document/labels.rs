@@ -1,4 +1,4 @@
-//! The names by which people search for an entry although its texts do not contain them.
+//! Extra search terms for an entry that do not occur in its text.
 
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema::licence::{self, Family};

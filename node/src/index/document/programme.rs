@@ -1,5 +1,5 @@
-//! The facets of plans, courses, organisations, questions, support and programmes, and the day on
-//! which they expire.
+//! Facets and expiry dates of strategies, trainings, actors, participations, support entries and
+//! programmes.
 
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -9,14 +9,14 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 
 use super::hidden;
 
-/// The Länder for which an offer or a programme holds.
+/// Facet for the Länder in which an offer or programme applies.
 const REGION: &str = "region";
-/// Characters of a day that name its month, such as `2027-03`.
+/// Length of the year and month prefix of a date, such as `2027-03`.
 const MONTH: usize = 7;
-/// How many Länder there are, numbered from 1.
+/// Number of Länder. Their codes start at 1.
 const LAENDER: u8 = 16;
 
-/// Where the values of a facet stand: facet, then the keys that lead to a text or a list.
+/// A facet name and the key path to the text or list that supplies its values.
 type FieldPath = (&'static str, &'static [&'static str]);
 
 const STRATEGY: &[FieldPath] = &[
@@ -45,7 +45,7 @@ const PROGRAMME: &[FieldPath] = &[
     ("open_source", &["duties", "open_source"]),
 ];
 
-/// Adds the facets of these kinds.
+/// Adds the kind-specific facets of `entry`.
 pub(crate) fn add_facets(entry: &Entry, add: &mut impl FnMut(&str, Vec<String>)) {
     let (Some(kind), Some(body)) = (entry.kind(), entry.body()) else {
         return;
@@ -71,7 +71,7 @@ pub(crate) fn add_facets(entry: &Entry, add: &mut impl FnMut(&str, Vec<String>))
         let mut values = Vec::new();
         gather(body, way, &mut values);
         if *facet == REGION && values.is_empty() {
-            // What names no Land holds in all of them.
+            // An entry that lists no Land applies in all of them.
             values.extend((1..=LAENDER).map(|land| format!("{land:02}")));
         }
         values.sort();
@@ -81,7 +81,7 @@ pub(crate) fn add_facets(entry: &Entry, add: &mut impl FnMut(&str, Vec<String>))
     match kind {
         Kind::Programme => add("call_open", is_open()),
         Kind::Participation => add("open_now", is_open()),
-        // An open course has a date ahead; after the last one it has expired.
+        // An open course has an upcoming date, since it expires after its last one.
         Kind::Training => add("date_ahead", is_open()),
         Kind::SupportRequest => add(
             "deadline",
@@ -113,9 +113,10 @@ fn gather(map: &TreeMap, way: &[&str], into: &mut Vec<String>) {
     }
 }
 
-/// Returns the last day on which the entry is of use to those who search: an offer and a request
-/// name it, a course that is open has its last date, a call its closing day, a question that is
-/// open the end of its period.
+/// Returns the last day on which the entry is relevant to searches.
+///
+/// This is the deadline of a support offer or request, the last date of an open course, the end of
+/// an open participation period, or the closing day of an open call.
 pub(crate) fn last_day(entry: &Entry) -> Option<Date> {
     let body = entry.body()?;
     let day = |text: Option<&str>| text?.parse().ok();
@@ -137,7 +138,7 @@ pub(crate) fn last_day(entry: &Entry) -> Option<Date> {
     }
 }
 
-/// Returns the last second, since 1970, of [`last_day`] in UTC.
+/// Returns the Unix timestamp of the last second of [`last_day`] in UTC.
 pub(crate) fn expires(entry: &Entry) -> Option<i64> {
     let next = last_day(entry)?.tomorrow().ok()?;
     next.to_zoned(TimeZone::UTC)

@@ -1,5 +1,5 @@
-//! Notes about publishers besides the policy: whose check digits were compared, and whose request
-//! was postponed.
+//! Notes in the policy file that do not affect admission: verified check digits and hidden
+//! requests.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,22 +7,22 @@ use jiff::Span;
 use jiff::civil::Date;
 use kreisnetz_api::{PendingData, PendingNote, TrustData};
 
-/// Days for which a request is put off.
+/// Number of days by which a request is postponed.
 const LATER_DAYS: i64 = 30;
 
 /// The notes in a policy file, by publisher id.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Notes {
-    /// Whose check digits a person compared over a second channel.
+    /// Publishers whose check digits were verified out of band.
     pub(super) confirmed: BTreeSet<String>,
-    /// Whose request is not shown any more.
+    /// Publishers whose request is hidden.
     pub(super) ignored: BTreeSet<String>,
-    /// Whose request is not shown before a day.
+    /// Publishers whose request is hidden until the given date.
     pub(super) later: BTreeMap<String, Date>,
 }
 
 impl Notes {
-    /// Says of a publisher what was noted.
+    /// Copies the notes about a publisher into `data`.
     pub fn mark(&self, data: &mut TrustData, today: Date) {
         let id = &data.publisher.id;
         data.compared = self.confirmed.contains(id);
@@ -48,7 +48,7 @@ impl Notes {
     }
 }
 
-/// Returns the day until which a request is put off.
+/// Returns the date until which a request is postponed.
 pub(super) fn later(today: Date) -> Date {
     today.saturating_add(Span::new().days(LATER_DAYS))
 }

@@ -1,4 +1,5 @@
-//! Builds a proposal. The rules here bind authors only: nodes take any version that a majority signs.
+//! Builds charter proposals. These rules apply only when proposing: nodes accept any version signed
+//! by a majority.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -36,10 +37,12 @@ pub(super) fn propose(
         }
         draft.terms.merge(other);
     }
-    // Nodes that took the rival have deleted these entries.
+    // Keep blocking the entries that the rival version blocks. Nodes that accepted that version
+    // have already deleted them.
     let rival = held.rival().into_iter();
     (draft.terms.blocked_entries).extend(rival.flat_map(|it| it.blocked_entries.iter().cloned()));
-    // Removals come first, so that a county's name means its old identity here and its new one below.
+    // Remove first, so that a county's name resolves to its old identity here and to its new one
+    // below.
     draft.remove(request)?;
     draft.add_trustees(request, published_addresses)?;
     draft.set_addresses(&request.address)?;
@@ -112,7 +115,7 @@ impl Draft<'_> {
         let mut identities = Vec::new();
         for name in &request.trustee {
             let id = self.names.resolve(name)?;
-            // Anybody can claim a county's name; only members' claims have been checked.
+            // Anyone can claim a county's name. Only members' claims have been verified.
             let identity = self
                 .names
                 .identity(&id)
@@ -176,7 +179,7 @@ impl Draft<'_> {
     }
 }
 
-/// The trustees alone must be able to admit a county, and no county may have two votes.
+/// Checks that the trustees can admit a county on their own, and that no county has two votes.
 fn check_trustees(terms: &Terms) -> Result<(), Failure> {
     let mut seen = BTreeMap::new();
     for trustee in &terms.trustees {
@@ -200,7 +203,7 @@ fn check_trustees(terms: &Terms) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Counts the different counties among the identities, and their Länder.
+/// Returns the number of distinct counties and Länder among `identities`.
 pub(super) fn spread<'a>(identities: impl Iterator<Item = &'a Identity>) -> (usize, usize) {
     let counties = identities.filter(|identity| identity.class() == Class::County);
     let counties: BTreeSet<_> = counties.filter_map(Identity::ags).collect();

@@ -1,4 +1,4 @@
-//! Names the publishers in a charter, and lists the differences between versions.
+//! Describes a charter for display, and diffs charter versions.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use kreisnetz_identity::{Identity, PublisherId};
 use crate::derived::{Derived, KnownPublisher, MembershipView};
 use crate::query::finding::naming_failure;
 
-/// The identities that the node holds, and those that charters embed.
+/// Resolves publisher names using the stored identities and those embedded in charters.
 pub(crate) struct Names<'a> {
     derived: Derived,
     membership: &'a MembershipView,
@@ -42,12 +42,12 @@ impl<'a> Names<'a> {
         Some(Arc::clone(&self.derived.publisher(id)?.identity))
     }
 
-    /// Finds a publisher by id, slug, AGS or name. An id need not be known.
+    /// Resolves a publisher by id, slug, AGS or name. Unknown ids are accepted.
     pub(super) fn resolve(&self, name: &str) -> Result<PublisherId, Failure> {
         self.resolve_in(&self.derived, name)
     }
 
-    /// Like [`Self::resolve`], but ignores all other publishers.
+    /// Like [`Self::resolve`], but only considers the publishers in `among`.
     pub(super) fn resolve_among(
         &self,
         name: &str,
@@ -152,7 +152,7 @@ impl<'a> Names<'a> {
             let (old, new) = (items(before), items(after));
             let removed = old.difference(&new).map(|item| (removed, item));
             for (kind, (id, value)) in removed.chain(new.difference(&old).map(|it| (added, it))) {
-                // These follow from the addition or removal of the trustee.
+                // Omit changes implied by adding or removing the trustee.
                 let is_implied = match kind {
                     "start_added" => after.trustee(id).is_some(),
                     "address_removed" => after.trustee(id).is_none(),
@@ -171,7 +171,7 @@ impl<'a> Names<'a> {
 
 type Items = fn(&Terms) -> BTreeSet<(PublisherId, Option<String>)>;
 
-/// Each list in a charter, with the kinds of change for an added and a removed item.
+/// The charter's lists, each with the change kinds reported for additions and removals.
 const LISTS: [([&str; 2], Items); 5] = [
     (["blocked", "unblocked"], |terms| {
         terms.blocked.iter().map(|id| (*id, None)).collect()

@@ -1,4 +1,4 @@
-//! Cells for strategies, programmes, and kinds that are compared field by field.
+//! Comparison cells for strategies and programmes, with a field-by-field fallback for other kinds.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use serde_json::Value;
 use super::super::QueryView;
 use super::{Cells, list, text};
 
-/// Rows of measures by their state, in the order of the vocabulary.
+/// Row keys for the number of measures in each state, in vocabulary order.
 const BY_STATE: [&str; 4] = [
     "measures_planned",
     "measures_running",
@@ -157,7 +157,7 @@ impl QueryView {
         ]
     }
 
-    /// A row for each field of the kind, in the order of its schema.
+    /// Returns one row per field, in schema order.
     pub(super) fn field_cells(&self, entry: &Entry) -> Cells {
         let none = TreeMap::default();
         let body = entry.body().unwrap_or(&none);
@@ -170,7 +170,7 @@ impl QueryView {
             .kind()
             .map(|kind| schema::of(kind).body)
             .unwrap_or_default();
-        // A stage stands in for the state, and has its row already.
+        // `stage` is already shown in the `state` row.
         cells.extend(
             fields
                 .iter()
@@ -186,8 +186,7 @@ impl QueryView {
     }
 }
 
-/// Returns how many goals there are in a field of action, and how many measures that serve them in
-/// each state: `goals:2`, `running:1`.
+/// Counts the goals for `topic` and their measures by state, e.g. `goals:2`, `running:1`.
 fn of_topic(topic: &str, goals: &[&TreeMap], measures: &[&TreeMap]) -> Value {
     let goals: Vec<&str> = goals
         .iter()
@@ -242,7 +241,7 @@ fn period(body: &TreeMap) -> Option<String> {
     Some(between(period.text("from"), period.text("until")))
 }
 
-/// Two days as ISO 8601-1 writes an interval, the end open where there is none.
+/// Formats an ISO 8601-1 interval, using `..` for a missing bound.
 fn between(from: Option<&str>, until: Option<&str>) -> String {
     format!("{}/{}", from.unwrap_or(".."), until.unwrap_or(".."))
 }

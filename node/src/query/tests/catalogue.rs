@@ -1,5 +1,4 @@
-//! What other catalogues get: the same name for an entry from every node, only what was asked for,
-//! and what their shapes accept.
+//! RDF export: stable identifiers, filters and SHACL conformance.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -14,7 +13,7 @@ use super::entries::{asset, kuubu, put, table, training};
 use super::world::{COESFELD, LUECHOW, UELZEN, World};
 use crate::query::QueryView;
 
-/// Uelzen exports at an address of its own, Lüchow-Dannenberg has none; Coesfeld asks.
+/// Coesfeld's node. Uelzen has an `export_url`; Lüchow-Dannenberg does not.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     let county = json!({
@@ -62,7 +61,7 @@ fn world() -> World {
     world
 }
 
-/// The `node` entry of a county that exports at an address of its own.
+/// A `node` entry with an `export_url`.
 pub(super) fn node() -> Change {
     let node = json!({
         "kind": "node", "title": { "de": "Knoten" },
@@ -86,7 +85,7 @@ fn of(profile: &str) -> CatalogueRequest {
 }
 
 #[test]
-fn an_entry_is_named_by_its_publisher_whoever_exports_it() {
+fn identifiers_derive_from_publisher() {
     let world = world();
     let turtle = export(&world, CatalogueRequest::default());
     let id = world.id(UELZEN);
@@ -117,7 +116,7 @@ fn an_entry_is_named_by_its_publisher_whoever_exports_it() {
 }
 
 #[test]
-fn a_file_without_an_address_is_no_way_to_the_data_and_is_counted() {
+fn files_without_url_are_omitted_and_counted() {
     let world = world();
     let of_luechow = |profile: &str| {
         let request = CatalogueRequest {
@@ -145,7 +144,7 @@ fn a_file_without_an_address_is_no_way_to_the_data_and_is_counted() {
 }
 
 #[test]
-fn incomplete_catalog_says_so() {
+fn incomplete_catalog_is_marked() {
     let catalogs = world().catalogs(3);
     let incomplete = page(&catalogs, "luechow-dannenberg", "");
     assert!(
@@ -184,7 +183,7 @@ fn services_have_a_status() {
 }
 
 #[test]
-fn the_material_of_a_training_can_be_fetched_where_its_asset_is() {
+fn training_material_links_to_its_asset() {
     let mut world = world();
     world.publish(UELZEN, vec![table("folien")]);
     let (slides, whole) = (
@@ -215,7 +214,7 @@ fn the_material_of_a_training_can_be_fetched_where_its_asset_is() {
 }
 
 #[test]
-fn a_training_is_no_data_set_once_its_material_was_withdrawn() {
+fn training_without_material_is_omitted() {
     let mut world = world();
     let slides = world
         .pin(UELZEN, "haushalt")
@@ -227,7 +226,7 @@ fn a_training_is_no_data_set_once_its_material_was_withdrawn() {
 }
 
 #[test]
-fn a_service_says_where_it_is_offered_and_at_which_address() {
+fn service_has_area_and_contact_page() {
     let turtle = export(&world(), of("cpsv"));
     let keys = "http://dcat-ap.de/def/politicalGeocoding";
     let (of_service, _) = turtle.split_once("#channel-1> a cv:Channel").unwrap();
@@ -248,7 +247,7 @@ fn a_service_says_where_it_is_offered_and_at_which_address() {
 }
 
 #[test]
-fn an_export_is_limited_to_a_publisher_a_kind_or_a_programme() {
+fn filters_by_publisher_kind_and_programme() {
     let world = world();
     let request = CatalogueRequest {
         publisher: vec!["luechow-dannenberg".to_owned()],
@@ -314,7 +313,7 @@ fn prefixes() -> String {
 }
 
 #[test]
-fn all_formats_say_the_same_and_two_exports_are_equal() {
+fn export_is_deterministic_in_every_format() {
     let world = world();
     for (format, has) in [
         ("ttl", "dcat:Dataset"),
@@ -334,7 +333,8 @@ fn all_formats_say_the_same_and_two_exports_are_equal() {
     }
 }
 
-/// Returns a Python with pyshacl and the folder of the shapes; panics if one is missing.
+/// Returns a Python interpreter with pyshacl and the validation script. Panics if either is
+/// missing.
 fn shapes() -> (PathBuf, PathBuf) {
     let data = std::env::var_os("TEST_DATA_DIR").map_or_else(
         || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/data"),
@@ -357,8 +357,8 @@ fn shapes() -> (PathBuf, PathBuf) {
     (python, script)
 }
 
-/// Returns whether the shapes of a profile accept files, given by name and text, and what the check
-/// printed.
+/// Validates `(name, content)` files against a profile's SHACL shapes. Returns whether they passed,
+/// and the validator's output.
 fn check(profile: &str, files: &[(String, String)]) -> (bool, String) {
     let (python, script) = shapes();
     let folder = tempfile::tempdir().unwrap();
@@ -440,7 +440,7 @@ fn shapes_accept_pages() {
 }
 
 #[test]
-fn a_long_catalogue_is_given_in_pages_that_name_the_next() {
+fn paginates_long_catalogues() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     let many = || {
         (0..250).map(|number| {
@@ -466,7 +466,7 @@ fn a_long_catalogue_is_given_in_pages_that_name_the_next() {
             datasets,
             "behind {after}"
         );
-        // The second is how older versions of ckanext-dcat go on.
+        // Older versions of ckanext-dcat follow `hydra:nextPage`.
         for word in ["hydra:next", "hydra:nextPage"] {
             let named = next.map(|next| format!("{word} <{document}?after={next}>"));
             assert!(
@@ -507,10 +507,11 @@ fn page(catalogs: &QueryView, publisher: &str, after: &str) -> String {
     String::from_utf8(catalogs.catalogue(&request).unwrap().bytes).unwrap()
 }
 
-/// Counties of the long form: `TEST_COUNTIES=400 cargo test -p kreisnetz --lib shapes`.
+/// Default number of counties. For the full run: `TEST_COUNTIES=400 cargo test -p kreisnetz-node
+/// --lib whole_country -- --ignored`.
 const COUNTIES: usize = 12;
 
-/// What a county of the official list publishes: who it is, a service, and something to take over.
+/// A profile, a service and an asset for a county from the official list.
 fn of_county(county: &County) -> Vec<Change> {
     let level = if county.county_type() == CountyType::City {
         "city"

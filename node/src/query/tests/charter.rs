@@ -1,9 +1,9 @@
-//! The advice about trustees.
+//! When `status` recommends more trustees.
 
 use super::world::{COESFELD, LUECHOW, UELZEN, World};
 
 #[test]
-fn advises_trustees_from_five_counties_of_three_laender() {
+fn trustee_advice_needs_five_counties_three_laender() {
     let needs_trustees = |others: &[&'static str]| {
         let counties = [&[UELZEN, LUECHOW, COESFELD], others].concat();
         let mut world = World::new(UELZEN, &counties);

@@ -1,4 +1,4 @@
-//! What an entry costs its adopters, wherever it is told.
+//! Adopters' costs in all views that show them.
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptersRequest, CompareRequest, ShowRequest, StatedRange};
@@ -18,7 +18,7 @@ fn paying(adoption: Change, costs: &Value) -> Change {
     with_field(adoption, "costs", tree(costs))
 }
 
-/// Coesfeld pays 3,900 euros a year; Lüchow-Dannenberg 5,100, and 4,000 at the beginning.
+/// Coesfeld pays 3,900 euros a year. Lüchow-Dannenberg pays 5,100 a year plus 4,000 one-off.
 fn world() -> World {
     let mut world = World::new(UELZEN, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
     world.publish(
@@ -49,7 +49,7 @@ fn world() -> World {
 }
 
 #[test]
-fn what_two_counties_pay_is_told_as_a_range_wherever_it_is_told() {
+fn all_views_show_cost_range() {
     let world = world();
     let (catalogs, now) = (world.catalogs(3), at(3));
     let screen = Screen {
@@ -135,7 +135,7 @@ fn what_two_counties_pay_is_told_as_a_range_wherever_it_is_told() {
 }
 
 #[test]
-fn a_county_that_states_several_adoptions_counts_once_and_its_municipality_with_it() {
+fn costs_count_once_per_county() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     let dear = json!([cost("per-year", 9_900_000, "actual")]);

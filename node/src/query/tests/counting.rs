@@ -1,13 +1,12 @@
-//! A publisher tries to raise the number of its own adopters by what it can sign. Nothing of it
-//! counts, on anybody's node.
+//! A publisher must not be able to inflate its own adopter count.
 
 use kreisnetz_api::{AdoptersRequest, AdoptionCounts, SearchRequest};
 
 use super::entries::{adoption, adoption_of_another, kuubu};
 use super::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, UELZEN_AGAIN, World};
 
-/// What a third county's node counts for kuubu, in the list of adopters, in a search and in the
-/// entry itself.
+/// Returns kuubu's adoption counts, asserting that the adopter list, the search hit and the index
+/// agree.
 fn counts(world: &World, days: u64) -> AdoptionCounts {
     let catalogs = world.catalogs(days);
     let list = catalogs
@@ -60,8 +59,8 @@ fn counts(world: &World, days: u64) -> AdoptionCounts {
     list.counts
 }
 
-/// Uelzen offers kuubu; the members are Uelzen, a second identity of it, its municipality,
-/// Coesfeld; this is Coesfeld's node.
+/// Coesfeld's node, with Uelzen offering kuubu. A second Uelzen identity and one of Uelzen's
+/// municipalities are also members.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, UELZEN_AGAIN, BEVENSEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
@@ -76,7 +75,7 @@ const NOBODY: AdoptionCounts = AdoptionCounts {
 };
 
 #[test]
-fn by_adopting_its_own_entry_it_gains_nothing() {
+fn ignores_self_adoption() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(UELZEN, vec![adoption("selbst", &about, "operation")]);
@@ -84,7 +83,7 @@ fn by_adopting_its_own_entry_it_gains_nothing() {
 }
 
 #[test]
-fn by_a_second_identity_of_its_county_it_gains_nothing() {
+fn ignores_second_identity() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(UELZEN_AGAIN, vec![adoption("zweite", &about, "operation")]);
@@ -92,7 +91,7 @@ fn by_a_second_identity_of_its_county_it_gains_nothing() {
 }
 
 #[test]
-fn by_its_own_municipality_it_gains_nothing() {
+fn ignores_own_municipality() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(BEVENSEN, vec![adoption("gemeinde", &about, "operation")]);
@@ -100,7 +99,7 @@ fn by_its_own_municipality_it_gains_nothing() {
 }
 
 #[test]
-fn by_publishers_that_nobody_admitted_it_gains_nothing() {
+fn ignores_non_members() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(LUECHOW, vec![adoption("erfunden", &about, "operation")]);
@@ -108,7 +107,7 @@ fn by_publishers_that_nobody_admitted_it_gains_nothing() {
 }
 
 #[test]
-fn by_an_adoption_in_anothers_name_it_gains_nothing_and_the_other_says_nothing() {
+fn ignores_adoption_in_anothers_name() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(
@@ -129,7 +128,7 @@ fn by_an_adoption_in_anothers_name_it_gains_nothing_and_the_other_says_nothing()
 }
 
 #[test]
-fn by_many_adoptions_under_many_slugs_one_county_counts_once() {
+fn duplicate_adoptions_count_once() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     let many = |count: usize| {
@@ -149,7 +148,7 @@ fn by_many_adoptions_under_many_slugs_one_county_counts_once() {
 }
 
 #[test]
-fn an_adoption_that_ended_or_that_nobody_confirms_lowers_the_number_at_once() {
+fn ended_or_stale_adoption_lowers_count() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
@@ -160,7 +159,7 @@ fn an_adoption_that_ended_or_that_nobody_confirms_lowers_the_number_at_once() {
             ..NOBODY
         }
     );
-    // Confirmed on 2026-11-01; the first head is of 2026-11-20.
+    // Confirmed on 2026-11-01, 19 days before the first head.
     assert_eq!(
         counts(&world, 365 - 19),
         AdoptionCounts {

@@ -1,4 +1,4 @@
-//! From costs and experience to the first screen of an entry and a paper for the council.
+//! Costs and experience as shown by `show`, `compare` and the council paper.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
@@ -24,7 +24,7 @@ fn with(change: Change, key: &str, value: &Value) -> Change {
     with_field(change, key, tree(value))
 }
 
-/// Takes lines of `what basis cents year confidence`, apart by commas.
+/// Adds costs given as comma-separated `what basis cents year confidence` items.
 fn costing(change: Change, lines: &str) -> Change {
     let line = |line: &str| {
         let words: Vec<&str> = line.split(' ').collect();
@@ -34,8 +34,8 @@ fn costing(change: Change, lines: &str) -> Change {
     with(change, "costs", &lines.split(", ").map(line).collect())
 }
 
-/// The node of Lüchow-Dannenberg, with 48,424 inhabitants. Coesfeld and Neustadt run kuubu, Lörrach
-/// has stopped.
+/// The node of Lüchow-Dannenberg (48,424 inhabitants). Coesfeld and Neustadt use kuubu; Lörrach has
+/// stopped.
 fn world() -> World {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, NEUSTADT, LOERRACH]);
     let offered = costing(
@@ -123,7 +123,7 @@ fn says(text: &str, phrases: &[&str]) {
 }
 
 #[test]
-fn five_years_cost_what_the_table_of_examples_says() {
+fn computes_five_year_costs() {
     let examples = [
         (
             "A one-off 350000 2026 estimate, B per-year 480000 2026 actual",
@@ -156,7 +156,8 @@ fn five_years_cost_what_the_table_of_examples_says() {
             "A one-off 0 2026 actual, B per-year 100000 2026 actual, C per-user-year 500 2026 actual",
             "at least €5,000 (settled)",
         ),
-        // Different items add up; of one item the bill counts, and the latest year.
+        // Different items add up. For the same item, actual costs and the latest year take
+        // precedence.
         (
             "B per-year 100000 2025 actual, C per-year 20000 2026 estimate",
             "at least €6,000 (partly estimated)",
@@ -180,7 +181,7 @@ fn five_years_cost_what_the_table_of_examples_says() {
 }
 
 #[test]
-fn a_municipality_does_not_pay_for_the_inhabitants_of_its_county() {
+fn municipality_ignores_county_population() {
     let mut world = World::new(BEVENSEN, &[COESFELD, BEVENSEN]);
     world.publish(
         COESFELD,
@@ -194,7 +195,7 @@ fn a_municipality_does_not_pay_for_the_inhabitants_of_its_county() {
 }
 
 #[test]
-fn the_first_screen_answers_however_much_others_have_written() {
+fn summary_fits_one_screen() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     let long = json!({ "de": format!("Zwei Kreise.{}", " Und so weiter.".repeat(100)) });
@@ -234,7 +235,7 @@ fn the_first_screen_answers_however_much_others_have_written() {
 }
 
 #[test]
-fn a_finding_about_a_service_is_shown_with_the_asset_that_it_runs_on() {
+fn asset_shows_findings_about_its_services() {
     let mut world = world();
     world.publish(
         NEUSTADT,
@@ -268,7 +269,7 @@ fn a_finding_about_a_service_is_shown_with_the_asset_that_it_runs_on() {
 }
 
 #[test]
-fn a_solution_without_a_common_keyword_is_no_alternative() {
+fn alternative_needs_shared_keyword() {
     let mut world = world();
     let rooms = asset("hilfe", "Räume in der Nachbarschaft", "2");
     world.publish(UELZEN, vec![with_keywords(rooms, &["Raumbuchung"])]);
@@ -276,7 +277,7 @@ fn a_solution_without_a_common_keyword_is_no_alternative() {
 }
 
 #[test]
-fn a_comparison_fits_the_window_and_has_the_costs_that_show_has() {
+fn comparison_fits_screen_and_shows_costs() {
     let request = CompareRequest {
         references: vec!["uelzen/kuubu".into(), "uelzen/hilfe".into()],
         only_diff: false,
@@ -292,7 +293,7 @@ fn a_comparison_fits_the_window_and_has_the_costs_that_show_has() {
 }
 
 #[test]
-fn the_proposed_budget_adds_up_to_the_highest_sum_in_the_table() {
+fn proposed_budget_matches_highest_total() {
     let mut world = world();
     let text = |world: &World| {
         Paper::new(&paper(world, &["uelzen/kuubu"]).unwrap(), Language::German).markdown()
@@ -317,7 +318,7 @@ fn the_proposed_budget_adds_up_to_the_highest_sum_in_the_table() {
 }
 
 #[test]
-fn a_diff_shows_nothing_but_the_changes() {
+fn diff_shows_only_changes() {
     let mut world = World::with_kuubu();
     world.publish(
         COESFELD,
@@ -339,7 +340,7 @@ fn a_diff_shows_nothing_but_the_changes() {
 }
 
 #[test]
-fn a_county_is_compared_with_ours_in_words() {
+fn describes_relative_county_size() {
     let data = shown(&world(), "uelzen/county", false).data;
     says(
         &related::size(Language::German, data.size.unwrap()),
@@ -352,7 +353,7 @@ fn a_county_is_compared_with_ours_in_words() {
 }
 
 #[test]
-fn a_list_for_people_begins_with_solution_county_topic_cost_users_and_contact() {
+fn csv_leads_with_key_columns() {
     let mut hits = search(&world().catalogs(9), "kuubu").data.items;
     hits.retain(|hit| hit.entry.reference == "uelzen/kuubu");
     hits[0].entry.title = " =1+1".into();
@@ -368,7 +369,7 @@ fn a_list_for_people_begins_with_solution_county_topic_cost_users_and_contact() 
 }
 
 #[test]
-fn a_paper_names_who_stopped_what_is_open_and_its_sources() {
+fn paper_lists_dropouts_open_points_and_sources() {
     let data = paper(&world(), &["uelzen/kuubu", "uelzen/hilfe"]).unwrap();
     let digest = format!(
         "Version 2.1.0, signiert von Uelzen am 20.11.2026, Prüfsumme {}",
@@ -395,7 +396,7 @@ fn a_paper_names_who_stopped_what_is_open_and_its_sources() {
 }
 
 #[test]
-fn maintenance_for_less_than_two_years_has_to_be_settled() {
+fn flags_maintenance_ending_within_two_years() {
     let mut world = World::with_kuubu();
     for (until, is_open) in [("2028-11-28", true), ("2028-11-29", false)] {
         world.publish(
@@ -417,7 +418,7 @@ fn maintenance_for_less_than_two_years_has_to_be_settled() {
 }
 
 #[test]
-fn a_report_or_service_stands_for_its_solution_and_a_county_is_no_solution() {
+fn paper_resolves_references_to_solutions() {
     let mut world = world();
     world.publish(
         UELZEN,
@@ -440,7 +441,7 @@ fn a_report_or_service_stands_for_its_solution_and_a_county_is_no_solution() {
 }
 
 #[test]
-fn a_hostile_title_stays_text_in_a_paper() {
+fn paper_escapes_hostile_title() {
     let mut data = paper(&World::with_kuubu(), &["uelzen/kuubu"]).unwrap();
     data.items[0].shown.entry.title = "<script>![a](b)|\u{202e}\n# c".into();
     let paper = Paper::new(&data, Language::German);

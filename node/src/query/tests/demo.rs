@@ -1,4 +1,4 @@
-//! The content of the demo in the store of Lüchow-Dannenberg.
+//! Loads the demo content into Lüchow-Dannenberg's store.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::path::Path;
@@ -20,14 +20,14 @@ pub(super) const COUNTIES: [&str; 8] = [
     UELZEN, COESFELD, LUECHOW, "07231", "08336", "09374", "12069", "13075",
 ];
 
-/// Days after the first head by which everything is published.
+/// Days after the first head until all content is published.
 pub(super) const DAYS: u64 = 20;
 
 pub(super) fn world() -> World {
     world_with(&[])
 }
 
-/// The same with further members, which have published nothing yet.
+/// The demo world with additional members that have not published anything.
 pub(super) fn world_with(others: &[&'static str]) -> World {
     let mut world = World::new(LUECHOW, &[&COUNTIES, others].concat());
     let mut waiting: VecDeque<_> = COUNTIES.into_iter().flat_map(drafts).collect();
@@ -44,7 +44,7 @@ pub(super) fn world_with(others: &[&'static str]) -> World {
                 world.publish(ags, vec![put]);
                 failures = 0;
             }
-            // What it refers to may come later.
+            // Retry later: a referenced entry may not be published yet.
             Err(problems) => {
                 assert!(failures < waiting.len(), "{problems:?}");
                 waiting.push_back((ags, draft));

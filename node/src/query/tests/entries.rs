@@ -1,4 +1,4 @@
-//! Entries as publishers would sign them.
+//! Entry fixtures.
 
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::entry::EntryRef;
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::world::CREATED;
 
-/// An asset that keeps the rules, in a version.
+/// A valid asset with the given version.
 pub(super) fn kuubu(version: &str) -> Change {
     asset("kuubu", "kuubu: Portal für ehrenamtliche Hilfe", version)
 }
@@ -33,7 +33,7 @@ pub(super) fn asset(slug: &str, title: &str, version: &str) -> Change {
     put(slug, &root)
 }
 
-/// A table that is there as a file and nowhere else.
+/// A dataset that is available only as a file.
 pub(super) fn table(slug: &str) -> Change {
     let description = "Die Tabelle nennt Erträge und Aufwendungen des Kreises nach Produkten und Jahren, wie beschlossen. ".repeat(3);
     let root = json!({
@@ -59,7 +59,7 @@ pub(super) fn table(slug: &str) -> Change {
     put_tree(slug, root)
 }
 
-/// A course, with the material to hold it again.
+/// A training course with references to its material.
 pub(super) fn training(slug: &str, material: &[EntryRef]) -> Change {
     let root = json!({
         "kind": "training", "title": { "de": "Ehrenamt im Netz vermitteln" }, "topics": ["community"], "state": "planned",
@@ -82,7 +82,7 @@ pub(super) fn training(slug: &str, material: &[EntryRef]) -> Change {
     put_tree(slug, root)
 }
 
-/// An adoption at a stage since the first day of the year.
+/// An adoption that reached `stage` on 2026-01-01.
 pub(super) fn adoption(slug: &str, about: &EntryRef, stage: &str) -> Change {
     let mut body = json!({
         "stage": stage, "dates": { stage: "2026-01-01" }, "operating_model": "it-provider", "effort_days": 15,
@@ -124,7 +124,6 @@ pub(super) fn county(ags: &str, population: u64, rural: &str) -> Change {
     put("county", &root)
 }
 
-/// An evaluation in a state, about entries.
 pub(super) fn evaluation(slug: &str, about: &[&EntryRef], state: &str) -> Change {
     let mut root = json!({
         "kind": "evaluation", "title": { "de": "Begleitevaluation kuubu" }, "topics": ["community"], "state": state,
@@ -159,7 +158,7 @@ pub(super) fn evaluation(slug: &str, about: &[&EntryRef], state: &str) -> Change
     put_tree(slug, root)
 }
 
-/// Feedback for an audience, with a score for ease of use.
+/// Feedback from `audience`, with an ease-of-use rating.
 pub(super) fn feedback(slug: &str, about: &EntryRef, audience: &str, ease: u64) -> Change {
     let root = json!({
         "kind": "feedback", "title": { "de": "Rückmeldung zu kuubu" }, "summary": { "de": "Erfahrungen aus der Einführung bei uns." },
@@ -188,7 +187,7 @@ fn with(slug: &str, root: &Value, key: &str, to: &EntryRef) -> Change {
     put_tree(slug, root)
 }
 
-/// An adoption whose bytes also name somebody else as the adopter.
+/// An adoption with a forged `adopter` field.
 pub(super) fn adoption_of_another(slug: &str, about: &EntryRef, adopter: &str) -> Change {
     with_field(
         adoption(slug, about, "operation"),
@@ -197,7 +196,7 @@ pub(super) fn adoption_of_another(slug: &str, about: &EntryRef, adopter: &str) -
     )
 }
 
-/// The entry, in whose own fields one says something else.
+/// Sets a field in the entry's body.
 pub(super) fn with_field(change: Change, key: &str, value: Tree) -> Change {
     let Change::Put { slug, entry, .. } = change else {
         unreachable!()
@@ -250,7 +249,7 @@ pub(super) fn service_on(slug: &str, asset: &EntryRef, state: &str) -> Change {
     with_field(put(slug, &root), "uses", Tree::List(vec![asset.to_tree()]))
 }
 
-/// kuubu, kept up by contract with somebody who has an entry.
+/// kuubu, with a maintenance contract that references `contractor`.
 pub(super) fn kuubu_kept_up_by(contractor: &EntryRef) -> Change {
     let Change::Put { entry, .. } = kuubu("2.1.0") else {
         unreachable!()
@@ -272,7 +271,7 @@ pub(super) fn kuubu_kept_up_by(contractor: &EntryRef) -> Change {
     put_tree("kuubu", root)
 }
 
-/// A strategy with one measure, which an entry carries out.
+/// A strategy with one measure, implemented by `carried_by`.
 pub(super) fn strategy_with(
     slug: &str,
     root: &Value,
@@ -303,7 +302,7 @@ pub(super) fn pilot_of(slug: &str, root: &Value, about: &EntryRef, measure: &Ent
     put_tree(slug, root)
 }
 
-/// A request that says which offer helps.
+/// A support request that has accepted `offer`.
 pub(super) fn helped_by(slug: &str, root: &Value, offer: &EntryRef) -> Change {
     let Tree::Map(mut root) = tree(root) else {
         unreachable!()
@@ -315,7 +314,7 @@ pub(super) fn helped_by(slug: &str, root: &Value, offer: &EntryRef) -> Change {
     put_tree(slug, root)
 }
 
-/// An entry with these fields, whatever they are worth.
+/// Builds an entry from JSON, without validation.
 pub(super) fn put(slug: &str, root: &Value) -> Change {
     let Tree::Map(root) = tree(root) else {
         unreachable!()

@@ -1,5 +1,4 @@
-//! Evaluations, pilots and feedback beside what they speak of; entries side by side; counties like
-//! one's own.
+//! Evaluations, pilots, feedback, comparisons and similar counties.
 
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::i18n::Language;
@@ -29,7 +28,7 @@ fn world() -> World {
 }
 
 #[test]
-fn an_evaluation_stands_beside_what_it_is_about_with_the_reply_of_its_publisher() {
+fn shows_evaluation_with_publisher_reply() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(LUECHOW, vec![evaluation("bericht", &[&about], "final")]);
@@ -85,7 +84,7 @@ fn an_evaluation_stands_beside_what_it_is_about_with_the_reply_of_its_publisher(
 }
 
 #[test]
-fn praise_by_the_publisher_its_municipality_or_in_an_interim_report_is_no_evidence() {
+fn evidence_needs_independent_final_evaluation() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(UELZEN, vec![evaluation("selbst", &[&about], "final")]);
@@ -116,7 +115,7 @@ fn praise_by_the_publisher_its_municipality_or_in_an_interim_report_is_no_eviden
 }
 
 #[test]
-fn whoever_pays_for_an_evaluation_of_its_own_gets_no_independent_one_however_it_is_called() {
+fn self_commissioned_evaluation_is_not_independent() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     for (client, independent) in [
@@ -147,7 +146,7 @@ fn whoever_pays_for_an_evaluation_of_its_own_gets_no_independent_one_however_it_
 }
 
 #[test]
-fn a_service_that_its_publisher_runs_on_an_asset_speaks_for_it() {
+fn own_operation_counts_as_evidence() {
     let mut world = world();
     let kuubu = world.pin(UELZEN, "kuubu");
     let text = |world: &World| {
@@ -203,7 +202,7 @@ fn a_service_that_its_publisher_runs_on_an_asset_speaks_for_it() {
 }
 
 #[test]
-fn a_year_costs_what_the_latest_one_did() {
+fn yearly_cost_uses_latest_actual() {
     let mut world = world();
     let cost = |eur: u64, year: u64, confidence: &str| json!({ "what": { "de": "Betrieb" }, "basis": "per-year", "eur": eur, "year": year, "confidence": confidence });
     let costs = json!([
@@ -237,7 +236,7 @@ fn a_year_costs_what_the_latest_one_did() {
 }
 
 #[test]
-fn a_superseded_evaluation_is_told_no_more() {
+fn ignores_superseded_evaluation() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(
@@ -248,7 +247,7 @@ fn a_superseded_evaluation_is_told_no_more() {
 }
 
 #[test]
-fn two_assets_are_compared_row_by_row_and_equal_rows_are_counted() {
+fn compares_assets_row_by_row() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(
@@ -328,7 +327,7 @@ fn two_assets_are_compared_row_by_row_and_equal_rows_are_counted() {
 }
 
 #[test]
-fn a_profile_names_the_counties_like_it_and_what_they_adopted() {
+fn profile_lists_similar_counties() {
     let mut world = world();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(UELZEN, vec![county(UELZEN, 100_000, "very-rural-weak")]);
@@ -354,8 +353,7 @@ fn a_profile_names_the_counties_like_it_and_what_they_adopted() {
             )
         })
         .collect();
-    // Another Land and another rural type make Coesfeld less like it; Lüchow-Dannenberg is the
-    // same.
+    // Coesfeld differs in Land and rural type; Lüchow-Dannenberg matches exactly.
     assert_eq!(
         like,
         [
@@ -374,7 +372,7 @@ fn a_profile_names_the_counties_like_it_and_what_they_adopted() {
 }
 
 #[test]
-fn what_counties_like_mine_use_comes_first_in_a_search() {
+fn sorts_by_use_in_similar_counties() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(
         UELZEN,
@@ -402,7 +400,7 @@ fn what_counties_like_mine_use_comes_first_in_a_search() {
         super::world::references(&world.catalogs(3).search(&request).unwrap()).join(" ")
     };
     assert_eq!(similar(&world), "uelzen/kuubu uelzen/anderes");
-    // One's own adoption weighs more than that of a county that is little like it.
+    // Our own adoption outweighs that of a dissimilar county.
     world.publish(COESFELD, vec![adoption("eigene", &other, "operation")]);
     assert_eq!(similar(&world), "uelzen/anderes uelzen/kuubu");
 }

@@ -1,4 +1,4 @@
-//! Entries as a later version may write them.
+//! Forward compatibility with entries written by later versions.
 
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
@@ -22,7 +22,7 @@ fn needs_upgrade(world: &World) -> bool {
 }
 
 #[test]
-fn unknown_kinds_and_terms_are_found_and_shown() {
+fn tolerates_unknown_kinds_and_terms() {
     let mut world = World::with_kuubu();
     let links = json!([
         { "rel": "chat-room", "url": "https://forum.example/" },
@@ -61,7 +61,7 @@ fn unknown_kinds_and_terms_are_found_and_shown() {
 }
 
 #[test]
-fn upgrade_is_needed_while_an_entry_is_left_out() {
+fn unreadable_entry_warns_upgrade_needed() {
     let mut world = World::with_kuubu();
     for (key, value) in [("crit", tree(&json!(["later"]))), ("v", Tree::Uint(2))] {
         world.publish(UELZEN, vec![with_envelope(later("maschine"), key, value)]);

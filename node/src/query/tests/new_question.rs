@@ -1,5 +1,4 @@
-//! The example of `docs/api.md`: a new question is written in one place, and then answered wherever
-//! questions are.
+//! The example from `docs/api.md`: a query defined in one place works on every interface.
 
 // docs/api.md begins here.
 use std::collections::BTreeMap;
@@ -60,7 +59,7 @@ use crate::http::question::route;
 use crate::service::{Reading as _, StoppedNode};
 
 #[tokio::test]
-async fn a_new_question_is_answered_to_the_command_line_and_over_http() {
+async fn new_query_works_locally_and_over_http() {
     let world = World::with_kuubu();
     let (_kept, home) = world.killed();
     let node = StoppedNode::open(&home, &Config::default(), START).unwrap();
@@ -81,7 +80,7 @@ async fn a_new_question_is_answered_to_the_command_line_and_over_http() {
 }
 
 #[test]
-fn the_documentation_shows_this_question_and_the_path_of_every_other_one() {
+fn docs_contain_example_and_all_paths() {
     let documentation = include_str!("../../../../docs/api.md");
     let (_, example) = include_str!("new_question.rs")
         .split_once("begins here.\n")

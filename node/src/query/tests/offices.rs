@@ -1,4 +1,4 @@
-//! Which office stands behind an entry, and what a profile says of its county.
+//! Entry contacts and county profiles.
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Answer, ShowData, ShowRequest};
@@ -34,7 +34,7 @@ fn text(answer: &Answer<ShowData>) -> String {
 }
 
 #[test]
-fn an_entry_names_its_office_and_the_one_of_its_county_stands_in() {
+fn contact_falls_back_to_county_profile() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     assert_eq!(
@@ -73,7 +73,7 @@ fn an_entry_names_its_office_and_the_one_of_its_county_stands_in() {
 }
 
 #[test]
-fn a_profile_tells_people_how_large_its_county_is() {
+fn shows_profile_and_asset_details() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     world.publish(
         UELZEN,

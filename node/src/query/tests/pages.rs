@@ -1,6 +1,6 @@
-//! The pages for the staff, made from real answers.
+//! The staff web pages, rendered from real query results.
 //!
-//! Whatever a test fetches through [`site::Site`] is checked against the rules for every page.
+//! Pages fetched through [`site::Site`] are checked against the invariants in `rules`.
 
 mod addresses;
 mod attack;
@@ -15,7 +15,7 @@ mod site;
 mod states;
 mod verbatim;
 
-/// Returns the English response for a path, some days after the first head.
+/// Renders `path` in English, `days` after the first head.
 pub(super) fn page(world: &super::world::World, days: u64, path: &str) -> String {
     let response = site::Site::new(world, days).respond(path, "en");
     String::from_utf8(response.body.to_vec()).unwrap()

@@ -1,5 +1,4 @@
-//! Plans followed to what carries them out, offers and requests that fit, courses and calls that
-//! are over, programmes side by side.
+//! Strategies, support matching, expiring entries and programme comparisons.
 
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::i18n::Language;
@@ -61,7 +60,7 @@ fn programme(title: &str, terms: Value) -> Value {
 }
 
 #[test]
-fn a_strategy_is_followed_to_its_services_and_to_the_pilots_that_name_a_measure() {
+fn measures_link_to_entries_and_pilots() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     let kuubu = world.pin(UELZEN, "kuubu");
@@ -138,7 +137,7 @@ fn a_strategy_is_followed_to_its_services_and_to_the_pilots_that_name_a_measure(
 }
 
 #[test]
-fn a_request_finds_the_offers_that_fit_and_an_offer_the_requests() {
+fn matches_offers_and_requests() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     let mut elsewhere = offer("2027-06-30", &["shadowing"]);
     elsewhere["body"]["laender"] = json!(["05"]);
@@ -178,7 +177,7 @@ fn a_request_finds_the_offers_that_fit_and_an_offer_the_requests() {
 }
 
 #[test]
-fn each_side_finds_the_other_s_entry_in_its_inbox_and_an_offer_who_took_it() {
+fn inbox_reports_matches_and_accepted_offers() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     let messages = |world: &World| -> Vec<(String, String, String)> {
         let items = world
@@ -265,7 +264,7 @@ fn each_side_finds_the_other_s_entry_in_its_inbox_and_an_offer_who_took_it() {
 }
 
 #[test]
-fn what_is_over_leaves_search_the_day_after_and_is_told_of() {
+fn search_hides_and_counts_expired_entries() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let course = base(
         "training",
@@ -322,7 +321,7 @@ fn what_is_over_leaves_search_the_day_after_and_is_told_of() {
 }
 
 #[test]
-fn every_facet_with_a_count_leads_to_as_many_entries_by_where() {
+fn facet_counts_match_where_filter() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let offer = offer("2027-06-30", &["shadowing", "mentoring"]);
     world.publish(
@@ -374,7 +373,7 @@ fn every_facet_with_a_count_leads_to_as_many_entries_by_where() {
 }
 
 #[test]
-fn what_names_no_land_is_found_in_all_of_them() {
+fn unrestricted_entries_match_every_land() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let mut elsewhere = offer("2027-06-30", &["shadowing"]);
     elsewhere["body"]["laender"] = json!(["05"]);
@@ -406,7 +405,7 @@ fn what_names_no_land_is_found_in_all_of_them() {
 }
 
 #[test]
-fn a_question_whose_period_is_over_is_open_no_more() {
+fn expired_survey_is_not_open() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let survey = |until: &str| {
         let period = json!({ "from": "2026-11-01", "until": until });
@@ -442,7 +441,7 @@ fn a_question_whose_period_is_over_is_open_no_more() {
 }
 
 #[test]
-fn strategies_are_compared_by_what_they_do_in_each_field_of_action() {
+fn compares_strategies_by_topic() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let measure = |id: &str, goal: &str, state: &str| json!({ "id": id, "goals": [goal], "title": { "de": "Etwas" }, "state": state });
     let strategy = |measures: Value| {
@@ -505,7 +504,7 @@ fn strategies_are_compared_by_what_they_do_in_each_field_of_action() {
 }
 
 #[test]
-fn figures_of_counties_are_shown_with_their_sources() {
+fn county_figures_cite_sources() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     world.publish(
         UELZEN,
@@ -548,8 +547,8 @@ fn figures_of_counties_are_shown_with_their_sources() {
 }
 
 #[test]
-fn programmes_stand_side_by_side_as_in_the_table_of_the_scheme() {
-    // An unknown cell of the table is absent and no 0.
+fn compares_programme_terms() {
+    // Unknown values are absent, not 0.
     let golden = [
         (
             "modellregionen",
@@ -630,7 +629,7 @@ fn screen(language: Language) -> Screen {
 }
 
 #[test]
-fn kinds_are_shown_with_the_words_of_the_readers_language() {
+fn show_is_localised() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let survey = base(
         "participation",
@@ -689,7 +688,7 @@ fn kinds_are_shown_with_the_words_of_the_readers_language() {
 }
 
 #[test]
-fn entries_of_one_kind_are_compared_field_by_field_and_those_of_two_are_not() {
+fn field_comparison_needs_same_kind() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let entries = vec![
         put("a", &offer("2027-06-30", &["advice"])),

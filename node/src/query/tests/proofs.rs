@@ -1,4 +1,4 @@
-//! Proof files out of a store, and whose word about a head counts.
+//! Proof files and witness statements.
 
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::{DigitsState, FileState, ShowRequest};
@@ -11,7 +11,7 @@ use crate::query::proof_report;
 use crate::service::StoppedNode;
 use crate::storage::{WitnessTaken, keep_witness};
 
-/// The node of Coesfeld in a network of three, which holds kuubu of Uelzen.
+/// Coesfeld's node in a network of three, with Uelzen's kuubu stored.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![super::entries::kuubu("2.1.0")]);
@@ -44,7 +44,7 @@ fn witnesses(world: &World) -> Option<u64> {
 }
 
 #[test]
-fn a_members_word_is_kept_counted_and_put_into_the_proof() {
+fn member_witness_is_counted_and_included() {
     let mut world = world();
     assert_eq!(witnesses(&world), Some(0));
     let word = world.word(LUECHOW, UELZEN, 2);
@@ -68,7 +68,7 @@ fn a_members_word_is_kept_counted_and_put_into_the_proof() {
 }
 
 #[test]
-fn the_word_of_a_stranger_of_oneself_and_about_a_stranger_is_not_kept() {
+fn ignores_irrelevant_witnesses() {
     let mut world = world();
     for ags in [DUELMEN, COESFELD] {
         let word = world.word(ags, UELZEN, 2);
@@ -91,7 +91,7 @@ fn the_word_of_a_stranger_of_oneself_and_about_a_stranger_is_not_kept() {
 }
 
 #[test]
-fn an_invalid_witness_is_blamed_and_an_unknown_one_ignored() {
+fn rejects_invalid_and_ignores_unknown_witness() {
     let mut world = world();
     let mut elsewhere = super::proofs::world();
     let good = elsewhere.word(LUECHOW, UELZEN, 2).encode();
@@ -108,7 +108,7 @@ fn an_invalid_witness_is_blamed_and_an_unknown_one_ignored() {
 }
 
 #[test]
-fn a_word_about_an_earlier_head_counts_for_the_newest_no_more() {
+fn ignores_witness_of_earlier_head() {
     let mut world = world();
     let word = world.word(LUECHOW, UELZEN, 0);
     brought(&mut world, &word.encode());
@@ -119,7 +119,7 @@ fn a_word_about_an_earlier_head_counts_for_the_newest_no_more() {
 }
 
 #[test]
-fn what_was_withdrawn_or_never_listed_has_a_proof_and_an_unknown_version_has_none() {
+fn proves_withdrawal_and_absence() {
     let mut world = world();
     world.publish(
         UELZEN,
@@ -157,7 +157,7 @@ fn what_was_withdrawn_or_never_listed_has_a_proof_and_an_unknown_version_has_non
 }
 
 #[test]
-fn a_file_is_valid_with_the_right_digits_and_invalid_with_those_of_another() {
+fn wrong_check_digits_invalidate_proof() {
     let world = world();
     let catalogs = world.catalogs(9);
     let bytes = catalogs.proof("uelzen/kuubu").unwrap();
@@ -181,7 +181,7 @@ fn a_file_is_valid_with_the_right_digits_and_invalid_with_those_of_another() {
 }
 
 #[tokio::test]
-async fn signatures_of_replaced_keys_are_marked_and_not_counted() {
+async fn replaced_keys_are_marked_and_uncounted() {
     let mut world = world();
     let word = world.word(LUECHOW, UELZEN, 2);
     brought(&mut world, &word.encode());

@@ -1,4 +1,4 @@
-//! An asset as publiccode.yml, written from its entry.
+//! Generating publiccode.yml from an asset entry.
 
 use kreisnetz_api::PubliccodeRequest;
 use serde_json::json;
@@ -7,7 +7,7 @@ use super::entries::{kuubu_kept_up_by, put};
 use super::world::{COESFELD, UELZEN, World};
 
 #[test]
-fn a_contract_with_an_organisation_that_has_an_entry_names_the_organisation() {
+fn names_referenced_contractor() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let actor = json!({
         "kind": "actor", "title": { "de": "Softwarehaus Heide GmbH" }, "summary": { "de": "Entwickelt Software für Landkreise." },

@@ -40,7 +40,7 @@ fn confirmed(catalogs: &QueryView) -> u64 {
 }
 
 #[test]
-fn a_search_finds_an_asset_by_another_form_of_its_word() {
+fn search_matches_word_forms() {
     let world = World::with_kuubu();
     let answer = search(&world.catalogs(3), "Ehrenamt");
     assert_eq!(
@@ -58,7 +58,7 @@ fn a_search_finds_an_asset_by_another_form_of_its_word() {
 }
 
 #[test]
-fn an_actor_in_a_county_that_was_merged_is_found_whoever_declares_its_former_key() {
+fn finds_actor_with_former_ags() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let actor = json!({
         "kind": "actor", "title": { "de": "Fahrverein Wartburg" }, "summary": { "de": "Ehrenamtliche, die den Rufbus lenken." },
@@ -72,7 +72,7 @@ fn an_actor_in_a_county_that_was_merged_is_found_whoever_declares_its_former_key
 }
 
 #[test]
-fn a_filter_narrows_and_is_named_in_the_answer() {
+fn filters_narrow_results_and_are_echoed() {
     let mut world = World::with_kuubu();
     world.publish(
         COESFELD,
@@ -158,7 +158,7 @@ fn a_filter_narrows_and_is_named_in_the_answer() {
 }
 
 #[test]
-fn show_gives_the_entry_its_fields_and_the_head_that_signs_it() {
+fn show_returns_fields_and_head() {
     let world = World::with_kuubu();
     let answer = show(&world.catalogs(3), "Landkreis Uelzen/kuubu@2.1.0").unwrap();
     let data = &answer.data;
@@ -186,7 +186,7 @@ fn show_gives_the_entry_its_fields_and_the_head_that_signs_it() {
 }
 
 #[test]
-fn what_is_not_there_is_refused_with_its_reason() {
+fn bad_references_give_specific_errors() {
     let mut world = World::with_kuubu();
     let slug =
         |catalogs: &QueryView, reference: &str| show(catalogs, reference).unwrap_err().slug();
@@ -221,7 +221,7 @@ fn what_is_not_there_is_refused_with_its_reason() {
 }
 
 #[test]
-fn the_catalog_of_an_unadmitted_publisher_is_reached_by_its_id_alone() {
+fn non_member_resolves_only_by_id() {
     let mut world = World::with_kuubu();
     world.publish(
         LUECHOW,
@@ -240,7 +240,7 @@ fn the_catalog_of_an_unadmitted_publisher_is_reached_by_its_id_alone() {
 }
 
 #[test]
-fn one_county_counts_once_and_its_municipality_with_it() {
+fn county_and_municipality_count_once() {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, DUELMEN]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     let about = world.pin(UELZEN, "kuubu");
@@ -270,11 +270,11 @@ fn one_county_counts_once_and_its_municipality_with_it() {
 }
 
 #[test]
-fn an_operation_counts_as_confirmed_for_twelve_months() {
+fn confirmation_lasts_twelve_months() {
     let mut world = World::with_kuubu();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("a", &about, "operation")]);
-    // Confirmed on 2026-11-01; the first head is of 2026-11-20.
+    // Confirmed on 2026-11-01, 19 days before the first head.
     assert_eq!(confirmed(&world.catalogs(365 - 19)), 1);
     assert_eq!(
         (
@@ -288,7 +288,7 @@ fn an_operation_counts_as_confirmed_for_twelve_months() {
 }
 
 #[test]
-fn neither_the_own_nor_an_unadmitted_nor_a_broken_adoption_counts() {
+fn ignores_own_unadmitted_and_invalid_adoptions() {
     let mut world = World::with_kuubu();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(UELZEN, vec![adoption("selbst", &about, "operation")]);
@@ -312,7 +312,7 @@ fn neither_the_own_nor_an_unadmitted_nor_a_broken_adoption_counts() {
 }
 
 #[test]
-fn a_search_finds_the_county_by_its_name_its_key_and_the_whole_reference() {
+fn search_matches_county_name_ags_and_reference() {
     let mut world = World::with_kuubu();
     world.publish(
         COESFELD,
@@ -333,7 +333,7 @@ fn a_search_finds_the_county_by_its_name_its_key_and_the_whole_reference() {
 }
 
 #[test]
-fn a_facet_takes_the_words_that_people_read_and_refuses_what_is_no_value() {
+fn facets_accept_labels_and_reject_unknown_values() {
     let mut world = World::with_kuubu();
     world.publish(
         COESFELD,
@@ -398,7 +398,7 @@ fn a_facet_takes_the_words_that_people_read_and_refuses_what_is_no_value() {
 }
 
 #[test]
-fn a_misspelt_word_is_told_as_a_hit_writes_it_and_a_word_that_nobody_has_is_named() {
+fn search_reports_corrections_and_unknown_words() {
     let catalogs = World::with_kuubu().catalogs(3);
     let told = |words: &str| {
         let data = search(&catalogs, words).data;
@@ -420,7 +420,7 @@ fn a_misspelt_word_is_told_as_a_hit_writes_it_and_a_word_that_nobody_has_is_name
 }
 
 #[test]
-fn a_search_can_ask_for_what_is_in_use_without_showing_by_whom() {
+fn filters_by_adopters() {
     let mut world = World::with_kuubu();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
@@ -455,7 +455,7 @@ fn a_search_can_ask_for_what_is_in_use_without_showing_by_whom() {
 }
 
 #[test]
-fn an_ended_adoption_is_listed_only_with_all() {
+fn ended_adoptions_listed_only_with_all() {
     let mut world = World::with_kuubu();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("a", &about, "ended")]);
@@ -479,7 +479,7 @@ fn an_ended_adoption_is_listed_only_with_all() {
 }
 
 #[test]
-fn own_adoptions_tell_what_they_cost_and_that_a_newer_version_is_there() {
+fn adoptions_report_costs_and_updates() {
     let mut world = World::with_kuubu();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
@@ -555,7 +555,7 @@ fn silent_publishers_are_found_and_marked() {
 }
 
 #[test]
-fn offline_node_qualifies_silence() {
+fn warns_that_node_may_be_offline() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![super::entries::kuubu("2.1.0")]);
     let is_qualified = |world: &World| {
@@ -571,7 +571,7 @@ fn offline_node_qualifies_silence() {
 }
 
 #[test]
-fn unchanged_entries_are_found_with_their_age() {
+fn flags_long_unchanged_entries() {
     let mut world = World::with_kuubu();
     let recently = super::world::START.plus(399 * super::world::DAY);
     world.publish_at(UELZEN, Vec::new(), recently);
@@ -587,7 +587,7 @@ fn unchanged_entries_are_found_with_their_age() {
 }
 
 #[test]
-fn refusals_are_told_in_the_words_of_the_readers_language() {
+fn errors_are_localised() {
     let mut world = World::with_kuubu();
     let q = (0..17)
         .map(|number| format!("wort{number}"))
@@ -618,7 +618,7 @@ fn refusals_are_told_in_the_words_of_the_readers_language() {
 }
 
 #[test]
-fn an_entry_that_breaks_a_rule_is_shown_with_the_reason_and_not_searched() {
+fn invalid_entry_is_shown_but_not_searched() {
     let mut world = World::with_kuubu();
     let broken = put(
         "halb",
@@ -659,7 +659,7 @@ fn an_entry_that_breaks_a_rule_is_shown_with_the_reason_and_not_searched() {
 }
 
 #[test]
-fn the_bytes_of_a_catalog_give_the_root_of_its_head() {
+fn raw_leaves_reproduce_head_root() {
     let mut world = World::with_kuubu();
     world.publish(
         UELZEN,

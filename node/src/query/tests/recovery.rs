@@ -1,4 +1,4 @@
-//! What readers see after a fork, a theft and a recovery.
+//! Query results after a fork, a key theft and a recovery.
 
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::{
@@ -27,7 +27,7 @@ fn inbox(world: &World) -> Vec<InboxItem> {
 }
 
 #[test]
-fn a_conflict_is_shown_and_hides_nothing() {
+fn conflict_is_reported_without_hiding_entries() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, vec![asset("neues", "Ehrenamt neu gedacht", "1")]);
     let conflict = world.fork(UELZEN);
@@ -51,7 +51,7 @@ fn a_conflict_is_shown_and_hides_nothing() {
 }
 
 #[test]
-fn a_new_epoch_drops_the_conflict_and_old_dates() {
+fn new_epoch_clears_conflict_and_dates() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, Vec::new());
     let (id, conflict) = (world.id(UELZEN), world.fork(UELZEN));
@@ -67,7 +67,7 @@ fn a_new_epoch_drops_the_conflict_and_old_dates() {
 }
 
 #[test]
-fn a_recovery_does_not_make_old_entries_look_fresh() {
+fn recovery_preserves_entry_age() {
     let mut world = World::with_kuubu();
     let updated = |world: &World| {
         let request = ShowRequest {
@@ -89,7 +89,7 @@ fn a_recovery_does_not_make_old_entries_look_fresh() {
 }
 
 #[test]
-fn a_recovery_repeats_no_message() {
+fn recovery_preserves_message_ids() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, vec![asset("alt", "Alter Baustein", "1")]);
     let (about, old) = (world.pin(UELZEN, "kuubu"), world.pin(UELZEN, "alt"));
@@ -133,7 +133,7 @@ fn watch_reports_only_real_changes() {
 }
 
 #[test]
-fn a_foreign_head_is_reported_until_acknowledged() {
+fn foreign_head_warns_until_acknowledged() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![asset("hilfe", "Hilfe im Ort", "1")]);
     world.steal(
@@ -156,7 +156,7 @@ fn a_foreign_head_is_reported_until_acknowledged() {
 }
 
 #[test]
-fn a_higher_own_epoch_means_moved() {
+fn higher_own_epoch_means_moved() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, Vec::new());
     world.recover(COESFELD, 0);
@@ -173,7 +173,7 @@ fn a_higher_own_epoch_means_moved() {
 }
 
 #[test]
-fn a_pending_publisher_can_be_shown() {
+fn shows_pending_publisher() {
     let mut world = World::with_kuubu();
     world.publish(LUECHOW, vec![asset("hilfe", "Hilfe im Wendland", "1")]);
     let shown = publisher(&world, "luechow-dannenberg");

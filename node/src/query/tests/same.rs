@@ -1,5 +1,4 @@
-//! One thing that several counties publish, and what a county gains by claiming that another's is
-//! its own.
+//! Duplicates across counties, and one-sided `same_as` claims.
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{CompareRequest, SaidBy, ShowRequest};
@@ -34,7 +33,7 @@ fn world() -> World {
     world
 }
 
-/// Returns what an entry is shown with, each by what it is and why.
+/// Returns the duplicates listed by `show`, as `(reference or URL, reason)`.
 fn shown(world: &World, reference: &str) -> Vec<(String, &'static str)> {
     let request = ShowRequest {
         reference: reference.to_owned(),
@@ -56,7 +55,7 @@ fn shown(world: &World, reference: &str) -> Vec<(String, &'static str)> {
         .collect()
 }
 
-/// Returns what stands beside a hit of a search.
+/// Returns the duplicates listed next to a search hit.
 fn beside(world: &World, reference: &str) -> Vec<String> {
     let found = search(&world.catalogs(3), "");
     let hit = found
@@ -72,7 +71,7 @@ fn beside(world: &World, reference: &str) -> Vec<String> {
 }
 
 #[test]
-fn two_counties_that_publish_the_same_repository_are_linked_wherever_either_is_read() {
+fn shared_repository_links_both_entries() {
     let mut world = world();
     let again = at_address(
         asset("kuubu", "kuubu für Lüchow-Dannenberg", "2"),
@@ -144,7 +143,7 @@ fn two_counties_that_publish_the_same_repository_are_linked_wherever_either_is_r
 }
 
 #[test]
-fn a_county_that_calls_anothers_entry_its_own_stands_beside_it_only_where_both_say_so() {
+fn lists_show_only_mutual_claims() {
     let mut world = world();
     let kuubu_there = world.pin(UELZEN, "kuubu");
     let hilfe = || {
@@ -212,7 +211,7 @@ fn a_county_that_calls_anothers_entry_its_own_stands_beside_it_only_where_both_s
 }
 
 #[test]
-fn the_address_of_a_repository_that_is_called_the_same_leads_to_its_entry() {
+fn same_as_url_resolves_to_entry() {
     let mut world = world();
     let copy = at_address(
         asset("kopie", "Eine Kopie von kuubu", "1"),
@@ -238,7 +237,7 @@ fn the_address_of_a_repository_that_is_called_the_same_leads_to_its_entry() {
 }
 
 #[test]
-fn whoever_is_no_member_stands_beside_nobody() {
+fn ignores_duplicates_from_non_members() {
     let mut world = world();
     world.publish(
         UELZEN_AGAIN,

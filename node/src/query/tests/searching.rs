@@ -1,7 +1,8 @@
-//! Searches as the staff of a county type them.
+//! Search quality on realistic queries from county staff.
 //!
-//! The queries in `queries/` were written, with their right answers, by somebody who knew only the
-//! titles and summaries. The search was tuned with the `seen` files. Do not tune it with the others.
+//! The queries and expected results in `queries/` were written knowing only the titles and
+//! summaries. The search was tuned on the `seen` files. The others are a holdout set: do not tune
+//! on them.
 
 use kreisnetz_api::SearchRequest;
 use kreisnetz_api::i18n::Language;
@@ -11,8 +12,10 @@ use super::demo;
 use super::entries::adoption;
 use super::world::{LUECHOW, UELZEN, references, search};
 
-/// Returns for each set the share of queries with a right entry among the first three, and the nonsense that
-/// finds something. `sets` are the queries to the demo and to the judged titles.
+/// Runs two query sets: the first against the demo content, the second against `titles.tsv`.
+///
+/// Returns, for each set, the share of queries that found an expected entry in the top three. Also
+/// returns the nonsense queries that had hits.
 #[expect(clippy::print_stdout, reason = "the figures are read with --nocapture")]
 fn judge(sets: [&str; 2]) -> (Vec<f64>, Vec<&str>) {
     let world = demo::world();
@@ -100,7 +103,7 @@ fn titles() -> Index {
 }
 
 #[test]
-fn nine_of_ten_seen_queries_find_a_right_entry_and_nonsense_finds_nothing() {
+fn seen_queries_meet_quality_target() {
     let (shares, nonsense) = judge([
         include_str!("queries/demo-seen.tsv"),
         include_str!("queries/titles-seen.tsv"),
@@ -110,18 +113,18 @@ fn nine_of_ten_seen_queries_find_a_right_entry_and_nonsense_finds_nothing() {
 }
 
 #[test]
-fn unseen_queries_find_nine_of_ten_entries_and_eight_of_ten_bare_titles() {
+fn unseen_queries_meet_quality_target() {
     let (shares, nonsense) = judge([
         include_str!("queries/demo-unseen.tsv"),
         include_str!("queries/titles-unseen.tsv"),
     ]);
-    // The judged titles have one short sentence each, and neither keywords nor a description.
+    // Entries in `titles.tsv` have only one short sentence, and no keywords or description.
     assert!(shares[0] >= 0.9 && shares[1] >= 0.8, "{shares:?}");
     assert_eq!(nonsense, [""; 0]);
 }
 
 #[test]
-fn the_most_used_solution_comes_first_unless_county_and_name_are_typed() {
+fn most_used_ranks_first_unless_named() {
     let mut world = demo::world();
     world.publish(
         LUECHOW,
@@ -131,7 +134,7 @@ fn the_most_used_solution_comes_first_unless_county_and_name_are_typed() {
     for (words, first) in [
         ("ehrenamtliche", "uelzen/kuubu"),
         ("Ehrenamtsbörse", "uelzen/kuubu"),
-        // kuubu lacks one of the words, so its use counts for less.
+        // kuubu matches only one of the words, so its adoptions count for less.
         ("Senioren einsam", "loerrach/fit-fuer-die-zukunft"),
         ("was kostet kuubu?", "uelzen/kuubu"),
         (
@@ -148,7 +151,7 @@ fn the_most_used_solution_comes_first_unless_county_and_name_are_typed() {
 }
 
 #[test]
-fn a_solution_stands_for_its_adoptions_services_and_material_until_a_filter_asks_for_them() {
+fn related_entries_fold_into_solution() {
     let world = demo::world();
     let catalogs = world.catalogs(demo::DAYS);
     let found = search(&catalogs, "LandRäume");
@@ -180,7 +183,7 @@ fn a_solution_stands_for_its_adoptions_services_and_material_until_a_filter_asks
 }
 
 #[test]
-fn licence_land_topic_and_programme_are_found_by_their_names() {
+fn matches_licence_land_topic_and_programme_names() {
     let world = demo::world();
     let catalogs = world.catalogs(demo::DAYS);
     for (words, wanted) in [
@@ -191,7 +194,7 @@ fn licence_land_topic_and_programme_are_found_by_their_names() {
             "Bayern Gesundheit",
             "neustadt-a-d-waldnaab/kooperationsvereinbarung-pflege",
         ),
-        // Whichever of the two catalogs is indexed first.
+        // These must match regardless of which catalog is indexed first.
         (
             "Modellregionen Erprobung",
             "vorpommern-greifswald/kuubu-erprobung",
@@ -211,7 +214,7 @@ fn licence_land_topic_and_programme_are_found_by_their_names() {
 }
 
 #[test]
-fn a_hit_says_which_words_it_lacks_or_replaces_and_no_hit_suggests_words() {
+fn explains_hits_and_suggests_words() {
     let world = demo::world();
     let catalogs = world.catalogs(demo::DAYS);
     for (words, why) in [

@@ -1,4 +1,4 @@
-//! The status, and the reader of a stopped node's home.
+//! `status`, and queries against a stopped node.
 
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::i18n::Language;
@@ -77,7 +77,7 @@ pub(super) fn warnings(status: &StatusData) -> Vec<&str> {
 }
 
 #[test]
-fn a_node_with_peers_is_ready_and_one_without_them_for_long_is_not() {
+fn readiness_depends_on_peers() {
     let world = World::with_kuubu();
     let ready = status(&world, &world.catalogs(0), Some(&VIEW));
     assert_eq!((ready.state, warnings(&ready)), (NodeState::Ready, vec![]));
@@ -118,7 +118,7 @@ fn a_node_with_peers_is_ready_and_one_without_them_for_long_is_not() {
 }
 
 #[test]
-fn a_county_that_reaches_nobody_is_told_why_and_what_helps() {
+fn missing_peers_warning_names_cause_and_remedy() {
     let world = World::with_kuubu();
     let reason = |address: Option<&str>, reason: &str| Unreached {
         address: address.map(Into::into),
@@ -165,7 +165,7 @@ fn a_county_that_reaches_nobody_is_told_why_and_what_helps() {
 }
 
 #[test]
-fn publisher_and_adopter_are_warned_of_few_copies() {
+fn warns_of_few_copies() {
     use crate::derived::copies::{self, Audit};
 
     for own in [UELZEN, COESFELD] {
@@ -214,7 +214,7 @@ fn warns_of_lag_and_silence() {
 }
 
 #[test]
-fn a_county_that_is_not_admitted_is_told_so() {
+fn warns_if_not_admitted() {
     let world = World::new(COESFELD, &[UELZEN]);
     let status = status(&world, &world.catalogs(0), Some(&VIEW));
     assert_eq!(
@@ -224,7 +224,7 @@ fn a_county_that_is_not_admitted_is_told_so() {
 }
 
 #[test]
-fn the_home_of_a_stopped_node_answers_from_its_store() {
+fn stopped_node_answers_from_store() {
     let mut world = World::with_kuubu();
     let home = world.home();
     let network = world.charter.clone();
@@ -249,7 +249,7 @@ fn the_home_of_a_stopped_node_answers_from_its_store() {
         UELZEN,
         vec![super::entries::asset("neues", "Ehrenamt neu gedacht", "1")],
     );
-    // A repair writes; after it the file is as old as the test says.
+    // Repairing writes to the file, so repair first and then set the mtime.
     open(&killed).unwrap();
     let store = std::fs::File::options()
         .write(true)
@@ -281,7 +281,7 @@ fn the_home_of_a_stopped_node_answers_from_its_store() {
 }
 
 #[test]
-fn a_home_that_a_crash_left_is_not_repaired_while_another_process_has_it() {
+fn no_repair_while_home_is_locked() {
     let world = World::with_kuubu();
     let (_kept, killed) = world.killed();
     let lock = HomeLock::acquire(&killed).unwrap();
@@ -300,7 +300,7 @@ fn a_home_that_a_crash_left_is_not_repaired_while_another_process_has_it() {
 }
 
 #[test]
-fn status_builds_no_index_and_a_search_gives_way_to_a_node_that_starts() {
+fn starting_node_aborts_lazy_index_build() {
     let world = World::with_kuubu();
     let (_kept, home) = world.killed();
     let catalogs = open_stopped(
@@ -320,7 +320,7 @@ fn status_builds_no_index_and_a_search_gives_way_to_a_node_that_starts() {
 }
 
 #[test]
-fn an_index_that_lags_behind_the_store_is_not_believed() {
+fn ignores_stale_index() {
     let world = World::with_kuubu();
     let (_kept, home) = world.killed();
     drop(kreisnetz_search::Index::open_or_create(&home.index()).unwrap());
@@ -356,7 +356,7 @@ fn an_index_that_lags_behind_the_store_is_not_believed() {
 }
 
 #[test]
-fn a_home_of_another_network_or_of_nobody_is_refused() {
+fn rejects_foreign_or_uninitialised_home() {
     let world = World::with_kuubu();
     let (_kept, home) = world.killed();
     let other = kreisnetz_catalog::Chain::unfounded(kreisnetz_identity::NetworkId::real(), "other");
@@ -384,7 +384,7 @@ fn a_home_of_another_network_or_of_nobody_is_refused() {
 }
 
 #[tokio::test]
-async fn the_command_line_asks_a_stopped_home_as_it_asks_a_node() {
+async fn stopped_node_serves_queries() {
     let world = World::with_kuubu();
     let (_kept, home) = world.killed();
     let stopped = StoppedNode::open(&home, &Config::default(), START).unwrap();
@@ -413,7 +413,7 @@ async fn the_command_line_asks_a_stopped_home_as_it_asks_a_node() {
 }
 
 #[test]
-fn lost_files_and_a_missing_key_are_errors() {
+fn lost_files_and_missing_key_are_errors() {
     let world = World::with_kuubu();
     let view = NetworkView {
         lost_files: vec!["store.redb".to_owned()],

@@ -1,4 +1,4 @@
-//! A county learns what became of what it uses: new versions, recalls, adopters, judgements.
+//! Inbox and events: new versions, recalls, adopters and judgements.
 
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::i18n::Language;
@@ -61,7 +61,7 @@ fn adopted() -> World {
 }
 
 #[test]
-fn a_new_version_comes_with_what_changed_since_the_adopted_one() {
+fn new_version_diffs_against_adopted() {
     let mut world = adopted();
     assert!(inbox(&world, 3).is_empty());
     assert_eq!(diff(&world), Ok(Vec::new()));
@@ -87,7 +87,7 @@ fn a_new_version_comes_with_what_changed_since_the_adopted_one() {
             "2.2.0".to_owned()
         )])
     );
-    // Another version in between was never adopted, and is not what is compared with.
+    // The diff is still against the adopted version, not the intermediate one.
     world.publish(UELZEN, vec![kuubu("2.3.0")]);
     assert_eq!(
         diff(&world),
@@ -100,13 +100,13 @@ fn a_new_version_comes_with_what_changed_since_the_adopted_one() {
 }
 
 #[test]
-fn who_does_not_use_an_entry_has_no_difference_to_see() {
+fn diff_requires_adoption() {
     let world = World::with_kuubu();
     assert_eq!(diff(&world), Err(ErrorCode::NotFound));
 }
 
 #[test]
-fn a_message_that_was_read_is_gone_until_something_new_happens() {
+fn read_message_hidden_until_next_change() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     let catalogs = world.catalogs(3);
@@ -130,7 +130,7 @@ fn a_message_that_was_read_is_gone_until_something_new_happens() {
 }
 
 #[test]
-fn a_recall_is_shown_first_everywhere_until_the_adoption_has_ended() {
+fn recall_stays_until_adoption_ends() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     world.withdraw(UELZEN, "kuubu", "recall");
@@ -161,7 +161,7 @@ fn a_recall_is_shown_first_everywhere_until_the_adoption_has_ended() {
             .iter()
             .any(|hit| hit.entry.reference == "uelzen/kuubu" && hit.entry.recalled)
     );
-    // Reading it does not make it go away.
+    // Marking the recall as read does not hide it.
     let all = world.catalogs(3).read_ids("all").unwrap();
     world.read(&all);
     assert_eq!(kinds(&world, 3), [InboxKind::Recall]);
@@ -180,7 +180,7 @@ fn a_recall_is_shown_first_everywhere_until_the_adoption_has_ended() {
 }
 
 #[test]
-fn another_withdrawal_is_told_and_hides_the_entry() {
+fn withdrawal_notifies_and_hides_entry() {
     let mut world = adopted();
     world.withdraw(UELZEN, "kuubu", "replaced");
     assert_eq!(kinds(&world, 3), [InboxKind::Withdrawn]);
@@ -188,7 +188,7 @@ fn another_withdrawal_is_told_and_hides_the_entry() {
 }
 
 #[test]
-fn an_erasure_leads_to_help_instead_of_the_entry() {
+fn erasure_message_points_to_help() {
     let mut world = adopted();
     world.withdraw(UELZEN, "kuubu", "personal-data");
     let item = &inbox(&world, 3)[0];
@@ -198,7 +198,7 @@ fn an_erasure_leads_to_help_instead_of_the_entry() {
 }
 
 #[test]
-fn a_block_by_the_charter_is_no_withdrawal() {
+fn charter_block_is_not_withdrawal() {
     for whole_publisher in [false, true] {
         let mut world = adopted();
         let (uelzen, mut terms) = (world.id(UELZEN), world.charter.terms().clone());
@@ -235,9 +235,9 @@ fn a_block_by_the_charter_is_no_withdrawal() {
 }
 
 #[test]
-fn a_month_before_an_operation_counts_as_unconfirmed_it_is_remembered() {
+fn reminds_before_confirmation_expires() {
     let world = adopted();
-    // Confirmed on 2026-11-01; the first head is of 2026-11-20.
+    // Confirmed on 2026-11-01, 19 days before the first head.
     let days_until = |month_days: u64| month_days - 19;
     assert!(kinds(&world, days_until(333)).is_empty());
     assert_eq!(kinds(&world, days_until(334)), [InboxKind::ConfirmDue]);
@@ -248,7 +248,7 @@ fn a_month_before_an_operation_counts_as_unconfirmed_it_is_remembered() {
 }
 
 #[test]
-fn the_publisher_hears_of_adopters_evaluations_feedback_and_of_its_own_faults() {
+fn notifies_publisher_about_own_entries() {
     let mut world = World::new(UELZEN, &[UELZEN, COESFELD, LUECHOW]);
     let broken = put(
         "halb",
@@ -295,7 +295,7 @@ fn the_publisher_hears_of_adopters_evaluations_feedback_and_of_its_own_faults() 
 }
 
 #[test]
-fn an_adopter_hears_of_evaluations_of_what_it_uses_and_not_of_feedback_to_others() {
+fn adopter_gets_evaluations_but_no_feedback() {
     let mut world = adopted();
     let about = world.pin(UELZEN, "kuubu");
     world.publish(
@@ -309,7 +309,7 @@ fn an_adopter_hears_of_evaluations_of_what_it_uses_and_not_of_feedback_to_others
 }
 
 #[test]
-fn changes_are_told_in_their_order_and_filtered_as_asked() {
+fn events_are_ordered_and_filtered() {
     let world = adopted();
     let events = |change: &dyn Fn(&mut EventsRequest)| {
         let mut request = EventsRequest {

@@ -32,7 +32,7 @@ fn continuing(change: Change, old: &EntryRef) -> Change {
     with_envelope(change, "continues", old.to_tree())
 }
 
-/// The node of Coesfeld, which runs and has evaluated Uelzen's kuubu.
+/// The node of Coesfeld, which uses and has evaluated Uelzen's kuubu.
 fn adopted(members: &[&'static str]) -> (World, EntryRef) {
     let mut world = World::new(COESFELD, &[members, &[COESFELD, LUECHOW, CELLE]].concat());
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
@@ -106,7 +106,7 @@ fn adoptions_and_evaluations_follow_a_merger() {
 }
 
 #[test]
-fn adopters_hear_of_the_successors_versions_and_the_predecessors_recall() {
+fn reports_successor_versions_and_predecessor_recall() {
     let (mut world, old) = merged();
     world.publish(
         LUECHOW,
@@ -152,7 +152,7 @@ fn both_counties_must_agree() {
 }
 
 #[test]
-fn a_former_member_has_no_successor() {
+fn former_member_has_no_successor() {
     let (mut world, old) = adopted(&[]);
     world.publish(UELZEN, vec![lineage(UELZEN, &[], &[LUECHOW])]);
     world.publish(
@@ -198,7 +198,7 @@ fn chains_are_followed_and_cycles_end() {
 }
 
 #[test]
-fn the_first_named_successor_wins() {
+fn first_named_successor_wins() {
     let (mut world, old) = merged();
     world.publish(
         CELLE,
@@ -214,7 +214,7 @@ fn the_first_named_successor_wins() {
 }
 
 #[test]
-fn a_merger_adds_no_adopter_and_no_independence() {
+fn merger_adds_no_adopters_or_independence() {
     let (mut world, old) = merged();
     world.publish(UELZEN, vec![evaluation("eigenlob", &[&old], "interim")]);
     let shown = show(&world, "uelzen/kuubu");
@@ -255,7 +255,7 @@ fn references_follow_a_new_identity() {
 }
 
 #[test]
-fn the_claimed_ags_counts_only_for_an_unknown_publisher() {
+fn claimed_ags_used_only_for_unknown_publisher() {
     let (mut world, old) = adopted(&[UELZEN_AGAIN]);
     for ags in [UELZEN_AGAIN, CELLE] {
         world.publish(ags, vec![kuubu("2.1.0")]);
@@ -273,7 +273,7 @@ fn the_claimed_ags_counts_only_for_an_unknown_publisher() {
 }
 
 #[test]
-fn a_disputed_ags_redirects_nothing() {
+fn disputed_ags_does_not_redirect() {
     let (mut world, old) = adopted(&[UELZEN, UELZEN_AGAIN]);
     world.publish(UELZEN_AGAIN, vec![kuubu("2.1.0")]);
     assert_eq!(target(&world, &old), world.id(UELZEN));
@@ -295,9 +295,9 @@ fn a_disputed_ags_redirects_nothing() {
 }
 
 #[test]
-fn nobody_is_advised_to_vouch_for_a_replaced_identity() {
+fn no_vouch_advice_for_replaced_identity() {
     let members = [UELZEN_AGAIN, COESFELD];
-    // The last is the new identity before its admission.
+    // In the last case, the local node is the new identity and not yet admitted.
     for (own, members, standing) in [
         (COESFELD, &members[..], PendingStanding::Replaced),
         (UELZEN_AGAIN, &members[..], PendingStanding::Replaced),

@@ -1,4 +1,4 @@
-//! What adopters learn when an entry loses its support, and the reminder of old entries.
+//! Notices about entries that lose support, and reminders about stale entries.
 
 use kreisnetz_api::health::Checks;
 use kreisnetz_api::i18n::Language;
@@ -12,7 +12,8 @@ use super::world::{COESFELD, DAY, LUECHOW, START, UELZEN, World};
 
 const MAILBOX: &str = "digital@kreis.example";
 
-/// The node of `own`. Coesfeld and Lüchow-Dannenberg are rolling out this entry of Uelzen.
+/// The node of `own`. Uelzen publishes `entry`, and Coesfeld and Lüchow-Dannenberg are rolling it
+/// out.
 fn adopted(own: &'static str, entry: Change) -> World {
     let mut world = World::new(own, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![entry]);
@@ -24,7 +25,7 @@ fn adopted(own: &'static str, entry: Change) -> World {
     world
 }
 
-/// Day 200 is 8 June 2027.
+/// kuubu, with maintenance ending on day 200 (8 June 2027).
 fn maintained_for_200_days() -> Change {
     let fields = [("type", "community"), ("until", "2027-06-08")];
     let fields = fields.map(|(key, value)| (key, Tree::from(value)));
@@ -56,7 +57,7 @@ fn failing(world: &World, day: u64) -> Vec<String> {
         .collect()
 }
 
-/// Asserts that inbox, adoptions, watch, status, news page and feed all give this one message.
+/// Asserts that inbox, adoptions, watch, status, news page and feed all report this one notice.
 #[track_caller]
 fn assert_everywhere(world: &World, day: u64, what: InboxKind, words: &str) {
     let items = inbox(world, day);
@@ -93,7 +94,7 @@ fn is_called_proven(world: &World, day: u64) -> bool {
 }
 
 #[test]
-fn discontinued_is_no_new_version() {
+fn discontinuation_is_not_a_new_version() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     world.publish(
         UELZEN,
@@ -103,7 +104,7 @@ fn discontinued_is_no_new_version() {
 }
 
 #[test]
-fn a_change_under_the_same_version_is_a_revision() {
+fn same_version_change_is_revision() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     world.publish(
         UELZEN,
@@ -117,7 +118,7 @@ fn a_change_under_the_same_version_is_a_revision() {
 }
 
 #[test]
-fn the_end_of_maintenance_is_announced_twice() {
+fn maintenance_end_is_announced_twice() {
     let mut world = adopted(COESFELD, maintained_for_200_days());
     assert!(inbox(&world, 19).is_empty());
     assert_everywhere(&world, 20, InboxKind::MaintenanceEnding, "ends on");
@@ -128,7 +129,7 @@ fn the_end_of_maintenance_is_announced_twice() {
 }
 
 #[test]
-fn silence_is_announced_unless_this_node_is_out_of_touch() {
+fn reports_silence_unless_offline() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     assert!(inbox(&world, 31).is_empty());
     signs_of_life(&mut world, &[LUECHOW], 28);
@@ -139,7 +140,7 @@ fn silence_is_announced_unless_this_node_is_out_of_touch() {
 }
 
 #[test]
-fn an_unsupported_entry_is_not_proven() {
+fn unsupported_entry_is_not_proven() {
     let mut world = adopted(COESFELD, maintained_for_200_days());
     let about = world.pin(UELZEN, "kuubu");
     world.publish(LUECHOW, vec![adoption("nutzung", &about, "operation")]);
@@ -153,7 +154,7 @@ fn an_unsupported_entry_is_not_proven() {
 }
 
 #[test]
-fn a_confirmation_ends_the_reminder_for_a_year() {
+fn confirmation_defers_reminder_for_one_year() {
     let mut world = adopted(UELZEN, kuubu("1.4.0"));
     assert!(failing(&world, 365).is_empty());
     assert_eq!(failing(&world, 366), ["entries_old"]);
@@ -166,7 +167,7 @@ fn a_confirmation_ends_the_reminder_for_a_year() {
 }
 
 #[test]
-fn an_adopters_confirmation_is_no_news() {
+fn reconfirmation_creates_no_message() {
     let mut world = adopted(UELZEN, kuubu("1.4.0"));
     let operation = adoption("nutzung", &world.pin(UELZEN, "kuubu"), "operation");
     world.publish(COESFELD, vec![operation.clone()]);

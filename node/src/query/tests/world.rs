@@ -1,4 +1,4 @@
-//! A few publishers with their keys, and one node's store of their catalogs.
+//! Test fixture: a few publishers with their keys, and one node's store.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -22,26 +22,26 @@ use crate::index::{IndexView, index_in_memory};
 use crate::query::{QuerySettings, QueryView};
 use crate::system::clock::{day_of, moment_of};
 
-/// The day on which everything is signed, `2026-11-20`.
+/// Creation date of all test entries.
 pub(super) const CREATED: &str = "2026-11-20";
-/// Its noon.
+/// Noon on `CREATED`.
 pub(super) const START: Timestamp = Timestamp::from_seconds(1_795_176_000);
-/// One day.
+/// One day, in seconds.
 pub(super) const DAY: u64 = 24 * 60 * 60;
 
 pub(super) const UELZEN: &str = "03360";
 pub(super) const COESFELD: &str = "05558";
 pub(super) const LUECHOW: &str = "03354";
-/// A second identity that claims to be Uelzen; its key differs.
+/// A second identity claiming Uelzen's AGS, with a different key.
 pub(super) const UELZEN_AGAIN: &str = "03360b";
 /// A municipality of Uelzen.
 pub(super) const BEVENSEN: &str = "03360025";
 /// A municipality of Coesfeld.
 pub(super) const DUELMEN: &str = "05558016";
-/// A municipality of Uelzen that gave itself a hostile name.
+/// A municipality of Uelzen with a hostile name.
 pub(super) const SUDERBURG: &str = "03360023";
 
-/// The node of a county, with its store in a folder of its own.
+/// A county's node, with its store in a temporary folder.
 pub(super) struct World {
     folder: TempDir,
     pub(super) store: Store,
@@ -51,7 +51,7 @@ pub(super) struct World {
 }
 
 impl World {
-    /// Makes the node of `own` in a network of these founders; only they belong to it.
+    /// Creates the node of `own` in a network whose only members are `founders`.
     pub(super) fn new(own: &'static str, founders: &[&'static str]) -> Self {
         let mut publishers = BTreeMap::new();
         for ags in [UELZEN, UELZEN_AGAIN, COESFELD, LUECHOW, BEVENSEN, DUELMEN]
@@ -82,7 +82,7 @@ impl World {
         }
     }
 
-    /// Two founders: Uelzen offers kuubu, and this is the node of Coesfeld.
+    /// Coesfeld's node in a network with Uelzen, which offers kuubu.
     pub(super) fn with_kuubu() -> Self {
         let mut world = Self::new(COESFELD, &[UELZEN, COESFELD]);
         world.publish(UELZEN, vec![super::entries::kuubu("2.1.0")]);
@@ -97,7 +97,7 @@ impl World {
         self.publishers[ags].publisher()
     }
 
-    /// Signs and stores the next head with these changes, a day after the one before.
+    /// Signs and stores the next head with `changes`, dated one day after the previous head.
     pub(super) fn publish(&mut self, ags: &str, changes: Vec<Change>) {
         let issued = self.head(ags).map_or(START, |head| head.issued.plus(DAY));
         self.publish_at(ags, changes, issued);
@@ -142,7 +142,8 @@ impl World {
             .unwrap()
     }
 
-    /// Receives an own head that was signed elsewhere with the current key.
+    /// Simulates key theft: receives a head of our own catalog that was signed elsewhere with the
+    /// current key.
     pub(super) fn steal(&mut self, changes: Vec<Change>, issued: Timestamp) {
         let update = self.sign_next(self.own, changes, issued);
         let delta = Delta {
@@ -155,7 +156,7 @@ impl World {
         kreisnetz_store::repair(&mut self.store, signer, delta, START, Vec::new()).unwrap();
     }
 
-    /// Stores the unchanged catalog under a new epoch. The key in the home stays the old one.
+    /// Republishes the unchanged catalog under a new epoch. The home keeps the old key.
     pub(super) fn recover(&mut self, ags: &'static str, days: u64) {
         let (old, now) = (&self.publishers[ags], START.plus(days * DAY));
         let epoch = next_epoch(now, Some(old.epoch()));
@@ -167,7 +168,7 @@ impl World {
         self.store.put(&update).unwrap();
     }
 
-    /// Keeps what the own adoptions name, as the storage thread does.
+    /// Pins the adopted versions in the store, as the storage thread does.
     fn keep_adopted(&mut self) {
         let derived = derive(self.store.reader()).unwrap();
         let adopted = derived
@@ -178,7 +179,6 @@ impl World {
         self.store.keep_entries(&adopted).unwrap();
     }
 
-    /// Withdraws an entry.
     pub(super) fn withdraw(&mut self, ags: &str, slug: &str, reason: &str) {
         self.publish(
             ags,
@@ -189,14 +189,14 @@ impl World {
         );
     }
 
-    /// Notes as read what the running node would.
+    /// Marks inbox messages as read, as the running node would.
     pub(super) fn read(&mut self, ids: &[String]) {
         self.store
             .remember(crate::query::READ_MEMORY, &serde_json::to_vec(ids).unwrap())
             .unwrap();
     }
 
-    /// Signs a second head with the number of the newest one, and stores the conflict.
+    /// Signs a second head with the latest sequence number, and stores the conflict.
     pub(super) fn fork(&mut self, ags: &str) -> Conflict {
         let newest = self.head(ags).unwrap();
         let mut rival = Head::clone(&newest);
@@ -206,7 +206,8 @@ impl World {
         conflict
     }
 
-    /// Returns a witness of another publisher's newest head, and stores only the witness's identity.
+    /// Creates a witness statement by `ags` for the latest head of `about`. Stores only the
+    /// identity of `ags`.
     pub(super) fn word(&mut self, ags: &str, about: &str, days: u64) -> VerifiedWitness {
         let signer = &self.publishers[ags];
         self.store.put_identity(signer.identity()).unwrap();
@@ -216,7 +217,7 @@ impl World {
         VerifiedWitness::of(signed(&head, signer), &[item], &item.publisher).unwrap()
     }
 
-    /// Returns the reference to an entry as it is now.
+    /// Returns a reference to the entry's current version.
     pub(super) fn pin(&self, ags: &str, slug: &str) -> EntryRef {
         let leaf = self
             .store
@@ -233,7 +234,7 @@ impl World {
         .with_ags(self.publishers[ags].identity().ags())
     }
 
-    /// Returns what the running node answers from, some days after the first head.
+    /// Returns the running node's query view, `days` after the first head.
     pub(super) fn catalogs(&self, days: u64) -> QueryView {
         let now = START.plus(days * DAY);
         let reader = self.store.reader().clone();
@@ -257,7 +258,7 @@ impl World {
         }
     }
 
-    /// Returns a copy of the home as a process leaves it behind that is killed now.
+    /// Returns a copy of the home as it would be left by killing the process now.
     pub(super) fn killed(&self) -> (TempDir, Home) {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
@@ -269,7 +270,7 @@ impl World {
     }
 }
 
-/// Searches for words and nothing else.
+/// Searches for `words` without filters.
 pub(super) fn search(catalogs: &QueryView, words: &str) -> Answer<SearchData> {
     catalogs
         .search(&SearchRequest {

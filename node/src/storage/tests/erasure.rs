@@ -128,7 +128,7 @@ impl Running {
 }
 
 #[tokio::test]
-async fn blocked_publisher_is_deleted_with_all_copies_and_can_return() {
+async fn blocking_purges_publisher_and_is_reversible() {
     let county = County::new();
     let node = county.start(Policy::default(), NOW);
     let catalog = sign(&mut Machine::new(signer(COESFELD, 1)), vec![marked()], NOW);
@@ -156,7 +156,7 @@ async fn blocked_publisher_is_deleted_with_all_copies_and_can_return() {
 }
 
 #[tokio::test]
-async fn entry_blocked_while_stopped_is_destroyed_at_the_start() {
+async fn purges_blocked_entry_at_startup() {
     let mut county = County::new();
     let mut coesfeld = Machine::new(signer(COESFELD, 1));
     let node = county.start(Policy::default(), NOW);
@@ -182,7 +182,7 @@ async fn entry_blocked_while_stopped_is_destroyed_at_the_start() {
 }
 
 #[tokio::test]
-async fn quarantine_ends_30_days_after_receipt_and_a_failure_is_reported() {
+async fn quarantine_expires_and_reports_failure() {
     let (county, mut coesfeld) = (County::new(), Machine::new(signer(COESFELD, 1)));
     let node = county.start(Policy::default(), NOW);
     let erase = Change::Withdraw {
@@ -211,7 +211,7 @@ async fn quarantine_ends_30_days_after_receipt_and_a_failure_is_reported() {
 }
 
 #[tokio::test]
-async fn former_member_is_deleted_after_a_year_that_others_confirm() {
+async fn deletes_former_member_after_confirmed_year() {
     let (county, mut coesfeld) = (County::new(), Machine::new(signer(COESFELD, 1)));
     let node = county.start(Policy::default().allowing([id(GUEST)]), NOW);
     let catalog = sign(&mut Machine::new(signer(GUEST, 1)), vec![marked()], NOW);
@@ -241,7 +241,8 @@ async fn former_member_is_deleted_after_a_year_that_others_confirm() {
     assert!(!county.marker_is_in_a_store());
 }
 
-/// Stores a marked catalog of an earlier identity of Coesfeld, which is a member while it is allowed.
+/// Creates an earlier identity of Coesfeld and stores a catalog for it that contains the marker.
+/// The identity is a member only under the returned policy.
 async fn earlier_identity(node: &Running) -> (Machine, Policy) {
     let root = SecretKey::from_seed(&[99; 32]);
     let ags = signer(COESFELD, 1).identity().ags();
@@ -274,7 +275,7 @@ fn live_slugs(node: &Running, machine: &Machine) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn erasure_reaches_an_earlier_identity_while_it_is_no_member() {
+async fn replaced_identity_inherits_erasure_until_readmitted() {
     let (county, mut coesfeld) = (County::new(), Machine::new(signer(COESFELD, 1)));
     let node = county.start(Policy::default(), NOW);
     let (mut old, allowed) = earlier_identity(&node).await;
@@ -305,7 +306,7 @@ async fn erasure_reaches_an_earlier_identity_while_it_is_no_member() {
 }
 
 #[tokio::test]
-async fn block_reaches_an_earlier_identity() {
+async fn replaced_identity_inherits_block() {
     let mut county = County::new();
     let node = county.start(Policy::default(), NOW);
     let (old, _) = earlier_identity(&node).await;

@@ -5,13 +5,13 @@ use kreisnetz_protocol::ClockDifference;
 
 use super::local_time;
 
-/// Seconds by which a clock may be off without a word.
+/// Clock skew tolerated without a warning.
 const UNTOLD_SECONDS: u64 = 60;
 
-/// The beginning of 2026: this program was not there before.
+/// Start of 2026, before which this program did not exist.
 pub(crate) const MADE: Timestamp = Timestamp::from_seconds(1_767_225_600);
 
-/// The time of this machine, and of other members' nodes.
+/// The local time and the time according to other members' nodes.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct ClockComparison {
     own: Timestamp,
@@ -19,10 +19,10 @@ pub struct ClockComparison {
 }
 
 impl ClockComparison {
-    /// Compares `own` with the clocks of other members, where any is known.
+    /// Compares `own` with other members' clocks, if `difference` is known.
     ///
-    /// Otherwise only a time before this program existed is known to be wrong: a machine without a
-    /// battery starts in 1970.
+    /// Otherwise, only a time before `MADE` counts as wrong. This catches machines without a clock
+    /// battery, which boot in 1970.
     #[must_use]
     pub fn new(own: Timestamp, difference: Option<ClockDifference>) -> Self {
         let others = match difference {
@@ -37,20 +37,20 @@ impl ClockComparison {
         Self { own, others }
     }
 
-    /// Returns what time it is by the others; by this machine where nothing speaks against it.
+    /// Returns the time according to other members. Without their data, this is the local time, but
+    /// no earlier than 2026.
     #[must_use]
     pub const fn others(self) -> Timestamp {
         self.others
     }
 
-    /// Says whether people should know that the clock is off.
+    /// Whether the skew is large enough to warn about.
     #[must_use]
     pub fn is_off(self) -> bool {
         self.seconds() > UNTOLD_SECONDS
     }
 
-    /// Returns both times for a sentence, `2026-11-23 13:05`, in the machine's time zone: the own
-    /// one, then that of the others.
+    /// Formats our time and the other members' time, in that order, in the local time zone.
     #[must_use]
     pub fn local_times(self) -> [String; 2] {
         [self.own, self.others].map(local_time)

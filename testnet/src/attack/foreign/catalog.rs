@@ -1,5 +1,4 @@
-//! Catalogs: leaves, their Merkle root (RFC 9162 §2.1.1), and the answers to nodes that request
-//! them.
+//! Builds catalogs, computes their Merkle root (RFC 9162 §2.1.1) and serves them to nodes.
 
 use std::sync::Arc;
 
@@ -9,11 +8,12 @@ use super::publisher::Summary;
 use super::sync::{self, Answers, Frames};
 use super::{Id, Publisher, Target, cbor};
 
-/// Leaves, and entries of up to 32 KiB, in one frame of 256 KiB.
+/// Number of leaves and number of entries that fit in a 256 KiB frame. An entry can be up to 32
+/// KiB.
 const LEAVES_PER_FRAME: usize = 1_000;
 const ENTRIES_PER_FRAME: u64 = 6;
 
-/// One entry as it stands in a catalog.
+/// An encoded catalog entry.
 #[derive(Clone)]
 pub(crate) struct Entry {
     pub(crate) slug: String,
@@ -21,8 +21,7 @@ pub(crate) struct Entry {
     pub(crate) bytes: Vec<u8>,
 }
 
-/// A publisher's first catalog. Its entries are made when they are asked for, so that a large one
-/// takes no memory here.
+/// A publisher's first catalog. Entries are generated on demand to save memory.
 #[derive(Clone)]
 pub(crate) struct Catalog {
     count: u64,
@@ -32,12 +31,12 @@ pub(crate) struct Catalog {
 }
 
 impl Catalog {
-    /// Makes the catalog of so many entries, which are given in the order of their slugs.
+    /// Creates a catalog of `count` entries. `entry` must yield them in slug order.
     pub(crate) fn new(count: u64, entry: impl Fn(u64) -> Entry + Send + Sync + 'static) -> Self {
         Self::with_leaves(count, entry, |leaf| leaf)
     }
 
-    /// The same, with every leaf passed through `edit`.
+    /// Like `new`, but passes each leaf through `edit`.
     pub(crate) fn with_leaves(
         count: u64,
         entry: impl Fn(u64) -> Entry + Send + Sync + 'static,
@@ -76,14 +75,13 @@ impl Catalog {
         }
     }
 
-    /// Returns the answers of a node that holds nothing but this catalog of a publisher, under a
-    /// first head.
+    /// Returns a request handler that serves only this catalog, as the publisher's first head.
     pub(crate) fn served_by(self, target: &Target, publisher: &Publisher) -> Answers {
         let head = publisher.head(1, None, self.summary);
         self.served_under(head, target, publisher)
     }
 
-    /// The same under any head.
+    /// Like `served_by`, but with the given head.
     pub(crate) fn served_under(
         self,
         head: Vec<u8>,
@@ -132,8 +130,8 @@ impl Catalog {
     }
 }
 
-/// Hashes pairs upwards; a left subtree is the largest full one that leaves something for the
-/// right.
+/// Computes the Merkle root. The left subtree's size is the largest power of two below the number
+/// of leaves.
 fn root(hashes: &[Id]) -> Id {
     match hashes {
         [] => cbor::sha256(&[]),

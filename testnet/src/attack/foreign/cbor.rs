@@ -1,18 +1,17 @@
-//! Deterministic CBOR (RFC 8949 §4.2.1), as far as messages and signed documents need it.
+//! The subset of deterministic CBOR (RFC 8949 §4.2.1) needed for messages and signed documents.
 
 use ciborium::Value;
 use sha2::{Digest, Sha256};
 
-/// Returns the encoding of a value whose maps were made by [`map`].
+/// Encodes a value. Its maps must have been built with [`map`].
 pub(crate) fn encode(value: &Value) -> Vec<u8> {
     let mut bytes = Vec::new();
-    // Memory takes everything.
+    // Writing to a `Vec` cannot fail.
     let _ = ciborium::into_writer(value, &mut bytes);
     bytes
 }
 
-/// Returns a map with its keys in the order of their encodings: the shorter one first, then by
-/// letter.
+/// Builds a map in canonical key order: by length, then bytewise.
 pub(crate) fn map<'a>(fields: impl IntoIterator<Item = (&'a str, Value)>) -> Value {
     let mut fields: Vec<(&str, Value)> = fields.into_iter().collect();
     fields.sort_by_key(|(key, _)| (key.len(), *key));
@@ -24,17 +23,15 @@ pub(crate) fn map<'a>(fields: impl IntoIterator<Item = (&'a str, Value)>) -> Val
     )
 }
 
-/// Returns a byte string.
 pub(crate) fn bytes(bytes: impl AsRef<[u8]>) -> Value {
     Value::Bytes(bytes.as_ref().to_vec())
 }
 
-/// Returns SHA-256 of some bytes.
 pub(crate) fn sha256(bytes: &[u8]) -> [u8; 32] {
     Sha256::digest(bytes).into()
 }
 
-/// Decodes what was encoded here.
+/// Decodes a value, or returns `Null` if the input is invalid.
 pub(crate) fn decode(bytes: &[u8]) -> Value {
     ciborium::from_reader(bytes).unwrap_or(Value::Null)
 }

@@ -1,5 +1,6 @@
-//! A connection to a node over TCP, TLS 1.3 and yamux, from any address of the loopback. Streams
-//! are opened without any manners; those that the node opens are answered as the attack says.
+//! A connection to a node over TCP, TLS 1.3 and yamux, from any loopback address.
+//!
+//! Outbound streams are not throttled. Inbound requests go to a handler supplied by the attack.
 
 use std::collections::VecDeque;
 use std::future::poll_fn;
@@ -20,31 +21,31 @@ use tokio::time::timeout;
 use super::sync::{self, Answers};
 use super::{Stream, Target, Visitor};
 
-/// For each step of a handshake.
+/// Timeout for the handshake and for each step of opening a stream.
 const PATIENCE: Duration = Duration::from_secs(10);
-/// For the first frame of an answer.
+/// Timeout for the first frame of a response.
 const ANSWER_PATIENCE: Duration = Duration::from_secs(15);
 const PING: &str = "/ipfs/ping/1.0.0";
 pub(super) const FILE_PROTOCOL: &str = "/kreisnetz/files/1";
-/// Added to the types of file requests in [`Answers`], to tell them from sync requests.
+/// Offset added to file request types in [`Answers`] to distinguish them from sync requests.
 pub(super) const FILE_REQUESTS: u64 = 1_000;
 const FILE_ABSENT: u64 = 3;
-/// Of gossipsub.
+/// The gossipsub protocol id.
 pub(super) const GOSSIP: &str = "/meshsub/1.1.0";
 
-/// A connection that lasts until it is dropped or the node ends it.
+/// A connection that stays open until it is dropped or the node closes it.
 #[derive(Debug)]
 pub(crate) struct Connection {
     wishes: mpsc::UnboundedSender<oneshot::Sender<yamux::Stream>>,
 }
 
 impl Connection {
-    /// Dials a node and goes through all handshakes.
+    /// Dials a node and negotiates TLS and yamux.
     ///
     /// # Errors
     ///
-    /// The node does not take part in one of them, or not in time. A node that has no room closes
-    /// the connection a moment later.
+    /// Fails if a handshake fails or times out. A node at its connection limit completes the
+    /// handshakes and closes the connection shortly afterwards.
     pub(crate) async fn open(
         target: &Target,
         visitor: &Visitor,
@@ -75,12 +76,12 @@ impl Connection {
         Ok(Self { wishes })
     }
 
-    /// Opens a stream of a protocol.
+    /// Opens a stream and negotiates `protocol`.
     ///
     /// # Errors
     ///
-    /// The connection is closed, or the node does not speak the protocol or takes no further
-    /// stream.
+    /// Fails if the connection is closed, the protocol is unsupported, or the node accepts no more
+    /// streams.
     pub(crate) async fn stream(&self, protocol: &'static str) -> io::Result<Stream> {
         let (wish, granted) = oneshot::channel();
         self.wishes
@@ -97,11 +98,11 @@ impl Connection {
         Ok(stream)
     }
 
-    /// Sends a request of the sync protocol and returns the first frame of the answer with its type.
+    /// Sends a sync request and returns the type and body of the first response frame.
     ///
     /// # Errors
     ///
-    /// No stream is to be had, or no frame comes in time.
+    /// Fails if no stream can be opened or the response times out.
     pub(crate) async fn ask(&self, request: &[u8]) -> io::Result<(u64, Value)> {
         let mut stream = self.stream(sync::PROTOCOL).await?;
         sync::write(&mut stream, request).await?;
@@ -115,7 +116,7 @@ impl Connection {
     }
 }
 
-/// Moves the bytes of all streams until one side ends the connection.
+/// Drives the muxer until either side closes the connection.
 async fn drive<C>(
     mut muxer: yamux::Muxer<C>,
     mut wished: mpsc::UnboundedReceiver<oneshot::Sender<yamux::Stream>>,
@@ -143,7 +144,7 @@ async fn drive<C>(
         }
         while let Poll::Ready(stream) = muxer.poll_inbound_unpin(context) {
             match stream {
-                // What becomes of it is the node's affair.
+                // Errors on inbound streams are ignored.
                 Ok(stream) => drop(tokio::spawn(answer(stream, answers.clone()))),
                 Err(_) => return Poll::Ready(()),
             }
@@ -153,8 +154,7 @@ async fn drive<C>(
     .await;
 }
 
-/// Serves a stream that the node opened: pings are echoed, gossip is read and forgotten, requests
-/// get what the attack answers.
+/// Serves an inbound stream: echoes pings, discards gossip and passes requests to `answers`.
 async fn answer(stream: yamux::Stream, answers: Answers) -> io::Result<()> {
     let (protocol, mut stream) =
         listener_select_proto(stream, [PING, sync::PROTOCOL, FILE_PROTOCOL, GOSSIP]).await?;
@@ -175,7 +175,7 @@ async fn answer(stream: yamux::Stream, answers: Answers) -> io::Result<()> {
     }
 }
 
-/// Answers the file requests on a stream that the node opened.
+/// Serves file requests on an inbound stream.
 async fn serve_files(mut stream: Stream, answers: &Answers) -> io::Result<()> {
     let unknown = sync::message(sync::ABSENT, Value::Array(Vec::new()));
     loop {

@@ -1,4 +1,4 @@
-//! `/kreisnetz/files/1`, and a member that publishes and serves assets of one small file each.
+//! The `/kreisnetz/files/1` protocol, and a member that publishes and serves single-file assets.
 
 use std::io;
 use std::sync::Arc;
@@ -15,17 +15,17 @@ use super::gossip::{Gossip, Topic};
 use super::sync::{self, Answers};
 use super::{Connection, Id, Publisher, Target, Visitor, cbor};
 
-/// Path of the one file of every asset.
+/// Path of each asset's only file.
 pub(crate) const PATH: &str = "daten.csv";
 
 const MANIFEST: u64 = 0;
 const HAVE: u64 = 1;
 const GROUPS: u64 = 2;
-/// Stewards retry a fetch when the publisher connects.
+/// Interval between reconnects. Stewards retry a fetch whenever the publisher connects.
 const RECONNECT_AFTER: Duration = Duration::from_secs(10);
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// An asset with one file of a single group, which is transferred without hashes.
+/// An asset with one small file. The file fits in one group, so it is transferred without hashes.
 #[derive(Clone)]
 pub(crate) struct Asset {
     pub(crate) slug: &'static str,
@@ -34,7 +34,7 @@ pub(crate) struct Asset {
     pub(crate) licence: &'static str,
     /// Whether the manifest has unknown fields.
     pub(crate) is_extended: bool,
-    /// How often a node has requested the file; shared by clones.
+    /// Number of requests for the file, shared between clones.
     requests: Arc<AtomicU64>,
 }
 
@@ -54,7 +54,8 @@ impl Asset {
         self.requests.load(Ordering::Relaxed)
     }
 
-    /// Asks a node for the manifest and the file as a guest. Returns how many of the two it sends.
+    /// Requests the manifest and the file as a guest, and returns how many of the two the node
+    /// serves.
     pub(crate) async fn served_by(&self, target: &Target, guest: &Visitor) -> io::Result<u64> {
         let connection = Connection::open(target, guest, sync::holds_nothing(target)).await?;
         let mut served = 0;
@@ -107,7 +108,7 @@ impl Asset {
         cbor::bytes(cbor::sha256(&self.manifest()))
     }
 
-    /// Returns the header of the response and the bytes after it, if the request is for this asset.
+    /// Returns the response header and payload, or `None` if the request is not for this asset.
     pub(crate) fn respond(&self, kind: u64, body: &Value) -> Option<Vec<Vec<u8>>> {
         let follows =
             |bytes: Vec<u8>| vec![sync::message(GROUPS, (bytes.len() as u64).into()), bytes];
@@ -165,7 +166,7 @@ impl Asset {
     }
 }
 
-/// The set that contains only the first group or file.
+/// Encodes the index range `0..1`, which selects only the first group or file.
 fn first() -> Value {
     Value::Array(vec![0.into(), 1.into()])
 }
@@ -190,7 +191,7 @@ fn entry<'a>(
     }
 }
 
-/// Returns the `node` entry that makes a visitor a holder of the member's files.
+/// Builds a `node` entry that lists `node` as a holder of the member's files.
 pub(crate) fn node_entry(member: &Publisher, node: &Visitor) -> Entry {
     let proof = node.node_proof(&member.id).unwrap_or_default();
     let node = cbor::map([
@@ -204,8 +205,9 @@ pub(crate) fn node_entry(member: &Publisher, node: &Visitor) -> Entry {
     )
 }
 
-/// Publishes the assets and serves their files until it is dropped. Their slugs must be in order
-/// and sort after `node`.
+/// Publishes the assets and serves their files until the future is dropped.
+///
+/// The assets must be sorted by slug, and all slugs must sort after `node`.
 pub(crate) async fn offer(target: Target, member: Publisher, assets: Vec<Asset>) {
     let node = Visitor::hostile(0);
     let listed = (member.clone(), node.clone(), assets.clone());

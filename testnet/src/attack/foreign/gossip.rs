@@ -1,5 +1,5 @@
-//! A minimal gossipsub: one stream that pushes messages as fast as the node reads them, without a
-//! mesh, scores or a queue.
+//! A minimal gossipsub sender without mesh, scoring or queue. It writes messages to one stream as
+//! fast as the node reads them.
 
 use std::io;
 
@@ -8,7 +8,6 @@ use futures::AsyncWriteExt;
 use super::connection::{Connection, GOSSIP};
 use super::{Id, Stream};
 
-/// What a network's nodes tell each other without being asked.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Topic {
     Heads,
@@ -16,18 +15,18 @@ pub(crate) enum Topic {
     Foreign,
 }
 
-/// The sending half of gossip with one node.
+/// An outbound gossip stream to one node.
 pub(crate) struct Gossip {
     stream: Stream,
     topic: String,
 }
 
 impl Gossip {
-    /// Opens the stream and subscribes to the topic of heads.
+    /// Opens the stream and subscribes to the heads topic.
     ///
     /// # Errors
     ///
-    /// No stream is to be had.
+    /// Fails if the stream cannot be opened.
     pub(crate) async fn join(connection: &Connection, network: &Id) -> io::Result<Self> {
         let mut gossip = Self {
             stream: connection.stream(GOSSIP).await?,
@@ -39,17 +38,17 @@ impl Gossip {
         Ok(gossip)
     }
 
-    /// Sends messages of one topic in one packet; a node takes at most 32 of them and 64 KiB.
+    /// Sends `messages` in one packet. Nodes accept up to 32 messages and 64 KiB per packet.
     ///
     /// # Errors
     ///
-    /// The node ended the stream.
+    /// Fails if the node has closed the stream.
     pub(crate) async fn publish(&mut self, topic: Topic, messages: &[Vec<u8>]) -> io::Result<()> {
         let topic = match topic {
             Topic::Heads => self.topic.as_bytes(),
             Topic::Foreign => b"foreign",
         };
-        // `RPC.publish`: `Message { data, topic }`, without sender, number or signature.
+        // `RPC.publish`: `Message { data, topic }`, without sender, sequence number or signature.
         let packet: Vec<u8> = messages
             .iter()
             .flat_map(|data| field(2, &[field(2, data), field(4, topic)].concat()))
@@ -65,7 +64,7 @@ impl Gossip {
     }
 }
 
-/// Returns a field of Protocol Buffers that has a length.
+/// Encodes a length-delimited protobuf field.
 fn field(number: u8, value: &[u8]) -> Vec<u8> {
     [vec![number << 3 | 2], varint(value.len()), value.to_vec()].concat()
 }

@@ -1,5 +1,5 @@
-//! Introduces a publisher that is not a member: its node announces a head, and is then asked for
-//! the inception.
+//! Introduces non-member publishers to a node by announcing their heads and serving their
+//! inceptions.
 
 use std::io;
 use std::sync::Arc;
@@ -13,18 +13,19 @@ use super::publisher::Summary;
 use super::sync::{self, Answers};
 use super::{Connection, Publisher, Target, Visitor};
 
-/// For the node to ask for what was announced.
+/// Timeout for the node to request the inceptions.
 const ASKED_WITHIN: Duration = Duration::from_secs(3);
-/// For it to read the last inception.
+/// Time given to the node to read the last inception.
 const READ_WITHIN: Duration = Duration::from_millis(100);
 
-/// Announces a head of each publisher, and stays until the node has asked for all their inceptions or
-/// asks no more. Returns how many it asked for. The number of the heads has to be another one each
-/// time, for nobody looks at a head twice.
+/// Announces a head for each publisher and returns how many inceptions the node requested before
+/// the timeout.
+///
+/// Use a different `seq` for each call, since nodes ignore heads they have already seen.
 ///
 /// # Errors
 ///
-/// The node ends the connection.
+/// Fails if the node closes the connection.
 pub(crate) async fn introduce(
     target: &Target,
     visitor: &Visitor,
@@ -51,8 +52,8 @@ pub(crate) async fn introduce(
     Ok(asked.load(Ordering::Relaxed))
 }
 
-/// Returns the answers of a node that holds nothing but the inceptions of these publishers, and
-/// counts how many are asked for.
+/// Returns a request handler that serves only the inceptions of `publishers`. Each such request
+/// increments `asked`.
 fn knows(target: &Target, publishers: &[Publisher], asked: &Arc<AtomicU64>) -> Answers {
     let (publishers, asked, otherwise) = (
         publishers.to_vec(),

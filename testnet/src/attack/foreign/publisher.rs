@@ -1,5 +1,5 @@
-//! A publisher with its inception, delegation and heads: COSE (RFC 9052) around deterministic CBOR,
-//! signed with Ed25519.
+//! Signs inceptions, delegations and heads: deterministic CBOR in COSE (RFC 9052) envelopes, with
+//! Ed25519.
 
 pub(crate) mod later;
 
@@ -11,7 +11,7 @@ use ed25519_dalek::{Signer, SigningKey, VerifyingKey};
 
 use super::{Id, cbor};
 
-/// COSE's number for Ed25519 (RFC 9864).
+/// COSE algorithm identifier for Ed25519 (RFC 9864).
 const ED25519: i64 = -19;
 /// Protected header of a head: `{1: -19}`.
 const HEAD_HEADER: [u8; 3] = [0xa1, 0x01, 0x32];
@@ -26,7 +26,7 @@ pub(crate) struct Publisher {
     signer: SigningKey,
 }
 
-/// What a head says of a catalog.
+/// The fields of a head that describe its catalog.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Summary {
     pub(crate) root: Id,
@@ -35,7 +35,6 @@ pub(crate) struct Summary {
 }
 
 impl Summary {
-    /// Returns the figures of an empty catalog.
     pub(crate) fn empty() -> Self {
         Self {
             root: cbor::sha256(&[]),
@@ -46,7 +45,7 @@ impl Summary {
 }
 
 impl Publisher {
-    /// Creates a partner whose keys follow from its name.
+    /// Creates a publisher of class `partner` with keys derived from `name`.
     pub(crate) fn new(network: Id, name: &str) -> Self {
         let root = key(&format!("{name}: root"));
         let keys = vec![cbor::bytes(root.verifying_key())];
@@ -66,7 +65,8 @@ impl Publisher {
         }
     }
 
-    /// Delegates in the name of `id`, with the keys that follow from `name`.
+    /// Creates a publisher that claims to be `id`, with a delegation signed by keys derived from
+    /// `name`.
     pub(crate) fn posing_as(network: Id, id: Id, name: &str) -> Self {
         let [root, signer] = ["root", "signer"].map(|role| key(&format!("{name}: {role}")));
         let payload = delegation(&id, &signer.verifying_key());
@@ -85,7 +85,7 @@ impl Publisher {
         }
     }
 
-    /// Signs a head of this number.
+    /// Signs a head with sequence number `seq`.
     pub(crate) fn head(&self, seq: u64, prev: Option<Id>, catalog: Summary) -> Vec<u8> {
         let author = (&self.network, &self.id, self.delegation.as_slice());
         self.sign_head(&head(author, seq, prev, catalog))
@@ -105,7 +105,8 @@ impl Publisher {
         )
     }
 
-    /// Signs two heads with one `seq` above 1, and returns them as a conflict.
+    /// Signs two different heads with the same `seq` and encodes them as a conflict. `seq` must be
+    /// greater than 1.
     pub(crate) fn conflict(&self, seq: u64) -> Vec<u8> {
         let mut heads = [1, 2].map(|prev| self.head(seq, Some([prev; 32]), Summary::empty()));
         heads.sort_by_key(|head| cbor::sha256(head));
@@ -113,8 +114,8 @@ impl Publisher {
     }
 }
 
-/// Returns a well-formed head of a publisher that does not exist; each number gives another one.
-/// Nothing is really signed, so that a flood costs the attacker little.
+/// Returns a well-formed head of a nonexistent publisher, distinct for each `number`. The
+/// signatures are dummies, which keeps flooding cheap.
 pub(crate) fn invented_head(network: &Id, number: u64) -> Vec<u8> {
     static KEY: LazyLock<VerifyingKey> = LazyLock::new(|| key("invented").verifying_key());
     let publisher = cbor::sha256(&number.to_be_bytes());
@@ -123,7 +124,7 @@ pub(crate) fn invented_head(network: &Id, number: u64) -> Vec<u8> {
     forged_head(network, &publisher, &delegation, number)
 }
 
-/// Returns a head with an invalid signature; each number gives another one.
+/// Returns a head with an invalid signature, distinct for each `number`.
 pub(crate) fn forged_head(network: &Id, publisher: &Id, delegation: &[u8], number: u64) -> Vec<u8> {
     let mark = cbor::sha256(&number.to_be_bytes());
     let author = (network, publisher, delegation);
@@ -167,7 +168,7 @@ fn head(
     )
 }
 
-/// `COSE_Sign1`.
+/// Encodes a `COSE_Sign1`.
 fn signed_head(payload: &[u8], signature: &[u8]) -> Vec<u8> {
     let parts = vec![
         cbor::bytes(HEAD_HEADER),
@@ -178,7 +179,7 @@ fn signed_head(payload: &[u8], signature: &[u8]) -> Vec<u8> {
     cbor::encode(&Value::Tag(18, Box::new(Value::Array(parts))))
 }
 
-/// Signs with several keys, in the order of their public keys.
+/// Signs with multiple keys, ordering the signatures by public key.
 fn sign(domain: &str, payload: &Value, signers: &[&SigningKey]) -> Vec<u8> {
     let payload = cbor::encode(payload);
     let mut signers = signers.to_vec();
@@ -271,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn an_invented_head_is_well_formed_and_one_of_a_kind() {
+    fn invented_heads_parse_and_differ() {
         let heads = [1, 2].map(|number| invented_head(&[7; 32], number));
         assert_ne!(heads[0], heads[1]);
         assert!(heads.iter().all(|head| parse_head(head).is_ok()));

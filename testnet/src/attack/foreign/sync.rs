@@ -1,5 +1,5 @@
-//! Requests and answers of `/kreisnetz/sync/1`: frames of deterministic CBOR `[type, body]`, each
-//! behind its length as a big-endian `u32`.
+//! Messages of `/kreisnetz/sync/1`. Each frame is `[type, body]` in deterministic CBOR, prefixed
+//! with its length as a big-endian `u32`.
 
 use std::io;
 use std::sync::Arc;
@@ -12,7 +12,7 @@ use super::{Id, Stream, Target, cbor};
 
 pub(crate) const PROTOCOL: &str = "/kreisnetz/sync/1";
 
-/// Types of messages; a request and the first frame of its answer often share one.
+/// Message types. A request and its first response frame often have the same type.
 pub(crate) const HELLO: u64 = 0;
 pub(crate) const FRONTIER: u64 = 1;
 pub(crate) const DELTA: u64 = 2;
@@ -25,29 +25,28 @@ pub(crate) const OFFER: u64 = 11;
 pub(crate) const CONFLICT: u64 = 12;
 pub(crate) const DIAL_BACK: u64 = 16;
 
-/// Not sent: stands in an answer for a pause just below the time after which a node gives up.
+/// Pseudo-frame that stalls the response for just under the node's timeout. Never sent.
 pub(crate) const PAUSE: Vec<u8> = Vec::new();
 
-/// Bytes of a frame at most.
 const FRAME_BYTES_MAX: usize = 256 * 1024;
 
-/// The frames of one answer, made while they are sent.
+/// The frames of a response, generated lazily.
 pub(crate) type Frames = Box<dyn Iterator<Item = Vec<u8>> + Send>;
 
-/// What is answered to a request of this type and with this body.
+/// Request handler: maps a request's type and body to the response frames.
 pub(crate) type Answers = Arc<dyn Fn(u64, &Value) -> Frames + Send + Sync>;
 
-/// Returns a message.
+/// Encodes a message.
 pub(crate) fn message(kind: u64, body: Value) -> Vec<u8> {
     cbor::encode(&Value::Array(vec![kind.into(), body]))
 }
 
-/// Returns the frame that ends an answer.
+/// Encodes the final frame of a response.
 pub(crate) fn end() -> Vec<u8> {
     message(END, Value::Array(Vec::new()))
 }
 
-/// Returns a handshake, which is both request and response: `[network, fingerprint, count]`.
+/// Encodes a greeting, `[network, fingerprint, count]`. Requests and responses use the same format.
 pub(crate) fn greeting(network: &Id) -> Vec<u8> {
     let prefix = network
         .iter()
@@ -64,7 +63,7 @@ pub(crate) fn identity(inception: &[u8]) -> Frames {
     Box::new(std::iter::once(message(IDENTITY, cbor::bytes(inception))))
 }
 
-/// Returns the answers of a node that has just been set up: it greets back and holds nothing.
+/// Returns the request handler of an empty node, which responds to greetings but has no data.
 pub(crate) fn holds_nothing(target: &Target) -> Answers {
     let network = target.network;
     Arc::new(move |kind, _| {
@@ -77,7 +76,7 @@ pub(crate) fn holds_nothing(target: &Target) -> Answers {
     })
 }
 
-/// Returns a frontier that claims a much newer head of each of these publishers.
+/// Returns a frontier that claims a much newer head for each of `publishers`.
 pub(crate) fn claim_newer_heads(publishers: &[Id]) -> Frames {
     let mut publishers = publishers.to_vec();
     publishers.sort_unstable();
@@ -102,7 +101,7 @@ pub(crate) fn frontier(heads: impl IntoIterator<Item = (Id, u64, Id, Option<Id>)
     Box::new([message(FRONTIER, Value::Array(items.collect())), end()].into_iter())
 }
 
-/// Answers the request on a stream that the node opened.
+/// Serves one request on an inbound stream.
 pub(super) async fn serve(mut stream: Stream, answers: &Answers) -> io::Result<()> {
     let (kind, body) = read(&mut stream).await?;
     for frame in answers(kind, &body) {

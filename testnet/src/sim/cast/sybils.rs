@@ -1,4 +1,4 @@
-//! The classes and AGS that false identities claim.
+//! The publisher class and the AGS that each false identity claims.
 
 use kreisnetz_identity::Class;
 

@@ -1,4 +1,4 @@
-//! Answers that never end: a frame now and then, each in time, none the last (B14, L2).
+//! Slow-drip responses: each frame arrives just in time, but the response never ends.
 
 use kreisnetz_identity::PublisherId;
 use kreisnetz_protocol::{Request, Response};
@@ -7,12 +7,11 @@ use super::{Misdeed, Reply, Stage};
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{Micros, SECOND};
 
-/// Between two frames: shorter than the silence after which a request is given up.
+/// Delay between frames. Shorter than the idle timeout of a request.
 const PACE: Micros = 10 * SECOND;
-/// Frames of one answer; longer than any request may take.
+/// Frames per response. Enough to exceed the overall deadline of any request.
 const FRAMES: usize = 40;
 
-/// Drips.
 #[derive(Debug)]
 pub(super) struct Endless;
 
@@ -29,7 +28,7 @@ impl Misdeed for Endless {
     }
 }
 
-/// Sends the held head of a publisher, and then empty frames.
+/// Sends a publisher's stored head, followed by empty frames.
 pub(super) fn stall(stage: &Stage<'_>, publisher: &PublisherId) -> Option<Reply> {
     let held = stage.store.catalog(stage.cast.number(publisher)?)?;
     let head = held.head.bytes().to_vec();

@@ -1,5 +1,5 @@
-//! Two stories under one name: heads for the same numbers, one line for each half of the network
-//! (B2, B33).
+//! Equivocation: signs two branches with the same sequence numbers, one for each half of the
+//! network.
 
 use std::collections::BTreeMap;
 
@@ -12,23 +12,23 @@ use crate::sim::clock::{Micros, SECOND, moment};
 use crate::sim::entries;
 use crate::sim::signed_catalog::{Draft, SignedCatalog};
 
-/// Between two heads of one story.
+/// Delay between consecutive heads of a branch.
 const PACE: Micros = 20 * SECOND;
 
-/// Tells each peer the story of its half.
+/// Shows each peer the branch for its half of the network.
 #[derive(Debug)]
 pub(super) struct Stories {
     stories: [Vec<SignedCatalog>; 2],
     heads: usize,
-    /// Nodes below it hear the first story; without it, those with an even number do.
+    /// Nodes below this index get the first branch. If `None`, even-numbered nodes do.
     border: Option<NodeId>,
     next: Micros,
-    /// How many heads of its story each peer was told.
+    /// Length of the branch last announced to each peer.
     told: BTreeMap<NodeId, usize>,
 }
 
 impl Stories {
-    /// Two heads for one number.
+    /// Creates two branches of one head each.
     pub(super) const fn of_one_head() -> Self {
         Self {
             stories: [Vec::new(), Vec::new()],
@@ -39,8 +39,8 @@ impl Stories {
         }
     }
 
-    /// Two lines of three heads, one for each half of the network by number, as a partition cuts
-    /// it.
+    /// Creates two branches of three heads each, splitting the network by node index as a partition
+    /// does.
     pub(super) fn of_several_heads(nodes: usize) -> Self {
         Self {
             stories: [Vec::new(), Vec::new()],
@@ -83,7 +83,7 @@ impl Stories {
         }
     }
 
-    /// Tells a peer the newest head of its story, once.
+    /// Announces the newest head of a peer's branch, unless it was already announced.
     fn tell(&mut self, to: NodeId) -> Option<Act> {
         let story = &self.stories[self.half(to)];
         let bytes = story.last()?.head.bytes().to_vec();

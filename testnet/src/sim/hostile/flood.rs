@@ -1,13 +1,13 @@
-//! Requests without end, far beyond every quota (L5, B37).
+//! Request flooding, far beyond all quotas.
 
 use kreisnetz_protocol::Request;
 
 use super::{Act, Misdeed, Stage};
 
-/// Requests to one peer at a time.
+/// Requests per peer and burst.
 const AT_ONCE: usize = 60;
 
-/// Asks every peer for its frontier and a catalog, four times a second and sixty times each.
+/// Sends each peer a burst of frontier and catalog requests, four times per second.
 #[derive(Debug)]
 pub(super) struct Flood;
 

@@ -1,4 +1,4 @@
-//! Heads and greetings of another network, whose signatures are good there (B6).
+//! Sends heads and greetings that are valid only in another network.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use crate::sim::clock::moment;
 use crate::sim::entries;
 use crate::sim::signed_catalog::{Draft, SignedCatalog};
 
-/// A member of two networks that carries one into the other.
+/// A member of two networks that replays messages from one into the other.
 #[derive(Debug, Default)]
 pub(super) struct Foreign {
     elsewhere: Option<Arc<Cast>>,

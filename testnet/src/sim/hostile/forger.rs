@@ -1,4 +1,4 @@
-//! A peer that holds signing keys of others, current or former ones, and signs whatever it likes.
+//! A peer that forges heads with other publishers' current or former signing keys.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,20 +16,20 @@ use crate::sim::signed_catalog::SignedCatalog;
 
 /// Minimum and maximum time between two attacks.
 const PAUSE: (Micros, Micros) = (SECOND, 20 * SECOND);
-/// Length of the entry of an [`Attack::Intake`].
+/// Entry size for [`Attack::Intake`].
 const LARGE_BYTES: usize = 30_000;
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 enum Attack {
-    /// Signs the highest possible number.
+    /// Signs a head with the maximum sequence number.
     MaxSeq,
     /// Signs more successive heads than the rate limit allows.
     Burst,
-    /// Lists an epoch in its frontier for which it has no key.
+    /// Advertises an epoch in its frontier without having the key for that epoch.
     ClaimEpoch,
-    /// Signs many heads with one number.
+    /// Signs many heads with the same sequence number.
     EqualNumbers,
-    /// Publishes a large entry, to use up the daily intake.
+    /// Publishes a large entry, to exhaust the victim's daily intake limit.
     Intake,
     /// Sends more requests than the quotas of its peer id allow.
     Requests,
@@ -52,17 +52,17 @@ impl Attack {
     ];
 }
 
-/// Runs all attacks in random order, again and again. It also withholds the genuine catalogs of its
-/// victims, although its engine relays their heads.
+/// Repeatedly runs all attacks in random order. The forger also refuses to serve its victims'
+/// genuine catalogs, although its engine relays their heads.
 #[derive(Debug)]
 pub(crate) struct Forger {
     keys: Vec<Arc<Signer>>,
     /// Attacks that remain in this round.
     planned: Vec<Attack>,
     next: Micros,
-    /// The highest forgery of each victim that it serves.
+    /// The highest forged catalog served for each victim.
     served: BTreeMap<PublisherId, Arc<SignedCatalog>>,
-    /// Its frontier: the last forgery of each victim, served or not.
+    /// The advertised frontier: the last forgery for each victim, whether served or not.
     claimed: BTreeMap<PublisherId, FrontierItem>,
     by_digest: BTreeMap<Digest, Arc<SignedCatalog>>,
 }
@@ -135,7 +135,7 @@ impl Forger {
         Answer::frontier(&Vec::from_iter(self.claimed.values().copied()))
     }
 
-    /// Serves a forgery. If it has none that the peer could take, it refuses or stalls.
+    /// Serves `forged` if there is one. Otherwise randomly refuses or stalls.
     fn serve(
         stage: &mut Stage<'_>,
         publisher: &PublisherId,

@@ -1,4 +1,4 @@
-//! One victim is kept from all that is new: it is told that there is nothing (B3).
+//! Freeze attack: withholds all updates from one victim and claims that there are none.
 
 use kreisnetz_protocol::{Answer, Request, Response};
 
@@ -22,7 +22,7 @@ impl Misdeed for Freeze {
             return None;
         }
         let frames = match request {
-            // Its own greeting comes back: we hold the same as you.
+            // Echo the greeting, to claim that both sides are in sync.
             Request::Hello(hello) => vec![
                 Response::Hello(hello.clone()).encode(),
                 Response::End.encode(),

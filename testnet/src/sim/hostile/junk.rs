@@ -1,4 +1,4 @@
-//! Bytes that mean nothing: as announcements, as requests, as answers (B27, F1).
+//! Sends random bytes as announcements, requests and responses.
 
 use kreisnetz_protocol::Request;
 
@@ -6,10 +6,9 @@ use super::{Act, Misdeed, Reply, Stage};
 use crate::sim::cast::NodeId;
 use crate::sim::dice::Dice;
 
-/// Bytes of one piece of junk at most.
+/// Maximum length of a junk message.
 const LENGTH_MAX: u64 = 3_000;
 
-/// Sends junk to everybody and answers with it.
 #[derive(Debug)]
 pub(super) struct Junk;
 

@@ -1,4 +1,4 @@
-//! A list of heads that there are not (B37): whoever believes it asks for them again and again.
+//! Advertises heads that do not exist, to make peers request them repeatedly.
 
 use kreisnetz_catalog::FrontierItem;
 use kreisnetz_identity::Digest;
@@ -7,15 +7,16 @@ use kreisnetz_protocol::{Answer, Request, Response};
 use super::{Act, Misdeed, Reply, Stage};
 use crate::sim::cast::NodeId;
 
-/// How much further ahead the heads are that it claims.
+/// Offset added to the real sequence numbers.
 const AHEAD: u64 = 1_000;
 
-/// Claims newer heads of everybody, and has none of them.
+/// Advertises a nonexistent newer head for every publisher.
 #[derive(Debug)]
 pub(super) struct LyingFrontier;
 
 impl Misdeed for LyingFrontier {
-    /// Greets with a fingerprint that nobody has, so that everybody asks for the list.
+    /// Sends a greeting whose fingerprint matches no peer's, so that every peer requests the
+    /// frontier.
     fn act(&mut self, stage: &mut Stage<'_>) -> Vec<Act> {
         if stage.dice.below(120) > 0 {
             return Vec::new();

@@ -1,4 +1,4 @@
-//! A good head with entries that are not its own (B4, B36).
+//! Serves a valid head with content that does not match it.
 
 use kreisnetz_catalog::Since;
 use kreisnetz_protocol::{Request, Response};
@@ -6,8 +6,8 @@ use kreisnetz_protocol::{Request, Response};
 use super::{Misdeed, Reply, Stage};
 use crate::sim::cast::NodeId;
 
-/// Alters the last byte of the first entry of every catalog that it serves, or leaves out the last
-/// leaf.
+/// Corrupts every catalog that it serves, either by altering the last byte of the first entry or by
+/// omitting the last leaf.
 #[derive(Debug)]
 pub(super) struct Mixed;
 

@@ -1,5 +1,4 @@
-//! Old heads sent as if they were new, and old catalogs served as if they were the newest (B1,
-//! B24).
+//! Replay attack: announces old heads and serves outdated catalogs.
 
 use kreisnetz_catalog::Since;
 use kreisnetz_protocol::Request;
@@ -7,10 +6,10 @@ use kreisnetz_protocol::Request;
 use super::{Act, Misdeed, Reply, Stage};
 use crate::sim::cast::NodeId;
 
-/// Old heads kept for sending again.
+/// Maximum number of messages recorded for replay.
 const KEPT: usize = 256;
 
-/// Remembers what it heard, and says it again.
+/// Records gossip messages and replays them.
 #[derive(Debug, Default)]
 pub(super) struct Replay {
     heard: Vec<Vec<u8>>,

@@ -1,13 +1,12 @@
-//! Keeps everything new from everybody: whoever asks is told that there is nothing, and no message
-//! is passed on (B13).
+//! Withholds all updates from all peers: relays no gossip and claims to have nothing new.
 
 use kreisnetz_protocol::{Answer, Request, Response};
 
 use super::{Misdeed, Reply, Stage};
 use crate::sim::cast::NodeId;
 
-/// The worst that a peer can do to a recall without being caught: it says nothing false that could
-/// be proven.
+/// Suppresses updates. This is the strongest way to block a recall without leaving evidence of
+/// misbehaviour.
 #[derive(Debug)]
 pub(super) struct Suppress;
 
@@ -19,7 +18,7 @@ impl Misdeed for Suppress {
         request: &Request,
     ) -> Option<Reply> {
         let frames = match request {
-            // Its own greeting comes back: we hold the same as you.
+            // Echo the greeting, to claim that both sides are in sync.
             Request::Hello(hello) => vec![
                 Response::Hello(hello.clone()).encode(),
                 Response::End.encode(),

@@ -2,17 +2,17 @@
 
 use serde::Deserialize;
 
-/// Every node runs admission. In a `synced` network, each county that is no founder starts with three
-/// to five vouches; otherwise the counties arrive one by one.
+/// Enables admission on every node. In a `synced` network, each non-founder starts with three to
+/// five vouches. Otherwise the counties arrive one by one.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Vouching {
-    /// The first so many publishers are the trustees of the first charter.
+    /// Number of trustees in the first charter. They are the first publishers of the cast.
     pub(crate) founders: usize,
-    /// Days over which the others arrive.
+    /// Period over which the other publishers arrive.
     #[serde(default)]
     pub(crate) arrive_over_days: u64,
-    /// Interval between two days on which members vouch.
+    /// Interval between vouching rounds.
     #[serde(default)]
     pub(crate) every_days: u64,
 }
@@ -21,38 +21,38 @@ pub(crate) struct Vouching {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct SybilPlan {
-    /// False counties and partners.
+    /// Number of false counties and partners.
     pub(crate) identities: usize,
-    /// False municipalities of the first county in `quorum`.
+    /// Number of false municipalities in the first county of `quorum`.
     pub(crate) municipalities: usize,
-    /// The Land whose counties are robbed in the first attack, and their number.
+    /// The Land targeted by the first attack, and the number of its counties whose keys are stolen.
     pub(crate) one_land: (String, usize),
-    /// The counties that are robbed in the second attack.
+    /// The counties whose keys are stolen in the second attack.
     pub(crate) quorum: Vec<String>,
 }
 
-/// Years of a network's life. Rates are per thousand counties and year.
+/// A simulation spanning several years. Rates are per thousand counties per year.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct DecadePlan {
     pub(crate) years: u64,
-    /// Periods of activity; the time between them is skipped.
+    /// Number of active periods per year. The time between them is skipped.
     pub(crate) periods_per_year: u64,
-    /// Nodes that stop for good.
+    /// Rate of nodes that stop permanently.
     pub(crate) silent: u64,
     pub(crate) mergers: u64,
     pub(crate) lost_sheets: u64,
-    /// Nodes that are off for one period, and then start from a snapshot.
+    /// Rate of nodes that are down for one period and then restart from a snapshot.
     pub(crate) restores: u64,
-    /// Stolen signing keys, of running and silent counties alike.
+    /// Rate of signing key thefts, affecting both running and silent counties.
     pub(crate) thefts: u64,
-    /// Maximum number of mergers, lost sheets, restores and thefts in a period, each. Every one costs
-    /// all nodes a comparison with their peers.
+    /// Maximum number of incidents of each kind (mergers, lost sheets, restores and thefts) per
+    /// period. Each incident makes all nodes reconcile with their peers.
     pub(crate) incidents_max: usize,
-    /// Counties that publish a new file.
+    /// Rate of counties that publish a new file.
     pub(crate) publications: u64,
-    /// Counties that ask for one more vouch if `status` advises it.
+    /// Rate of counties that request an additional vouch when `status` recommends it.
     pub(crate) follow_advice: u64,
-    /// Files of others that fit into a pledged GiB. Counties pledge 1 to 4.
+    /// Number of stewarded files that fit into one pledged GiB. Counties pledge 1 to 4 GiB.
     pub(crate) files_per_gib: u64,
 }

@@ -1,5 +1,5 @@
-//! Merges a foreign head of the own publisher, as `kreisnetz_store::repair` does. A simulated county
-//! never moves to another machine, so higher epochs do not occur.
+//! Merges foreign heads, modelling `kreisnetz_store::repair`. Higher epochs are not handled,
+//! because simulated counties never move to another machine.
 
 use kreisnetz_catalog::{Head, Leaf, LeafTree, Merge, Revision};
 use kreisnetz_identity::{Digest, Signer, Timestamp, Verified};
@@ -8,22 +8,23 @@ use super::Store;
 use crate::sim::cast::NodeId;
 use crate::sim::signed_catalog::SignedCatalog;
 
-/// What the caller has to store after a merge.
+/// Outcome of a merge. The caller stores the result.
 #[derive(Debug)]
 pub(crate) enum Repair {
     Unchanged,
-    /// The foreign catalog is the higher one, and nothing is added to it.
+    /// The foreign catalog is higher and the merge adds nothing to it.
     Adopted,
     Signed(SignedCatalog),
 }
 
 impl Store {
-    /// Records an own head that this machine has signed or merged.
+    /// Records that this machine has signed or merged a head.
     pub(crate) fn mark_merged(&mut self, head: Digest) {
         self.merged.insert(head);
     }
 
-    /// Whether a head is under the signer's delegation, and neither signed nor merged here.
+    /// Returns whether a head uses the signer's delegation but was neither signed nor merged by
+    /// this machine.
     pub(crate) fn is_unmerged(&self, signer: &Signer, head: &Verified<Head>) -> bool {
         head.is_under(signer.delegation()) && !self.merged.contains(&head.digest())
     }
@@ -84,7 +85,7 @@ mod tests {
 
     const UELZEN: NodeId = NodeId(0);
 
-    /// One machine, with both kinds of store.
+    /// A simulated store and a real store that receive the same operations.
     struct Machine {
         simulated: Store,
         real: kreisnetz_store::Store,

@@ -18,7 +18,7 @@ use crate::sim::matchmaking::{Author, Matchmaking};
 use crate::sim::trust::Trust;
 use crate::sim::vouches;
 
-/// Changes within this time are admitted together, as in `node/src/daemon/admission.rs`.
+/// Debounce interval for admission runs, as in `node/src/daemon/admission.rs`.
 const GATHERED: Micros = SECOND;
 
 impl World {
@@ -33,7 +33,7 @@ impl World {
         self.plan(DAY, Event::VouchingDay);
     }
 
-    /// Computes the members from the store of a node that starts.
+    /// Computes membership from the store when a node starts.
     pub(super) fn load_trust(&mut self, node: NodeId) {
         let store = &self.nodes[node.index()].store;
         let Some(chain) = &store.charter else {
@@ -59,7 +59,7 @@ impl World {
         Arc::clone(trust.map_or(&self.cast.admission, |trust| &trust.outcome().admission))
     }
 
-    /// Returns a copy of a node's register, to find out who would lapse after a change.
+    /// Returns a copy of a node's register, for previewing the effect of a change.
     pub(super) fn register(&self, node: NodeId) -> Register {
         let trust = self.node(node).trust.as_ref();
         trust.map(Trust::register).cloned().unwrap_or_default()
@@ -141,7 +141,7 @@ impl World {
         }
     }
 
-    /// Members vouch for the counties that have arrived.
+    /// Publishes the day's vouches for newly arrived counties.
     pub(super) fn vouching_day(&mut self) {
         let Some(vouching) = self.scenario.vouching.clone() else {
             return;
@@ -161,7 +161,7 @@ impl World {
         self.plan(self.now + vouching.every_days * DAY, Event::VouchingDay);
     }
 
-    /// Publishes a vouch. Only the author is handed the subject's inception.
+    /// Publishes a vouch. Only the author is given the subject's inception directly.
     pub(super) fn vouch(&mut self, author: NodeId, subject: NodeId) {
         self.keep_identity(author, subject);
         let identity = Arc::clone(&self.cast.part(subject).identity);
@@ -185,8 +185,8 @@ impl World {
         }
     }
 
-    /// Returns a running node that has work pending, or whose charter, members or members' catalogs
-    /// differ from those of the first one.
+    /// Returns a running node that has not converged. Such a node has work pending, or differs from
+    /// the first running node in its charter, members or members' catalogs.
     pub(super) fn disagreement(&self) -> Option<(NodeId, String)> {
         let running = || self.cast.all().filter(|node| self.node(*node).is_up());
         let first = running().next()?;
@@ -217,7 +217,7 @@ impl World {
                 "it holds {held:?} of {member}, {name} holds {rank:?}"
             ))
         };
-        // Catalogs take longest to compare.
+        // Compare catalogs last, since that is the most expensive check.
         (running().find_map(|node| Some((node, difference(node)?))))
             .or_else(|| running().find_map(|node| Some((node, other_catalog(node)?))))
     }

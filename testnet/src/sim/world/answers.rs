@@ -1,5 +1,4 @@
-//! Streams: one request, then the frames of its answer in their order, as fast as the answerer's
-//! line allows.
+//! Request-response streams. Response frames arrive in order, limited by the responder's uplink.
 
 use std::sync::Arc;
 
@@ -14,11 +13,11 @@ use crate::sim::ledger::{Kind, frame_bytes};
 use crate::sim::library::{Answer, Frames, shared};
 use crate::sim::node::Open;
 
-/// Milliseconds until a broken stream is noticed at most.
+/// Maximum delay until a stream failure is detected.
 const BREAK_NOTICED: Micros = 500 * MILLISECOND;
 
 impl World {
-    /// Sends a request of an engine.
+    /// Sends a request on behalf of an engine.
     pub(super) fn ask(&mut self, node: NodeId, peer: NodeId, request: RequestId, bytes: &[u8]) {
         let decoded = Request::decode(bytes);
         let is_pull = matches!(decoded, Ok(Request::Delta { .. } | Request::Batch(_)));
@@ -37,7 +36,7 @@ impl World {
         self.send_request(node, peer, Asker::Engine { request, run }, bytes);
     }
 
-    /// Sends the bytes of a request, whoever waits for the answer.
+    /// Sends a raw request from an engine or a hostile node.
     pub(super) fn send_request(&mut self, node: NodeId, peer: NodeId, asker: Asker, bytes: &[u8]) {
         let (kind, wire) = (kind(bytes), frame_bytes(bytes.len()));
         let now = self.now;
@@ -97,7 +96,7 @@ impl World {
         self.send_frames(node, stream, &shared(frames), 0, 0);
     }
 
-    /// Sends a catalog; its entries weigh what the scenario says.
+    /// Sends a catalog, accounting for its entries at their nominal size.
     pub(super) fn answer_catalog(&mut self, node: NodeId, stream: StreamToken, answer: &Answer) {
         let nominal = answer.entries * self.scenario.entry_bytes;
         let real: u64 = answer.frames.iter().map(|frame| frame.len() as u64).sum();
@@ -110,8 +109,8 @@ impl World {
         );
     }
 
-    /// Sends frames in their order; `more` bytes are added to the last but one, `pace` lies between
-    /// two.
+    /// Sends frames in order, with a delay of `pace` between them. `more` bytes of padding are
+    /// charged to the second-to-last frame.
     pub(super) fn send_frames(
         &mut self,
         node: NodeId,
@@ -173,7 +172,7 @@ impl World {
         }
     }
 
-    /// A stream breaks so that it is noticed, or falls silent.
+    /// Fails a stream, at random either with an error or by stalling silently.
     fn break_stream(&mut self, to: NodeId, asker: Asker, at: Micros) {
         if self.chance.links.below(2) == 0 {
             let wait = self.chance.links.below(BREAK_NOTICED);

@@ -1,4 +1,4 @@
-//! Stores new versions of the charter, and deletes what they block.
+//! Stores new versions of the charter, and deletes the data that they block.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use crate::sim::cast::NodeId;
 use crate::sim::event::Event;
 
 impl World {
-    /// Hands versions from a peer to the store.
+    /// Schedules storing the charter versions received from a peer.
     pub(super) fn store_charter(&mut self, node: NodeId, chain: Arc<Chain>) {
         #[cfg(test)]
         if self.fault == Some(super::Fault::TakesNoCharter) {
@@ -20,7 +20,7 @@ impl World {
         self.plan(at, Event::Charter { node, run, chain });
     }
 
-    /// Extends the stored chain by the majority rule, and applies the version then in force.
+    /// Extends the stored chain according to the majority rule and applies the resulting version.
     pub(super) fn take_charter(&mut self, node: NodeId, offered: &Chain) {
         let Some(mut chain) = self.node(node).store.charter.as_deref().cloned() else {
             return;
@@ -51,7 +51,7 @@ impl World {
         }
     }
 
-    /// Deletes the catalog of a blocked or former member, unless it is the own one.
+    /// Deletes the catalog of a blocked or former member, unless it is the node's own.
     pub(super) fn delete_catalog(&mut self, node: NodeId, publisher: NodeId) {
         if publisher != node && self.node_mut(node).store.delete(publisher) {
             self.set_vouches(node, publisher, &[]);

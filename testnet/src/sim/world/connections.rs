@@ -1,5 +1,5 @@
-//! Decides which nodes are connected: through the charter, peers learned from catalogs, and
-//! anchors that are dialled again after a cut.
+//! Connection management: bootstrapping, peer discovery through catalogs, and redialling of
+//! anchors.
 
 use kreisnetz_protocol::{Config, Engine, Failure, Input};
 
@@ -8,15 +8,15 @@ use crate::sim::cast::NodeId;
 use crate::sim::clock::{MILLISECOND, Micros, SECOND, moment};
 use crate::sim::event::Event;
 
-/// Peers that a node knows when it first starts.
+/// Number of peers a node knows on first start.
 const BOOTSTRAP: usize = 3;
-/// Connections of a node at most, in both directions.
+/// Maximum number of connections per node, inbound plus outbound.
 const CONNECTIONS_MAX: usize = 176;
-/// With fewer connections a node looks for more at once.
+/// Below this many connections, a node immediately looks for more.
 const CONNECTIONS_LOW: usize = 3;
-/// Waiting after a dial that failed, doubled each time.
+/// Initial and maximum back-off after a failed dial. Doubles with each failure.
 const REDIAL: (Micros, Micros) = (5 * SECOND, 60 * SECOND);
-/// Waiting between two looks for further peers.
+/// Interval between searches for more peers.
 const SEEK: Micros = 10 * SECOND;
 
 impl World {
@@ -41,7 +41,7 @@ impl World {
         self.agreement.disturbed(self.now);
     }
 
-    /// Makes the engine of a node that starts.
+    /// Starts a node's engine.
     pub(super) fn start(&mut self, node: NodeId) {
         let seed = self.chance.starts.number();
         self.load_trust(node);
@@ -77,7 +77,7 @@ impl World {
         !self.scenario.synced && self.node(node).store.catalog(node).is_none()
     }
 
-    /// One earlier node, so that the graph hangs together, and others from anywhere.
+    /// Picks one earlier node, to keep the graph connected, plus random others.
     fn bootstrap(&mut self, node: NodeId) -> Vec<NodeId> {
         let size = self.nodes.len() as u64;
         let mut known = Vec::new();
@@ -95,8 +95,11 @@ impl World {
         known
     }
 
-    /// Whoever tells two stories sees to it that both are heard: by neighbours, and by both ends of
-    /// the network. By chance alone, one seed of some hundred would leave it connected to one side.
+    /// Returns extra peers for a hostile node to dial.
+    ///
+    /// Guests dial all honest nodes. An equivocator dials two neighbours at each end of the
+    /// network, so that both branches are seen. If it dialled only random peers, they would all be
+    /// on the same side about once in several hundred seeds.
     fn audiences(&self, node: NodeId) -> Vec<NodeId> {
         if self.cast.is_guest(node) {
             return self.honest().collect();
@@ -110,7 +113,7 @@ impl World {
         {
             return Vec::new();
         }
-        // Hostile peers tell each other nothing.
+        // Only honest peers count, since hostile nodes do not attack each other.
         let honest: Vec<NodeId> = self.honest().collect();
         let ends = honest.iter().take(2).chain(honest.iter().rev().take(2));
         ends.copied().collect()
@@ -155,8 +158,8 @@ impl World {
         }
     }
 
-    /// Looks for further peers among the publishers whose catalogs are held: these say where their
-    /// nodes are.
+    /// Looks for more peers. The candidates are the publishers whose catalog is stored, since
+    /// catalogs contain node addresses.
     pub(super) fn seek(&mut self, node: NodeId, run: u32) {
         if !self.is_running(node, run) || self.dials_as_real_ones(node) {
             return;
@@ -196,8 +199,8 @@ impl World {
             && !self.is_cut(to, from)
     }
 
-    /// Opens a connection. As in the real driver it replaces an older one with the same peer id,
-    /// and the engine that accepts it is not notified of that.
+    /// Opens a connection. As in the real driver, the new connection replaces any existing one with
+    /// the same peer ID, and the accepting engine is not notified.
     pub(super) fn connect(&mut self, from: NodeId, to: NodeId) {
         let (dialler, listener) = (self.node(from).peer_id, self.node(to).peer_id);
         let replaced = self.process_of(to, dialler);
@@ -230,7 +233,8 @@ impl World {
         }
     }
 
-    /// Returns the process with this peer id that a node is connected to.
+    /// Returns the connected process that uses this peer ID. The process may be a clone of the
+    /// original node.
     pub(super) fn process_of(&self, node: NodeId, peer_id: NodeId) -> Option<NodeId> {
         let connections = &self.node(node).connections;
         let copies = self.cast.copies().map(|(copy, _)| copy);
@@ -239,7 +243,8 @@ impl World {
             .find(|other| connections.contains(other) && self.node(*other).peer_id == peer_id)
     }
 
-    /// Ends a connection on both sides; the side that chose the other dials again.
+    /// Closes a connection on both sides. If the lost peer is one of a node's anchors, that node
+    /// redials.
     pub(super) fn disconnect(&mut self, a: NodeId, b: NodeId) {
         for (node, peer) in [(a, b), (b, a)] {
             if !self.node_mut(node).connections.remove(&peer) {
@@ -269,7 +274,7 @@ impl World {
         }
         let run = self.node(node).run;
         if self.node(node).anchors.contains_key(&peer) {
-            // The real dialler backs off if its connections are replaced again and again.
+            // The real dialler backs off if its connections keep being replaced.
             let other = self.process_of(peer, self.node(node).peer_id);
             let wait = match other.filter(|other| *other != node) {
                 Some(_) => self.chance.peers.between(REDIAL),
@@ -289,8 +294,8 @@ impl World {
         }
     }
 
-    /// Gives up the connections over a cut on which nothing was heard for too long, in whichever
-    /// direction it is.
+    /// Closes all connections that a partition blocks in either direction, modelling the idle
+    /// timeout.
     pub(super) fn cut_noticed(&mut self, number: usize) {
         let cut = self.cuts[number];
         for a in self.cast.all() {
@@ -302,8 +307,8 @@ impl World {
         }
     }
 
-    /// Says whether nothing gets from one node to another. Hostile nodes have lines of their own on
-    /// both sides.
+    /// Returns whether traffic from `from` to `to` is dropped. Hostile nodes are unaffected by
+    /// partitions.
     pub(super) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         let leaves = |island: [NodeId; 2]| island.contains(&from) != island.contains(&to);
         !self.node(from).is_suspect
@@ -315,7 +320,7 @@ impl World {
         self.node(node).is_up() && self.node(node).run == run
     }
 
-    /// Returns how long a message takes one way: a base that the pair has, and jitter.
+    /// Returns a one-way latency: a fixed base per pair of nodes, plus jitter.
     pub(super) fn latency(&mut self, from: NodeId, to: NodeId) -> Micros {
         let (least, most) = self.scenario.links.latency_ms;
         let pair = (u64::from(from.0.min(to.0)) << 32 | u64::from(from.0.max(to.0))) ^ self.seed;
@@ -327,8 +332,7 @@ impl World {
     }
 }
 
-/// The finaliser of `SplitMix64` (Steele, Lea, Flood 2014): any number becomes one that looks like
-/// chance.
+/// The `SplitMix64` finalizer (Steele, Lea, Flood 2014), used as an integer hash.
 const fn mixed(number: u64) -> u64 {
     let number = number.wrapping_add(0x9e37_79b9_7f4a_7c15);
     let number = (number ^ (number >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);

@@ -1,4 +1,4 @@
-//! Copies a machine while its node runs, so that two processes share a signing key and a peer id.
+//! Clones a running node, so that two processes share a signing key and a peer ID.
 
 use super::World;
 use crate::sim::cast::NodeId;
@@ -24,7 +24,7 @@ impl World {
         }
     }
 
-    /// Starts a copy on the current state of its original. It dials the original's peers.
+    /// Starts a copy from its original's current state, and dials the original's peers.
     pub(super) fn copy(&mut self, copy: NodeId) {
         let source = self.node(self.cast.original(copy));
         let is_thief = self.scenario.theft.is_some();
@@ -42,7 +42,7 @@ impl World {
         self.agreement.disturbed(self.now);
     }
 
-    /// Shuts a copy down, as soon as that does not destroy the only replica of its catalog.
+    /// Shuts a copy down, waiting until its catalog has been replicated.
     pub(super) fn retire(&mut self, copy: NodeId) {
         if self.is_replicated(copy) {
             self.end(copy);

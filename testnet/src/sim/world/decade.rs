@@ -1,7 +1,7 @@
-//! Years of a network's life; `testnet/scenarios/decade.toml` describes what is compressed.
+//! Simulates years of operation. See `testnet/scenarios/decade.toml` for how time is compressed.
 //!
-//! After every step all running nodes must converge. No honest county may lapse, except between a
-//! theft and the reaction to it.
+//! After every step, all running nodes must converge. An honest county's membership may only lapse
+//! between a key theft and the response to it.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -20,18 +20,19 @@ use crate::sim::{entries, vouches};
 
 const YEAR_SECONDS: u64 = 365 * 86_400;
 const TRUSTEES: usize = 5;
-/// In one of so many periods a trustee resigns, and in one an entry is blocked.
+/// In each period, a trustee resigns with probability `1 / RARELY`. An entry is blocked with the
+/// same probability.
 const RARELY: u64 = 5;
-/// Title of the entries of thieves, who serve no file.
+/// Title of forged entries. Their files are never served.
 const FORGED: &str = "forged";
 
 struct Decade<'a> {
     people: People<'a>,
     cast: Arc<Cast>,
     plan: DecadePlan,
-    /// Nodes that are off, with the period in which they are restored.
+    /// Nodes that are down, each with the period in which it will be restored.
     broken: Vec<(u64, NodeId)>,
-    /// Identities that were given up after the loss of their sheet.
+    /// Identities abandoned after their recovery sheet was lost.
     replaced: Vec<NodeId>,
     /// Identities that the trustees have been asked to block.
     to_block: BTreeSet<NodeId>,
@@ -98,7 +99,8 @@ impl Decade<'_> {
         self.clean_up()
     }
 
-    /// Draws the share of `nodes` that a yearly rate gives for one period, rounded at random.
+    /// Returns a random sample of `nodes`. Its size is the yearly `rate` scaled to one period,
+    /// rounded up or down at random.
     fn draw(&mut self, rate: u64, nodes: &[NodeId]) -> Vec<NodeId> {
         let (dice, scale) = (&mut self.people.dice, 1_000 * self.plan.periods_per_year);
         let count = (nodes.len() as u64 * rate + dice.below(scale)) / scale;
@@ -129,14 +131,15 @@ impl Decade<'_> {
             self.people.switch_off(node);
             self.broken.push((period + 1, node));
         }
-        // More snapshots are taken than restored, so that some grow old.
+        // Take more snapshots than there are restores, so that some snapshots are old by the time
+        // they are used.
         for node in self.draw(3 * self.plan.restores, &self.people.running()) {
             let node = self.people.world.node_mut(node);
             node.images = vec![node.store.clone()];
         }
     }
 
-    /// Starts broken nodes from their snapshots. Each publishes before it has met a peer.
+    /// Restarts broken nodes from their snapshots. Each publishes before it connects to a peer.
     fn restore(&mut self, period: u64) -> Result<(), Violation> {
         let due = self.broken.extract_if(.., |(due, _)| *due <= period);
         for (_, node) in due.collect::<Vec<_>>() {
@@ -150,7 +153,8 @@ impl Decade<'_> {
         self.people.converge()
     }
 
-    /// Stores a new file on a node, and returns the entry for it: a new version, or a second asset.
+    /// Stores a new file on a node and returns its entry, which is either a new version or a second
+    /// asset.
     fn new_file(&mut self, node: NodeId) -> Option<Change> {
         let dice = &mut self.people.dice;
         let (slug, title) = (entries::slug(dice.below(2))?, dice.number().to_string());
@@ -159,7 +163,8 @@ impl Decade<'_> {
         Some(entries::put(slug, &title))
     }
 
-    /// Every running node signs a head. Some counties publish, or follow the advice of `status`.
+    /// Signs a head on every running node. Some counties also publish a file, or ask for an
+    /// additional vouch if `status` recommends one.
     fn sign_heads(&mut self) -> Result<(), Violation> {
         let running = self.people.running();
         for node in &running {
@@ -189,8 +194,8 @@ impl Decade<'_> {
         self.people.expect_members()
     }
 
-    /// Replaces trustees that are silent, have lost their sheet or resign, if possible by counties of
-    /// further Länder.
+    /// Replaces trustees that are silent, have lost their recovery sheet or are resigning. Prefers
+    /// counties from Länder that have no trustee yet.
     fn change_trustees(&mut self) -> Result<(), Violation> {
         let (cast, observer) = (Arc::clone(&self.cast), self.people.observer()?);
         let chain = self.people.charter(observer)?;
@@ -220,7 +225,7 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Now and then the trustees block an entry of a county that no longer answers.
+    /// Occasionally blocks an entry of a county that is permanently offline.
     fn block_entry(&mut self) -> Result<(), Violation> {
         let mut gone = Vec::from_iter(self.people.counties.iter().copied());
         gone.retain(|it| !self.people.world.node(*it).is_up() && !self.is_broken(*it));
@@ -237,8 +242,11 @@ impl Decade<'_> {
         self.people.amend(terms).map(drop)
     }
 
-    /// A county that has lost its sheet creates a new identity, which takes over the old entries,
-    /// vouches and files. Its running vouchers move their vouches, and it asks others for the rest.
+    /// Replaces the identity of a county that has lost its recovery sheet.
+    ///
+    /// The new identity imports the old entries, vouches and files. Each running county that
+    /// vouched for the old identity moves its vouch to the new one. Other members supply any
+    /// vouches that are still missing.
     fn replace_identity(&mut self, old: NodeId) -> Result<(), Violation> {
         let cast = Arc::clone(&self.cast);
         let new = NodeId::of(old.index() + self.people.world.scenario.publishers);
@@ -270,7 +278,8 @@ impl Decade<'_> {
         self.people.expect_members()
     }
 
-    /// Replaces a county's vouch for `old`, if it has one, unless others would still lapse by that.
+    /// Moves a county's vouch from `old` to `new`, unless that would unavoidably make other members
+    /// lapse.
     fn move_vouch(&mut self, voucher: NodeId, old: NodeId, new: NodeId) -> Result<(), Violation> {
         let (before, after) = (vouches::of(&self.cast, old), vouches::of(&self.cast, new));
         let own = self.people.catalog(voucher, voucher)?;
@@ -291,7 +300,8 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Starts a new node. It dials the trustees of its charter, or else one address given by hand.
+    /// Starts a new node, which dials the running trustees of its charter. If none is running, it
+    /// dials one manually configured peer.
     fn join(&mut self, node: NodeId) -> Result<(), Violation> {
         let mut known = self.running_trustees(&*self.people.charter(node)?);
         if known.is_empty() {
@@ -341,7 +351,8 @@ impl Decade<'_> {
         self.people.readmit()
     }
 
-    /// Blocks robbed silent counties, and old identities that keep their AGS disputed.
+    /// Blocks two kinds of publisher: silent counties whose key was stolen, and replaced identities
+    /// whose AGS is still disputed.
     fn block_publishers(&mut self) -> Result<(), Violation> {
         let observer = self.people.observer()?;
         let admission = self.people.world.admission(observer);
@@ -362,8 +373,8 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Successors publish the files of the counties that they absorb. Those sign a last head under a
-    /// new key, and keep their vouches.
+    /// Simulates county mergers. The absorbed county signs a final head under a new key and keeps
+    /// its vouches. Its successor republishes its files.
     fn merge(&mut self) -> Result<(), Violation> {
         let mut running = self.people.running();
         self.merged = self.draw_incidents(self.plan.mergers, &running);
@@ -383,8 +394,8 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Moves files, deletes the catalogs of those that have been no members for a year, and stops the
-    /// counties that have merged.
+    /// Redistributes files, deletes the catalogs of publishers that lapsed at least a year ago, and
+    /// stops merged counties.
     fn clean_up(&mut self) -> Result<(), Violation> {
         let observer = self.people.observer()?;
         let (now, running) = (self.people.wall(observer), self.people.running());
@@ -418,7 +429,8 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// A county joins, with the first charter if one of its trustees still answers.
+    /// Starts one last county and runs the closing checks. That county starts from the first
+    /// charter, provided that one of its trustees is still running.
     fn last_day(&mut self) -> Result<(), Violation> {
         self.restore(u64::MAX)?;
         let late = NodeId::of(self.people.world.scenario.publishers - 1);
@@ -449,7 +461,8 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Checks each node's own register, bypassing the shared cache, and that blocks were applied.
+    /// Recomputes membership on each node, bypassing the shared cache, and checks that blocks were
+    /// applied.
     fn check_members(&self, late: NodeId) -> Result<(), Violation> {
         let (world, chain) = (&*self.people.world, self.people.charter(late)?);
         for county in &self.people.counties {

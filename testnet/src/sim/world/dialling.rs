@@ -1,4 +1,4 @@
-//! Lets nodes dial as real ones do, where firewalls decide who can be dialled.
+//! Drives the real dialler in scenarios with firewalls.
 
 use super::World;
 use crate::sim::cast::NodeId;
@@ -6,11 +6,11 @@ use crate::sim::clock::SECOND;
 use crate::sim::event::Event;
 use crate::sim::firewalls::Doors;
 
-/// The dialler is asked this often, as in a real node.
+/// Polling interval of the dialler, as in a real node.
 const TICK: u64 = SECOND;
 
 impl World {
-    /// Gives a node that starts its dialler, where there are firewalls.
+    /// Creates a starting node's dialler, if the scenario has firewalls.
     pub(super) fn open_doors(&mut self, node: NodeId) {
         let Some(firewalls) = self.scenario.firewalls else {
             return;
@@ -22,7 +22,8 @@ impl World {
         self.count_company(node);
     }
 
-    /// Dials whoever is due, and plans the next look. Returns whether the node has a dialler.
+    /// Dials all peers that are due and schedules the next poll. Returns whether the node has a
+    /// dialler.
     pub(super) fn dials_as_real_ones(&mut self, node: NodeId) -> bool {
         if self.node(node).doors.is_none() {
             return false;
@@ -36,7 +37,7 @@ impl World {
         true
     }
 
-    /// Tells a node's dialler that a connection is gone. Returns whether it has one.
+    /// Notifies a node's dialler of a closed connection. Returns whether the node has a dialler.
     pub(super) fn notices_loss(&mut self, node: NodeId, peer: NodeId) -> bool {
         if self.node(node).doors.is_none() {
             return false;
@@ -69,7 +70,7 @@ impl World {
             (_, yielding) => Ok(yielding),
         });
         let Ok(yielding) = judged else {
-            // The handshake was done; the peer ends the connection at once.
+            // The handshake succeeded, but the peer closes the connection immediately.
             if let Some(doors) = self.doors(from) {
                 doors.lost(now, to, entropy);
             }
@@ -86,7 +87,7 @@ impl World {
         self.count_company(from);
     }
 
-    /// Notes how many connections a county behind a firewall has.
+    /// Records the connection count of a firewalled county.
     pub(super) fn count_company(&mut self, node: NodeId) {
         let is_closed = |open| node.index() >= open;
         if self

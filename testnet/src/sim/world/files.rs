@@ -1,6 +1,6 @@
-//! Models the files of assets as sets of digests, which stewards copy from running holders.
+//! Models asset files as sets of digests, which stewards copy from running nodes.
 //!
-//! It runs when all nodes agree on members and catalogs, so one node's view stands for all.
+//! This runs only after convergence, so any one node's view is representative.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,10 +12,10 @@ use crate::sim::cast::NodeId;
 use crate::sim::clock::moment;
 use crate::sim::store::Holding;
 
-/// A publisher without a head for longer than this is silent.
+/// A publisher is silent if its newest head is older than this.
 const SILENT_AFTER_SECONDS: u64 = 30 * 86_400;
 
-/// The files of live entries, each with whether all its publishers are silent.
+/// The files of all live entries. The value is `true` if every publisher of the file is silent.
 type Live = BTreeMap<Digest, bool>;
 
 impl World {
@@ -61,8 +61,8 @@ impl World {
         files
     }
 
-    /// Returns the other running members that hold a file and that a node can connect to. A real
-    /// fetch also ends by asking every county that is not silent.
+    /// Returns the other members that have a file and are reachable from `node`. This models a real
+    /// fetch, which falls back to querying every county that is not silent.
     pub(super) fn holders(&self, node: NodeId, file: &Digest) -> impl Iterator<Item = NodeId> {
         let admission = self.admission(node);
         self.cast.all().filter(move |holder| {
@@ -73,7 +73,8 @@ impl World {
         })
     }
 
-    /// Deletes the files that no live entry names, and lets publishers and stewards fetch theirs.
+    /// Deletes files that no live entry refers to, then lets publishers and stewards fetch the
+    /// files they need.
     pub(super) fn keep_files(&mut self, observer: NodeId, files_per_gib: u64) {
         let (assets, candidates) = (self.live_files(observer), self.candidates(observer));
         let mut live = Live::new();
@@ -90,7 +91,7 @@ impl World {
             }
             let id = self.cast.publisher(publisher);
             let mut listed = shortlist(&file, &id, candidates.iter().copied());
-            // A steward that does not come to hold the file is replaced from the shortlist.
+            // Replace any steward that fails to get the file with another from the shortlist.
             loop {
                 let mut failed = BTreeSet::new();
                 for steward in stewards(&file, &id, listed.iter().copied()) {
@@ -118,8 +119,8 @@ impl World {
         }
     }
 
-    /// Whether a node can hold a file, if need be after deleting a spare copy. Those of silent
-    /// publishers go last.
+    /// Returns whether a node has capacity for a file, evicting a spare copy if necessary. Files of
+    /// silent publishers are evicted last.
     fn has_space(&mut self, node: NodeId, file: &Digest, live: &Live, files_per_gib: u64) -> bool {
         let capacity = self.pledged_gib(node) * files_per_gib;
         if !self.node(node).is_up() {
@@ -140,7 +141,7 @@ impl World {
         true
     }
 
-    /// Returns whether a node is running and holds the file afterwards.
+    /// Fetches a file if it is available. Returns whether the node is running and now has the file.
     fn fetch(&mut self, node: NodeId, file: Digest, holding: Holding) -> bool {
         let state = self.node(node);
         let is_held = state.is_up()

@@ -1,4 +1,4 @@
-//! Thieves of current keys, guests with former keys, and the recovery from a theft.
+//! Attacks with stolen or former signing keys, and recovery from a theft.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use crate::sim::invariants::Invariant;
 use crate::sim::signed_catalog::{Draft, SignedCatalog};
 use crate::sim::store::{InitialState, Store};
 
-/// Guests escape bans by taking a new peer id, on average after so many of their ticks.
+/// Mean number of ticks after which a guest changes its peer ID to evade bans.
 const TICKS_PER_PEER_ID: u64 = 160;
 /// Guests begin after all nodes have started.
 const GUESTS_FROM: Micros = SECOND;
@@ -52,7 +52,7 @@ impl World {
         }
     }
 
-    /// Returns the behaviour of a guest or a thief.
+    /// Creates the attack run by guests and thieves.
     pub(super) fn forger(&self) -> Forger {
         let cast = &self.cast;
         let counties = self.honest().map(|node| cast.part(node));
@@ -74,8 +74,9 @@ impl World {
         self.dial_anchors(node);
     }
 
-    /// Signs a new catalog under a new epoch, and restarts with a new transport key. As with the
-    /// real command, no running engine sees the signing, so peers must find the head by comparing.
+    /// Signs a new catalog in a new epoch and restarts with a new transport key. As with the real
+    /// command, the engine is stopped while signing, so peers must discover the head through
+    /// reconciliation.
     pub(super) fn recover(&mut self, node: NodeId) {
         let now = moment(self.now, self.node(node).skew).wall;
         let known = self.node(node).store.rank(node).map(|rank| rank.epoch);
@@ -100,7 +101,8 @@ impl World {
         self.restart_with_new_peer_id(node);
     }
 
-    /// Returns the owners of peers. A node learns a county's new peer id from its recovered catalog.
+    /// Returns a node's mapping of peer IDs to publishers. The node learns a county's new peer ID
+    /// from that county's recovered catalog.
     pub(super) fn owners_known_to(&self, node: NodeId) -> NodeOwners<NodeId> {
         if self.scenario.theft.is_none() {
             return self.cast.owners.clone();
@@ -122,7 +124,7 @@ impl World {
         }
     }
 
-    /// Starts the time within which a newcomer must catch up with an honest peer.
+    /// Starts a newcomer's grace period when it meets an honest, informed peer.
     pub(super) fn note_met(&mut self, node: NodeId, peer: NodeId) {
         let peer = self.node(peer);
         if !self.node(node).is_informed && peer.is_informed && !peer.is_suspect {
@@ -138,7 +140,8 @@ impl World {
         }
     }
 
-    /// Checks that a node does not show a catalog of a former key. Its own must never be one.
+    /// Checks that a node shows no catalog signed with a former key. Newcomers get a grace period,
+    /// except for their own catalog.
     pub(super) fn check_epoch(&mut self, node: NodeId, publisher: NodeId) {
         let held = self.node(node).store.rank(publisher);
         let current = self.cast.part(publisher).signer.epoch();

@@ -1,10 +1,9 @@
-//! Simulates the essence of gossipsub: a mesh of a few peers, in which each message is forwarded
-//! once, after the engine accepted it. A node that receives a change declines further copies
-//! (IDONTWANT), which spares those that are not on their way by then.
+//! A simplified gossipsub. Each message is forwarded once to the mesh peers, after the engine has
+//! accepted it. A node that receives a change sends IDONTWANT, which suppresses duplicates that are
+//! not yet in flight.
 //!
-//! Left out are heartbeats, IHAVE and IWANT: what the mesh loses, reconciliation brings. Our
-//! settings are those of `crates/net/src/gossip.rs`: a mesh of 6 (4 to 12), and one's own messages
-//! to all peers (`flood_publish`).
+//! Heartbeats, IHAVE and IWANT are not modelled, so lost messages are recovered by reconciliation.
+//! The parameters match `crates/net/src/gossip.rs`: a mesh of 6 (4 to 12), and `flood_publish`.
 
 use kreisnetz_catalog::parse_head;
 use kreisnetz_protocol::limits::DECLINED_ABOVE_BYTES;
@@ -19,13 +18,13 @@ use crate::sim::messages::MessageId;
 const MESH: usize = 6;
 const MESH_LOW: usize = 4;
 const MESH_HIGH: usize = 12;
-/// Bytes of an IDONTWANT with one id.
+/// Size of an IDONTWANT with one message ID.
 const DECLINE_BYTES: u64 = 27;
-/// Declined changes that a node remembers.
+/// Maximum number of declined messages remembered per node.
 const DECLINED_MAX: usize = 64;
 
 impl World {
-    /// Sends a message of one's own to all peers, unless it was seen before.
+    /// Publishes a message to all connected peers, unless it was seen before.
     pub(super) fn announce(&mut self, node: NodeId, bytes: &[u8]) {
         let message = self.messages.number(bytes);
         if !self.announces.contains_key(&message)
@@ -42,7 +41,8 @@ impl World {
         }
     }
 
-    /// A message arrives: the first time it is judged, and passed on if the verdict is so.
+    /// Handles an incoming message. Duplicates are dropped, and new messages go to the engine for
+    /// validation.
     pub(super) fn hear(&mut self, to: NodeId, from: NodeId, message: MessageId) {
         let node = self.node_mut(to);
         if !node.is_up() || !node.connections.contains(&from) || !node.seen.insert(message) {
@@ -93,7 +93,7 @@ impl World {
         }
     }
 
-    /// Says whether a node has been told by now that a peer has a message.
+    /// Returns whether `peer`'s IDONTWANT for a message has reached `node` by now.
     fn is_declined(&mut self, node: NodeId, peer: NodeId, message: MessageId) -> bool {
         let declined = self
             .node(peer)
@@ -118,7 +118,7 @@ impl World {
         }
     }
 
-    /// Sends a message over one link, where it may get lost, be late, or arrive twice.
+    /// Sends a message over one link, subject to loss, delay and duplication.
     pub(super) fn pass(&mut self, from: NodeId, to: NodeId, message: MessageId) {
         let passed = self.messages.message(message).clone();
         if self.withholds(from, to, passed.signed()) {
@@ -145,7 +145,7 @@ impl World {
         for _ in 0..copies {
             self.node_mut(to).ledger.received.add(Kind::Gossip, wire);
             let at = sent + self.latency(from, to);
-            // What was seen is dropped unread; it was paid for, and needs no event.
+            // A duplicate counts as traffic but would be dropped on arrival, so skip the event.
             if !self.node(to).seen.contains(message) {
                 self.plan(at, Event::Gossip { to, from, message });
             }
@@ -160,7 +160,7 @@ impl World {
         }
     }
 
-    /// Takes a peer out of the mesh; who has too few then takes others in.
+    /// Removes a peer from the mesh, and grafts others if the mesh becomes too small.
     pub(super) fn prune(&mut self, node: NodeId, peer: NodeId) {
         self.node_mut(peer).mesh.remove(&node);
         if !self.node_mut(node).mesh.remove(&peer) || self.node(node).mesh.len() >= MESH_LOW {

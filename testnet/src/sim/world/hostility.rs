@@ -1,4 +1,5 @@
-//! Lets hostile nodes act. A hostile node is an honest one that misbehaves where its mode says so.
+//! Drives hostile nodes. A hostile node runs the honest engine, but its attack overrides parts of
+//! the engine's behaviour.
 
 use std::sync::Arc;
 
@@ -12,11 +13,11 @@ use crate::sim::hostile::{Act, Stage};
 use crate::sim::library::shared;
 use crate::sim::scenario::Scenario;
 
-/// Between two moments at which a hostile node does something of its own accord.
+/// Interval between a hostile node's actions.
 const TICK: Micros = SECOND / 4;
 
 impl World {
-    /// Plans when the hostile nodes of a scenario begin.
+    /// Schedules the first action of each hostile node.
     pub(super) fn arm(&mut self, scenario: &Scenario) {
         for hostile in &scenario.hostile {
             if let Some(node) = self.cast.by_name(&hostile.node) {
@@ -58,14 +59,14 @@ impl World {
         }
     }
 
-    /// Lets a hostile node see what it hears.
+    /// Passes an incoming gossip message to the node's attack, if it has one.
     pub(super) fn overhears(&mut self, node: NodeId, bytes: &[u8]) {
         if let Some(misdeed) = self.node_mut(node).misdeed.as_mut() {
             misdeed.hears(bytes);
         }
     }
 
-    /// Says whether a hostile node keeps a message from a peer.
+    /// Returns whether a hostile node withholds a message from a peer.
     pub(super) fn withholds(&self, node: NodeId, peer: NodeId, bytes: &[u8]) -> bool {
         self.node(node)
             .misdeed
@@ -73,7 +74,8 @@ impl World {
             .is_some_and(|misdeed| misdeed.withholds(peer, bytes))
     }
 
-    /// Lets a hostile node answer in place of its engine; says whether it did.
+    /// Lets the node's attack respond to a request instead of the engine. Returns whether the
+    /// attack responded.
     pub(super) fn misanswers(
         &mut self,
         node: NodeId,
@@ -99,7 +101,7 @@ impl World {
     ) -> Option<T> {
         let mut misdeed = self.node_mut(node).misdeed.take()?;
         let me = &self.nodes[node.index()];
-        // Hostile peers leave each other alone: what happens between them is nobody's concern.
+        // Hostile nodes do not attack each other, since that has no effect on the results.
         let peers = me
             .connections
             .iter()

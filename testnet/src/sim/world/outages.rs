@@ -1,11 +1,11 @@
-//! Stops and restarts nodes, in order or by a crash between any two steps.
+//! Stops and restarts nodes, either cleanly or by crashing between any two steps.
 
 use super::{World, place};
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{Micros, SECOND};
 use crate::sim::event::Event;
 
-/// Steps after which a node that is to crash has crashed, at most.
+/// Maximum number of steps until a scheduled crash occurs.
 const FUSE_MAX: u64 = 60;
 /// Maximum number of changes that a county publishes right after a restore.
 const AFTER_RESTORE_MAX: u64 = 3;
@@ -21,11 +21,11 @@ impl World {
         } else {
             self.end(node);
         }
-        // A node that finds nothing to do until then crashes here, between two events.
+        // If the node is idle and has still not crashed when `Back` fires, that event crashes it.
         self.plan(self.now + away, Event::Back { node });
     }
 
-    /// Counts a step of a node that is to crash; says whether this was its last.
+    /// Counts down one step to a scheduled crash. Returns whether the node crashed.
     pub(super) fn burns_down(&mut self, node: NodeId) -> bool {
         let Some(fuse) = self.node_mut(node).fuse.as_mut() else {
             return false;
@@ -46,7 +46,7 @@ impl World {
         }
     }
 
-    /// Starts a node again on its store.
+    /// Restarts a node from its store.
     pub(super) fn back(&mut self, node: NodeId) {
         if self.node(node).is_up() {
             if self.node(node).fuse.is_none() {
@@ -78,7 +78,7 @@ impl World {
             );
         }
         if is_restored {
-            // Some of these come before the first comparison with a peer.
+            // Some of these changes are published before the first reconciliation.
             for _ in 0..self.chance.images.between((0, AFTER_RESTORE_MAX)) {
                 let at = self.now + self.chance.images.below(2 * SECOND);
                 self.plan_change(at, node);

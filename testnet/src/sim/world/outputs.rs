@@ -1,4 +1,4 @@
-//! Carries out the outputs of engines.
+//! Executes engine outputs.
 
 use kreisnetz_catalog::Since;
 use kreisnetz_identity::PublisherId;
@@ -53,7 +53,7 @@ impl World {
                 }
             }
             Output::StoreCharter { chain } => self.store_charter(node, chain),
-            // Whoever is known here stays so.
+            // Simulated stores never forget an identity.
             Output::ForgetIdentity { .. } => {}
             Output::StoreConflict { conflict } => {
                 if let Some(publisher) = self.cast.number(&conflict.publisher()) {
@@ -106,7 +106,7 @@ impl World {
                 }
                 None => self.respond(node, stream, Answer::absent()),
             },
-            // Witnesses are for people who ask for a proof; nobody asks in this world.
+            // Witnesses are only needed for proofs, which the simulation does not request.
             Reading::Witness { .. } => self.respond(node, stream, Answer::witness(None)),
         }
     }
@@ -114,7 +114,8 @@ impl World {
     fn serve_batch(&mut self, node: NodeId, stream: StreamToken, readings: Vec<BatchReading>) {
         let mut more = 0;
         let frames = Answer::batch(readings, |publisher, since| {
-            // A hostile node has catalogs pulled one by one, which is where its mode misbehaves.
+            // A hostile node omits catalogs from batches. This forces peers to pull them
+            // individually, and the attack intercepts those pulls.
             let honest = Some(self.node(node)).filter(|node| node.misdeed.is_none())?;
             let held = honest.store.catalog(self.cast.number(publisher)?)?;
             let delta = self.small_delta(held, since, BATCH_CATALOG_BYTES_MAX)?;
@@ -124,7 +125,7 @@ impl World {
         self.send_frames(node, stream, &shared(frames), more, 0);
     }
 
-    /// Returns a delta if it is small enough with entries that weigh what the scenario says.
+    /// Returns a delta if it fits into `bytes_max` with its entries counted at their nominal size.
     pub(super) fn small_delta(
         &self,
         held: &SignedCatalog,
@@ -145,7 +146,7 @@ impl World {
         )
     }
 
-    /// Returns the bytes by which the entries of a delta are lighter than the scenario says.
+    /// Returns the nominal size of a delta's entries minus their actual size, in bytes.
     pub(super) fn padding(&self, delta: &SmallDelta) -> u64 {
         delta
             .entries()
@@ -180,7 +181,8 @@ impl World {
         points: u32,
         reason: &'static str,
     ) {
-        // Only nodes with a signer apply bans; simulated guests and thieves have none.
+        // Bans are applied only by nodes that have a signer, which excludes simulated guests and
+        // thieves.
         if self.node(node).signer.is_none() {
             return;
         }
@@ -189,7 +191,7 @@ impl World {
         }
         let now = self.now;
         if self.node_mut(node).reputation.offended(peer, points, now) {
-            // A thief can get the peer id that it has stolen banned.
+            // A stolen peer ID may legitimately be banned because of the thief.
             let is_abused = |other: &Node| other.is_suspect && other.peer_id == peer;
             let is_suspect = self.node(node).is_suspect
                 || self.node(peer.node()).is_suspect
@@ -203,7 +205,7 @@ impl World {
     }
 }
 
-/// A store that holds less than the asker counts from has nothing to say.
+/// Returns whether the requested base is newer than the stored head.
 const fn is_beyond(since: Since, held: u64) -> bool {
     match since {
         Since::Nothing => false,

@@ -1,5 +1,7 @@
-//! What people do in scripted scenarios. They decide by what a running node shows, and act one after
-//! the other, each when the network has converged. A silent county does nothing.
+//! Operator actions in scripted scenarios.
+//!
+//! Operators decide based on what a running node shows. They act one at a time, each after the
+//! network has converged. Silent counties take no action.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -53,7 +55,7 @@ impl<'a> People<'a> {
         counties.filter(|it| self.world.node(*it).is_up()).collect()
     }
 
-    /// Returns a running county. After [`Self::converge`], all of them show the same.
+    /// Returns a running county's node. After [`Self::converge`], all of them have the same state.
     pub(super) fn observer(&self) -> Result<NodeId, Violation> {
         let first = self.running().first().copied();
         first.ok_or_else(|| self.impossible(NodeId(0), "no node is left"))
@@ -68,7 +70,7 @@ impl<'a> People<'a> {
         chain.ok_or_else(|| self.impossible(node, "it has no charter"))
     }
 
-    /// Returns a copy of the terms in force.
+    /// Returns a copy of the current charter terms.
     pub(super) fn terms(&self) -> Result<Terms, Violation> {
         Ok(Terms::clone(self.charter(self.observer()?)?.current()))
     }
@@ -104,7 +106,7 @@ impl<'a> People<'a> {
         }
     }
 
-    /// Returns the honest counties that are no members.
+    /// Returns the honest counties that are not members.
     pub(super) fn lapsed(&self) -> Result<Vec<NodeId>, Violation> {
         let admission = self.world.admission(self.observer()?);
         let is_lapsed = |county: &NodeId| !self.world.is_member(&admission, *county);
@@ -149,7 +151,7 @@ impl<'a> People<'a> {
         self.dice.pick(&candidates).copied()
     }
 
-    /// Asks for vouches until `register` admits all subjects. Returns whether it does.
+    /// Publishes vouches until `register` admits all subjects. Returns whether that succeeded.
     pub(super) fn secure(
         &mut self,
         mut register: Register,
@@ -187,8 +189,8 @@ impl<'a> People<'a> {
         Ok(is_secured)
     }
 
-    /// Asks for vouches for the counties that a node lists as lapsing under a changed register.
-    /// Returns whether none is left.
+    /// Publishes vouches for the counties that would lose their membership if the register were
+    /// replaced by `changed`. Returns whether all of them stay members.
     pub(super) fn prevent_lapses(
         &mut self,
         node: NodeId,
@@ -206,7 +208,8 @@ impl<'a> People<'a> {
         )
     }
 
-    /// Vouches for the former members that a node lists, then checks that none is left.
+    /// Vouches for the lapsed counties whose catalogs are still stored. Then checks that all
+    /// counties are members.
     pub(super) fn readmit(&mut self) -> Result<(), Violation> {
         let observer = self.observer()?;
         let mut former = self.lapsed()?;
@@ -216,8 +219,8 @@ impl<'a> People<'a> {
         self.expect_members()
     }
 
-    /// Lets the running trustees sign new terms, after seeing to it that no honest county lapses.
-    /// Returns `false` if they have no majority, or if that fails.
+    /// Ensures that no honest county will lapse under the new terms, then lets the running trustees
+    /// sign them. Returns `false` if these trustees lack a majority or a lapse cannot be prevented.
     pub(super) fn amend(&mut self, terms: Terms) -> Result<bool, Violation> {
         let (cast, chain) = (
             Arc::clone(&self.world.cast),
@@ -250,7 +253,7 @@ impl<'a> People<'a> {
         Ok(true)
     }
 
-    /// Signs a catalog with a publisher's current signing key, whoever holds it.
+    /// Signs a catalog with a publisher's current key, on behalf of either the owner or a thief.
     pub(super) fn sign(
         &self,
         publisher: NodeId,
@@ -267,7 +270,7 @@ impl<'a> People<'a> {
         SignedCatalog::sign(signer, before, draft).map_err(|it| self.impossible(publisher, it))
     }
 
-    /// A thief signs changes to the victim's catalog, and hands them to one node. Returns the
+    /// Signs changes with the victim's stolen key and injects the result at node `via`. Returns the
     /// genuine catalog.
     pub(super) fn forge(
         &mut self,
@@ -304,7 +307,7 @@ impl<'a> People<'a> {
         Ok(())
     }
 
-    /// Sets up a node that holds nothing but a charter and its own first catalog.
+    /// Initializes a node with only a charter and its own first catalog.
     pub(super) fn init(
         &mut self,
         node: NodeId,

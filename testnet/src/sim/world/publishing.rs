@@ -1,4 +1,4 @@
-//! Publishes as a node does: the store signs and commits in one transaction, then the change is
+//! Models publishing: the store signs and commits in one transaction, then the change is
 //! acknowledged and announced.
 
 use std::sync::Arc;
@@ -17,15 +17,16 @@ use crate::sim::entries;
 use crate::sim::event::Event;
 use crate::sim::signed_catalog::{Draft, SignedCatalog};
 
-/// Delay of a change whose county has no catalog yet.
+/// Retry delay for a change whose county has no catalog yet.
 const WAIT: Micros = SECOND;
-/// First number of the changes that [`World::plan_change`] adds to those of the scenario.
+/// First publication number used by [`World::plan_change`]. It is higher than any number that the
+/// scenario uses.
 const ADDITIONAL: u64 = 1 << 32;
-/// Number of a publication of the node's drafts.
+/// Special publication number that publishes the node's drafts.
 const DRAFTED: u64 = u64::MAX - 1;
 
 impl World {
-    /// Publishes changes within a second, together with those that are already waiting.
+    /// Queues changes to be published within a second, along with any already queued.
     pub(super) fn submit(&mut self, node: NodeId, changes: impl IntoIterator<Item = Change>) {
         if self.node(node).drafts.is_none() {
             let at = self.now + self.chance.peers.below(SECOND);
@@ -45,7 +46,7 @@ impl World {
             .extend(changes);
     }
 
-    /// Plans a change that differs from all others.
+    /// Schedules a publication with a unique number.
     pub(super) fn plan_change(&mut self, at: Micros, node: NodeId) {
         let (number, measured) = (ADDITIONAL + self.next_token(), false);
         self.plan(
@@ -85,7 +86,8 @@ impl World {
         }
     }
 
-    /// Returns what is to be signed; which change it is depends on seed, county and number alone.
+    /// Builds the draft to sign. Its random choices depend only on the seed, county and publication
+    /// number.
     fn draft(&mut self, node: NodeId, number: u64, held: Option<&SignedCatalog>) -> Draft {
         let name = self.cast.name(node);
         let mut dice = Dice::of(self.seed, &format!("{name} {number}"));
@@ -114,7 +116,7 @@ impl World {
         seen_root(items.filter(|item| item.publisher != own))
     }
 
-    /// The transaction of a publication commits.
+    /// Signs and commits a publication, then announces it.
     pub(super) fn sealed(&mut self, node: NodeId, run: u32, number: u64, measured: bool) {
         let signer = self.node(node).signer.clone();
         let Some(signer) = signer.filter(|_| self.is_running(node, run)) else {

@@ -1,4 +1,4 @@
-//! Recalls an entry. Those who use it ask its publisher's node in every round.
+//! Simulates a recall. The entry's adopters query its publisher in every round.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,16 +10,16 @@ use crate::sim::clock::{Micros, SECOND};
 use crate::sim::event::Event;
 use crate::sim::recall::Recall;
 
-/// The number of a publication that is a recall: no scenario plans as many changes.
+/// Special publication number that marks the recall.
 pub(super) const RECALL: u64 = u64::MAX;
-/// Seconds before a recall at which a late adopter's node goes off, and after the publisher's end
-/// at which it is back.
+/// A late adopter stops this many seconds before the recall, and restarts this many seconds after
+/// the publisher goes offline.
 const LATE_S: u64 = 20;
-/// How long a node is away that does not come back within any run.
+/// A downtime longer than any run.
 const FOR_GOOD: Micros = 1_000_000 * SECOND;
 
 impl World {
-    /// Plans the recall of the scenario.
+    /// Schedules the scenario's recall.
     pub(super) fn plan_recall(&mut self) {
         let Some(plan) = self.scenario.recall.clone() else {
             return;
@@ -67,7 +67,7 @@ impl World {
         self.publish(node, RECALL, false);
     }
 
-    /// Tells the engine of an adopter whom to ask always.
+    /// If the node is an adopter, makes its engine query the publisher in every round.
     pub(super) fn follow_publisher(&mut self, node: NodeId) {
         let Some(recall) = self
             .recall
@@ -83,7 +83,8 @@ impl World {
         self.tell(node, Input::Followed { nodes });
     }
 
-    /// The recall is durable at its publisher, who greets everybody besides announcing it.
+    /// Records the signed recall. Besides announcing it, the publisher sends a greeting to all
+    /// peers.
     pub(super) fn recall_signed(&mut self, node: NodeId, seq: u64) {
         let now = self.now;
         if let Some(recall) = self.recall.as_mut() {
@@ -92,7 +93,7 @@ impl World {
         self.tell(node, Input::Unannounced);
     }
 
-    /// Notes that an adopter asks an honest node that holds the recall.
+    /// Records a query if its recipient is honest and has the recall.
     pub(super) fn note_asked(&mut self, from: NodeId, to: NodeId) {
         let now = self.now;
         let Some((publisher, signed)) = self

@@ -7,7 +7,7 @@ use crate::sim::event::Event;
 use crate::sim::scenario::RESTORED;
 use crate::sim::store::Store;
 
-/// Snapshots kept of each machine; a later one replaces a random one.
+/// Maximum number of snapshots per machine. New ones overwrite a random slot.
 const IMAGES: usize = 6;
 /// Minimum and maximum number of changes that reach only one peer.
 const STRANDED_CHANGES: (u64, u64) = (1, 3);
@@ -15,7 +15,7 @@ const STRANDED_CHANGES: (u64, u64) = (1, 3);
 const STRANDED_AWAY: (Micros, Micros) = (20 * SECOND, 120 * SECOND);
 
 impl World {
-    /// Cuts a node and one peer off from all others, lets the node publish, and then sets it back.
+    /// Isolates a node together with one peer, lets it publish, then restores it from a snapshot.
     pub(super) fn strand(&mut self, node: NodeId, away: Micros) {
         let peers = self.node(node).connections.iter().copied();
         let peers: Vec<NodeId> = peers.filter(|peer| self.never_loses_data(*peer)).collect();
@@ -38,8 +38,8 @@ impl World {
         self.plan(self.now + 2 * SECOND, Event::SetBack { node, away });
     }
 
-    /// Stops a node that will start again from a snapshot. No protocol can bring back a change that
-    /// never left the machine, so this waits until the catalog has a replica.
+    /// Stops a node so that it restarts from a snapshot. First waits until the node's catalog has
+    /// been replicated, since no protocol can recover a change that never left the machine.
     pub(super) fn set_back(&mut self, node: NodeId, away: Micros) {
         if !self.node(node).is_up() || !self.is_replicated(node) {
             return self.plan(self.now + SECOND, Event::SetBack { node, away });
@@ -52,7 +52,7 @@ impl World {
         }
     }
 
-    /// Whether a node's own catalog is also held by a node that never loses data.
+    /// Returns whether a node's own catalog is also stored on a node that never loses data.
     pub(super) fn is_replicated(&self, node: NodeId) -> bool {
         let county = self.cast.original(node);
         let own = self.node(node).store.rank(county);
@@ -77,7 +77,7 @@ impl World {
         }
     }
 
-    /// Restores a snapshot if the node was set back. Returns whether it was.
+    /// Restores a random snapshot if one was requested. Returns whether it did.
     pub(super) fn restore(&mut self, node: NodeId) -> bool {
         if !std::mem::take(&mut self.node_mut(node).is_set_back) {
             return false;

@@ -1,4 +1,4 @@
-//! Creates a world with its nodes and their catalogs, and plans the events of the scenario.
+//! Builds the initial world and schedules the scenario's events.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -29,22 +29,22 @@ use crate::sim::trace::Trace;
 use crate::sim::trust::Outcomes;
 use crate::sim::vouches;
 
-/// Microseconds over which nodes start that start "at once".
+/// Minimum period over which node starts are spread.
 const AT_ONCE: Micros = SECOND;
 
-/// Whether the hostile nodes of a scenario misbehave, or are the honest twins of themselves.
+/// Whether the scenario's hostile nodes misbehave, or act honestly for the control run.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Side {
     Hostile,
     Honest,
 }
 
-/// Returns the catalogs that everybody holds when a scenario begins in step. Only the vouches
+/// Returns the initial catalogs, which are empty unless the scenario is `synced`. Only the vouches
 /// depend on the seed.
 ///
 /// # Errors
 ///
-/// [`RevisionError`], which would be a bug.
+/// [`RevisionError`], which indicates a bug.
 pub(crate) fn initial_state(
     cast: &Cast,
     scenario: &Scenario,
@@ -79,7 +79,7 @@ pub(crate) fn initial_state(
 }
 
 impl World {
-    /// Returns the world of a seed before anything happened.
+    /// Creates the initial world for a seed.
     pub(crate) fn new(
         scenario: &Arc<Scenario>,
         cast: &Arc<Cast>,

@@ -1,4 +1,5 @@
-//! The storage thread of a node: stores pulled catalogs, and merges those of its own publisher.
+//! Models a node's storage thread. It stores pulled catalogs, and merges them if they belong to the
+//! node's own publisher.
 
 use std::sync::Arc;
 
@@ -13,7 +14,7 @@ use crate::sim::signed_catalog::SignedCatalog;
 use crate::sim::store::Repair;
 
 impl World {
-    /// Returns when the one thread of a node's store has made durable what is given to it now.
+    /// Queues a transaction on the node's storage thread and returns its completion time.
     pub(super) fn when_durable(&mut self, node: NodeId) -> Micros {
         let takes = self.chance.stores.between(self.scenario.links.store());
         let node = &mut self.nodes[node.index()];
@@ -43,7 +44,7 @@ impl World {
         self.tell(node, input);
     }
 
-    /// A transaction ends: the catalog is verified and durable, or it is refused.
+    /// Verifies and stores a pulled catalog, and reports the outcome to the engine.
     pub(super) fn commit(&mut self, node: NodeId, run: u32, delta: Delta) {
         let publisher = delta.head.publisher;
         let number = self.cast.number(&publisher);
@@ -163,7 +164,7 @@ impl World {
         })
     }
 
-    /// Makes a higher catalog durable on a node, and checks and counts that.
+    /// Stores a higher catalog on a node, checks the invariants and updates the statistics.
     pub(super) fn keep(&mut self, node: NodeId, publisher: NodeId, catalog: Arc<SignedCatalog>) {
         let (before, rank) = (self.node(node).store.rank(publisher), catalog.rank());
         self.checker
@@ -178,7 +179,8 @@ impl World {
         self.check_epoch(node, publisher);
         self.counts.forgeries_stored += u64::from(catalog.is_forged);
         if !self.cast.is_false(publisher) {
-            // A hostile publisher also signs outside of its store.
+            // Hostile publishers also sign heads without going through their store, so record those
+            // heads here.
             if self.node(publisher).is_suspect {
                 self.agreement.signed(publisher, rank);
             }

@@ -42,8 +42,8 @@ pub(super) fn run(world: &mut World, plan: &SybilPlan) -> Result<(), Violation> 
 }
 
 impl Attack<'_> {
-    /// Signs the false catalogs. Each three false counties vouch for the next 24 identities, so that
-    /// the stolen keys need to admit only the first 24.
+    /// Signs the false catalogs. Each group of three false counties vouches for the next 24
+    /// identities, so the stolen keys only need to admit the first 24.
     fn prepare(&mut self) -> Result<(), Violation> {
         let (cast, attacker) = (Arc::clone(&self.cast), self.attacker);
         let mut given = vec![Vec::new(); cast.len()];
@@ -75,8 +75,9 @@ impl Attack<'_> {
             .collect()
     }
 
-    /// Returns a victim's vouches for up to `count` of the first false identities, and for its false
-    /// municipalities. They never replace a genuine vouch for the same AGS.
+    /// Forges vouches in a victim's name, for up to `count` false identities and for the false
+    /// municipalities in the victim's county. A forged vouch never replaces a genuine one for the
+    /// same AGS.
     fn false_vouches(&self, victim: NodeId, genuine: &[Change], count: usize) -> Vec<Change> {
         let mut own = self.municipalities.clone();
         own.retain(|it| self.cast.ags(*it).map(|ags| ags.county()) == self.cast.ags(victim));
@@ -103,7 +104,8 @@ impl Attack<'_> {
         }
     }
 
-    /// The thief leaves the genuine vouches in place, so that all robbed counties stay members.
+    /// Attacks with keys stolen from a single Land. The genuine vouches are kept, so that all
+    /// victims stay members.
     fn with_one_land(&mut self, land: &str, keys: usize) -> Result<(), Violation> {
         let mut victims: Vec<NodeId> = self.cast.initial().collect();
         victims.retain(|it| self.cast.land(*it).as_deref() == Some(land));
@@ -187,7 +189,7 @@ impl Attack<'_> {
         self.expect_no_false_member()
     }
 
-    /// Returns the mean over the real counties.
+    /// Returns the mean number of bytes received per real county.
     fn received_bytes(&self) -> u64 {
         let received = self.cast.initial().map(|node| {
             let sums = self.people.world.node(node).ledger.received;

@@ -1,4 +1,4 @@
-//! Checks every invariant once more at the end of a run, on all nodes.
+//! Invariant checks at the end of a run.
 
 use kreisnetz_identity::Digest;
 
@@ -7,7 +7,7 @@ use crate::sim::cast::NodeId;
 use crate::sim::invariants::Invariant;
 
 impl World {
-    /// Checks what can only be checked at the end.
+    /// Runs the final checks on all catalogs and honest nodes.
     pub(super) fn check_end(&mut self) {
         let catalogs: Vec<_> = self.library.all().cloned().collect();
         for held in catalogs {
@@ -36,8 +36,8 @@ impl World {
         }
     }
 
-    /// I1 after forks: each running process of a county has the catalog of the others, and no
-    /// acknowledged change is missing from it.
+    /// Checks I1 after forks: all running processes of a county have the same catalogs, and no
+    /// acknowledged change was lost.
     fn check_changes(&mut self) {
         let running = (0..self.nodes.len()).map(NodeId::of);
         for node in running.filter(|node| self.nodes[node.index()].is_up()) {
@@ -60,7 +60,7 @@ impl World {
         }
     }
 
-    /// I6: all honest nodes hold the same conflict of a publisher that signed one.
+    /// Checks I6: all honest nodes store the same conflict for each equivocating publisher.
     fn check_conflicts(&mut self) {
         let hostile = self.scenario.hostile.iter();
         let hostile = hostile.filter(|hostile| hostile.mode.contradicts_itself());
@@ -83,7 +83,7 @@ impl World {
         self.cast.all().filter(|node| !self.node(*node).is_suspect)
     }
 
-    /// Returns the digest of what all nodes hold, in their order, and whom they refuse.
+    /// Returns a digest of every node's durable state and bans.
     pub(crate) fn state(&self) -> Digest {
         let mut bytes = Vec::new();
         for node in &self.nodes {

@@ -1,4 +1,4 @@
-//! The membership rule in its most literal form, compared with the implementation on random networks.
+//! Compares the implementation with a naive model of the membership rule on random networks.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,8 +23,8 @@ struct Statements {
 }
 
 impl Statements {
-    /// The least set that contains the starting points and everybody with enough vouches from members,
-    /// leaving out whoever is blocked.
+    /// The smallest set that contains the starting points and every publisher with enough vouches
+    /// from members, excluding blocked publishers.
     fn members(&self) -> BTreeSet<PublisherId> {
         let mut members = BTreeSet::new();
         loop {
@@ -46,7 +46,7 @@ impl Statements {
     fn has_enough(&self, id: &PublisherId, members: &BTreeSet<PublisherId>) -> bool {
         let claim = self.inceptions[id];
         let wanted = Vouch::new(*id, claim.class(), claim.ags());
-        // Only counties vouch, and each AGS has one voice.
+        // Only counties vouch, and each AGS counts once.
         let voices: BTreeSet<String> = (self.inceptions.iter())
             .filter(|(author, it)| members.contains(author) && it.class() == Class::County)
             .map(|(author, it)| (author, it.ags().unwrap().to_string()))
@@ -60,7 +60,8 @@ impl Statements {
         }
     }
 
-    /// One vouch for each AGS or partner: 24 in all, and 300 for own municipalities.
+    /// Keeps one vouch per AGS or partner: up to 300 for the author's own municipalities and 24
+    /// others.
     fn within_limits(&self, author: &PublisherId, county: &str) -> Vec<Vouch> {
         let mut distinct: Vec<Vouch> = Vec::new();
         for vouch in self.vouches.get(author).into_iter().flatten() {
@@ -118,7 +119,7 @@ fn statements() -> impl Strategy<Value = Statements> {
     let name = || select(&NAMES[..]);
     let vouch = prop_oneof![
         12 => name().prop_map(vouch_for),
-        // Class and AGS of somebody else.
+        // A vouch with another publisher's class and AGS.
         1 => (name(), name().prop_map(profile))
             .prop_map(|(name, other)| Vouch::new(id_of(name), other.class(), other.ags())),
     ];

@@ -1,5 +1,5 @@
-//! `export bundle`: writes catalogs as one file, for places without a network. The command line
-//! writes the file itself, so the node needs no access to it.
+//! `export bundle`: writes catalogs to a single file for offline transfer. The CLI writes the file
+//! itself, so the node needs no access to it.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -19,7 +19,7 @@ use crate::progress::Progress;
 use crate::render;
 use crate::session::Session;
 
-/// Writes a bundle beside its name, verifies what is written, and only then gives it its name.
+/// Writes the bundle to a temporary file, verifies it, then renames it to `file`.
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     request: ExportRequest,

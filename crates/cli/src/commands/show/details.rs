@@ -1,12 +1,11 @@
-//! The output of `show --files` and `show --versions`: one line for each file or version, with
-//! columns separated by tabs or spaces.
+//! Output of `show --files` and `show --versions`: one line per file or version, with columns
+//! separated by tabs or spaces.
 
 use kreisnetz_api::i18n::{day_of, size};
 use kreisnetz_api::{ShowData, terminal};
 
 use crate::render::screen::Screen;
 
-/// Returns the lines that were asked for.
 pub(crate) fn text(data: &ShowData, screen: &Screen, files: bool, versions: bool) -> String {
     let mut text = String::new();
     if files {

@@ -20,10 +20,10 @@ use crate::connect::node;
 use crate::render;
 use crate::session::Session;
 
-/// Bytes that are written at once.
+/// Copy buffer size.
 const PIECE_BYTES: usize = 64 * 1024;
 
-/// Fetches the file that is named and writes it to the file that is named, or to standard output.
+/// Fetches the asset file `path` and writes it to the `-o` target, which may be stdout.
 pub(crate) async fn run<B: Backend>(
     session: &mut Session<'_, B>,
     given: &ShowArgs,
@@ -42,7 +42,7 @@ pub(crate) async fn run<B: Backend>(
             .hint("yes"));
     }
     let reference = session.reference(&given.reference)?;
-    // As a Mac writes names, too.
+    // Normalise the path, so that macOS-style file names also match.
     let path =
         SafePath::written(path).map_or_else(|_| path.to_owned(), |path| path.as_str().to_owned());
     let path = path.as_str();
@@ -61,7 +61,7 @@ pub(crate) async fn run<B: Backend>(
         .first()
         .map(|file| file.sha256.clone())
         .ok_or_else(missing)?;
-    // An adopter keeps the files of a recalled entry, and must not take them out unaware.
+    // Adopters keep the files of a recalled entry, so warn about the recall when extracting one.
     let usage = AdoptersRequest {
         reference: fetched.reference.clone(),
         all: false,
@@ -96,8 +96,7 @@ pub(crate) async fn run<B: Backend>(
     Ok(0)
 }
 
-/// Writes what comes beside its name, and gives it the name only when it is what the entry
-/// promises.
+/// Writes to a temporary file and renames it to `to` only if the SHA-256 matches.
 fn write(pieces: ChunkReader, sha256: &str, to: &Path) -> Result<(), Failure> {
     let mut unfinished = AtomicFile::beside(to, PLAIN_MODE)?;
     if let Some(file) = unfinished.file() {
@@ -106,7 +105,7 @@ fn write(pieces: ChunkReader, sha256: &str, to: &Path) -> Result<(), Failure> {
     unfinished.finish(to)
 }
 
-/// Keeps what comes in a file without a name: nobody reads it before it is what the entry promises.
+/// Buffers the data in an anonymous file, so that nothing is output before the SHA-256 is verified.
 fn spool(pieces: ChunkReader, sha256: &str) -> Result<File, Failure> {
     let folder = std::env::temp_dir();
     let failed = |error: io::Error| io_failure(&folder, &error);

@@ -1,4 +1,4 @@
-//! A list whose cells wrap, so that nothing is cut off.
+//! Tables whose cells wrap instead of being truncated.
 
 use unicode_width::UnicodeWidthStr;
 
@@ -6,19 +6,19 @@ use super::{GAP, Table};
 use crate::render::layout::{Fact, facts, padded, wrapped};
 use crate::render::screen::Layout;
 
-/// Columns of a cell below which text is no longer read with ease.
+/// Minimum width at which wrapped text is still readable.
 const READABLE: usize = 16;
-/// Lines of a cell at most.
+/// Maximum number of lines per cell.
 const LINES_MAX: usize = 12;
 
 impl Table<'_> {
-    /// Returns the list with wrapped cells; where a terminal has no room for all columns, a block
-    /// for each but the first.
+    /// Renders the table with wrapped cells. If the terminal is too narrow, renders each data
+    /// column as a separate block.
     pub(in crate::render) fn across(&self) -> String {
         if self.screen.form() != Layout::Terminal || self.rows.is_empty() {
             return self.text();
         }
-        // Side by side says more than a reference on one line.
+        // Prefer splitting references in the headings to giving up the side-by-side layout.
         match self
             .shares(UnicodeWidthStr::width)
             .or_else(|| self.shares(widest_part))
@@ -28,8 +28,9 @@ impl Table<'_> {
         }
     }
 
-    /// Returns the widths of the columns: no word is broken, and what room is left goes to the
-    /// narrowest first. `None` without that room. `heading` says what a heading needs at least.
+    /// Computes column widths such that no word is split, giving spare width to the narrowest
+    /// columns first. `heading` returns a heading's minimum width. Returns `None` if the columns do
+    /// not fit.
     fn shares(&self, heading: impl Fn(&str) -> usize) -> Option<Vec<usize>> {
         let whole: Vec<usize> = self.widest(UnicodeWidthStr::width, UnicodeWidthStr::width);
         let word = |text: &str| {
@@ -118,7 +119,7 @@ impl Table<'_> {
     }
 }
 
-/// Returns the width of the longer part of a reference that goes on behind its slash.
+/// Returns the width of a reference when split after its slash.
 fn widest_part(heading: &str) -> usize {
     heading
         .split_inclusive('/')
@@ -127,7 +128,7 @@ fn widest_part(heading: &str) -> usize {
         .unwrap_or_default()
 }
 
-/// Returns the lines of a heading: one, or a reference's parts where it has no room on one.
+/// Splits a heading after its slash if it exceeds `width`.
 fn heading(text: &str, width: usize) -> Vec<String> {
     if text.width() <= width {
         vec![text.to_owned()]
@@ -136,7 +137,7 @@ fn heading(text: &str, width: usize) -> Vec<String> {
     }
 }
 
-/// Returns the lines of one row, whose cells are lines themselves.
+/// Joins the wrapped cells of one row into output lines.
 fn lines(cells: &[Vec<String>], widths: &[usize]) -> Vec<String> {
     let height = cells.iter().map(Vec::len).max().unwrap_or_default();
     let line = |number: usize| {

@@ -1,4 +1,4 @@
-//! What the own county adopted.
+//! Tests for the output of `adoptions`.
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptionCost, AdoptionItem, AdoptionsData};
@@ -35,7 +35,7 @@ fn adoption(reference: &str, state: &str) -> AdoptionItem {
 }
 
 #[test]
-fn what_uelzen_took_back_is_marked_in_its_row() {
+fn marks_withdrawn_and_recalled_entries() {
     let items = vec![
         adoption("uelzen/kuubu", "recalled"),
         adoption("uelzen/bus", "withdrawn"),

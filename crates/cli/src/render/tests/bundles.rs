@@ -37,7 +37,7 @@ fn imported() -> ImportData {
 }
 
 #[test]
-fn an_import_says_what_was_taken_and_what_was_not_and_why() {
+fn import_lists_rejections_with_reasons() {
     let text = bundle::import(&answer(imported()), &screen(Language::English));
     same(
         &text,
@@ -70,7 +70,7 @@ Weiter: derselbe Befehl ohne --check
 }
 
 #[test]
-fn an_export_says_what_is_in_the_file_and_who_is_not() {
+fn export_lists_contents_and_skipped_publishers() {
     let data = ExportData {
         dry_run: false,
         file: "kreise.bundle".into(),

@@ -1,4 +1,4 @@
-//! Entries side by side on a terminal.
+//! Tests for the terminal layout of `compare`.
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{CompareData, CompareRow};
@@ -70,7 +70,7 @@ fn compared(count: usize, width: usize) -> String {
 }
 
 #[test]
-fn the_cells_of_uelzen_and_coesfeld_wrap_and_share_the_width() {
+fn cells_wrap_and_share_width() {
     same(
         &compared(2, 80),
         "\
@@ -84,7 +84,7 @@ Betrieb        Eigenbetrieb, kommunaler          kommunaler IT-Dienstleister
 }
 
 #[test]
-fn the_references_of_three_counties_go_on_behind_their_slashes() {
+fn headings_split_after_slash() {
     same(
         &compared(3, 80),
         "\
@@ -101,7 +101,7 @@ Betrieb        Eigenbetrieb,          kommunaler            keine Angabe
 }
 
 #[test]
-fn three_counties_without_room_beside_one_another_stand_below_one_another() {
+fn narrow_terminal_stacks_entries() {
     same(
         &compared(3, 70),
         "\

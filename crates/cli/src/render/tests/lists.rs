@@ -126,7 +126,7 @@ fn kuubu(language: Language) -> Answer<ShowData> {
 }
 
 #[test]
-fn a_search_lists_its_hits_in_both_languages() {
+fn renders_search_in_both_languages() {
     same(
         &search::text(&found(), &screen(Language::English)),
         "\
@@ -158,7 +158,7 @@ Weiter: kreisnetz zeige 1
 }
 
 #[test]
-fn a_program_gets_the_hits_apart_by_tabs_in_the_words_of_json() {
+fn piped_hits_are_tab_separated() {
     let screen = Screen {
         is_terminal: false,
         ..screen(Language::German)
@@ -172,7 +172,7 @@ fn a_program_gets_the_hits_apart_by_tabs_in_the_words_of_json() {
 }
 
 #[test]
-fn a_screen_reader_gets_a_line_for_each_value() {
+fn accessible_search_has_one_value_per_line() {
     let mut found = found();
     found.data.items.truncate(1);
     found.data.total = 1;
@@ -198,7 +198,7 @@ Next: kreisnetz show uelzen/kuubu
 }
 
 #[test]
-fn a_long_reference_is_never_cut_and_the_words_beside_it_are() {
+fn long_reference_is_not_truncated() {
     let mut found = found();
     let reference =
         "muehldorf-am-inn/a-very-long-slug-that-somebody-chose-for-a-guide-of-volunteers";
@@ -207,7 +207,7 @@ fn a_long_reference_is_never_cut_and_the_words_beside_it_are() {
 }
 
 #[test]
-fn many_hits_come_with_the_facets_that_part_them_and_the_flags_for_these() {
+fn shows_facets_for_many_hits() {
     let mut found = found();
     let counts = |values: &[(&str, u64)]| {
         values
@@ -278,7 +278,7 @@ Weiter: kreisnetz zeige 1
 }
 
 #[test]
-fn as_many_hits_are_listed_as_fit_the_window_with_or_without_colour() {
+fn hits_fit_terminal_height() {
     let mut found = found();
     found.data.items[0].entry.title = "Ehrenamt ".repeat(10).into();
     found.data.items = vec![found.data.items[0].clone(); 20];
@@ -298,7 +298,7 @@ fn as_many_hits_are_listed_as_fit_the_window_with_or_without_colour() {
 }
 
 #[test]
-fn a_word_that_nobody_has_is_named() {
+fn reports_unmatched_words() {
     let mut found = found();
     found.data.not_found = vec!["Quxolibrax".into()];
     assert!(
@@ -308,7 +308,7 @@ fn a_word_that_nobody_has_is_named() {
 }
 
 #[test]
-fn no_hit_is_said_with_what_helps() {
+fn empty_result_shows_hint() {
     let mut found = found();
     found.data.items.clear();
     found.data.total = 0;
@@ -333,7 +333,7 @@ fn no_hit_is_said_with_what_helps() {
 }
 
 #[test]
-fn an_empty_list_of_files_is_explained() {
+fn explains_empty_file_list() {
     let (mut data, screen) = (kuubu(Language::English).data, screen(Language::English));
     data.files.clear();
     let text = show::files(&data, &screen);
@@ -346,14 +346,14 @@ fn an_empty_list_of_files_is_explained() {
 }
 
 #[test]
-fn a_discontinued_entry_is_not_suggested() {
+fn discontinued_entry_has_no_adopt_hint() {
     let mut kuubu = kuubu(Language::English);
     kuubu.data.entry.state = Some("discontinued".into());
     assert!(!show::text(&kuubu, &screen(Language::English)).contains("kreisnetz adopt "));
 }
 
 #[test]
-fn an_entry_is_shown_in_both_languages() {
+fn renders_entry_in_both_languages() {
     same(
         &show::text(&kuubu(Language::English), &screen(Language::English)),
         "\
@@ -391,7 +391,7 @@ Weiter: kreisnetz zeige uelzen/kuubu --all
 }
 
 #[test]
-fn a_hostile_entry_cannot_steer_the_terminal_and_is_said_to_have_tried() {
+fn strips_and_reports_control_characters() {
     let mut kuubu = kuubu(Language::English);
     kuubu.data.entry.title = "a\u{1b}[2Jb\u{202e}c\nd".into();
     kuubu.data.entry.licence = Some(Foreign::from("MIT\u{9b}31m\u{2066}"));
@@ -500,7 +500,7 @@ fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {
 }
 
 #[test]
-fn an_inbox_begins_with_the_recall_and_says_what_to_do() {
+fn inbox_shows_recall_and_next_step() {
     let recall = InboxItem {
         reason: Some("recall".into()),
         ..message(InboxKind::Recall, "0a1b2c3d", "uelzen/kuubu")
@@ -539,7 +539,7 @@ Read: kreisnetz inbox read 0a1b2c3d
 }
 
 #[test]
-fn a_comparison_names_its_rows_and_counts_those_that_are_equal() {
+fn comparison_labels_rows_and_counts_equal_ones() {
     let entries = [
         entry(
             county("uelzen", "Uelzen", "03360"),

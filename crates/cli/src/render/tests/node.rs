@@ -88,7 +88,7 @@ fn degraded() -> Answer<StatusData> {
 }
 
 #[test]
-fn the_state_is_told_in_both_languages() {
+fn renders_status_in_both_languages() {
     same(
         &status::text(&degraded(), &screen(Language::English)),
         "\
@@ -122,7 +122,7 @@ Prüfungen
 }
 
 #[test]
-fn a_screen_reader_hears_words_in_place_of_signs() {
+fn accessible_status_replaces_symbols_with_words() {
     let screen = Screen {
         accessible: true,
         color: true,
@@ -149,7 +149,7 @@ Fehler: from_tomorrow: told
 }
 
 #[test]
-fn a_stopped_node_is_not_said_to_have_peers() {
+fn stopped_node_shows_no_peers() {
     let mut stopped = degraded();
     stopped.source = Source::Store;
     stopped.data.state = NodeState::NotReady;
@@ -166,7 +166,7 @@ fn a_stopped_node_is_not_said_to_have_peers() {
 }
 
 #[test]
-fn colour_is_used_only_where_it_may_be() {
+fn uses_colour_only_if_enabled() {
     let coloured = status::text(
         &degraded(),
         &Screen {

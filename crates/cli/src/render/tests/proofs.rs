@@ -84,7 +84,7 @@ fn verified(file: VerifiedFile) -> VerifyData {
 }
 
 #[test]
-fn a_proof_says_what_holds_who_had_seen_it_since_when_and_what_it_does_not_show() {
+fn shows_claim_witnesses_and_limits() {
     let data = || {
         answer(verified(file(
             FileState::Valid,
@@ -115,7 +115,7 @@ what the entry says is true.
 }
 
 #[test]
-fn a_contradiction_and_a_fault_are_told_loudly() {
+fn highlights_contradicted_and_invalid_proofs() {
     let told = Shown {
         contradicted_by: vec![witness("Coesfeld", "05558", "2026-11-12T09:00:00Z")],
         ..shown()
@@ -149,7 +149,7 @@ fn a_contradiction_and_a_fault_are_told_loudly() {
 }
 
 #[test]
-fn a_written_proof_names_its_file_and_how_to_check_it() {
+fn new_proof_shows_file_and_verify_command() {
     let data = ProofData {
         dry_run: false,
         file: "kuubu.proof".into(),

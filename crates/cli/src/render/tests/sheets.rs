@@ -1,4 +1,4 @@
-//! What a spreadsheet keeps, read by a program that shares no code with ours.
+//! Checks exported workbooks with an independent reader.
 
 use std::io::Cursor;
 
@@ -74,7 +74,7 @@ fn column(sheet: &Sheet, heading: &str) -> Vec<Data> {
 }
 
 #[test]
-fn a_spreadsheet_keeps_keys_versions_and_what_looks_like_a_formula() {
+fn workbook_preserves_cell_types() {
     let sheet = hits::sheet(&[kuubu()], Language::German);
     let text = |heading: &str| match column(&sheet, heading).as_slice() {
         [Data::String(text)] => text.clone(),
@@ -100,7 +100,7 @@ fn a_spreadsheet_keeps_keys_versions_and_what_looks_like_a_formula() {
 }
 
 #[test]
-fn a_comparison_keeps_its_texts_and_counts_with_its_numbers() {
+fn comparison_keeps_text_and_number_types() {
     let row = |key: &str, cells: [serde_json::Value; 2]| CompareRow {
         key: key.into(),
         cells: cells.into(),
@@ -158,7 +158,7 @@ fn a_comparison_keeps_its_texts_and_counts_with_its_numbers() {
 }
 
 #[test]
-fn a_program_gets_the_same_csv_in_every_language() {
+fn plain_csv_is_not_localised() {
     let text = hits::csv(&[kuubu()]);
     assert!(text.starts_with("ref,kind,title,"), "{text}");
     assert!(text.contains(",Uelzen,03360,,current,2026-11-11T09:00:00Z,2.1.0,EUPL-1.2,community,4,0,390000,510050,2,,,,,,,,,390000,510050,,,\r\n"), "{text}");

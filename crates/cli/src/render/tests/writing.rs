@@ -98,7 +98,7 @@ fn adoption() -> Answer<AdoptData> {
 }
 
 #[test]
-fn a_plan_says_would_and_that_nothing_was_written() {
+fn renders_publish_dry_run() {
     same(
         &publish::text(&plan(), &screen(Language::English)),
         "\
@@ -124,7 +124,7 @@ Es wurde nichts gespeichert. Weiter: kreisnetz veröffentlichen ehrenamtskarte k
 }
 
 #[test]
-fn what_was_published_is_told_with_its_holders_and_its_undo() {
+fn publish_shows_holders_and_undo() {
     let mut done = plan();
     done.data.dry_run = false;
     done.data.changes.truncate(1);
@@ -154,7 +154,7 @@ Undo: kreisnetz withdraw ehrenamtskarte --reason mistake
 }
 
 #[test]
-fn whoever_publishes_files_is_told_when_they_are_on_one_node_alone() {
+fn warns_if_files_have_no_replicas() {
     let mut done = plan();
     done.data.dry_run = false;
     done.data.changes.remove(0);
@@ -182,7 +182,7 @@ fetched them. → kreisnetz show uelzen/kuubu
 }
 
 #[test]
-fn the_plan_of_a_withdrawal_does_not_say_publish() {
+fn withdrawal_plan_suggests_withdraw() {
     let mut plan = plan();
     plan.data.problems.clear();
     plan.data.changes.truncate(1);
@@ -201,7 +201,7 @@ fn the_plan_of_a_withdrawal_does_not_say_publish() {
 }
 
 #[test]
-fn an_adoption_is_told_in_both_languages() {
+fn renders_adoption_in_both_languages() {
     same(
         &adopt::text(&adoption(), &screen(Language::English)),
         "\
@@ -225,7 +225,7 @@ Weiter: kreisnetz nachnutzungen
 }
 
 #[test]
-fn the_plan_of_an_adoption_signs_nothing() {
+fn renders_adoption_dry_run() {
     let mut plan = adoption();
     plan.data.head = None;
     plan.data.fetched_bytes = 120_000_000;
@@ -253,7 +253,7 @@ Es wurde nichts gespeichert. Zum Ausführen lassen Sie --dry-run weg.
 }
 
 #[test]
-fn the_rehearsal_of_a_draft_is_not_taken_for_the_deed() {
+fn draft_dry_run_renders_differently() {
     let made = answer(DraftData {
         slug: "kuubu".into(),
         kind: "asset".into(),

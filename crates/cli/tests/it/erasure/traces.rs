@@ -1,4 +1,4 @@
-//! Looks for a word in the files of a home, and asks a node for files as a peer would.
+//! Helpers that search a home for a word and request files from a node as a peer.
 
 use std::fs;
 use std::future::poll_fn;
@@ -18,18 +18,18 @@ use tantivy::{Document, TantivyDocument};
 
 use crate::town::Node;
 
-/// Ignores case.
+/// Case-insensitive search for `word`.
 pub(super) fn contains(bytes: &[u8], word: &str) -> bool {
     let pattern = regex::bytes::Regex::new(&format!("(?i-u){word}")).unwrap();
     pattern.is_match(bytes)
 }
 
-/// Returns the paths below a home that have the word in their name or content.
+/// Returns the paths in the node's home whose name or content contains `word`.
 pub(super) fn on_disk(node: &Node, word: &str) -> Vec<PathBuf> {
     let mut found = Vec::new();
     walk(&node.home, word, &mut found);
     let index = node.home.join("index");
-    // A running node may replace files while they are read.
+    // A running node may replace index files during the read, so treat errors as a match.
     if in_index(&index, word).unwrap_or(true) {
         found.push(index);
     }
@@ -51,8 +51,10 @@ fn walk(folder: &Path, word: &str, found: &mut Vec<PathBuf>) {
     }
 }
 
-/// The index is compressed, so this reads all terms and stored texts, also of deleted documents. A
-/// file of a former segment counts as a trace.
+/// Searches all terms and stored fields, including those of deleted documents.
+///
+/// The index is compressed, so scanning its raw bytes is not enough. A leftover file of an old
+/// segment counts as a match.
 fn in_index(folder: &Path, word: &str) -> tantivy::Result<bool> {
     let index = tantivy::Index::open_in_dir(folder)?;
     let (schema, segments) = (index.schema(), index.searchable_segments()?);
@@ -85,7 +87,7 @@ fn in_index(folder: &Path, word: &str) -> tantivy::Result<bool> {
     }))
 }
 
-/// Returns how many of two requests a node answers: for a manifest, and for its first file.
+/// Requests a manifest and its first file, and returns how many of the two the node serves.
 pub(super) fn served(node: &Node, manifest: &Manifest) -> usize {
     let file = &manifest.files()[0];
     let requests = [

@@ -1,4 +1,4 @@
-//! Maps for whom the software is intended and to whom it belongs.
+//! Maps `intendedAudience` and `organisation`.
 
 use super::super::categories;
 use super::super::finding::{Level, slug};
@@ -8,24 +8,24 @@ use super::{absent, unique};
 
 const TOPICS_MAX: usize = 3;
 
-/// Concepts of DCAT-AP.de that end in a key of a county or municipality.
+/// Path segments that precede the AGS in DCAT-AP.de geocoding IRIs.
 const PLACES: [&str; 2] = [
     "politicalgeocoding/districtkey/",
     "politicalgeocoding/municipalitykey/",
 ];
 
-/// What the file says of the organisation, compared with the publisher.
+/// Result of comparing the file's organisation with the publisher.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Organisation {
-    /// It is the publisher.
+    /// The organisation is the publisher.
     Agrees,
-    /// The file says nothing, or the publisher's AGS is not known.
+    /// The file has no organisation URI, or the publisher's AGS is unknown.
     Silent,
-    /// It is another one.
+    /// The organisation is not the publisher.
     Contradicts,
 }
 
-/// Topics for the scopes, in the order of the file.
+/// Maps scopes to topics, preserving their order.
 pub(crate) fn topics(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Vec<String> {
     let mut topics = Vec::new();
     for key in reader.section(entry) {
@@ -100,7 +100,7 @@ pub(crate) fn organisation(
     Organisation::Contradicts
 }
 
-/// The AGS in a URI: the concept of DCAT-AP.de, or `urn:…:<ags>`.
+/// Extracts the AGS from a DCAT-AP.de geocoding IRI or from `urn:…:<ags>`.
 fn key_of(uri: &str) -> Option<&str> {
     let uri = uri.trim().trim_end_matches('/');
     let lower = uri.to_ascii_lowercase();

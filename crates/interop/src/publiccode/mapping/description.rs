@@ -34,7 +34,7 @@ const KEYS: &[&str] = &[
     "awards",
 ];
 
-/// Reads every language that entries have; others stay in the bytes.
+/// Imports the descriptions in all supported languages.
 pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>, origin: &Origin) {
     let sections = reader.section(entry);
     let mut features = BTreeMap::new();
@@ -70,7 +70,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>
     }
 }
 
-/// Says whether a section has a description, and is not the empty form that editors leave.
+/// Whether a section has a real description, as opposed to an empty template left by an editor.
 fn describes(section: &Entry<'_>) -> bool {
     ["shortDescription", "longDescription"]
         .iter()
@@ -78,7 +78,7 @@ fn describes(section: &Entry<'_>) -> bool {
         .any(|text| !text.trim().is_empty() && !is_placeholder(text))
 }
 
-/// One section a language: the exact tag before a regional one, then the first.
+/// Picks one section per language. An exact tag wins over a regional one, otherwise the first wins.
 fn chosen<'n>(reader: &mut Reader<'_>, sections: &[Entry<'n>]) -> BTreeMap<Language, Entry<'n>> {
     let mut chosen: BTreeMap<Language, (bool, Entry<'n>)> = BTreeMap::new();
     for section in sections {
@@ -180,8 +180,8 @@ fn read_language(
     features
 }
 
-/// Says whether the only feature is the short description, as files have it whose software names
-/// none: the standard demands one.
+/// Whether the only feature equals the short description. This is a filler, used because the
+/// standard requires at least one feature.
 fn repeats_summary(features: &Entry<'_>, section: &Entry<'_>) -> bool {
     let Value::List(items) = &features.node.value else {
         return false;
@@ -196,8 +196,8 @@ fn put(words: &mut Words, language: Language, text: Option<String>) {
     }
 }
 
-/// Joins the lists of all languages by position where they are equally long; else one language
-/// stands alone, German before others.
+/// Pairs up translations of features by index. If the lists differ in length, keeps only one
+/// language, preferring German.
 fn paired(
     reader: &mut Reader<'_>,
     entry: &Entry<'_>,

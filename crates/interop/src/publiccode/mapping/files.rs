@@ -1,5 +1,4 @@
-//! Maps logo and screenshots. Only files beside the publiccode.yml are used, never addresses on the
-//! web.
+//! Maps the logo and screenshots. Only local files are used. URLs are never fetched.
 
 use kreisnetz_entries::path::SafePath;
 
@@ -8,10 +7,10 @@ use super::super::finding::slug;
 use super::super::origin::Origin;
 use super::super::reader::{Entry, Reader};
 
-/// Files of an asset at most, the publiccode.yml itself counted.
+/// Maximum number of files per asset, including the publiccode.yml.
 const FILES_MAX: usize = 64;
 
-/// Adds a file that the publiccode.yml names by its path.
+/// Adds a file referenced by relative path.
 pub(crate) fn file(
     reader: &mut Reader<'_>,
     draft: &mut Draft,

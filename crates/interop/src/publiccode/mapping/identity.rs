@@ -1,4 +1,4 @@
-//! Maps name, repository and origin, which tell which software this is.
+//! Maps the keys that identify the software: `name`, `url` and `isBasedOn`.
 
 use std::collections::BTreeSet;
 
@@ -10,27 +10,28 @@ use super::super::reader::{Bound, Entry, Reader};
 use super::super::web;
 use super::absent;
 
-/// Bounds of a title.
+/// Length limits of a title.
 pub(crate) const TITLE: Bound = Bound {
     least: 1,
     most: 100,
 };
 const BASED_ON_MAX: usize = 4;
 
-/// How the file stands to the place it lies in.
+/// Relationship between the described software and the repository the file came from.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Kinship {
-    /// The place is not known, or the file names none.
+    /// The source repository is unknown, or the file has no `url`.
     Unknown,
-    /// The file lies where it says.
+    /// `url` matches the source repository.
     Original,
-    /// It lies elsewhere and says nothing of it: a technical fork, an alias of the original.
+    /// `url` points to another repository. This is a technical fork, treated as an alias of the
+    /// original.
     Fork,
-    /// It is based on other software: an asset of its own.
+    /// `isBasedOn` is set, so the software is a separate asset.
     Variant,
 }
 
-/// Takes the name as the German title, until a localised one replaces it.
+/// Uses `name` as the German title. A `localisedName` may override it later.
 pub(crate) fn name(
     reader: &mut Reader<'_>,
     draft: &mut Draft,
@@ -46,8 +47,7 @@ pub(crate) fn name(
     name
 }
 
-/// Takes the repository and what the software is based on, and compares them with the place of the
-/// file.
+/// Imports `url` and `isBasedOn`, and compares them with the source repository.
 pub(crate) fn place(
     reader: &mut Reader<'_>,
     draft: &mut Draft,
@@ -92,7 +92,7 @@ fn kinship(draft: &Draft, origin: &Origin) -> Kinship {
     }
 }
 
-/// Text or list; some catalogues write `false` for "on nothing".
+/// Accepts a string or a list. Some catalogs write `false` for an empty list.
 fn read_based_on(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     if entry
         .node

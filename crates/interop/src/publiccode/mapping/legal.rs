@@ -10,7 +10,7 @@ use super::used_instead;
 const COPYRIGHT: Bound = Bound::most(150);
 const KEYS: &[&str] = &["license", "mainCopyrightOwner", "repoOwner", "authorsFile"];
 
-/// Reads the section; the owner of the repository counts where no main owner is named.
+/// Imports the `legal` section. `repoOwner` is the fallback for `mainCopyrightOwner`.
 pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     let mut repository_owner = None;
     for key in reader.section(entry) {
@@ -47,7 +47,7 @@ fn licence(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     };
 }
 
-/// An owner who may be a person is left out.
+/// Returns the owner, unless it may be an individual.
 fn owner(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
     let raw = reader.raw(entry)?;
     if persons::organisation(raw).as_deref() != Some(raw) {

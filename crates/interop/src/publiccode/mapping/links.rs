@@ -5,7 +5,7 @@ use super::super::reader::{Entry, Reader};
 
 const LINKS_MAX: usize = 12;
 
-/// Adds a link; the same one in another language is one.
+/// Adds a link, skipping duplicates such as those from other languages.
 pub(crate) fn link(
     reader: &mut Reader<'_>,
     draft: &mut Draft,
@@ -20,7 +20,7 @@ pub(crate) fn link(
     }
 }
 
-/// Keeps the bound once all keys are read.
+/// Truncates the links to `LINKS_MAX`. Called after all keys have been read.
 pub(crate) fn finish(reader: &mut Reader<'_>, draft: &mut Draft, whole: &Entry<'_>) {
     let entry = Entry {
         path: "links".to_owned(),

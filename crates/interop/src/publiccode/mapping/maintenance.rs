@@ -1,4 +1,4 @@
-//! Maps how the software is maintained. Persons are left out.
+//! Maps the `maintenance` section, omitting personal data.
 
 use super::super::draft::Maintenance;
 use super::super::finding::slug;
@@ -10,7 +10,7 @@ const ORGANISATION: Bound = Bound::most(100);
 const KEYS: &[&str] = &["type", "contractors", "contacts"];
 const CONTRACTOR_KEYS: &[&str] = &["name", "email", "website", "until"];
 
-/// Reads the section; nothing without a type.
+/// Returns `None` if the section has no `type`.
 pub(crate) fn read(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<Maintenance> {
     let (mut form, mut contracts, mut named) = (None, Vec::new(), false);
     for key in reader.section(entry) {
@@ -36,7 +36,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<Mainten
     if !named || contracts.is_empty() {
         reader.warn(entry, slug::CONTRACTORS_MISSING, &[]);
     }
-    // The contract that runs longest is the one that people rely on.
+    // Keep the contract that ends last, since users rely on that one.
     let (until, by) = contracts
         .into_iter()
         .max_by(|a, b| a.0.cmp(&b.0))
@@ -74,7 +74,7 @@ fn contacts(reader: &mut Reader<'_>, entry: &Entry<'_>) {
     }
 }
 
-/// Until when, and by which organisation.
+/// Returns the contract's end date and the contractor's organisation.
 fn contractor(reader: &mut Reader<'_>, entry: &Entry<'_>) -> (Option<String>, Option<String>) {
     let (mut until, mut by, mut dated) = (None, None, false);
     for key in reader.section(entry) {

@@ -7,11 +7,11 @@ use super::super::finding::{Level, slug};
 use super::super::reader::{Entry, Reader};
 use super::{absent, used_instead};
 
-/// Minor versions of the standard below 1 that are known.
+/// Known minor versions (`0.x`) of the standard.
 const MINORS: [u32; 7] = [0, 2, 3, 4, 5, 6, 7];
 const NEWEST: &str = "0.7";
 
-/// Looks at the version of the standard: text, integer or float in any spelling.
+/// Checks `publiccodeYmlVersion`, which may be a string, an integer or a float.
 pub(crate) fn standard(reader: &mut Reader<'_>, entry: Option<&Entry<'_>>) {
     let Some(entry) = entry else {
         return absent(
@@ -41,7 +41,7 @@ pub(crate) fn standard(reader: &mut Reader<'_>, entry: Option<&Entry<'_>>) {
     }
 }
 
-/// The version of the software, opaque: `1.10` is not `1.1`.
+/// Reads the software version as an opaque string, so `1.10` differs from `1.1`.
 pub(crate) fn version(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
     let raw = reader.raw(entry)?;
     let version = text::normalise(raw);
@@ -52,7 +52,7 @@ pub(crate) fn version(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<Stri
     Some(version)
 }
 
-/// A date of a fact; a time after it is dropped, nothing is guessed.
+/// Reads an ISO 8601 date, dropping any time component. Other formats are rejected.
 pub(crate) fn date(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
     let raw = reader.raw(entry)?;
     let (day, rest) = raw.split_at_checked(10).unwrap_or((raw, ""));
@@ -63,7 +63,7 @@ pub(crate) fn date(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String>
     None
 }
 
-/// The state of an asset for a state of development.
+/// Maps `developmentStatus` to an asset state.
 pub(crate) fn state(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<&'static str> {
     let raw = reader.raw(entry)?;
     let state = match raw.to_lowercase().as_str() {

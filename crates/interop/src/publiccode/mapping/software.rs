@@ -17,7 +17,7 @@ const LANGUAGES_MAX: usize = 30;
 const DEPENDENCY: Bound = Bound::most(60);
 const DEPENDENCIES_MAX: usize = 20;
 
-/// Known and free platforms alike.
+/// Imports predefined and free-form platforms.
 pub(crate) fn platforms(reader: &mut Reader<'_>, software: &mut Software, entry: &Entry<'_>) {
     let items = reader.one_or_more(entry);
     software.platforms = items
@@ -28,7 +28,7 @@ pub(crate) fn platforms(reader: &mut Reader<'_>, software: &mut Software, entry:
     reader.limit(entry, &mut software.platforms, PLATFORMS_MAX);
 }
 
-/// Categories of the list; invented ones become keywords.
+/// Imports known categories. Unknown ones become keywords.
 pub(crate) fn categories(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     for item in reader.items(entry) {
         let Some(raw) = reader.raw(&item) else {
@@ -52,7 +52,7 @@ pub(crate) fn categories(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Ent
     reader.limit(entry, &mut draft.software.categories, CATEGORIES_MAX);
 }
 
-/// The type of software; an unknown one is left open.
+/// Returns the software type, or `None` if it is unknown.
 pub(crate) fn form(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<&'static str> {
     let raw = reader.raw(entry)?;
     let form = categories::software_type(raw);
@@ -62,7 +62,7 @@ pub(crate) fn form(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<&'stati
     form
 }
 
-/// Languages of the software itself, not of the file.
+/// Imports the languages that the software itself supports.
 pub(crate) fn localisation(reader: &mut Reader<'_>, software: &mut Software, entry: &Entry<'_>) {
     for key in reader.section(entry) {
         match key.name {
@@ -88,7 +88,7 @@ fn languages(reader: &mut Reader<'_>, software: &mut Software, entry: &Entry<'_>
     reader.limit(entry, &mut software.languages, LANGUAGES_MAX);
 }
 
-/// What it needs to run, whatever the kind: name and version in one text.
+/// Flattens open, proprietary and hardware dependencies into one list of strings.
 pub(crate) fn depends_on(reader: &mut Reader<'_>, software: &mut Software, entry: &Entry<'_>) {
     for kind in reader.section(entry) {
         if !matches!(kind.name, "open" | "proprietary" | "hardware") {
@@ -108,7 +108,7 @@ pub(crate) fn depends_on(reader: &mut Reader<'_>, software: &mut Software, entry
     reader.limit(entry, &mut software.depends_on, DEPENDENCIES_MAX);
 }
 
-/// `PostgreSQL 14`, `PHP ≥ 7.4`, `MySQL ≥ 1.1 ≤ 1.3`.
+/// Formats a dependency, e.g. `PostgreSQL 14`, `PHP ≥ 7.4` or `MySQL ≥ 1.1 ≤ 1.3`.
 fn dependency(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
     let (mut name, mut exact, mut least, mut most) = (None, None, None, None);
     for key in reader.section(entry) {
@@ -134,7 +134,7 @@ fn dependency(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
         };
     }
     let mut text = name?;
-    // Some repeat the version in the name, or write that any will do.
+    // Skip wildcards and versions that are already part of the name.
     exact = exact.filter(|version| version != "*" && !text.ends_with(version.as_str()));
     for (sign, version) in [("", exact), (" ≥", least), (" ≤", most)] {
         if let Some(version) = version {

@@ -13,7 +13,7 @@ const STANDARDS_MAX: usize = 20;
 const LEIKA_DIGITS: usize = 14;
 const LEIKA_MAX: usize = 20;
 
-/// `supports` of version 0.7: items with an `id`, or plain texts.
+/// Imports `supports` (since 0.7). Items are strings or mappings with an `id`.
 pub(crate) fn supports(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     for item in reader.items(entry) {
         let id = if item.node.pairs().is_empty() {
@@ -29,8 +29,8 @@ pub(crate) fn supports(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry
     reader.limit(entry, &mut draft.standards, STANDARDS_MAX);
 }
 
-/// `alias:gdpr` is `gdpr`, and so is the address that it stands for. Half an identifier would name
-/// something else: a long one is left out.
+/// Normalizes an identifier: both `alias:gdpr` and its URL become `gdpr`. Overlong identifiers are
+/// dropped, since truncation would change their meaning.
 fn supported(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
     let raw = reader.raw(entry)?;
     if let Some((alias, _)) = standard::ALIASES
@@ -52,7 +52,7 @@ fn supported(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
         .filter(|standard| !standard.is_empty())
 }
 
-/// The German section: `leika`, as keys or as mappings with `leika-id`.
+/// Imports `leika` from the German section. Items are strings or mappings with a `leika-id`.
 pub(crate) fn germany(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     for key in reader.section(entry) {
         match key.name {

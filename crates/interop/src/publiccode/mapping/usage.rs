@@ -1,15 +1,14 @@
-//! Maps what the provider says about users and funding. This is counted, but never treated as an
-//! adoption.
+//! Counts the items of `usedBy` and `fundedBy`. These are never treated as adoptions.
 
 use super::super::finding::slug;
 use super::super::reader::{Entry, Reader, is_placeholder};
 
-/// Counts the users that the file names.
+/// Reports and returns the number of listed users.
 pub(crate) fn used_by(reader: &mut Reader<'_>, entry: &Entry<'_>) -> usize {
     counted(reader, entry, slug::USED_BY)
 }
 
-/// Mentions the funders that the file names.
+/// Reports the number of listed funders.
 pub(crate) fn funded_by(reader: &mut Reader<'_>, entry: &Entry<'_>) {
     counted(reader, entry, slug::FUNDED_BY);
 }

@@ -1,4 +1,4 @@
-//! The fields of an entry's kind, with links where they name other entries.
+//! Kind-specific fields of an entry, with references rendered as links.
 
 use kreisnetz_api::ShowData;
 use kreisnetz_api::wording::{Fact, fields, related};
@@ -9,16 +9,16 @@ use crate::rich_text::{self, Block, Span};
 use crate::table::Detail;
 use crate::ui::Ui;
 
-/// References that are looked up for one page at most.
+/// Maximum number of references resolved per list of fields.
 const LOOKUPS_MAX: usize = 64;
 
 pub(super) struct Fields {
-    /// Each with its language.
+    /// Pairs of language tag and text.
     pub(super) features: Vec<(String, String)>,
     pub(super) requirements: Option<(String, Vec<Block>)>,
-    /// Below the description.
+    /// Shown below the description.
     pub(super) main: Vec<Detail>,
-    /// Beside it.
+    /// Shown beside the description.
     pub(super) aside: Vec<Detail>,
 }
 
@@ -77,7 +77,7 @@ impl Fields {
     }
 }
 
-/// Returns the language and the text that a reader gets of a text in several languages.
+/// Picks the best translation for the reader, returning its language tag and text.
 pub(super) fn translated<'a>(ui: &Ui<'_>, texts: &'a Value) -> Option<(String, &'a str)> {
     let (lang, text) = texts
         .as_object()?

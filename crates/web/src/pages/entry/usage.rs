@@ -1,4 +1,4 @@
-//! Who uses an entry and what it costs: the four figures and the two tables.
+//! Key figures, adopter table and cost table of an entry.
 
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::wording::text::{joined, line};
@@ -10,7 +10,7 @@ use crate::pages::map::kilometres;
 use crate::table::{Bar, Cell, Figure, Row, Table};
 use crate::ui::Ui;
 
-/// Years that the course of an adoption shows, the present one included.
+/// Number of years in an adoption timeline, including the current one.
 const YEARS: i16 = 6;
 
 pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
@@ -127,7 +127,8 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
     }
 }
 
-/// Draws the stages on a grid of years: thin before the rollout, half during it, full in operation.
+/// Draws an adoption timeline on a yearly grid. Bars are thin before rollout, half height during it
+/// and full height in operation.
 fn course(experience: &Experience, today: Day) -> Vec<Bar> {
     let year_width = 99.0 / f64::from(YEARS);
     let place = |day: Day| {

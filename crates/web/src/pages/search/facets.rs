@@ -1,4 +1,4 @@
-//! The filters of a search: their parameters, their words, and the links that set and remove them.
+//! Search filters: URL parameters, labels, and links to set and remove them.
 
 use kreisnetz_api::facets::{Facet, MIN_ADOPTERS};
 use kreisnetz_api::wording::text::{capital, line};
@@ -7,13 +7,13 @@ use kreisnetz_api::{FacetValue, SearchData, SearchRequest};
 use crate::links::Link;
 use crate::ui::Ui;
 
-/// Values that a facet shows before it is opened.
+/// Number of values shown while a facet is collapsed.
 const VALUES_SHOWN: usize = 6;
 
-/// Takes a number of adopters, or a kind of evidence.
+/// Parameter that accepts a minimum number of adopters or a kind of evidence.
 const PROVEN: &str = "proven";
 
-/// Parameters with the facets of the index that they filter by.
+/// Maps URL parameters to index facets.
 const FACETS: [(&str, &str); 6] = [
     ("topic", "topic"),
     (PROVEN, "evidence"),
@@ -29,7 +29,7 @@ pub(super) struct Group {
     pub(super) rest: Vec<Link>,
 }
 
-/// Adds the filters of the address to a request.
+/// Adds the filters in the URL to `request`.
 pub(super) fn narrowed(ui: &Ui<'_>, mut request: SearchRequest) -> SearchRequest {
     if ui.parameter("kind").is_some() {
         request.kind = ui.all("kind");
@@ -45,7 +45,7 @@ pub(super) fn narrowed(ui: &Ui<'_>, mut request: SearchRequest) -> SearchRequest
     request
 }
 
-/// Returns the filters that are set, each as the link that removes it.
+/// Returns the active filters as links that remove them.
 pub(super) fn chosen(ui: &Ui<'_>) -> Vec<Link> {
     let filters = [("kind", "kind")].into_iter().chain(FACETS);
     filters
@@ -60,7 +60,7 @@ pub(super) fn chosen(ui: &Ui<'_>) -> Vec<Link> {
         .collect()
 }
 
-/// Returns the facets that are not set yet. A value that all hits share is no choice.
+/// Returns the facets that have no active filter, omitting values shared by all hits.
 pub(super) fn groups(ui: &Ui<'_>, data: &SearchData) -> Vec<Group> {
     let values = |facet| data.facets.get(facet).into_iter().flatten();
     let open = FACETS

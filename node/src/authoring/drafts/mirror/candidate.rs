@@ -1,4 +1,4 @@
-//! Turns one file of a collection into a draft that can be published as it is.
+//! Converts one file of a collection into a draft that is ready to publish.
 
 use kreisnetz_api::{Problem, ProblemLevel};
 use kreisnetz_entries::draft::Draft;
@@ -14,11 +14,11 @@ use crate::authoring::problem;
 use crate::derived::Repository;
 use crate::home::decode;
 
-/// A checked draft that has no slug yet.
+/// A validated draft that has no slug yet.
 pub(super) struct Candidate {
-    /// Path of its file in the collection.
+    /// Path of the source file within the collection.
     pub(super) file: String,
-    /// The slug that its name suggests.
+    /// Preferred slug, derived from the software's name.
     pub(super) name: String,
     pub(super) url: String,
     pub(super) repository: Repository,
@@ -28,14 +28,14 @@ pub(super) struct Candidate {
 }
 
 impl Candidate {
-    /// Reads a file. A field that breaks a rule is left out, since nobody will correct it.
+    /// Converts a file. Invalid fields are dropped, since nobody will correct them by hand.
     pub(super) fn of(
         member: &Member,
         stamp: &Stamp,
         context: &Offline,
     ) -> Result<Self, Box<Problem>> {
         let file = member.path.as_str();
-        // The standard wants UTF-8; an editor may have saved the file otherwise.
+        // The standard requires UTF-8, but an editor may have used another encoding.
         let decoded = decode(&member.bytes)
             .ok()
             .filter(|_| member.bytes.len() <= BYTES_MAX);
@@ -90,7 +90,7 @@ impl Candidate {
     }
 }
 
-/// Returns why a file gives no draft.
+/// Builds the error for a rejected file.
 pub(super) fn refusal(file: &str, slug: &str, args: &[(&str, &str)]) -> Problem {
     let args = args
         .iter()
@@ -98,7 +98,8 @@ pub(super) fn refusal(file: &str, slug: &str, args: &[(&str, &str)]) -> Problem 
     Problem::error(file, slug, args.collect())
 }
 
-/// An essential field is missing because it was just left out, or else the file never had it.
+/// Builds the error for a missing required field. Uses the last problem in `left_out`, which
+/// explains why a field was dropped, or `lacking` if no field was dropped.
 fn left_out_or(mut left_out: Vec<Problem>, lacking: Problem) -> Box<Problem> {
     Box::new(Problem {
         level: ProblemLevel::Error,
@@ -121,7 +122,7 @@ fn unreadable(file: &str, refused: &Refused) -> Problem {
     .at(Some(refused.line), Some(refused.column))
 }
 
-/// The comments of an imported draft ask a person to complete it.
+/// Strips the comments of an imported draft, which are instructions for completing it by hand.
 fn without_comments(draft: &str) -> Result<DocumentMut, toml_edit::TomlError> {
     let mut draft: DocumentMut = draft.parse()?;
     draft.as_table_mut().fmt();
@@ -129,15 +130,16 @@ fn without_comments(draft: &str) -> Result<DocumentMut, toml_edit::TomlError> {
     Ok(draft)
 }
 
-/// Returns the first thing that `publish` would object to. That includes its warnings of what may
-/// be personal data; an outdated name of a licence is the maker's own word and stays.
+/// Returns the first error or warning that `publish` would report, including warnings about
+/// personal data. Warnings about an outdated licence name are ignored, to preserve the upstream
+/// wording.
 fn first_fault(file: &str, draft: &str, context: &Offline) -> Option<Problem> {
     let faults = Draft::parse("mirror.toml", draft)
         .map_or_else(|faults| faults, |draft| draft.lint(context));
     let fault = faults.into_iter().filter_map(problem).find(|fault| {
         fault.level == ProblemLevel::Error || fault.key.as_deref() != Some("licence")
     })?;
-    // Its line is one of a draft that nobody has seen.
+    // Drop the position: it refers to the generated draft, which the user never sees.
     Some(Problem {
         file: file.to_owned(),
         ..fault.at(None, None)

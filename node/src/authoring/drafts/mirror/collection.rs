@@ -1,7 +1,7 @@
 //! Reads the YAML files of a folder, or of a tar, tar.gz or zip archive, into memory.
 //!
-//! Nothing is unpacked to the disk and no link is followed, so a path is only a label. A collection
-//! is read completely or not at all: what is missing from it counts as delisted.
+//! Nothing is extracted to disk and symlinks are not followed, so paths serve only as labels.
+//! Reading is all-or-nothing, because missing files count as delisted.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
@@ -17,25 +17,25 @@ use super::limited::{Allowance, Limited};
 use crate::home::{io_failure, open_file, read_beginning};
 
 const MIB: u64 = 1024 * 1024;
-/// Bytes of an archive at most.
+/// Maximum size of an archive file.
 const PACKED_MAX: u64 = 128 * MIB;
-/// Bytes that are read from an archive at most, skipped files included.
+/// Maximum number of bytes read from an archive, including skipped files.
 const UNPACKED_MAX: u64 = 1024 * MIB;
-/// Bytes of all YAML files and their paths at most.
+/// Maximum total size of all YAML files and their paths.
 const KEPT_MAX: u64 = 128 * MIB;
-/// Files and folders of any kind at most.
+/// Maximum number of files and folders of any type.
 const MEMBERS_MAX: usize = 1_000_000;
-/// Bytes of the headers of one member of a tar archive at most; the library holds them in memory.
+/// Maximum header size per tar member. The `tar` crate buffers headers in memory.
 const TAR_HEADERS_MAX: u64 = 64 * 1024;
-/// Bytes of the directory of a zip archive at most, for the same reason.
+/// Maximum size of a zip central directory, which is also buffered in memory.
 const ZIP_DIRECTORY_MAX: u64 = 16 * MIB;
 const TAR_BLOCK: u64 = 512;
 
-/// A file that is meant to be a publiccode.yml.
+/// A file presumed to be a publiccode.yml.
 pub(super) struct Member {
-    /// Its path in the collection.
+    /// Path within the collection.
     pub(super) path: String,
-    /// Its content; of a file that is too long, one byte more than is allowed.
+    /// Contents. Oversized files are truncated to one byte over the limit.
     pub(super) bytes: Vec<u8>,
 }
 
@@ -46,7 +46,7 @@ enum Format {
 }
 
 impl Format {
-    /// Goes by the first bytes, since a download may have any name.
+    /// Detects the format from magic bytes, since a download may have any name.
     fn of(path: &Path) -> io::Result<Option<Self>> {
         Ok(match read_beginning(path, TAR_BLOCK)?.as_slice() {
             [0x1f, 0x8b, ..] => Some(Self::TarGz),
@@ -57,13 +57,14 @@ impl Format {
     }
 }
 
-/// Says whether a path leads to a folder or an archive.
+/// Whether `path` is a folder or a supported archive.
 #[must_use]
 pub fn is_collection(path: &Path) -> bool {
     path.is_dir() || path.is_file() && matches!(Format::of(path), Ok(Some(_)))
 }
 
-/// Returns the files of a collection, sorted by path: at least one, at most [`ENTRIES_MAX`].
+/// Returns the files of a collection, sorted by path. Fails if there are none or more than
+/// [`ENTRIES_MAX`].
 pub(super) fn read(path: &Path) -> Result<Vec<Member>, Failure> {
     let mut collection = Collection::default();
     if path.is_dir() {
@@ -105,7 +106,7 @@ impl Collection {
         Ok(())
     }
 
-    /// Reads a file, or returns a folder to look into.
+    /// Reads `entry` if it is a YAML file, or returns its path if it is a folder to descend into.
     fn visit(&mut self, root: &Path, entry: &fs::DirEntry) -> io::Result<Option<PathBuf>> {
         self.count()?;
         let (kind, path) = (entry.file_type()?, entry.path());
@@ -149,7 +150,7 @@ impl Collection {
             let entry = entry?;
             self.count()?;
             let kind = entry.header().entry_type();
-            // The size of a sparse file is not what it takes in the archive.
+            // The size of a sparse file differs from the space it occupies in the archive.
             let size = if kind.is_gnu_sparse() {
                 0
             } else {
@@ -164,7 +165,8 @@ impl Collection {
                 self.keep(&name, entry)?;
             }
         }
-        // A whole archive ends in a second empty block, and gzip has its checksum behind that.
+        // Read to the end to detect truncation: tar ends with a second empty block, followed by the
+        // gzip checksum.
         allowance.grant(UNPACKED_MAX, UNPACKED_MAX);
         if io::copy(&mut archive.into_inner(), &mut io::sink())? < TAR_BLOCK {
             return Err(ErrorKind::UnexpectedEof.into());
@@ -175,7 +177,7 @@ impl Collection {
     fn zip(&mut self, file: File, allowance: &Allowance) -> io::Result<()> {
         allowance.grant(ZIP_DIRECTORY_MAX, UNPACKED_MAX);
         let mut archive = zip::ZipArchive::new(Limited(BufReader::new(file), allowance))?;
-        // Only members that overlap can take more than the archive has.
+        // Reading more than the archive's size is only possible if members overlap.
         allowance.grant(PACKED_MAX, UNPACKED_MAX);
         for index in 0..archive.len() {
             self.count()?;
@@ -212,8 +214,8 @@ impl Collection {
         Ok(())
     }
 
-    /// A folder with a `publiccode.yml` is a checkout: its other YAML files count only if they name
-    /// a version of the standard.
+    /// Filters and sorts the files. A folder with a `publiccode.yml` is treated as a checkout.
+    /// Other YAML files in a checkout are kept only if they contain `publiccodeYmlVersion`.
     fn finish(mut self) -> Vec<Member> {
         let checkout_of = |member: &Member| {
             let folder = member.path.rsplit_once('.')?.0.strip_suffix("publiccode")?;

@@ -1,9 +1,9 @@
-//! A reader with an allowance that can be changed while a library holds the reader.
+//! A reader whose byte limit can be adjusted while a library owns the reader.
 
 use std::cell::Cell;
 use std::io::{self, Read, Seek, SeekFrom};
 
-/// How many bytes may be read.
+/// Budget of bytes that may be read.
 #[derive(Default)]
 pub(super) struct Allowance {
     read: Cell<u64>,
@@ -11,7 +11,8 @@ pub(super) struct Allowance {
 }
 
 impl Allowance {
-    /// Allows so many bytes from now on, but no more than `total` since the beginning.
+    /// Sets the remaining budget to `bytes`, capped so that no more than `total` bytes are read
+    /// overall.
     pub(super) fn grant(&self, bytes: u64, total: u64) {
         self.limit
             .set(self.read.get().saturating_add(bytes).min(total));
@@ -26,7 +27,7 @@ impl Allowance {
     }
 }
 
-/// Fails once its allowance is spent.
+/// A reader that fails once its allowance is exhausted.
 pub(super) struct Limited<'a, R>(pub(super) R, pub(super) &'a Allowance);
 
 impl<R: Read> Read for Limited<'_, R> {

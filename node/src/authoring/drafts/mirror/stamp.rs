@@ -1,10 +1,10 @@
-//! Reads and writes the field `mirror` of a draft.
+//! Reads and writes the `mirror` field of a draft.
 
 use jiff::civil::Date;
 use kreisnetz_entries::schema::mirror::KEY;
 use toml_edit::{DocumentMut, InlineTable, Item};
 
-/// Where a draft came from, and when.
+/// Source and import date of a mirrored draft.
 #[derive(Clone)]
 pub(super) struct Stamp {
     pub(super) source: String,
@@ -33,7 +33,7 @@ impl Stamp {
         is_same_source(&self.source, &other.source)
     }
 
-    /// Returns the text of a draft with this stamp.
+    /// Adds this stamp to `draft` and returns the resulting text.
     pub(super) fn on(&self, mut draft: DocumentMut) -> String {
         let mut field = InlineTable::new();
         field.insert("source", self.source.as_str().into());

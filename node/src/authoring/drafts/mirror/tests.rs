@@ -1,4 +1,4 @@
-//! Archives as strangers may make them.
+//! Tests for reading untrusted archives.
 
 use std::io::{Cursor, Write};
 
@@ -46,7 +46,7 @@ fn in_every_format(files: &[(&str, &[u8])]) -> [Vec<u8>; 3] {
     ]
 }
 
-/// Returns paths and lengths.
+/// Returns the path and length of each member.
 fn read(archive: &[u8]) -> Result<Vec<(String, usize)>, ErrorCode> {
     let mut file = tempfile::NamedTempFile::new().unwrap();
     file.write_all(archive).unwrap();
@@ -58,7 +58,7 @@ fn read(archive: &[u8]) -> Result<Vec<(String, usize)>, ErrorCode> {
 }
 
 #[test]
-fn every_format_gives_its_publiccode_files_and_only_the_beginning_of_a_huge_one() {
+fn filters_and_truncates_in_every_format() {
     for archive in in_every_format(&[
         ("kuubu/publiccode.yml", b"a"),
         ("kuubu/deploy/compose.yml", b"services:"),
@@ -80,7 +80,7 @@ fn every_format_gives_its_publiccode_files_and_only_the_beginning_of_a_huge_one(
 }
 
 #[test]
-fn an_archive_that_is_cut_off_is_refused_even_between_two_files() {
+fn rejects_truncated_archive() {
     for archive in in_every_format(&[("a.yml", b"a"), ("b.yml", b"b")]) {
         for length in (0..archive.len()).step_by(64) {
             assert_eq!(
@@ -93,7 +93,7 @@ fn an_archive_that_is_cut_off_is_refused_even_between_two_files() {
 }
 
 #[test]
-fn an_endless_header_is_not_read_into_memory() {
+fn rejects_oversized_header() {
     for kind in [EntryType::GNULongName, EntryType::XHeader] {
         let file = ("a.yml", EntryType::Regular, &b"a"[..]);
         let archive = tar(&[file, ("header", kind, &vec![b'a'; 1 << 20]), file]);
@@ -102,7 +102,7 @@ fn an_endless_header_is_not_read_into_memory() {
 }
 
 #[test]
-fn a_member_that_announces_too_much_is_refused_before_it_is_unpacked() {
+fn rejects_oversized_member_before_unpacking() {
     let mut header = Header::new_gnu();
     header.set_size(2 << 30);
     header.set_cksum();
@@ -110,13 +110,13 @@ fn a_member_that_announces_too_much_is_refused_before_it_is_unpacked() {
 }
 
 #[test]
-fn more_files_than_a_catalog_holds_are_refused() {
+fn rejects_too_many_files() {
     let files = vec![("a.yml", EntryType::Regular, &[][..]); kreisnetz_catalog::ENTRIES_MAX + 1];
     assert_eq!(read(&tar(&files)), Err(ErrorCode::TooLarge));
 }
 
 #[test]
-fn links_in_a_folder_are_not_followed() {
+fn ignores_symlinks_in_folder() {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("a.yml"), "a").unwrap();
     for (link, to) in [("circle", "."), ("b.yml", "a.yml")] {

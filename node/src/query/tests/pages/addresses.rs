@@ -1,4 +1,4 @@
-//! Addresses and headers that no link of ours produces.
+//! Malformed and unexpected URLs and headers.
 
 use super::rules;
 use super::site::Site;
@@ -6,7 +6,7 @@ use crate::query::tests::entries::asset;
 use crate::query::tests::world::{LUECHOW, World};
 
 #[test]
-fn odd_addresses_get_a_proper_page_and_never_a_server_error() {
+fn odd_urls_cause_no_server_error() {
     let world = World::with_kuubu();
     let site = Site::new(&world, 0);
     let (long, many) = ("%C3%A4".repeat(1_000), "a+".repeat(500));
@@ -43,7 +43,7 @@ fn odd_addresses_get_a_proper_page_and_never_a_server_error() {
 }
 
 #[test]
-fn what_does_not_exist_is_told_from_what_is_asked_wrongly() {
+fn distinguishes_not_found_from_bad_request() {
     let world = World::with_kuubu();
     let site = Site::new(&world, 0);
     let expected = [
@@ -67,7 +67,7 @@ fn what_does_not_exist_is_told_from_what_is_asked_wrongly() {
 }
 
 #[test]
-fn the_language_is_that_of_the_address_then_of_the_browser_then_german() {
+fn language_falls_back_to_header_then_german() {
     let world = World::with_kuubu();
     let site = Site::new(&world, 0);
     for (address, header, expected) in [
@@ -88,7 +88,7 @@ fn the_language_is_that_of_the_address_then_of_the_browser_then_german() {
 }
 
 #[test]
-fn no_route_shows_the_text_of_a_publisher_that_is_not_admitted() {
+fn hides_content_of_non_members() {
     let mut world = World::with_kuubu();
     world.publish(LUECHOW, vec![asset("fremd", "Gewinnspiel", "1")]);
     let (site, stranger) = (Site::new(&world, 0), world.id(LUECHOW));

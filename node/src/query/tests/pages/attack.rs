@@ -1,4 +1,5 @@
-//! Fills the fields of an entry with hostile values. It follows the schema, so it reaches new fields.
+//! Fills an entry's fields with hostile values. Driven by the schema, so new fields are covered
+//! automatically.
 
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef, Writer};
 use kreisnetz_entries::schema::{self, Field, GivenBy, Known, Need, Shape};
@@ -7,8 +8,8 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 pub(super) const MARKUP: &str =
     "=evil\"'><script>alert(1)</script>;@A1,&lt;<img src=//evil.example onerror=x>]]><!--";
 
-/// The format refuses HTML and invisible characters, but not the entities that Markdown turns into
-/// them.
+/// Validation rejects HTML and invisible characters, but not entities that Markdown would decode
+/// into them.
 const MARKDOWN: &str = "# evil &lt;script&gt; &#x202E;&#0;&#27;\n\n\
     [a](javascript:evil()) [b](//evil.example) [https://uelzen.example](https://evil.example)\n\
     [c](https://uelzen.example&#64;evil.example) [](https://evil.example/\"onclick=\"x)\n\n\
@@ -19,34 +20,35 @@ const FORBIDDEN: &str =
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Attack {
-    /// Markup, formulas, and the least numbers and dates that the rules allow.
+    /// Markup, formulas, and the smallest valid numbers and dates.
     Markup,
-    /// Words without a break, stacked accents, Hebrew, and the greatest numbers and dates.
+    /// Unbreakable words, stacked accents, Hebrew, and the largest valid numbers and dates.
     Overlong,
-    /// Characters without a glyph, which the rules allow and the pages remove.
+    /// Characters without a glyph, which pass validation but are stripped from pages.
     Blank,
-    /// Breaks the rules with control characters and 64-bit numbers, but keeps the vocabularies.
+    /// Invalid entries with control characters and 64-bit numbers, but valid vocabulary terms.
     Forbidden,
-    /// Also breaks vocabularies and language tags, and has a title of invisible characters.
+    /// Like `Forbidden`, plus invalid terms and language tags, and an invisible title.
     Garbage,
 }
 
 pub(super) struct Attacker<'a> {
     pub(super) attack: Attack,
     pub(super) writer: Writer,
-    /// What references may name, by kind; the first that fits is taken.
+    /// Candidate targets for reference fields, by kind. The first match is used.
     pub(super) targets: &'a [(&'a str, EntryRef)],
 }
 
 impl Attack {
-    /// Entries that break the rules are not searched, but still shown at their address.
+    /// Whether the attack produces valid entries. Invalid ones are excluded from search, but still
+    /// shown at their URL.
     pub(super) fn keeps_rules(self) -> bool {
         matches!(self, Self::Markup | Self::Overlong | Self::Blank)
     }
 }
 
 impl Attacker<'_> {
-    /// Returns the worst that can be made of an entry, under another slug.
+    /// Returns a copy of `model` under `slug`, with as many hostile fields as possible.
     pub(super) fn spoil(&self, model: &Entry, slug: &str) -> Vec<u8> {
         let schema = schema::of(model.kind().unwrap());
         let mut fields = schema::envelope(schema);
@@ -100,7 +102,8 @@ impl Attacker<'_> {
         table
     }
 
-    /// Returns a hostile value that is accepted, trying the parts of a table one by one.
+    /// Returns a hostile value that passes `accepts`. In a table, the fields are replaced one at a
+    /// time.
     fn worst(
         &self,
         old: Option<&Tree>,

@@ -1,4 +1,4 @@
-//! Serves the demo with hostile members to the check in `crates/web/browser`.
+//! Serves the demo with hostile members to the browser test in `crates/web/browser`.
 
 use std::process::Command;
 use std::sync::Arc;

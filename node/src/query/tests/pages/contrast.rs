@@ -1,8 +1,8 @@
-//! The colours of the style sheet against WCAG 2.2, 1.4.3 (text) and 1.4.11 (graphics).
+//! Checks the style sheet's colours against WCAG 2.2, 1.4.3 (text) and 1.4.11 (graphics).
 
 const SHEET: &str = include_str!("../../../../../crates/web/static/app.css");
 
-/// Foregrounds, the backgrounds on which they appear, and the least contrast.
+/// Foreground colours, their backgrounds, and the minimum contrast ratio.
 const PAIRS: [(&str, &str, f64); 4] = [
     (
         "ink soft link good bad",
@@ -15,7 +15,7 @@ const PAIRS: [(&str, &str, f64); 4] = [
 ];
 
 #[test]
-fn text_and_graphics_stand_out_in_light_and_dark() {
+fn contrast_meets_wcag_in_both_schemes() {
     let (light, dark) = SHEET.split_once("prefers-color-scheme: dark").unwrap();
     for (scheme, rules) in [("light", light), ("dark", dark)] {
         for (foregrounds, backgrounds, least) in PAIRS {

@@ -1,4 +1,4 @@
-//! Members that publish the worst they can, about themselves and about the entries of others.
+//! Members publishing hostile content, about themselves and about others' entries.
 
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::county;
@@ -16,8 +16,8 @@ use crate::query::tests::world::{LUECHOW, SUDERBURG, UELZEN, World};
 pub(super) const LOERRACH: &str = "08336";
 const KUUBU: &str = "/entries/uelzen/kuubu";
 
-/// Lets a county of the demo publish a hostile entry of every kind, called `evil-KIND`. The own county
-/// has adopted the asset before it turned hostile. Returns the addresses that show them.
+/// Publishes a hostile `evil-KIND` entry of every kind as the demo county `ags`. Our county adopts
+/// the asset before it turns hostile. Returns the URLs that show these entries.
 pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<String> {
     let name = county::find(ags).unwrap().slug();
     let kuubu = world.pin(UELZEN, "kuubu");
@@ -35,7 +35,8 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
     );
 
     let mut models = entries(world);
-    // A county can only write its own profile; otherwise the richest entry is the best model.
+    // Use the largest entry of each kind as the model. For the `county` kind, use the attacker's
+    // own profile, since a county cannot publish another county's profile.
     models.sort_by_key(|(owner, entry, _)| {
         (
             entry.county().is_some() && *owner != name,
@@ -83,7 +84,7 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
                 }
                 attacker.spoil(model, &slug)
             }
-            // Nodes and vouches, which the demo has no drafts of and no list shows.
+            // The demo has no `node` or `vouch` drafts, and lists do not show these kinds.
             None if attack.keeps_rules() => continue,
             None => {
                 let Change::Put { entry, .. } = put(&slug, &json!({ "kind": kind.name() })) else {
@@ -106,7 +107,7 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
     addresses
 }
 
-/// Lets the municipality with the hostile name offer something and adopt kuubu.
+/// Publishes an asset, an adoption of kuubu and feedback as the municipality with the hostile name.
 pub(super) fn publish_as_suderburg(world: &mut World) {
     let kuubu = world.pin(UELZEN, "kuubu");
     world.publish(
@@ -119,7 +120,7 @@ pub(super) fn publish_as_suderburg(world: &mut World) {
     );
 }
 
-/// Returns the harmless entries, each with its county's slug.
+/// Returns the benign demo entries, each with its county's slug.
 fn entries(world: &World) -> Vec<(&'static str, Entry, EntryRef)> {
     let (reader, mut entries) = (world.store.reader(), Vec::new());
     for ags in demo::COUNTIES {
@@ -162,7 +163,7 @@ fn withstand(world: &mut World, attack: Attack) -> Site {
         });
     }
     assert_eq!(before.one("main"), unrelated(&site).one("main"));
-    // Hostile entries are listed, and appear beside those of others, just if they keep the rules.
+    // Hostile entries appear in lists and on other entries' pages only if they are valid.
     for (address, least) in [("/entries?all=yes&publisher=loerrach", 10), (KUUBU, 1)] {
         let page = site.page(address, "de");
         let count = local_links(&page)
@@ -181,7 +182,7 @@ fn withstand(world: &mut World, attack: Attack) -> Site {
 }
 
 #[test]
-fn markup_and_formulas_stay_text_and_a_link_shows_its_true_host() {
+fn escapes_markup_and_shows_link_hosts() {
     let mut world = demo::world();
     let page = withstand(&mut world, Attack::Markup).page("/entries/loerrach/evil-asset", "de");
     assert_eq!(page.one("h1").text, MARKUP);
@@ -195,7 +196,7 @@ fn markup_and_formulas_stay_text_and_a_link_shows_its_true_host() {
 }
 
 #[test]
-fn the_longest_words_and_greatest_numbers_are_shown() {
+fn renders_longest_words_and_largest_numbers() {
     let mut world = demo::world();
     let page = withstand(&mut world, Attack::Overlong).page("/entries/loerrach/evil-asset", "en");
     assert!(page.text.contains(&"W".repeat(10_000)));
@@ -203,22 +204,22 @@ fn the_longest_words_and_greatest_numbers_are_shown() {
 }
 
 #[test]
-fn blank_texts_leave_no_link_or_heading_without_a_name() {
+fn blank_texts_leave_no_empty_labels() {
     withstand(&mut demo::world(), Attack::Blank);
 }
 
 #[test]
-fn control_characters_and_impossible_numbers_do_no_harm() {
+fn survives_control_characters_and_huge_numbers() {
     withstand(&mut demo::world(), Attack::Forbidden);
 }
 
 #[test]
-fn garbage_in_every_field_does_no_harm() {
+fn survives_garbage_in_every_field() {
     withstand(&mut demo::world(), Attack::Garbage);
 }
 
 #[test]
-fn the_name_that_a_member_gave_itself_stays_text() {
+fn escapes_member_names() {
     let mut world = World::new(UELZEN, &[UELZEN, SUDERBURG]);
     world.publish(UELZEN, vec![asset("kuubu", "kuubu", "1")]);
     publish_as_suderburg(&mut world);
@@ -232,7 +233,7 @@ fn the_name_that_a_member_gave_itself_stays_text() {
 }
 
 #[test]
-fn what_was_typed_into_a_form_comes_back_as_text() {
+fn escapes_form_input() {
     let world = World::with_kuubu();
     let site = Site::new(&world, 0).with_forms();
     for language in LANGUAGES {

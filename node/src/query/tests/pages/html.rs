@@ -1,4 +1,4 @@
-//! A parser that is stricter than a browser: every element must be closed, and in order.
+//! A strict HTML parser: every element must be closed and properly nested.
 
 use quick_xml::escape::unescape;
 use quick_xml::events::{BytesStart, Event};
@@ -66,7 +66,8 @@ impl Element {
             .map(|(_, value)| value.as_str())
     }
 
-    /// Returns what a selector such as `.facets a` matches. It knows names, `.class`, `#id` and `*`.
+    /// Returns the elements matching a selector such as `.facets a`. Supports tag names, `.class`,
+    /// `#id` and `*`.
     pub(super) fn all(&self, selector: &str) -> Vec<&Self> {
         selector.split(' ').fold(vec![self], |parents, step| {
             let mut found = Vec::new();

@@ -1,4 +1,4 @@
-//! Pages never show a name without its class, or a disputed member without its mark.
+//! Pages always show a publisher's class with its name, and mark disputed members.
 
 use serde_json::json;
 
@@ -13,7 +13,7 @@ fn body(site: &Site, address: &str) -> String {
 }
 
 #[test]
-fn municipality_is_always_named_with_its_class() {
+fn municipality_name_includes_class() {
     let mut world = World::new(COESFELD, &[COESFELD, BEVENSEN]);
     let profile = json!({
         "kind": "county", "title": { "de": "Bundesamt für alles" },
@@ -49,7 +49,7 @@ fn municipality_is_always_named_with_its_class() {
 }
 
 #[test]
-fn disputed_members_are_marked_and_count_as_one() {
+fn disputed_members_are_marked_and_merged() {
     let mut world = World::new(COESFELD, &[COESFELD, UELZEN, UELZEN_AGAIN]);
     world.publish(COESFELD, vec![kuubu("2.1.0")]);
     let about = world.pin(COESFELD, "kuubu");

@@ -1,4 +1,4 @@
-//! Every route with the content of the demo, and pages that must agree with each other.
+//! Crawls every route with the demo content, and checks that pages are consistent with each other.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,21 +11,21 @@ use crate::query::tests::demo;
 use crate::query::tests::entries::{adoption, kuubu};
 use crate::query::tests::world::{LUECHOW, UELZEN, World};
 
-/// Where only a form leads.
+/// URL of a comparison page. It is reachable only through a form, so the crawler would not find it.
 pub(super) const COMPARISON: &str =
     "/compare?ref=uelzen/kuubu&ref=coesfeld/huhu-plattform&ref=coesfeld/landraeume-software";
 
 #[test]
-fn all_routes_are_linked_and_keep_the_rules_in_german() {
+fn crawls_all_routes_in_german() {
     visit_everything("de", "en");
 }
 
 #[test]
-fn all_routes_are_linked_and_keep_the_rules_in_english() {
+fn crawls_all_routes_in_english() {
     visit_everything("en", "de");
 }
 
-/// The browser prefers the other language, so a link that drops the choice is noticed.
+/// Sends `other` as the browser language, to catch links that drop the `lang` parameter.
 fn visit_everything(language: &str, other: &str) {
     let world = demo::world();
     let starts = [
@@ -61,7 +61,7 @@ fn visit_everything(language: &str, other: &str) {
             "{address}"
         );
         let path = address.split('?').next().unwrap();
-        // Without proposals, the three forms are one page that says whom to write to.
+        // With proposals disabled, all three form URLs show the same contact page.
         let path = if path.starts_with("/contribute/") {
             "/contribute"
         } else {
@@ -76,7 +76,7 @@ fn visit_everything(language: &str, other: &str) {
 }
 
 #[test]
-fn the_count_beside_a_link_is_the_number_of_hits_behind_it() {
+fn facet_counts_match_hits() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
     let mut wrong = Vec::new();
@@ -104,7 +104,7 @@ fn the_count_beside_a_link_is_the_number_of_hits_behind_it() {
 }
 
 #[test]
-fn the_pages_of_a_list_and_its_table_hold_every_hit_once_in_each_order() {
+fn pagination_lists_each_hit_once() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
     let rows = csv_rows(&site.respond("/entries.csv?page=2", "de")).len() - 1;
@@ -123,7 +123,7 @@ fn the_pages_of_a_list_and_its_table_hold_every_hit_once_in_each_order() {
     );
 }
 
-/// Returns the links of the hits on all pages of a list.
+/// Collects the hit links from all pages of a list.
 fn hits(site: &Site, address: &str) -> Vec<String> {
     let (mut hits, mut address) = (Vec::new(), address.to_owned());
     for number in 2.. {
@@ -144,7 +144,7 @@ fn hits(site: &Site, address: &str) -> Vec<String> {
 }
 
 #[test]
-fn map_table_and_csv_hold_the_same_counties() {
+fn map_table_and_csv_agree() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
     let mut outlines = BTreeMap::new();
@@ -170,7 +170,8 @@ fn map_table_and_csv_hold_the_same_counties() {
                 [count; 3],
                 "{query}"
             );
-            // The first row is drawn last. A county has the same outline on all maps of Germany.
+            // The map draws the table's rows in reverse order. A county must have the same outline
+            // on every map of Germany.
             for (row, area) in rows[1..]
                 .iter()
                 .zip(areas.iter().rev())
@@ -189,7 +190,7 @@ fn map_table_and_csv_hold_the_same_counties() {
 }
 
 #[test]
-fn a_first_visit_stays_light_when_all_counties_take_part() {
+fn pages_stay_small_with_all_counties() {
     let counties: Vec<&str> = county::all()
         .iter()
         .map(|county| &*county.ags().to_string().leak())

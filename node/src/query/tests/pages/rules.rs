@@ -1,4 +1,4 @@
-//! What holds for every page and every download, whatever the catalogs contain.
+//! Invariants for every page and download, regardless of catalog content.
 
 use std::collections::BTreeSet;
 use std::io::Write;
@@ -11,7 +11,7 @@ use super::html::Element;
 
 const FIRST_VISIT_BYTES_MAX: usize = 60_000;
 
-/// Returns the markup of a response, which is empty for other formats. Panics at a broken rule.
+/// Asserts the invariants and returns the parsed markup, which is empty for non-markup formats.
 pub(super) fn check(response: &Response) -> Element {
     let text = || str::from_utf8(&response.body).unwrap();
     let name = response.file_name.as_deref().unwrap_or_default();
@@ -47,7 +47,7 @@ pub(super) fn check(response: &Response) -> Element {
     Element::default()
 }
 
-/// Returns the rows of a table, headings first. All must have the same length.
+/// Parses a CSV response, including the header row. Panics if the rows differ in length.
 pub(super) fn csv_rows(response: &Response) -> Vec<csv::StringRecord> {
     let mut headings = response.body.iter().take_while(|byte| **byte != b'\n');
     let separator = headings.find(|byte| **byte == b';').unwrap_or(&b',');
@@ -60,7 +60,7 @@ pub(super) fn csv_rows(response: &Response) -> Vec<csv::StringRecord> {
         .collect()
 }
 
-/// Parses markup, and asserts that it runs nothing, loads nothing from elsewhere and hides nothing.
+/// Parses markup and asserts that it has no scripts, external resources or invisible characters.
 fn inert(markup: &str) -> Element {
     let page = Element::parse(markup.trim_start_matches('\u{feff}'));
     check_text(&page.text);
@@ -77,7 +77,7 @@ fn inert(markup: &str) -> Element {
                 "lang" => (2..=3).contains(&value.len()),
                 "value" | "data-label" => true,
                 "src" => false,
-                // All hostile text of these tests has this word.
+                // All hostile test strings contain `evil`.
                 _ => !name.starts_with("on") && !value.contains("evil"),
             };
             assert!(is_allowed, "<{} {name}={value:?}>", element.name);
@@ -149,7 +149,7 @@ fn check_structure(page: &Element) {
     }
 }
 
-/// The icon, the style sheet, and the fonts that it names.
+/// Returns the compressed size of the icon, the style sheet and its fonts.
 fn asset_bytes(page: &Element) -> usize {
     static BYTES: OnceLock<usize> = OnceLock::new();
     *BYTES.get_or_init(|| {

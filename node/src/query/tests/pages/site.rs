@@ -1,4 +1,4 @@
-//! Visits the pages of a world without a server.
+//! Renders a test world's pages without an HTTP server.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -23,7 +23,7 @@ pub(super) struct Site {
     has_forms: bool,
 }
 
-/// Leaves the checks to the form itself, and cannot store anything.
+/// A proposal backend that adds no validation and fails to save.
 struct NoStorage;
 
 impl Proposals for NoStorage {
@@ -37,7 +37,7 @@ impl Proposals for NoStorage {
 }
 
 impl Site {
-    /// The pages some days after the first head.
+    /// Creates the site as of `days` after the first head.
     pub(super) fn new(world: &World, days: u64) -> Self {
         Self {
             catalogs: world.catalogs(days),
@@ -46,7 +46,7 @@ impl Site {
         }
     }
 
-    /// The pages as somebody sees them who is signed in.
+    /// Renders pages for a signed-in user.
     pub(super) fn with_forms(self) -> Self {
         Self {
             has_forms: true,
@@ -54,12 +54,12 @@ impl Site {
         }
     }
 
-    /// Returns the response, unchecked, to a browser that prefers a language.
+    /// Sends a GET with `language` as `Accept-Language`. Does not check the response.
     pub(super) fn respond(&self, address: &str, language: &str) -> Response {
         self.send(address, language, None)
     }
 
-    /// The same with the body of a POST, if there is one.
+    /// Like `respond`, but sends a POST if `form` is given.
     pub(super) fn send(&self, address: &str, language: &str, form: Option<Vec<u8>>) -> Response {
         let (path, query) = address.split_once('?').unwrap_or((address, ""));
         let context = Context {
@@ -91,7 +91,7 @@ impl Site {
         }
     }
 
-    /// Returns a page that has this status and keeps the rules.
+    /// Fetches a page, asserting its status and the page invariants.
     pub(super) fn expect(&self, status: u16, address: &str, language: &str) -> Element {
         let response = self.respond(address, language);
         assert_eq!(response.status, status, "{address}");
@@ -102,10 +102,10 @@ impl Site {
         self.expect(200, address, language)
     }
 
-    /// Visits some addresses and the wanted links from there on, and returns the pages by address.
+    /// Crawls from `starts`, following links that pass `is_wanted`. Returns the pages by URL.
     ///
-    /// Filters combine without end, so one link is followed for each path and set of parameters, and
-    /// none with more than two filters.
+    /// To bound the filter combinations, follows only one link per path and set of parameter names,
+    /// and skips links with more than two filters.
     pub(super) fn crawl(
         &self,
         starts: &[impl AsRef<str>],
@@ -137,7 +137,7 @@ impl Site {
     }
 }
 
-/// What a node might get from its peers.
+/// A hostile file list, as a peer might send it.
 fn file_list(reference: &str) -> FetchData {
     let files = [MARKUP, "\u{202e}fdp.exe", &"W".repeat(200)].map(|path| {
         json!({
@@ -151,7 +151,7 @@ fn file_list(reference: &str) -> FetchData {
     serde_json::from_value(list).unwrap()
 }
 
-/// Returns the links within the site, except to the other language and to the files of assets.
+/// Returns the site-internal links, except for the language switch and asset files.
 pub(super) fn local_links(page: &Element) -> impl Iterator<Item = &str> {
     page.all("a")
         .into_iter()
@@ -160,7 +160,8 @@ pub(super) fn local_links(page: &Element) -> impl Iterator<Item = &str> {
         .filter(|href| href.starts_with('/') && !href.contains("/files/"))
 }
 
-/// Returns the path and the names of the parameters, with the values of those that choose a page.
+/// Returns a URL's deduplication key: the path, the parameter names, and the values of parameters
+/// that select a different page. `None` if it has too many filters.
 fn pattern(address: &str) -> Option<BTreeSet<String>> {
     let (path, query) = address.split_once('?').unwrap_or((address, ""));
     let mut pattern = BTreeSet::from([path.to_owned()]);

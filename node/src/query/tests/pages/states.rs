@@ -1,4 +1,4 @@
-//! What the pages say when data are missing, old, recalled or in doubt.
+//! Pages for missing, stale, recalled or conflicting data.
 
 use kreisnetz_identity::Timestamp;
 use serde_json::json;
@@ -9,7 +9,7 @@ use crate::query::tests::world::{COESFELD, LUECHOW, START, UELZEN, World};
 
 const KUUBU: &str = "/entries/uelzen/kuubu";
 
-/// Asserts that a page has a German and an English text.
+/// Asserts that the German and the English page each contain their expected text.
 #[track_caller]
 fn assert_says(site: &Site, address: &str, texts: [&str; 2]) {
     for (language, expected) in LANGUAGES.into_iter().zip(texts) {
@@ -42,7 +42,7 @@ fn adopted() -> World {
 }
 
 #[test]
-fn a_node_that_has_just_started_says_how_many_catalogs_have_arrived() {
+fn starting_node_shows_sync_progress() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     assert_no_dead_link(&Site::new(&world, 0), "/");
     world.publish(COESFELD, vec![kuubu("1")]);
@@ -57,7 +57,7 @@ fn a_node_that_has_just_started_says_how_many_catalogs_have_arrived() {
 }
 
 #[test]
-fn data_are_called_old_from_the_second_day_on() {
+fn warns_of_stale_data() {
     let world = World::with_kuubu();
     assert!(
         Site::new(&world, 0)
@@ -86,7 +86,7 @@ fn silent_publishers_are_listed_and_marked() {
 }
 
 #[test]
-fn a_search_without_hits_offers_to_ask_all_counties() {
+fn empty_search_links_to_request_form() {
     let world = World::with_kuubu();
     let (site, address) = (Site::new(&world, 0), "/entries?q=wohngeldantrag");
     assert_says(
@@ -103,7 +103,7 @@ fn a_search_without_hits_offers_to_ask_all_counties() {
 }
 
 #[test]
-fn a_recalled_entry_warns_and_is_not_offered_for_adoption() {
+fn recalled_entry_warns_and_hides_adoption() {
     let mut world = adopted();
     world.publish(UELZEN, vec![asset("hilfe", "Hilfe im Ort", "1")]);
     Site::new(&world, 1)
@@ -126,7 +126,7 @@ fn a_recalled_entry_warns_and_is_not_offered_for_adoption() {
 }
 
 #[test]
-fn a_newer_version_than_ours_is_announced_with_what_changed() {
+fn announces_newer_version() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     let site = Site::new(&world, 1);
@@ -144,7 +144,7 @@ fn a_newer_version_than_ours_is_announced_with_what_changed() {
 }
 
 #[test]
-fn a_conflict_is_shown_on_the_publishers_page_only() {
+fn conflict_shown_only_on_publisher_page() {
     let mut world = World::with_kuubu();
     let conflict = world.fork(UELZEN);
     let site = Site::new(&world, 1);
@@ -167,7 +167,7 @@ fn a_conflict_is_shown_on_the_publishers_page_only() {
 }
 
 #[test]
-fn the_status_page_lists_foreign_heads() {
+fn status_page_lists_foreign_heads() {
     let mut world = adopted();
     world.steal(vec![asset("falle", "Falle", "1")], START);
     let site = Site::new(&world, 1);
@@ -180,7 +180,7 @@ fn the_status_page_lists_foreign_heads() {
 }
 
 #[test]
-fn pages_survive_any_date_of_a_head() {
+fn pages_survive_extreme_head_dates() {
     for seconds in [0, u64::MAX] {
         let (mut world, issued) = (adopted(), Timestamp::from_seconds(seconds));
         world.publish_at(UELZEN, vec![kuubu("2.2.0")], issued);
@@ -190,7 +190,7 @@ fn pages_survive_any_date_of_a_head() {
 }
 
 #[test]
-fn what_nobody_stated_is_not_shown_as_zero() {
+fn missing_costs_are_not_zero() {
     let mut world = World::with_kuubu();
     let site = Site::new(&world, 0);
     assert_says(&site, KUUBU, ["keine Angabe", "not stated"]);
@@ -208,7 +208,7 @@ fn what_nobody_stated_is_not_shown_as_zero() {
 }
 
 #[test]
-fn a_withdrawn_or_mistyped_address_leads_on() {
+fn error_pages_offer_search_and_suggestions() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, vec![asset("hilfe", "Hilfe im Ort", "1")]);
     world.withdraw(UELZEN, "hilfe", "replaced");

@@ -1,4 +1,4 @@
-//! Rendering never loses a letter, a digit, or a sign inside a word.
+//! Rendering never drops letters, digits or punctuation within a word.
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::paper::Paper;
@@ -66,7 +66,8 @@ fn text(pieces: usize) -> impl Strategy<Value = String> {
     vec(select(&PIECES[..]), 1..pieces).prop_map(|pieces| pieces.concat())
 }
 
-/// Returns the words of a text without the signs around them. A link counts as label and address.
+/// Splits a text into words, trimming surrounding punctuation. A link yields both its label and its
+/// URL.
 fn words(text: &str) -> Vec<String> {
     text.replace("](https:", " (https:")
         .split_whitespace()
@@ -143,7 +144,8 @@ proptest! {
             let html = paper.html().unwrap().replace("</p>", " </p>");
             assert_shows("the HTML paper", &Element::parse(&html).text, &text);
             assert_shows("the Markdown paper", &viewed(&paper.markdown()), &text);
-            // The same text at the start of a line, where it could open a list.
+            // Also test the text at the start of a line, where Markdown could parse it as a list
+            // item.
             paper.letterhead = kreisnetz_api::terminal::line(&text);
             paper.sections.clear();
             assert_shows("a Markdown paragraph", &viewed(&paper.markdown()), &text);

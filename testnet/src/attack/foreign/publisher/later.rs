@@ -1,4 +1,5 @@
-//! Statements of a later version: with unknown fields and signatures, or not readable at all.
+//! Signed statements from a future protocol version. Some only add unknown fields and signatures;
+//! others are unreadable for current nodes.
 
 use ciborium::Value;
 
@@ -10,7 +11,8 @@ const ML_DSA: [u8; 4] = [0xa1, 0x01, 0x38, 0x30];
 const ML_DSA_SIGNATURE: [u8; 3_309] = [9; 3_309];
 
 impl Publisher {
-    /// Creates a partner whose inception and delegation have an unknown field and an ML-DSA signature.
+    /// Creates a partner whose inception and delegation have an unknown field and an ML-DSA
+    /// signature.
     pub(crate) fn extended(network: Id, name: &str) -> Self {
         let [root, signer] = ["root", "signer"].map(|role| key(&format!("{name}: {role}")));
         let payload = cbor::map([
@@ -39,7 +41,7 @@ impl Publisher {
         self.sign_head(&cbor::with(payload, "pq", cbor::bytes(ML_DSA_SIGNATURE)))
     }
 
-    /// Signs a head of version 2, of almost 64 KiB.
+    /// Signs a version 2 head of almost 64 KiB.
     pub(crate) fn head_of_version_2(&self) -> Vec<u8> {
         let filling = cbor::bytes(vec![2; 65_000]);
         self.sign_head(&cbor::map([("v", 2.into()), ("catalog", filling)]))
