@@ -48,7 +48,7 @@ pub(crate) async fn run<B: Backend>(
     let answer = progress
         .follow(importing, &sent, session.timeout(), &mut session.output)
         .await;
-    let answer = outcome(answer, request.check, "kreisnetz publisher list")?;
+    let answer = outcome(answer, request.check, "kreisnetz status")?;
     let screen = session.screen;
     session.output.answer(&answer, &session.global.fields, || {
         render::bundle::import(&answer, screen)

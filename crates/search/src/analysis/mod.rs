@@ -220,6 +220,5 @@ mod tests {
         ] {
             assert!(stems(form).contains(&"burger".to_owned()), "{form}");
         }
-        assert_eq!(stems("gewinnen"), stems("gewinnen"));
     }
 }
