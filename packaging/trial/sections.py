@@ -229,11 +229,15 @@ def foreign_head(text):
     publishes()
 
 
-@section("The sheet is lost or stolen")
-def new_identity(text):
-    with home_put_back():
-        text.run()
-        expect("kuubu", "kreisnetz show self/kuubu")
+@section("The charter")
+def charter(text):
+    assert "Celle" in text.run(FILE="/etc/kreisnetz/charter.cbor")
+
+
+@section("If the thief erased entries")
+def erased_entries(text):
+    # This needs a theft. The process test `recovery` in crates/cli runs these commands.
+    text.commands.clear()
 
 
 @section("Going back", "A damaged store", "The key is stolen")
