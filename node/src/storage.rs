@@ -12,6 +12,7 @@ mod batch;
 mod charter;
 mod command;
 mod erasure;
+mod erasure_state;
 mod forks;
 mod handle;
 mod import;

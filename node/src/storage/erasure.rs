@@ -2,24 +2,23 @@
 //! disk (docs/data-protection.md).
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::Ranked;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
-use kreisnetz_store::{Reader, Replaced};
 
 use super::Storage;
+use super::erasure_state::Inheritance;
 use super::pinned_entries::kept;
 use super::throttle::rest_after;
 use crate::derived::{Derived, KnownPublisher, MembershipView};
+use crate::home::Space;
 use crate::home::store::{fault_failure, open_failure, read_failure};
 use crate::home::store_copy::{discard_all, require_free};
-use crate::home::{Home, Space};
 
 const DAY: u64 = 24 * 60 * 60;
 /// Retention period for a former member's catalog. Counting in full days means that lapses cause no
@@ -29,53 +28,6 @@ const FORMER_DAYS: u64 = 366;
 const REWRITE_REST: Duration = Duration::from_secs(if cfg!(test) { 0 } else { 10 });
 /// How long a replaced store file stays open, so that reads in progress can finish.
 const REPLACED_OPEN: Duration = Duration::from_secs(60);
-
-/// State kept across sweeps.
-#[derive(Debug)]
-pub(crate) struct Erasure {
-    home: Home,
-    /// Digest of the charter whose entry blocks were last applied.
-    charter: Option<Digest>,
-    /// For each replaced identity, the state from which its inherited blocks were last computed.
-    inherited: BTreeMap<PublisherId, Inheritance>,
-    /// Time range in which no quarantine expires. Reset to empty when the store changes.
-    quiet: Range<Timestamp>,
-    /// The store's sequence at the last sweep.
-    sequence: u64,
-    former: BTreeMap<PublisherId, Timestamp>,
-    /// Deleted catalogs not yet reported to the network.
-    deleted: Vec<PublisherId>,
-    rewrite_after: Instant,
-    replaced: Vec<(Instant, Replaced)>,
-    pub(super) is_overdue: Arc<AtomicBool>,
-}
-
-/// The inputs that determine which blocks a replaced identity inherits.
-#[derive(Debug, Eq, PartialEq)]
-struct Inheritance {
-    member: PublisherId,
-    charter: Digest,
-    /// The heads of the replaced identity and of the member.
-    heads: [Option<Digest>; 2],
-}
-
-impl Erasure {
-    pub(super) fn new(home: &Home, reader: &Reader) -> Result<Self, Failure> {
-        let zero = Timestamp::from_seconds(0);
-        Ok(Self {
-            home: home.clone(),
-            charter: None,
-            inherited: BTreeMap::new(),
-            quiet: zero..zero,
-            sequence: 0,
-            former: reader.former_members().map_err(read_failure)?,
-            deleted: Vec::new(),
-            rewrite_after: Instant::now(),
-            replaced: Vec::new(),
-            is_overdue: Arc::default(),
-        })
-    }
-}
 
 impl Storage {
     /// Runs all due deletions. Former members are deleted only if membership `is_settled`. Returns

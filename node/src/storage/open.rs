@@ -8,7 +8,7 @@ use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
 use tokio::sync::watch;
 
-use super::erasure::Erasure;
+use super::erasure_state::Erasure;
 use super::open_files::OpenFiles;
 use super::{Storage, StoreView};
 use crate::derived::Subject;

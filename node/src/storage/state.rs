@@ -12,7 +12,7 @@ use kreisnetz_store::Store;
 use tokio::sync::{oneshot, watch};
 
 use super::admission::Admitting;
-use super::erasure::Erasure;
+use super::erasure_state::Erasure;
 use super::open_files::OpenFiles;
 use crate::derived::follow::{follow_ledger, follow_repository, is_derived_from};
 use crate::derived::{Derived, KnownPublisher, MembershipView, Postdated, Subject};
