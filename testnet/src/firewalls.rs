@@ -37,6 +37,8 @@ const SETTLE: Duration = Duration::from_secs(3);
 /// Length of the period in which idle requests are counted. Equals the duration of a long poll that
 /// returns no data.
 const IDLE: Duration = Duration::from_secs(25);
+/// Periods to wait for a quiet one. Nodes audit the copies of the new assets first.
+const IDLE_PERIODS_MAX: usize = 6;
 const REQUESTS_A_MINUTE: u64 = 60;
 
 /// Arguments of the `firewalls` command.
@@ -180,10 +182,16 @@ fn play(
     ));
 
     propagation::rest(terminal, "Settling", SETTLE)?;
-    let before = scene.proxy.requests()?;
-    propagation::rest(terminal, "Idle", IDLE)?;
-    let requests = scene.proxy.requests()?;
-    let a_minute = requests.since(&before) * 60 / IDLE.as_secs();
+    let (mut requests, mut a_minute) = (scene.proxy.requests()?, u64::MAX);
+    for _ in 0..IDLE_PERIODS_MAX {
+        let before = requests;
+        propagation::rest(terminal, "Idle", IDLE)?;
+        requests = scene.proxy.requests()?;
+        a_minute = requests.since(&before) * 60 / IDLE.as_secs();
+        if a_minute <= REQUESTS_A_MINUTE {
+            break;
+        }
+    }
     tell(Figure::done("requests through the proxy", requests.count()));
     tell(Figure::at_most(
         "idle requests a minute",

@@ -1,6 +1,7 @@
 //! Store statistics.
 
 use kreisnetz_catalog::parse_head;
+use kreisnetz_identity::Digest;
 use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata};
 
 use crate::tables::{ENTRY_PLACES, HEADS, KEPT, LEAVES, LOSERS, META, META_SEQUENCE, SNAPSHOTS};
@@ -13,7 +14,7 @@ pub struct Figures {
     pub catalogs: u64,
     /// Number of leaves in all catalogs, including tombstones.
     pub leaves: u64,
-    /// Number of distinct entries in current catalogs, excluding retained old versions.
+    /// Number of live entries in current catalogs, excluding retained old versions.
     pub entries: u64,
     /// Total size of the entries, as declared by the heads.
     pub entry_bytes: u64,
@@ -56,7 +57,8 @@ impl Reader {
     }
 }
 
-/// Counts the entries in current catalogs, excluding those that are only retained.
+/// Counts the entries in current catalogs, excluding those that are only retained. Adoptions of
+/// different counties can have identical bytes, so this counts references and not digests.
 fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
     let retained = [
         past::retained(transaction, LOSERS)?,
@@ -68,11 +70,12 @@ fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
     for (_, _, digest) in kept::versions(&transaction.open_table(KEPT)?)? {
         *references.entry(digest).or_default() += 1;
     }
-    let places = transaction.open_table(ENTRY_PLACES)?;
-    let mut count = places.len()?;
-    for (digest, retained) in references {
-        let uses = places.get(digest.as_bytes())?.map(|place| place.value().1);
-        count -= u64::from(uses == Some(retained.unsigned_abs()));
+    let mut count = 0;
+    for row in transaction.open_table(ENTRY_PLACES)?.iter()? {
+        let (digest, place) = row?;
+        let retained = references.get(&Digest::from_bytes(*digest.value()));
+        let (_, uses) = place.value();
+        count += uses.saturating_sub(retained.map_or(0, |it| it.unsigned_abs()));
     }
     Ok(count)
 }

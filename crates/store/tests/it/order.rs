@@ -1,7 +1,5 @@
 //! The stored catalog depends only on the set of heads, not on their arrival order.
 
-use std::collections::BTreeSet;
-
 use kreisnetz_catalog::{Leaf, VerifiedUpdate};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::{LOSER_SECONDS, PutError, Refusal};
@@ -50,7 +48,7 @@ proptest! {
             let is_expected = matches!(outcome, Ok(_) | Err(PutError::Refused(Refusal::Superseded { .. })));
             prop_assert!(is_expected, "{:?}", outcome);
         }
-        let mut listed = BTreeSet::new();
+        let mut listed = Vec::new();
         for county in &counties {
             let own = updates.iter().filter(|update| update.head().publisher == county.id());
             let highest = own.max_by_key(|update| (update.head().epoch, update.head().seq, update.head().digest()));

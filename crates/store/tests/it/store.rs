@@ -112,7 +112,7 @@ fn shared_entry_survives_until_last_withdrawal() {
     let digest = Digest::of(&entry("kuubu", "Nachnutzung"));
     let outcomes = store.put_all(&firsts).unwrap();
     assert!(outcomes.iter().all(Result::is_ok));
-    assert_eq!(store.reader().figures().unwrap().entries, 1);
+    assert_eq!(store.reader().figures().unwrap().entries, 2);
     store
         .put(&counties[0].whole(firsts[0].leaves(), vec![withdraw("kuubu")], 2, &[]))
         .unwrap();
