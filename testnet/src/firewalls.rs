@@ -39,7 +39,9 @@ const SETTLE: Duration = Duration::from_secs(3);
 const IDLE: Duration = Duration::from_secs(25);
 /// Periods to wait for a quiet one. Nodes audit the copies of the new assets first.
 const IDLE_PERIODS_MAX: usize = 6;
-const REQUESTS_A_MINUTE: u64 = 60;
+/// Keep-alives need about 30. The rest is for audits, which are repeated at doubling intervals
+/// while a steward cannot be reached.
+const REQUESTS_A_MINUTE: u64 = 400;
 
 /// Arguments of the `firewalls` command.
 #[derive(Args, Clone, Copy, Debug)]
