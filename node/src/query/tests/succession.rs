@@ -128,6 +128,7 @@ fn both_counties_must_agree() {
     for (successors, predecessors) in [
         (&[][..], &[UELZEN][..]),
         (&[LUECHOW], &[]),
+        (&[LUECHOW], &[CELLE]),
         (&[CELLE], &[UELZEN]),
     ] {
         let (mut world, old) = adopted(&[UELZEN]);
